@@ -71,7 +71,7 @@ final class BenchmarkEngine {
   }
 
   /** Returns the fastest of several state copies, during which the log stalls. */
-  long shortestImageNanos() {
+  long minSnapshotNanos() {
     long shortest = Long.MAX_VALUE;
     for (int time = 0; time < IMAGES; time++) {
       long began = System.nanoTime();
@@ -123,7 +123,7 @@ final class BenchmarkEngine {
                 false,
                 1));
       }
-      venue.run(seats);
+      venue.addRun(seats);
     }
     return venue.build();
   }

@@ -52,16 +52,16 @@ public final class IdempotencyCacheBenchmark {
   private void run(int outcomes) {
     benchmarkEngine.applyOrFail(new Command.SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR));
     benchmarkEngine.applyOrFail(new Command.ConfigureShard(outcomes, 86_400_000));
-    holds(0, TOKENS);
+    measureHolds(0, TOKENS);
     long before = BenchmarkEngine.usedBytes();
-    holds(TOKENS, outcomes);
+    measureHolds(TOKENS, outcomes);
     System.out.printf(
         "bytes for each: %d%n", (BenchmarkEngine.usedBytes() - before) / (outcomes - TOKENS));
-    System.out.printf("an image: %,d us%n", benchmarkEngine.shortestImageNanos() / 1000);
-    holds(outcomes, shortestNanos.length);
+    System.out.printf("an image: %,d us%n", benchmarkEngine.minSnapshotNanos() / 1000);
+    measureHolds(outcomes, shortestNanos.length);
   }
 
-  private void holds(int from, int to) {
+  private void measureHolds(int from, int to) {
     for (int at = from; at < to; at++) {
       int seat = random.nextInt(SEATS - 1);
       List<Selection> seats = List.of(Selection.of(benchmarkEngine.event(0), seat, seat + 1));

@@ -18,10 +18,10 @@ import java.util.SplittableRandom;
  * which the log stalls.
  */
 public final class StateGrowthBenchmark {
-  private static final int HOUSE = 20_000;
+  private static final int VENUE_SEATS = 20_000;
 
   /** Two seats at the end of each venue stay free. */
-  private static final int PAIRS = HOUSE / 2 - 1;
+  private static final int PAIRS = VENUE_SEATS / 2 - 1;
 
   private static final int MEASURED = 20_000;
   private static final long DEADLINE = 86_400_000;
@@ -35,17 +35,17 @@ public final class StateGrowthBenchmark {
 
   private StateGrowthBenchmark(int events) {
     this.events = events;
-    this.benchmarkEngine = new BenchmarkEngine(events, HOUSE);
+    this.benchmarkEngine = new BenchmarkEngine(events, VENUE_SEATS);
     benchmarkEngine.applyOrFail(new Command.SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR));
   }
 
   public static void main(String[] arguments) {
-    new StateGrowthBenchmark(1).holdsAndReleases();
+    new StateGrowthBenchmark(1).medianHoldReleaseNanos();
     System.out.println("                   heap each   hold and release   image");
     for (int times : new int[] {1, 10, 100}) {
       long before = BenchmarkEngine.usedBytes();
       StateGrowthBenchmark seats = new StateGrowthBenchmark(times);
-      seats.print("seats", times * HOUSE, before);
+      seats.print("seats", times * VENUE_SEATS, before);
     }
     for (int holds : new int[] {1_000, 10_000, 100_000}) {
       StateGrowthBenchmark shop = new StateGrowthBenchmark(100);
@@ -69,7 +69,7 @@ public final class StateGrowthBenchmark {
     long each = (BenchmarkEngine.usedBytes() - before) / number;
     System.out.printf(
         "%,9d %-10s %,6d B %,15d ns %,8d us%n",
-        number, what, each, holdsAndReleases(), benchmarkEngine.shortestImageNanos() / 1000);
+        number, what, each, medianHoldReleaseNanos(), benchmarkEngine.minSnapshotNanos() / 1000);
   }
 
   private TokenLease hold(int number, long deadline) {
@@ -94,11 +94,11 @@ public final class StateGrowthBenchmark {
   }
 
   /** Returns the median time to hold and release the last two seats of a random event. */
-  private long holdsAndReleases() {
+  private long medianHoldReleaseNanos() {
     long[] nanos = new long[MEASURED];
     for (int at = 0; at < MEASURED; at++) {
       int event = benchmarkEngine.event(random.nextInt(events));
-      List<Selection> seats = List.of(Selection.of(event, HOUSE - 2, HOUSE - 1));
+      List<Selection> seats = List.of(Selection.of(event, VENUE_SEATS - 2, VENUE_SEATS - 1));
       TokenLease lease = new TokenLease(-1L - at, BenchmarkEngine.WORKSPACE, DEADLINE, "");
       long began = System.nanoTime();
       benchmarkEngine.applyOrFail(new Command.HoldObjects(lease, seats, ChannelAccess.GENERAL));

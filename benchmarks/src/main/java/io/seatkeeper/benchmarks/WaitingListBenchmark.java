@@ -50,7 +50,7 @@ public class WaitingListBenchmark {
   public void sellOut() {
     engine = new BenchmarkEngine(1, SEATS);
     int event = engine.event(0);
-    engine.applyOrFail(new Command.SwitchBehaviour(VersionedFeature.RESALE.since()));
+    engine.applyOrFail(new Command.SwitchBehaviour(VersionedFeature.RESALE.sinceVersion()));
     for (int first = 0; first < SEATS; first += AT_ONCE) {
       Selection seats = Selection.of(event, IntStream.range(first, first + AT_ONCE).toArray());
       engine.applyOrFail(
@@ -68,7 +68,7 @@ public class WaitingListBenchmark {
   public Outcome passOfferOn() {
     long party = next++ % waiting;
     // An offer's token is kept for 30 days, which pass after 10,000 offers.
-    engine.advanceMillis(Limits.LONGEST_HOLD_MILLIS / 10_000);
+    engine.advanceMillis(Limits.MAX_HOLD_MILLIS / 10_000);
     Outcome declined =
         engine.applyOrFail(new WaitingListCommand.LeaveWaitingList(engine.event(0), party));
     if (!declined.equals(new Outcome.StatusChanged(PAIR.quantity()))) {

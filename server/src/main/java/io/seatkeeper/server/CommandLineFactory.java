@@ -36,7 +36,7 @@ public final class CommandLineFactory {
   public static CommandLine seatkeeper() {
     CommandLine commandLine = new CommandLine(new Root());
     // Shells leave the ~ of --data=~/seats as it is.
-    commandLine.registerConverter(Path.class, HomeFolder::path);
+    commandLine.registerConverter(Path.class, HomeFolder::expand);
     // Picocli gives its own strategies another place for errors when a library exchanges System.err
     // for a moment, as logging does while it starts.
     commandLine.setExecutionStrategy(parsed -> new CommandLine.RunLast().execute(parsed));
@@ -106,7 +106,8 @@ public final class CommandLineFactory {
     public String[] getVersion() {
       String version = CommandLineFactory.class.getPackage().getImplementationVersion();
       return ProgramClasspath.versionLines(
-          Objects.requireNonNullElse(version, "(not packaged)"), NodeBuildInfo.own().behaviour());
+          Objects.requireNonNullElse(version, "(not packaged)"),
+          NodeBuildInfo.current().behaviour());
     }
   }
 }

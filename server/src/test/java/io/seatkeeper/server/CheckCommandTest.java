@@ -30,7 +30,7 @@ class CheckCommandTest {
 
   @Test
   void shouldEndWellWhenTheHistoryIs() throws IOException {
-    assertThat(check(HELD + "{\"end\":true,\"lines\":2}\n")).isEqualTo(ExitCode.WELL);
+    assertThat(check(HELD + "{\"end\":true,\"lines\":2}\n")).isEqualTo(ExitCode.OK);
   }
 
   @Test

@@ -35,10 +35,10 @@ class EnterCommandTest {
 
   @Test
   void shouldFoundOnceHoweverOftenItIsGiven() throws IOException {
-    assertThat(enter("n1", "--founder n1 --shards 2")).isEqualTo(ExitCode.WELL);
+    assertThat(enter("n1", "--founder n1 --shards 2")).isEqualTo(ExitCode.OK);
     byte[] identity = identity("n1");
 
-    assertThat(enter("n1", "--founder n1 --shards 2")).isEqualTo(ExitCode.WELL);
+    assertThat(enter("n1", "--founder n1 --shards 2")).isEqualTo(ExitCode.OK);
 
     assertThat(identity("n1")).isEqualTo(identity);
   }
@@ -60,10 +60,10 @@ class EnterCommandTest {
 
   @Test
   void shouldJoinRatherThanFoundWhenTheFounderHasLostItsDirectory() throws IOException {
-    assertThat(enter("n2", "--founder n2")).isEqualTo(ExitCode.WELL);
+    assertThat(enter("n2", "--founder n2")).isEqualTo(ExitCode.OK);
     NodeConfig other = Configuration.read(yaml("n2")).node();
     try (Node node = Node.open(other, (stop, _) -> errors.append(String.valueOf(stop)))) {
-      assertThat(enter("n1", "--founder n1")).isEqualTo(ExitCode.WELL);
+      assertThat(enter("n1", "--founder n1")).isEqualTo(ExitCode.OK);
 
       assertThat(Files.readString(data("n1").resolve("node.id.new")))
           .contains(node.identity().cluster().toString());
@@ -73,8 +73,8 @@ class EnterCommandTest {
   @Test
   void shouldBootstrapWhenTheOtherSeedConfirmsThatItIsEmpty() throws IOException {
     try (ClusterSetup other = new ClusterSetup(Configuration.read(yaml("n2")).node());
-        var _ = other.emptySeeds()) {
-      assertThat(enter("n1", "--founder n1 --require-empty-seeds")).isEqualTo(ExitCode.WELL);
+        var _ = other.openEmptySeedsCheck()) {
+      assertThat(enter("n1", "--founder n1 --require-empty-seeds")).isEqualTo(ExitCode.OK);
     }
 
     assertThat(identity("n1")).isNotEmpty();
@@ -82,10 +82,10 @@ class EnterCommandTest {
 
   @Test
   void shouldJoinARunningSeedWhenEmptySeedsAreRequired() throws IOException {
-    assertThat(enter("n2", "--founder n2")).isEqualTo(ExitCode.WELL);
+    assertThat(enter("n2", "--founder n2")).isEqualTo(ExitCode.OK);
     NodeConfig other = Configuration.read(yaml("n2")).node();
     try (Node node = Node.open(other, (stop, _) -> errors.append(String.valueOf(stop)))) {
-      assertThat(enter("n1", "--founder n1 --require-empty-seeds")).isEqualTo(ExitCode.WELL);
+      assertThat(enter("n1", "--founder n1 --require-empty-seeds")).isEqualTo(ExitCode.OK);
 
       assertThat(Files.readString(data("n1").resolve("node.id.new")))
           .contains(node.identity().cluster().toString());

@@ -20,7 +20,7 @@ final class ServeCheckTest {
 
   @Test
   void shouldFindARightConfigurationRightAndChangeNothing() throws IOException {
-    assertThat(check("")).isEqualTo(ExitCode.WELL);
+    assertThat(check("")).isEqualTo(ExitCode.OK);
 
     assertThat(errors.toString()).isEmpty();
     assertThat(folder.resolve("data")).doesNotExist();

@@ -34,7 +34,7 @@ class SupervisedNodeTest {
         List.of("--data", folder.resolve("data").toString(), "--port", String.valueOf(port));
     URI url = URI.create("http://127.0.0.1:" + port);
     long second;
-    try (HttpClient client = NodeReadiness.client();
+    try (HttpClient client = NodeReadiness.newHttpClient();
         ProcessSupervisor supervisor =
             ProcessSupervisor.start(
                 "node", () -> NodeProcess.start(folder.resolve("log"), options), Backoff.NODE)) {
@@ -47,7 +47,7 @@ class SupervisedNodeTest {
 
       second = supervisor.status().pid();
       assertThat(second).isNotIn(0L, first);
-      assertThat(NodeReadiness.ask(client, url).shards())
+      assertThat(NodeReadiness.fetch(client, url).shards())
           .singleElement()
           .matches(
               replica -> replica.leader() && replica.ready() && replica.shard().equals("main"));
@@ -61,7 +61,7 @@ class SupervisedNodeTest {
         START,
         () -> {
           try {
-            return NodeReadiness.ask(client, url).ready();
+            return NodeReadiness.fetch(client, url).ready();
           } catch (InterruptedException e) {
             throw new AssertionError(e);
           }

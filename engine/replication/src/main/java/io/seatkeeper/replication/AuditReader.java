@@ -73,11 +73,11 @@ public interface AuditReader {
    * @param limit records at most, 1 to 10,000
    */
   record AuditQuery(
-      int event, Direction direction, long from, long afterIndex, About about, int limit) {
-    public static final int LARGEST_LIMIT = 10_000;
+      int event, Direction direction, long from, long afterIndex, About filter, int limit) {
+    public static final int MAX_LIMIT = 10_000;
 
     public AuditQuery {
-      if (limit < 1 || limit > LARGEST_LIMIT || from < 0 || afterIndex < 0) {
+      if (limit < 1 || limit > MAX_LIMIT || from < 0 || afterIndex < 0) {
         throw new IllegalArgumentException(
             "limit " + limit + ", from " + from + " is out of range");
       }
@@ -89,8 +89,8 @@ public interface AuditReader {
           event, Direction.OLDEST_FIRST, 0, afterIndex, new About.Everything(), limit);
     }
 
-    public AuditQuery next(AuditPage page) {
-      return new AuditQuery(event, direction, page.next(), afterIndex, about, limit);
+    public AuditQuery nextPage(AuditPage page) {
+      return new AuditQuery(event, direction, page.next(), afterIndex, filter, limit);
     }
   }
 

@@ -170,12 +170,12 @@ public record ClusterConfig(
         return port;
       }
     } catch (NumberFormatException e) {
-      throw unusable(address);
+      throw invalidAddress(address);
     }
-    throw unusable(address);
+    throw invalidAddress(address);
   }
 
-  private static IllegalArgumentException unusable(String address) {
+  private static IllegalArgumentException invalidAddress(String address) {
     return new IllegalArgumentException(
         "'" + address + "' is not a valid address. Use host:port, with a port from 1 to 65535.");
   }

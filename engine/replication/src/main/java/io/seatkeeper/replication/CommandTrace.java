@@ -14,24 +14,24 @@ public interface CommandTrace {
   CommandTrace NONE =
       new CommandTrace() {
         @Override
-        public boolean isHeard() {
+        public boolean isEnabled() {
           return false;
         }
 
         @Override
-        public void queued(String shard, Interval waited) {}
+        public void onDequeued(String shard, Interval waited) {}
 
         @Override
-        public void committed(String shard, Interval took, long index, int commands) {}
+        public void onCommitted(String shard, Interval took, long index, int commands) {}
 
         @Override
-        public void applied(String shard, Interval took, long index, int commands) {}
+        public void onApplied(String shard, Interval took, long index, int commands) {}
 
         @Override
-        public void lost(String shard, Interval took, ShardException why) {}
+        public void onCommitFailed(String shard, Interval took, ShardException why) {}
 
         @Override
-        public Hop forwarded(String shard) {
+        public Hop startForwarding(String shard) {
           return Hop.NONE;
         }
       };
@@ -44,7 +44,7 @@ public interface CommandTrace {
     Source NONE = _ -> CommandTrace.NONE;
 
     /** Returns the trace for a forwarded context. An unreadable context gives a disabled trace. */
-    CommandTrace continued(String context);
+    CommandTrace continueTrace(String context);
   }
 
   /** The span in which a command is forwarded to the leader. */
@@ -57,38 +57,38 @@ public interface CommandTrace {
           }
 
           @Override
-          public void left(String leader) {}
+          public void onSent(String leader) {}
 
           @Override
-          public void ended(boolean replied) {}
+          public void onEnded(boolean replied) {}
         };
 
     /** The context for the leader's {@link Source}; empty for none. */
     String context();
 
     /** Called with the leader's id each time the command is sent. */
-    void left(String leader);
+    void onSent(String leader);
 
-    void ended(boolean replied);
+    void onEnded(boolean replied);
   }
 
   /** If false, no times are measured. */
-  default boolean isHeard() {
+  default boolean isEnabled() {
     return true;
   }
 
   /** Records the time in this node's queue. */
-  void queued(String shard, Interval waited);
+  void onDequeued(String shard, Interval waited);
 
   /** Records the time until a majority had the entry on disk. */
-  void committed(String shard, Interval took, long index, int commands);
+  void onCommitted(String shard, Interval took, long index, int commands);
 
   /** Records the time to apply the entry here and notify all listeners. */
-  void applied(String shard, Interval took, long index, int commands);
+  void onApplied(String shard, Interval took, long index, int commands);
 
   /** Records that the entry was submitted, but its commit was not confirmed in time. */
-  void lost(String shard, Interval took, ShardException why);
+  void onCommitFailed(String shard, Interval took, ShardException why);
 
   /** Starts the span for forwarding the command to the leader. */
-  Hop forwarded(String shard);
+  Hop startForwarding(String shard);
 }

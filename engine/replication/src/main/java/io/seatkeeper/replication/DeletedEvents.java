@@ -20,17 +20,17 @@ public interface DeletedEvents {
   record Name(String workspace, String key, int number) {}
 
   /** The events that had a key, the latest first. */
-  List<Name> named(String key);
+  List<Name> findByKey(String key);
 
   /** The events of a workspace, the latest first. */
-  List<Name> of(String workspace);
+  List<Name> inWorkspace(String workspace);
 
   /** Null if nothing is stored for the event. */
-  @Nullable Name numbered(int number);
+  @Nullable Name findByNumber(int number);
 
   /** The number of parts across which the event's orders are stored, by reference. */
-  int parts(Name event);
+  int partCount(Name event);
 
   /** Reads one part, as an immutable shard that contains nothing else. */
-  ShardView read(Name event, int part);
+  ShardView readPart(Name event, int part);
 }

@@ -14,7 +14,7 @@ import java.util.Properties;
  */
 public record NodeBuildInfo(String version, int behaviour) {
   /** Stands for builds that are too old to report this. */
-  public static final NodeBuildInfo UNSAID = new NodeBuildInfo("", 0);
+  public static final NodeBuildInfo UNKNOWN = new NodeBuildInfo("", 0);
 
   private static final NodeBuildInfo OWN = read("build.properties");
 
@@ -22,12 +22,12 @@ public record NodeBuildInfo(String version, int behaviour) {
    * This program. A file {@code build.properties} that comes before its own on the class path may
    * name another version and an older behaviour, as tests of upgrades do.
    */
-  public static NodeBuildInfo own() {
+  public static NodeBuildInfo current() {
     return OWN;
   }
 
   /** Whether the build reports support for a feature version. */
-  public boolean knows(int behaviourVersion) {
+  public boolean supportsVersion(int behaviourVersion) {
     return behaviour >= behaviourVersion;
   }
 

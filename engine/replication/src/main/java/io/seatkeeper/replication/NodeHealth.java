@@ -23,7 +23,7 @@ public final class NodeHealth {
   private volatile @Nullable Stop stop;
   private volatile @Nullable Throwable brokenCause;
   private volatile boolean closing;
-  private volatile Runnable onBreak = () -> {};
+  private volatile Runnable onFailure = () -> {};
   private volatile Recorder recorder = _ -> {};
   private boolean open;
 
@@ -38,12 +38,12 @@ public final class NodeHealth {
   }
 
   /** Sets the action that runs immediately on a fatal failure. It must not block. */
-  public void onBreak(Runnable action) {
-    onBreak = action;
+  public void onFailure(Runnable action) {
+    onFailure = action;
   }
 
   /** The recorder runs before the fatal handler. */
-  public void recordsWith(Recorder itsRecorder) {
+  public void setStopRecorder(Recorder itsRecorder) {
     recorder = itsRecorder;
   }
 
@@ -52,7 +52,7 @@ public final class NodeHealth {
    *
    * @throws NodeStartException when the node has already failed
    */
-  public synchronized void opened() {
+  public synchronized void markOpen() {
     throwIfBroken();
     open = true;
   }
@@ -61,7 +61,7 @@ public final class NodeHealth {
   public void throwIfBroken() {
     Stop broken = stop;
     if (broken != null) {
-      throw NodeStartException.broken(broken.reason(), broken.line(), brokenCause);
+      throw NodeStartException.fatalFailure(broken.reason(), broken.line(), brokenCause);
     }
   }
 
@@ -70,12 +70,12 @@ public final class NodeHealth {
   }
 
   /** The fatal failure; empty while the node is healthy. */
-  public Optional<Stop> stop() {
+  public Optional<Stop> fatalStop() {
     return Optional.ofNullable(stop);
   }
 
   /** From now on, a log that closes is no failure. */
-  public void closing() {
+  public void markClosing() {
     closing = true;
   }
 
@@ -84,7 +84,7 @@ public final class NodeHealth {
   }
 
   /** Reports a fatal failure; only the first one counts. */
-  public void breaks(StopReason reason, String line, @Nullable Throwable cause) {
+  public void failNode(StopReason reason, String line, @Nullable Throwable cause) {
     Stop broken = new Stop(reason, line.replace('\n', ' '));
     synchronized (this) {
       if (stop != null) {
@@ -92,17 +92,17 @@ public final class NodeHealth {
       }
       brokenCause = cause;
       stop = broken;
-      onBreak.run();
+      onFailure.run();
       if (!open) {
         return;
       }
     }
-    record(broken, cause);
+    saveStopReason(broken, cause);
     fatalHandler.broken(broken, cause);
   }
 
   /** Logs and saves the reason on another thread, because either may block on a hung disk. */
-  private void record(Stop broken, @Nullable Throwable cause) {
+  private void saveStopReason(Stop broken, @Nullable Throwable cause) {
     Thread writer =
         Thread.ofPlatform()
             .name("stop-recorder")
@@ -132,12 +132,12 @@ public final class NodeHealth {
 
   /** The root cause's message, which has the operating system's error. */
   public static String rootMessage(Throwable failure) {
-    Throwable root = root(failure);
+    Throwable root = rootCause(failure);
     String message = root.getMessage();
     return message == null ? root.getClass().getSimpleName() : message;
   }
 
-  public static Throwable root(Throwable failure) {
+  public static Throwable rootCause(Throwable failure) {
     Throwable root = failure;
     while (root.getCause() != null) {
       root = root.getCause();

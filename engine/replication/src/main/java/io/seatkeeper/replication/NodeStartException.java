@@ -11,7 +11,7 @@ public final class NodeStartException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final StopReason reason;
-  private final boolean hopeless;
+  private final boolean permanent;
 
   public NodeStartException(String message) {
     this(message, null, StopReason.DISK, false);
@@ -22,19 +22,20 @@ public final class NodeStartException extends RuntimeException {
   }
 
   private NodeStartException(
-      String message, @Nullable Throwable cause, StopReason reason, boolean hopeless) {
+      String message, @Nullable Throwable cause, StopReason reason, boolean permanent) {
     super(message, cause);
     this.reason = reason;
-    this.hopeless = hopeless;
+    this.permanent = permanent;
   }
 
   /** A fatal failure during startup. */
-  static NodeStartException broken(StopReason reason, String message, @Nullable Throwable cause) {
+  static NodeStartException fatalFailure(
+      StopReason reason, String message, @Nullable Throwable cause) {
     return new NodeStartException(message, cause, reason, false);
   }
 
   /** A failure that recurs at every start until an operator intervenes. */
-  public static NodeStartException hopeless(StopReason reason, String message) {
+  public static NodeStartException permanent(StopReason reason, String message) {
     return new NodeStartException(message, null, reason, true);
   }
 
@@ -43,7 +44,7 @@ public final class NodeStartException extends RuntimeException {
   }
 
   /** Whether a restart is pointless until an operator intervenes. */
-  public boolean isHopeless() {
-    return hopeless;
+  public boolean isPermanent() {
+    return permanent;
   }
 }

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  * node can report this for every log, from the last status it received.
  *
  * @param shard the log's name
- * @param led whether this node leads the log or hears who does; otherwise the members are those
- *     that this node knew last
+ * @param hasLeader whether this node leads the log or hears who does; otherwise the members are
+ *     those that this node knew last
  * @param voters who has a vote, by name
  * @param followers who follows without one, by name
  * @param voteAwaited a sentence about the vote that this node should have here and has not yet; it
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record QuorumStatus(
     String shard,
-    boolean led,
+    boolean hasLeader,
     List<Member> voters,
     List<Member> followers,
     @Nullable String voteAwaited) {
@@ -36,25 +36,25 @@ public record QuorumStatus(
    * @param name empty if not known yet
    * @param id its id: a node that lost its data directory comes back with another one
    * @param address where its peers reach it, or reached it last
-   * @param heard whether it is this node, or has responded within the last few seconds
+   * @param reachable whether it is this node, or has responded within the last few seconds
    */
-  public record Member(String name, String id, String address, boolean heard) {
-    public String called() {
+  public record Member(String name, String id, String address, boolean reachable) {
+    public String displayName() {
       return name.isEmpty() ? id + " at " + address : name;
     }
   }
 
   /** The unreachable voters. */
-  public List<Member> missing() {
-    return voters.stream().filter(voter -> !voter.heard()).toList();
+  public List<Member> missingVoters() {
+    return voters.stream().filter(voter -> !voter.reachable()).toList();
   }
 
   /**
    * The number of further voter failures that the log survives; 0 if the next one stops sales, or
    * they have stopped already.
    */
-  public int lossesLeft() {
+  public int tolerableFailures() {
     int majority = voters.size() / 2 + 1;
-    return Math.max(0, voters.size() - missing().size() - majority);
+    return Math.max(0, voters.size() - missingVoters().size() - majority);
   }
 }

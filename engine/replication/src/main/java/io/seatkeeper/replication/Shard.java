@@ -24,7 +24,7 @@ public interface Shard {
   long logMillis();
 
   /** Like {@link #logMillis}, but errs low on a follower. */
-  default long leastLogMillis() {
+  default long minLogMillis() {
     return logMillis();
   }
 
@@ -61,14 +61,14 @@ public interface Shard {
   /**
    * Submits a request, and completes the future on an executor.
    *
-   * @param home must accept tasks without blocking and run them soon; null for a thread of the
+   * @param executor must accept tasks without blocking and run them soon; null for a thread of the
    *     shard. A reply from another node may still complete on another thread
    */
   CompletableFuture<Reply> submit(
       Request request,
       CommandTrace trace,
       CancellationCheck cancellationCheck,
-      @Nullable Executor home);
+      @Nullable Executor executor);
 
   /**
    * Reads the state under the shard's lock, between two log entries. Keep it short: copy what is
@@ -116,7 +116,7 @@ public interface Shard {
   Subscription subscribe(ChangeListener listener);
 
   /** Replaces the observer of timings. */
-  void observe(ShardObserver observer);
+  void setObserver(ShardObserver observer);
 
   default boolean isLedHere() {
     return status().leader();
@@ -155,7 +155,7 @@ public interface Shard {
    * Checks a change of an event's description against this node's state. Returns the rejection, or
    * null. May block.
    */
-  default @Nullable Refused whyRefused(Command command) {
+  default @Nullable Refused findRejection(Command command) {
     return null;
   }
 

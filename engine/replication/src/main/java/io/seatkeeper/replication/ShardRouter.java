@@ -43,7 +43,7 @@ public final class ShardRouter {
   }
 
   /** The shards that keep events. Each keeps its position for ever. */
-  public List<Shard> ofEvents() {
+  public List<Shard> eventShards() {
     List<Shard> all = shards;
     return all.subList(firstOfEvents, all.size());
   }
@@ -63,7 +63,7 @@ public final class ShardRouter {
   /** Opens a resource for every shard of events, present and future. */
   public synchronized <T> PerShard<T> attach(Function<Shard, T> open, Consumer<T> close) {
     PerShard<T> resources = new PerShard<>(open, close);
-    ofEvents().forEach(resources.observer);
+    eventShards().forEach(resources.observer);
     observers.add(resources.observer);
     return resources;
   }
@@ -101,19 +101,19 @@ public final class ShardRouter {
    * The shard that has an event, as far as this node knows; the active one where a move has left it
    * on two. Null when none has it.
    */
-  public @Nullable Shard having(String event) {
-    return having(view -> view.eventByKey(event));
+  public @Nullable Shard shardWithEvent(String event) {
+    return shardWithEvent(view -> view.eventByKey(event));
   }
 
   /** The same by the event's number, which also finds a deleted event. */
-  public @Nullable Shard having(int event) {
-    return having(view -> view.event(event));
+  public @Nullable Shard shardWithEvent(int event) {
+    return shardWithEvent(view -> view.event(event));
   }
 
-  private @Nullable Shard having(Function<ShardView, @Nullable EventView> event) {
+  private @Nullable Shard shardWithEvent(Function<ShardView, @Nullable EventView> event) {
     Shard having = null;
-    for (Shard shard : ofEvents()) {
-      GroupState state = shard.read(view -> stateOf(view, event.apply(view)));
+    for (Shard shard : eventShards()) {
+      GroupState state = shard.read(view -> groupStateOf(view, event.apply(view)));
       if (state == GroupState.ACTIVE) {
         return shard;
       }
@@ -123,21 +123,21 @@ public final class ShardRouter {
   }
 
   /** The shards that have an event, as far as this node knows: two during a move. */
-  public List<Shard> allHaving(String event) {
-    return ofEvents().stream()
-        .filter(shard -> shard.read(view -> stateOf(view, view.eventByKey(event)) != null))
+  public List<Shard> shardsWithEvent(String event) {
+    return eventShards().stream()
+        .filter(shard -> shard.read(view -> groupStateOf(view, view.eventByKey(event)) != null))
         .toList();
   }
 
   /** The groups of which a shard has only an outdated copy, which a move leaves for a moment. */
   public Set<String> groupsThatLeft(Shard shard) {
     return shard.read(ShardView::groups).stream()
-        .filter(this::hasArrived)
+        .filter(this::isActiveOnTarget)
         .map(PlacementGroupView::group)
         .collect(Collectors.toSet());
   }
 
-  private boolean hasArrived(PlacementGroupView frozen) {
+  private boolean isActiveOnTarget(PlacementGroupView frozen) {
     String target = frozen.toShard();
     Shard to = frozen.state() == GroupState.FROZEN && target != null ? named(target) : null;
     return to != null
@@ -150,10 +150,10 @@ public final class ShardRouter {
 
   /** Whether an event is on a shard and not frozen for a move. */
   public static boolean isActiveOn(Shard shard, String event) {
-    return shard.read(view -> stateOf(view, view.eventByKey(event)) == GroupState.ACTIVE);
+    return shard.read(view -> groupStateOf(view, view.eventByKey(event)) == GroupState.ACTIVE);
   }
 
-  private static @Nullable GroupState stateOf(ShardView view, @Nullable EventView event) {
+  private static @Nullable GroupState groupStateOf(ShardView view, @Nullable EventView event) {
     return event == null ? null : view.group(event.group()).state();
   }
 

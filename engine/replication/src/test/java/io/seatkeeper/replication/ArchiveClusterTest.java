@@ -169,7 +169,7 @@ final class ArchiveClusterTest {
     try (Cluster cluster = Cluster.stableOfSeats(root.resolve("old"), 1, 1_000)) {
       show = ArchivedShow.sell(cluster.node(0), 3);
       assertThat(cluster.node(0).shard().archive(ArchivedShow.GROUP)).isTrue();
-      Nodes.await("somebody leads the people log", cluster.node(0).people()::isLeader);
+      Nodes.await("somebody leads the people log", cluster.node(0).personalData()::isLeader);
       try (ClusterSetup setup = new ClusterSetup(cluster.config(0))) {
         setup.backup(backup);
       }

@@ -204,7 +204,7 @@ final class ArchiveNodeTest {
           .failsWithin(Duration.ofSeconds(Nodes.SECONDS))
           .withThrowableThat()
           .withRootCauseInstanceOf(ShardOverloadedException.class);
-      assertThat(Nodes.submit(node, booking.by("box-office")).outcome())
+      assertThat(Nodes.submit(node, booking.withCaller("box-office")).outcome())
           .isEqualTo(new Outcome.ObjectsBooked("late", 1));
       show.assertReadable(node);
     }

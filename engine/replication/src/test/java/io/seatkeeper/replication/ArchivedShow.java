@@ -69,11 +69,12 @@ record ArchivedShow(int event, List<OrderView> orders) {
 
   /** The first of the two steps. */
   static Drop prepare(Node node) throws InterruptedException {
-    return Objects.requireNonNull(node.replica("main").shard().archives().writer().prepare(GROUP));
+    return Objects.requireNonNull(
+        node.replica("main").shard().archives().writer().writeOnMajority(GROUP));
   }
 
   static boolean isArchived(Node node) {
-    return node.shard().read(view -> view.archived().events() == 1 && view.orderCount() == 0);
+    return node.shard().read(view -> view.archiveTotals().events() == 1 && view.orderCount() == 0);
   }
 
   static List<Path> files(Path directory) {

@@ -290,7 +290,7 @@ public final class Cluster implements AutoCloseable {
   /** Ends a node's logs at once: nothing is handed over, no snapshot or marker is written. */
   public void crash(int node) {
     killed.add(node);
-    for (ReplicaStatus log : node(node).replicas()) {
+    for (ReplicaStatus log : node(node).replicaStatuses()) {
       try {
         node(node).member(log.shard()).division().close();
       } catch (IOException e) {

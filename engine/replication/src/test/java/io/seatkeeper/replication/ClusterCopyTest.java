@@ -125,7 +125,7 @@ final class ClusterCopyTest {
       assertThatExceptionOfType(NodeStartException.class)
           .isThrownBy(() -> cluster.start(1))
           .withMessageContaining("was superseded")
-          .matches(NodeStartException::isHopeless);
+          .matches(NodeStartException::isPermanent);
     }
   }
 

@@ -37,7 +37,7 @@ final class ClusterTimeJumpTest {
       int event = Hall.putOnSale(leader, 8);
       TimeJumps.hold(cluster.node(cluster.aFollowingVoter("main")), event, 0);
       cluster.last("main");
-      long term = leader.replicas().getFirst().term();
+      long term = leader.replicaStatuses().getFirst().term();
       Set<String> voters = Cluster.voters(leader, "main");
 
       for (int step = 0; step < steps; step++) {
@@ -59,7 +59,7 @@ final class ClusterTimeJumpTest {
       }
       cluster.settled("main", ShardView::stateHash);
       assertThat(leader.shard().status().leader()).isTrue();
-      assertThat(leader.replicas().getFirst().term()).isEqualTo(term);
+      assertThat(leader.replicaStatuses().getFirst().term()).isEqualTo(term);
       assertThat(Cluster.voters(leader, "main")).hasSize(3).isEqualTo(voters);
       assertThat(cluster.broken()).isEmpty();
     }

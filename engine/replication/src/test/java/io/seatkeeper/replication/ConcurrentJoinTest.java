@@ -56,8 +56,8 @@ final class ConcurrentJoinTest {
       Nodes.await(
           "it is missed",
           () ->
-              cluster.node(0).votes().getFirst().followers().stream()
-                  .noneMatch(QuorumStatus.Member::heard));
+              cluster.node(0).quorumStatuses().getFirst().followers().stream()
+                  .noneMatch(QuorumStatus.Member::reachable));
       Nodes.sell(cluster.join(2).shard(), "meanwhile");
 
       Nodes.get(CompletableFuture.supplyAsync(() -> cluster.start(1), Thread::startVirtualThread));
@@ -77,7 +77,7 @@ final class ConcurrentJoinTest {
               .text(follower.identity().cluster().toString())
               .text(new UUID(1, 1).toString())
               .text(address(cluster, 2))
-              .yes(false)
+              .bool(false)
               .toBytes();
 
       CompletableFuture<byte[]> admission =

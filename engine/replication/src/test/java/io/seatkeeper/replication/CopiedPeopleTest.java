@@ -41,7 +41,7 @@ final class CopiedPeopleTest {
       Node node = cluster.found();
       Hall.putOnSale(node, 2);
       Nodes.submit(node, Request.unkeyed(new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR)));
-      Nodes.await("people are kept", node.people()::isOpen);
+      Nodes.await("people are kept", node.personalData()::isOpen);
       try (ContinuousBackup backup =
           ContinuousBackup.start(
               node, new BackupSettings(folder, 50, BackupSettings.KEEP_MILLIS), "n1")) {
@@ -51,24 +51,24 @@ final class CopiedPeopleTest {
 
         change(
             node,
-            PersonalDataChange.forget("arena", "order", "K7", PersonalDataChange.ANY_REVISION));
+            PersonalDataChange.erase("arena", "order", "K7", PersonalDataChange.ANY_REVISION));
 
         Nodes.await("nothing of Ada is left", () -> !has(folder, ADA));
-        assertThat(backup.fault()).isEmpty();
+        assertThat(backup.lastError()).isEmpty();
       }
       assertThat(has(folder, BOB)).isTrue();
     }
 
     PointInTimeRestore.restore(RestorePoint.find(folder, moment), root.resolve("back"));
     try (Node back = Node.open(NodeConfig.in(root.resolve("back")), (_, _) -> {})) {
-      Nodes.await("people are kept", back.people()::isOpen);
+      Nodes.await("people are kept", back.personalData()::isOpen);
       assertThat(isKept(back, "K7")).isFalse();
       assertThat(isKept(back, "K8")).isTrue();
     }
   }
 
   private static boolean isKept(Node node, String key) {
-    return node.people().read(view -> view.record("arena", "order", key) != null);
+    return node.personalData().read(view -> view.record("arena", "order", key) != null);
   }
 
   private static PersonalDataChange keep(String key, String text) {
@@ -82,7 +82,7 @@ final class CopiedPeopleTest {
   }
 
   private static void change(Node node, PersonalDataChange... changes) {
-    Nodes.get(node.people().change(List.of(changes)));
+    Nodes.get(node.personalData().submitChanges(List.of(changes)));
   }
 
   /** Whether any file has a text; one character a byte, since the search is for bytes. */

@@ -211,7 +211,7 @@ class DataDirectoryTest {
       })
   void shouldBeginAnewWhereItsFoundingWasCutShort(String leftover) throws IOException {
     Path whole = temporary.resolve("whole");
-    DataDirectory.found(whole, NodeIdentity.founder(2));
+    DataDirectory.initialise(whole, NodeIdentity.founder(2));
     Path cut = Files.createDirectory(temporary.resolve("cut"));
     for (String file : leftover.isEmpty() ? List.<String>of() : List.of(leftover.split(" "))) {
       String like = file.startsWith("node.id") ? "node.id.new" : file.replace(".tmp", "");
@@ -224,13 +224,13 @@ class DataDirectoryTest {
         .withMessageContaining("seatkeeper admin init");
     NodeIdentity identity = NodeIdentity.founder(2);
 
-    DataDirectory.found(cut, identity);
+    DataDirectory.initialise(cut, identity);
 
     try (DataDirectory opened = DataDirectory.openMember(cut)) {
       assertThat(opened.identity()).isEqualTo(identity);
     }
     assertThatExceptionOfType(StorageException.class)
-        .isThrownBy(() -> DataDirectory.found(cut, NodeIdentity.founder(2)))
+        .isThrownBy(() -> DataDirectory.initialise(cut, NodeIdentity.founder(2)))
         .withMessageContaining("already belongs to a node. Start it with 'seatkeeper serve'");
   }
 
@@ -241,7 +241,7 @@ class DataDirectoryTest {
     assertThatExceptionOfType(StorageException.class)
         .isThrownBy(
             () ->
-                DataDirectory.found(
+                DataDirectory.initialise(
                     cut,
                     NodeIdentity.restored(2, UUID.randomUUID()),
                     half -> {
@@ -255,7 +255,7 @@ class DataDirectoryTest {
         .isThrownBy(() -> DataDirectory.openMember(cut))
         .withMessageContaining("is incomplete");
 
-    DataDirectory.found(
+    DataDirectory.initialise(
         cut,
         identity,
         again -> {

@@ -62,7 +62,7 @@ final class DeletedEventsTest {
       assertKept(cluster.node(0), event);
       cluster.stop(0);
       assertKept(cluster.start(0), event);
-      Nodes.await("somebody leads the people log", cluster.node(0).people()::isLeader);
+      Nodes.await("somebody leads the people log", cluster.node(0).personalData()::isLeader);
       try (ClusterSetup setup = new ClusterSetup(cluster.config(0))) {
         setup.backup(backup);
       }
@@ -105,10 +105,10 @@ final class DeletedEventsTest {
     Name name = new Name("arena", "show", event);
     DeletedEvents deleted = node.shard().deletedEvents();
     assertThat(node.shard().<Integer>read(ShardView::orderCount)).isZero();
-    assertThat(deleted.named("show")).containsExactly(name);
-    assertThat(deleted.numbered(event)).isEqualTo(name);
-    assertThat(deleted.parts(name)).isEqualTo(1);
-    assertThat(deleted.read(name, 0).orders(event))
+    assertThat(deleted.findByKey("show")).containsExactly(name);
+    assertThat(deleted.findByNumber(event)).isEqualTo(name);
+    assertThat(deleted.partCount(name)).isEqualTo(1);
+    assertThat(deleted.readPart(name, 0).orders(event))
         .extracting(OrderView::reference, OrderView::state, OrderView::total)
         .containsExactly(tuple("o1", OrderState.CAPTURED, 5150L));
   }

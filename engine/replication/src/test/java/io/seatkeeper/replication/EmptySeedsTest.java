@@ -34,8 +34,8 @@ class EmptySeedsTest {
     founder = new ClusterSetup(cluster.config(0));
     second = new ClusterSetup(cluster.config(1));
     third = new ClusterSetup(cluster.config(2));
-    ofFounder = founder.emptySeeds();
-    ofSecond = second.emptySeeds();
+    ofFounder = founder.openEmptySeedsCheck();
+    ofSecond = second.openEmptySeedsCheck();
   }
 
   @AfterEach
@@ -52,7 +52,7 @@ class EmptySeedsTest {
   void shouldConfirmAllSeedsOnceTheLastOneStarts() throws IOException {
     assertThat(ofFounder.unconfirmed()).containsExactly(thirdSeed().address());
 
-    try (var _ = third.emptySeeds()) {
+    try (var _ = third.openEmptySeedsCheck()) {
       assertThat(ofFounder.unconfirmed()).isEmpty();
     }
   }
@@ -74,7 +74,7 @@ class EmptySeedsTest {
 
   @Test
   void shouldNotRememberAnEarlierConfirmation() throws IOException {
-    try (var _ = third.emptySeeds()) {
+    try (var _ = third.openEmptySeedsCheck()) {
       assertThat(ofFounder.unconfirmed()).isEmpty();
     }
 
@@ -83,7 +83,9 @@ class EmptySeedsTest {
 
   @Test
   void shouldFailWhenThePeerPortIsInUse() {
-    assertThatIOException().isThrownBy(founder::emptySeeds).withMessageContaining("Cannot listen");
+    assertThatIOException()
+        .isThrownBy(founder::openEmptySeedsCheck)
+        .withMessageContaining("Cannot listen");
   }
 
   private ClusterConfig thirdSeed() {

@@ -75,7 +75,7 @@ final class FollowingBackupTest {
         hashes.put(
             node.shard().read(ShardView::wallMillis), node.shard().read(ShardView::contentHash));
       }
-      assertThat(backup.fault()).isEmpty();
+      assertThat(backup.lastError()).isEmpty();
     }
 
     List<Long> moments = new ArrayList<>(hashes.keySet());
@@ -98,7 +98,7 @@ final class FollowingBackupTest {
       int event = Hall.putOnSale(node, SEATS);
       Nodes.await("it has copied", () -> backup.copiedWallMillis() > 0);
       Files.move(folder, away);
-      Nodes.await("it says so", () -> backup.fault().contains("does not exist"));
+      Nodes.await("it says so", () -> backup.lastError().contains("does not exist"));
       book(node, event, 1);
       moment = node.shard().read(ShardView::wallMillis);
       hash = node.shard().read(ShardView::contentHash);
@@ -109,7 +109,7 @@ final class FollowingBackupTest {
 
       Files.move(away, folder);
 
-      Nodes.await("it goes on", () -> backup.fault().isEmpty());
+      Nodes.await("it goes on", () -> backup.lastError().isEmpty());
     }
 
     assertThat(contentAt(moment, "back")).isEqualTo(hash);
@@ -120,10 +120,11 @@ final class FollowingBackupTest {
     try (Node node = open("sells");
         ContinuousBackup backup = follow(node)) {
       for (int time = 0; time < 20; time++) {
-        Nodes.await("it copies", () -> backup.fault().isEmpty() && backup.copiedWallMillis() > 0);
+        Nodes.await(
+            "it copies", () -> backup.lastError().isEmpty() && backup.copiedWallMillis() > 0);
         Path away = root.resolve("away" + time);
         Files.move(folder, away);
-        Nodes.await("it says so", () -> backup.fault().contains("does not exist"));
+        Nodes.await("it says so", () -> backup.lastError().contains("does not exist"));
         Files.move(away, folder);
       }
     }
@@ -216,7 +217,7 @@ final class FollowingBackupTest {
           "it says so",
           () -> {
             book(node, event, 1);
-            return backup.fault().contains("No space left");
+            return backup.lastError().contains("No space left");
           });
       book(node, event, 2);
       long hash = node.shard().read(ShardView::contentHash);
@@ -278,7 +279,7 @@ final class FollowingBackupTest {
 
       Nodes.await("the first state is gone", () -> !Files.exists(first));
 
-      assertThat(backup.fault()).isEmpty();
+      assertThat(backup.lastError()).isEmpty();
     }
     try (Node node = open("sells")) {
       assertThat(contentAt(null, "back"))
@@ -297,7 +298,7 @@ final class FollowingBackupTest {
 
       try (ContinuousBackup backup = follow(node)) {
         Nodes.await("the older one is gone", () -> !Files.exists(gone));
-        assertThat(backup.fault()).isEmpty();
+        assertThat(backup.lastError()).isEmpty();
       }
 
       assertThat(away.resolve("main")).exists();

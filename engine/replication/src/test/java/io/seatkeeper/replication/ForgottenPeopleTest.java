@@ -73,10 +73,10 @@ final class ForgottenPeopleTest {
       cluster.kill(other);
 
       Node back = cluster.start(away);
-      Nodes.await("the node answers", back.people()::isOpen);
+      Nodes.await("the node answers", back.personalData()::isOpen);
       assertThat(filesWith(away, ADA)).as("before it answers").isEmpty();
       cluster.start(other);
-      Nodes.await("the killed node answers", cluster.node(other).people()::isOpen);
+      Nodes.await("the killed node answers", cluster.node(other).personalData()::isOpen);
       assertThat(filesWith(other, ADA)).isEmpty();
       assertThat(filesWith(away, BOB)).isNotEmpty();
       assertThat(cluster.broken()).isEmpty();
@@ -105,11 +105,11 @@ final class ForgottenPeopleTest {
       long index = back.shard(PEOPLE).status().index();
       Nodes.await(
           "it has looked at its disk again",
-          () -> back.people().isOpen() || back.shard(PEOPLE).status().index() > index + 1);
-      assertThat(back.people().isOpen()).isFalse();
+          () -> back.personalData().isOpen() || back.shard(PEOPLE).status().index() > index + 1);
+      assertThat(back.personalData().isOpen()).isFalse();
       late.close();
 
-      Nodes.await("the node answers", back.people()::isOpen);
+      Nodes.await("the node answers", back.personalData()::isOpen);
       assertThat(filesWith(0, ADA)).isEmpty();
       assertThat(filesWith(0, BOB)).isNotEmpty();
       assertThat(cluster.broken()).isEmpty();
@@ -130,7 +130,7 @@ final class ForgottenPeopleTest {
 
       Node anew = cluster.start(copied);
 
-      Nodes.await("the new node answers", anew.people()::isOpen);
+      Nodes.await("the new node answers", anew.personalData()::isOpen);
       assertThat(directory.resolve("set-aside")).isNotEmptyDirectory();
       assertThat(filesWith(copied, ADA))
           .isNotEmpty()
@@ -149,7 +149,7 @@ final class ForgottenPeopleTest {
     Hall.putOnSale(node, 2);
     Nodes.submit(node, Request.unkeyed(new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR)));
     for (int each = 0; each < nodes; each++) {
-      Nodes.await("people are kept", cluster.node(each).people()::isOpen);
+      Nodes.await("people are kept", cluster.node(each).personalData()::isOpen);
     }
   }
 
@@ -158,17 +158,16 @@ final class ForgottenPeopleTest {
   }
 
   private static void forgetAda(Node node) {
-    change(
-        node, PersonalDataChange.forget("arena", "order", "K7", PersonalDataChange.ANY_REVISION));
+    change(node, PersonalDataChange.erase("arena", "order", "K7", PersonalDataChange.ANY_REVISION));
   }
 
   /** Otherwise the next cleaning may still be one for what came before. */
   private static void awaitWordOfAll(Node node) {
-    Nodes.await("all disks are to be cleaned", () -> Forgetting.isToldOfAll(node.people()));
+    Nodes.await("all disks are to be cleaned", () -> Forgetting.isToldOfAll(node.personalData()));
   }
 
   private static void change(Node node, PersonalDataChange... changes) {
-    assertThat(Nodes.get(node.people().change(List.of(changes))).outcome())
+    assertThat(Nodes.get(node.personalData().submitChanges(List.of(changes))).outcome())
         .isInstanceOf(PaperStored.class);
   }
 

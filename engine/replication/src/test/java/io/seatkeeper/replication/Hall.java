@@ -60,7 +60,7 @@ final class Hall {
           new VenueObject(
               "A-" + seat, ObjectKind.SEAT, category, section, seat * 10, 0, seat, false, 1));
     }
-    builder.run(row);
+    builder.addRun(row);
     return builder.build();
   }
 }

@@ -34,7 +34,7 @@ class LastStopTest {
   void shouldKnowNoLastStopAtTheFirstStart() {
     try (Node node = open()) {
       assertThat(node.lastStop()).isEmpty();
-      assertThat(node.stop()).isEmpty();
+      assertThat(node.fatalStop()).isEmpty();
     }
   }
 
@@ -70,7 +70,7 @@ class LastStopTest {
       var _ = node.shard().submit(book("wait"));
       Nodes.await("the node breaks", () -> !stops.isEmpty());
 
-      assertThat(node.stop()).map(Stop::reason).contains(StopReason.STUCK);
+      assertThat(node.fatalStop()).map(Stop::reason).contains(StopReason.STUCK);
       assertThat(stops)
           .singleElement()
           .extracting(Stop::line)
@@ -96,7 +96,7 @@ class LastStopTest {
     for (int start = 0; start < 2; start++) {
       assertThatExceptionOfType(NodeStartException.class)
           .isThrownBy(this::open)
-          .satisfies(e -> assertThat(e.isHopeless()).isTrue())
+          .satisfies(e -> assertThat(e.isPermanent()).isTrue())
           .satisfies(e -> assertThat(e.reason()).isEqualTo(StopReason.HASH_MISMATCH))
           .withMessageContaining("the ledgers differ after 1");
     }

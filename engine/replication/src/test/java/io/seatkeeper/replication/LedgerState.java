@@ -195,7 +195,7 @@ public final class LedgerState implements ReplicatedState {
   }
 
   @Override
-  public FrameWriter capture() {
+  public FrameWriter captureSnapshot() {
     TreeMap<String, Long> orderCopy = new TreeMap<>(orders);
     TreeMap<Integer, Long> versionCopy = new TreeMap<>(versions);
     byte[] head =

@@ -91,7 +91,7 @@ record LedgerView(LedgerState state) implements ShardView {
   }
 
   @Override
-  public EventRevenueView money(int event) {
+  public EventRevenueView revenue(int event) {
     return EventRevenueView.NONE;
   }
 
@@ -106,12 +106,12 @@ record LedgerView(LedgerState state) implements ShardView {
   }
 
   @Override
-  public @Nullable StoredDocument paper(String workspace, String name) {
+  public @Nullable StoredDocument document(String workspace, String name) {
     return null;
   }
 
   @Override
-  public List<StoredDocument> papers(String workspace, String beginning) {
+  public List<StoredDocument> documents(String workspace, String beginning) {
     return List.of();
   }
 
@@ -176,7 +176,7 @@ record LedgerView(LedgerState state) implements ShardView {
   }
 
   @Override
-  public int choosing(int event) {
+  public int activeBuyers(int event) {
     return 0;
   }
 
@@ -206,7 +206,7 @@ record LedgerView(LedgerState state) implements ShardView {
   }
 
   @Override
-  public int firmRequestCount() {
+  public int pinnedRequestCount() {
     return 0;
   }
 

@@ -29,7 +29,7 @@ final class LogTimeTest {
       for (int look = 0; look < LOOKS || leads.logMillis() - begin < 2_000; look++) {
         long atLeader = leads.logMillis();
         assertThat(follows.logMillis()).isGreaterThanOrEqualTo(atLeader);
-        long atLeast = follows.leastLogMillis();
+        long atLeast = follows.minLogMillis();
         assertThat(atLeast).isLessThanOrEqualTo(leads.logMillis());
       }
     }
@@ -45,7 +45,8 @@ final class LogTimeTest {
       Shard leads = cluster.node(after).shard();
       CompletableFuture<Void> transfer =
           CompletableFuture.runAsync(
-              () -> setup.transfer("main", "n" + (after + 1)), Thread::startVirtualThread);
+              () -> setup.transferLeadership("main", "n" + (after + 1)),
+              Thread::startVirtualThread);
 
       int looks = 0;
       while (!transfer.isDone() || looks < LOOKS) {

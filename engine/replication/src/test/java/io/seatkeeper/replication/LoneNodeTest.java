@@ -39,7 +39,9 @@ final class LoneNodeTest {
     long content;
     try (Node alone = Node.open(alone(cluster.config(0)), (_, _) -> {})) {
       event = Hall.putOnSale(alone, SEATS);
-      Nodes.submit(alone, Request.unkeyed(new SwitchBehaviour(VersionedFeature.PEOPLE.since())));
+      Nodes.submit(
+          alone,
+          Request.unkeyed(new SwitchBehaviour(VersionedFeature.PERSONAL_DATA.sinceVersion())));
       People.keep(alone, "Ada");
       Sale.sell(alone, event, 0, 10);
       content = alone.shard().read(ShardView::contentHash);

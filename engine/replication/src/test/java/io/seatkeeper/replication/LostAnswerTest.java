@@ -119,7 +119,7 @@ final class LostAnswerTest {
 
   private void replaceConnections() throws IOException {
     for (RaftPeer peer : leader.member("main").members().getCurrentPeers(RaftPeerRole.FOLLOWER)) {
-      Transports.peersOf(division(leader).getRaftServer()).hangUpOnEntries(peer.getAddress(), 0);
+      Transports.peersOf(division(leader).getRaftServer()).closeSilentLogLane(peer.getAddress(), 0);
     }
   }
 

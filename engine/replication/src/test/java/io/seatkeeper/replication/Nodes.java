@@ -133,7 +133,7 @@ public final class Nodes {
       get(shard.submit(Cluster.book(order)));
       return true;
     } catch (AssertionError e) {
-      if (NodeHealth.root(e) instanceof ShardUnavailableException) {
+      if (NodeHealth.rootCause(e) instanceof ShardUnavailableException) {
         return false;
       }
       throw e;
@@ -145,8 +145,12 @@ public final class Nodes {
     await(
         "one more can be lost: " + what,
         () ->
-            node.votes().stream()
-                .allMatch(log -> log.led() && log.voteAwaited() == null && log.lossesLeft() == 1));
+            node.quorumStatuses().stream()
+                .allMatch(
+                    log ->
+                        log.hasLeader()
+                            && log.voteAwaited() == null
+                            && log.tolerableFailures() == 1));
   }
 
   /** Copies a data directory as a crash would leave it. A node that runs may rename files in it. */

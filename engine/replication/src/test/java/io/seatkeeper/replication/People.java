@@ -13,7 +13,7 @@ final class People {
 
   /** Keeps a name, once the node takes it. */
   static void keep(Node node, String name) {
-    Nodes.await("people are kept", node.people()::isOpen);
+    Nodes.await("people are kept", node.personalData()::isOpen);
     PersonalDataChange change =
         PersonalDataChange.store(
             "arena",
@@ -22,15 +22,16 @@ final class People {
             PersonalDataChange.ANY_REVISION,
             Long.MAX_VALUE,
             name.getBytes(UTF_8));
-    Nodes.get(node.people().change(List.of(change)));
+    Nodes.get(node.personalData().submitChanges(List.of(change)));
   }
 
   /** The name that a node shows; empty for none, or while it says nothing about people. */
   static String kept(Node node) {
-    if (!node.people().isOpen()) {
+    if (!node.personalData().isOpen()) {
       return "";
     }
-    PersonalDataRecord record = node.people().read(view -> view.record("arena", "order", "K7"));
+    PersonalDataRecord record =
+        node.personalData().read(view -> view.record("arena", "order", "K7"));
     return record == null ? "" : new String(record.bytes().toArray(), UTF_8);
   }
 }

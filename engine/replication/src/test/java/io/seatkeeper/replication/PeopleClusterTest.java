@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Order(1)
 @Tag("integration")
 final class PeopleClusterTest {
-  private static final int OLD_BEHAVIOUR = VersionedFeature.PEOPLE.since() - 1;
+  private static final int OLD_BEHAVIOUR = VersionedFeature.PERSONAL_DATA.sinceVersion() - 1;
 
   @TempDir private Path root;
 
@@ -30,13 +30,13 @@ final class PeopleClusterTest {
       Node leader = cluster.node(cluster.leader("main"));
       Hall.putOnSale(leader, 2);
       switchTo(leader, OLD_BEHAVIOUR);
-      assertThat(leader.people().isOpen()).isFalse();
+      assertThat(leader.personalData().isOpen()).isFalse();
       assertThat(Nodes.files(root, ".*").toString()).doesNotContain(logOf(leader));
 
-      switchTo(leader, VersionedFeature.PEOPLE.since());
+      switchTo(leader, VersionedFeature.PERSONAL_DATA.sinceVersion());
 
       for (int node = 0; node < 3; node++) {
-        Nodes.await("people are kept", cluster.node(node).people()::isOpen);
+        Nodes.await("people are kept", cluster.node(node).personalData()::isOpen);
       }
       assertThat(Cluster.voters(cluster.node(0), "people")).hasSize(3);
       assertThat(cluster.broken()).isEmpty();
@@ -48,12 +48,12 @@ final class PeopleClusterTest {
     try (Cluster cluster = Cluster.forgetting(root, 2, 3_600_000).stable()) {
       Node first = cluster.found();
       Hall.putOnSale(first, 2);
-      switchTo(first, VersionedFeature.PEOPLE.since());
+      switchTo(first, VersionedFeature.PERSONAL_DATA.sinceVersion());
       People.keep(first, "Ada");
 
       Node second = cluster.join(1);
 
-      Nodes.await("people are kept", second.people()::isOpen);
+      Nodes.await("people are kept", second.personalData()::isOpen);
       assertThat(People.kept(second)).isEqualTo("Ada");
       People.keep(second, "Ada L.");
       Nodes.await("both know it", () -> "Ada L.".equals(People.kept(first)));
@@ -66,10 +66,10 @@ final class PeopleClusterTest {
     try (Cluster cluster = Cluster.forgetting(root, 3, 3_600_000).begun()) {
       Node first = cluster.node(0);
       Hall.putOnSale(first, 2);
-      switchTo(first, VersionedFeature.PEOPLE.since());
+      switchTo(first, VersionedFeature.PERSONAL_DATA.sinceVersion());
       People.keep(first, "Ada");
       for (int replaced : new int[] {2, 0}) {
-        Nodes.await("the others keep people, too", cluster.node(1).people()::isOpen);
+        Nodes.await("the others keep people, too", cluster.node(1).personalData()::isOpen);
         Nodes.awaitVotes(cluster.node(1), "n" + (replaced + 1) + " is next");
         cluster.kill(replaced);
         cluster.emptyDirectory(replaced);
@@ -89,17 +89,17 @@ final class PeopleClusterTest {
     try (Cluster cluster = Cluster.forgetting(root.resolve("old"), 1, 3_600_000)) {
       Node node = cluster.found();
       Hall.putOnSale(node, 2);
-      switchTo(node, VersionedFeature.PEOPLE.since());
+      switchTo(node, VersionedFeature.PERSONAL_DATA.sinceVersion());
       People.keep(node, "Ada");
       try (ClusterSetup setup = new ClusterSetup(cluster.config(0))) {
         setup.backup(backup);
       }
     }
     try (Cluster restored = Cluster.restored(root.resolve("new"), 2, backup)) {
-      Nodes.await("people are kept", restored.node(0).people()::isOpen);
+      Nodes.await("people are kept", restored.node(0).personalData()::isOpen);
       assertThat(People.kept(restored.node(0))).isEqualTo("Ada");
       Node second = restored.join(1);
-      Nodes.await("people are kept", second.people()::isOpen);
+      Nodes.await("people are kept", second.personalData()::isOpen);
       assertThat(People.kept(second)).isEqualTo("Ada");
       assertThat(restored.broken()).isEmpty();
     }

@@ -38,7 +38,7 @@ final class PeopleLogTest {
     node = reopened();
     Hall.putOnSale(node, 2);
     Nodes.submit(node, Request.unkeyed(new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR)));
-    Nodes.await("people are kept", node.people()::isOpen);
+    Nodes.await("people are kept", node.personalData()::isOpen);
   }
 
   private Node reopened() {
@@ -56,7 +56,7 @@ final class PeopleLogTest {
     assertThat(change(store("K7", 0, "Ada"))).isInstanceOf(PaperStored.class);
     node.close();
     node = reopened();
-    Nodes.await("people are kept", node.people()::isOpen);
+    Nodes.await("people are kept", node.personalData()::isOpen);
 
     assertThat(text("K7")).isEqualTo("Ada");
     assertThat(text("K8")).isNull();
@@ -94,10 +94,10 @@ final class PeopleLogTest {
   @Test
   void shouldFindRecordsByTheBeginningOfTheirKeys() {
     change(store("K7-1", 0, "Ada"), store("K7-2", 0, "Bob"), store("K8", 0, "Eve"));
-    change(PersonalDataChange.forget("arena", "order", "K7-1", PersonalDataChange.ANY_REVISION));
+    change(PersonalDataChange.erase("arena", "order", "K7-1", PersonalDataChange.ANY_REVISION));
 
     List<String> keys =
-        node.people()
+        node.personalData()
             .read(
                 view ->
                     view.records("arena", "order", "K7").stream()
@@ -108,7 +108,7 @@ final class PeopleLogTest {
   }
 
   private Outcome change(PersonalDataChange... changes) {
-    return Nodes.get(node.people().change(List.of(changes))).outcome();
+    return Nodes.get(node.personalData().submitChanges(List.of(changes))).outcome();
   }
 
   private static PersonalDataChange store(String key, long revision, String text) {
@@ -117,7 +117,8 @@ final class PeopleLogTest {
   }
 
   private @Nullable String text(String key) {
-    PersonalDataRecord record = node.people().read(view -> view.record("arena", "order", key));
+    PersonalDataRecord record =
+        node.personalData().read(view -> view.record("arena", "order", key));
     return record == null ? null : new String(record.bytes().toArray(), UTF_8);
   }
 }

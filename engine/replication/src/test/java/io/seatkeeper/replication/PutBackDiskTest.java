@@ -116,7 +116,7 @@ final class PutBackDiskTest {
 
       for (int node = 0; node < 2; node++) {
         try (ClusterSetup setup = new ClusterSetup(cluster.config(node))) {
-          setup.moved(true);
+          setup.confirmMoved(true);
         }
       }
       cluster.startTogether(0, 1);
@@ -161,7 +161,7 @@ final class PutBackDiskTest {
             Cluster.id(cluster.node(other)),
             address(cluster, other));
     try (PeerChannels peers = new PeerChannels(null)) {
-      return PeerStatus.of(
+      return PeerStatus.decode(
               Nodes.get(
                   peers.call(
                       address(cluster, node),
@@ -169,7 +169,7 @@ final class PutBackDiskTest {
                       asker.toBytes(),
                       STANDSTILL_MILLIS)))
           .ages()
-          .askers();
+          .requester();
     }
   }
 

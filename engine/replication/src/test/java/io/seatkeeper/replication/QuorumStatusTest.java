@@ -28,7 +28,7 @@ final class QuorumStatusTest {
             .mapToObj(voter -> new Member("n" + voter, "id" + voter, "a:1", voter >= missing))
             .toList();
 
-    assertThat(new QuorumStatus("main", true, members, List.of(), null).lossesLeft())
+    assertThat(new QuorumStatus("main", true, members, List.of(), null).tolerableFailures())
         .isEqualTo(left);
   }
 
@@ -37,15 +37,17 @@ final class QuorumStatusTest {
     try (Cluster cluster = Cluster.of(root, 4, 1)) {
       int lost = cluster.aFollowingVoter("main");
       String lostId = Cluster.id(cluster.node(lost));
-      Nodes.await("nobody is missing", () -> votes(cluster.node(0)).lossesLeft() == 1);
+      Nodes.await("nobody is missing", () -> votes(cluster.node(0)).tolerableFailures() == 1);
 
       cluster.kill(lost);
 
       for (int other = 0; other < 4; other++) {
         if (other != lost) {
           Node node = cluster.node(other);
-          Nodes.await("the loss is seen", () -> votes(node).led() && votes(node).lossesLeft() == 0);
-          assertThat(votes(node).missing())
+          Nodes.await(
+              "the loss is seen",
+              () -> votes(node).hasLeader() && votes(node).tolerableFailures() == 0);
+          assertThat(votes(node).missingVoters())
               .singleElement()
               .matches(member -> member.id().equals(lostId) && !member.name().isEmpty());
           assertThat(votes(node).voters()).hasSize(3);
@@ -60,7 +62,7 @@ final class QuorumStatusTest {
   }
 
   private static QuorumStatus votes(Node node) {
-    return node.votes().stream()
+    return node.quorumStatuses().stream()
         .filter(votes -> votes.shard().equals("main"))
         .findFirst()
         .orElseThrow();

@@ -40,7 +40,8 @@ final class RecoveryTest {
     try (Cluster cluster = Cluster.ofSeats(root, 3, 50)) {
       int event = Hall.putOnSale(cluster.node(0), SEATS);
       Nodes.submit(
-          cluster.node(0), Request.unkeyed(new SwitchBehaviour(VersionedFeature.PEOPLE.since())));
+          cluster.node(0),
+          Request.unkeyed(new SwitchBehaviour(VersionedFeature.PERSONAL_DATA.sinceVersion())));
       People.keep(cluster.node(0), "Ada");
       Sale.sell(cluster.node(1), event, 0, 130);
       cluster.settled("main", ShardView::stateHash);
@@ -57,7 +58,7 @@ final class RecoveryTest {
       try (ClusterSetup setup = new ClusterSetup(cluster.config(2));
           QuorumLossRecovery recovery = QuorumLossRecovery.open(setup, List.of())) {
         assertThat(recovery.copies()).containsOnlyKeys("main", "people");
-        recovery.found();
+        recovery.bootstrapCluster();
       }
       Node first = cluster.start(2);
 
@@ -95,9 +96,9 @@ final class RecoveryTest {
       try (ClusterSetup setup = new ClusterSetup(cluster.config(behind));
           QuorumLossRecovery recovery = QuorumLossRecovery.open(setup, List.of(left))) {
         assertThat(recovery.copies().get("main"))
-            .extracting(QuorumLossRecovery.Copy::taken)
+            .extracting(QuorumLossRecovery.Copy::chosen)
             .containsExactly(false, true);
-        recovery.found();
+        recovery.bootstrapCluster();
       }
 
       Node first = cluster.start(behind);
@@ -105,7 +106,7 @@ final class RecoveryTest {
       assertThatExceptionOfType(NodeStartException.class)
           .isThrownBy(() -> cluster.start(ahead))
           .withMessageContaining("was superseded")
-          .matches(NodeStartException::isHopeless);
+          .matches(NodeStartException::isPermanent);
       cluster.emptyDirectory(ahead);
       Sale.sell(cluster.join(ahead), event, 20, 22);
       assertThat(cluster.broken()).isEmpty();

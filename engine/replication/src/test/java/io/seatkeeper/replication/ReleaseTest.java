@@ -70,13 +70,13 @@ class ReleaseTest {
       assertThat(submit(node, book("new-2"))).isInstanceOf(Refused.class);
       assertThat(submit(node, new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR)))
           .isEqualTo(new BehaviourSwitched(SeatEngine.NEWEST_BEHAVIOUR));
-      Nodes.await("people are kept", node.people()::isOpen);
+      Nodes.await("people are kept", node.personalData()::isOpen);
     }
     long left;
     try (Node node = open(data)) {
       left = node.shard().read(ShardView::behaviourVersion);
       assertThat(submit(node, book("new-3"))).isInstanceOf(Refused.class);
-      Nodes.await("people are kept", node.people()::isOpen);
+      Nodes.await("people are kept", node.personalData()::isOpen);
     }
     assertThat(left).isEqualTo(SeatEngine.NEWEST_BEHAVIOUR);
     assertThat(broken).isEmpty();
@@ -86,7 +86,7 @@ class ReleaseTest {
   private static void passForTheOriginal(Path data) throws IOException {
     try (DataDirectory directory = DataDirectory.openMember(data)) {
       if (directory.isCopy()) {
-        directory.outdateCopies();
+        directory.invalidateCopies();
       }
     }
   }
@@ -149,13 +149,13 @@ class ReleaseTest {
     }
 
     @Override
-    public FrameWriter capture() {
-      return real.capture();
+    public FrameWriter captureSnapshot() {
+      return real.captureSnapshot();
     }
 
     @Override
-    public @Nullable PlacementGroupExport export(String group, long epoch) {
-      return real.export(group, epoch);
+    public @Nullable PlacementGroupExport exportGroup(String group, long epoch) {
+      return real.exportGroup(group, epoch);
     }
   }
 }

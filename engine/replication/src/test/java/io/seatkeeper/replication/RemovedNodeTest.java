@@ -42,7 +42,7 @@ final class RemovedNodeTest {
       final String removed = Cluster.id(cluster.node(old));
 
       try (ClusterSetup setup = new ClusterSetup(cluster.config(spare))) {
-        setup.remove("n" + (old + 1), "n" + (spare + 1));
+        setup.removeNode("n" + (old + 1), "n" + (spare + 1));
       }
 
       Node next = cluster.node(spare);
@@ -83,13 +83,14 @@ final class RemovedNodeTest {
           () -> Cluster.voters(cluster.node(living), "people").size() == 3);
       cluster.kill(lost);
       Nodes.await(
-          "it is missed", () -> cluster.node(leader).votes().getFirst().missing().size() == 1);
+          "it is missed",
+          () -> cluster.node(leader).quorumStatuses().getFirst().missingVoters().size() == 1);
 
       assertThatExceptionOfType(PeerRefusedException.class)
-          .isThrownBy(() -> setup.remove("n" + (living + 1), ""))
+          .isThrownBy(() -> setup.removeNode("n" + (living + 1), ""))
           .withMessageContaining("not a majority");
 
-      setup.remove("n" + (lost + 1), "");
+      setup.removeNode("n" + (lost + 1), "");
       assertThat(Cluster.voters(cluster.node(leader), "main")).hasSize(2);
       Sale.sell(cluster.node(living), event, 0, 2);
       assertThat(cluster.broken()).isEmpty();
@@ -97,7 +98,8 @@ final class RemovedNodeTest {
   }
 
   private static void keepPeople(Node node) {
-    Nodes.submit(node, Request.unkeyed(new SwitchBehaviour(VersionedFeature.PEOPLE.since())));
+    Nodes.submit(
+        node, Request.unkeyed(new SwitchBehaviour(VersionedFeature.PERSONAL_DATA.sinceVersion())));
     People.keep(node, "Ada");
   }
 

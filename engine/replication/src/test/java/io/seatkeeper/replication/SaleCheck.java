@@ -38,7 +38,7 @@ final class SaleCheck {
 
   /** Counts every order's and every token's changes, which must be numbered without a gap. */
   private void readTrail() {
-    AuditQuery query = AuditQuery.afterIndex(sale.event(), 0, AuditQuery.LARGEST_LIMIT);
+    AuditQuery query = AuditQuery.afterIndex(sale.event(), 0, AuditQuery.MAX_LIMIT);
     long version = 0;
     AuditPage page;
     do {
@@ -51,7 +51,7 @@ final class SaleCheck {
           count(change);
         }
       }
-      query = query.next(page);
+      query = query.nextPage(page);
     } while (page.next() != 0);
   }
 

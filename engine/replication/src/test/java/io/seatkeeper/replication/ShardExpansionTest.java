@@ -81,7 +81,8 @@ final class ShardExpansionTest {
       Node first = cluster.node(0);
       new ClusterDocuments(first.shard())
           .create(
-              "log/shard.s1", InitialVoters.like(first.replica("main"), first.identity()).text());
+              "log/shard.s1",
+              InitialVoters.fromCatalogue(first.replica("main"), first.identity()).text());
       cluster.kill(0);
       ShardRouter router = cluster.node(1).router();
       Nodes.await("the others serve it", () -> router.shards().size() == 2);
@@ -92,8 +93,8 @@ final class ShardExpansionTest {
                       .node(cluster.leader("main"))
                       .cluster()
                       .orElseThrow()
-                      .operator()
-                      .answering()
+                      .adminClient()
+                      .reachableNodes()
                       .size()
                   == 2);
       assertThatThrownBy(() -> add(cluster, 1)).hasMessageContaining("Start n1");
@@ -122,7 +123,7 @@ final class ShardExpansionTest {
 
       try (ClusterSetup setup = new ClusterSetup(cluster.config(0));
           QuorumLossRecovery recovery = QuorumLossRecovery.open(setup, List.of())) {
-        recovery.found();
+        recovery.bootstrapCluster();
       }
 
       assertHasWorkspace(cluster.start(0).shards().get(2));
@@ -149,7 +150,7 @@ final class ShardExpansionTest {
       start(cluster, 1, version);
 
       assertThatThrownBy(() -> add(cluster, count)).hasMessageContaining(reason);
-      assertThat(cluster.node(0).shard().read(AddedShards::in).announced()).isEmpty();
+      assertThat(cluster.node(0).shard().read(AddedShards::readFrom).announced()).isEmpty();
     }
   }
 }

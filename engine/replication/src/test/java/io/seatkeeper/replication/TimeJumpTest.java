@@ -80,7 +80,7 @@ final class TimeJumpTest {
     }
 
     Sale.sell(node, event, 0, 1);
-    assertThat(node.stop()).isEmpty();
+    assertThat(node.fatalStop()).isEmpty();
   }
 
   @Test
@@ -88,13 +88,13 @@ final class TimeJumpTest {
     Nodes.submit(node, Request.unkeyed(new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR)));
     People.keep(node, "Ada Lovelace");
     PersonalDataChange forget =
-        PersonalDataChange.forget("arena", "order", "K7", PersonalDataChange.ANY_REVISION);
-    Nodes.get(node.people().change(List.of(forget)));
+        PersonalDataChange.erase("arena", "order", "K7", PersonalDataChange.ANY_REVISION);
+    Nodes.get(node.personalData().submitChanges(List.of(forget)));
     assertThat(isOnDisk("Ada Lovelace")).isTrue();
 
     time.advance(MONTH);
 
-    assertThat(node.people().isOpen()).isTrue();
+    assertThat(node.personalData().isOpen()).isTrue();
     Nodes.await(
         "it is erased",
         () -> {
@@ -120,7 +120,7 @@ final class TimeJumpTest {
       Sale.sell(node, event, 0, 1);
       Nodes.await(
           "a snapshot has the node's date",
-          () -> node.standings().getFirst().snapshotWallMillis().orElse(0) >= later);
+          () -> node.replicationStatuses().getFirst().snapshotWallMillis().orElse(0) >= later);
     }
   }
 

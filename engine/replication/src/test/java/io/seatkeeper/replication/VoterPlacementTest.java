@@ -65,17 +65,17 @@ final class VoterPlacementTest {
     PlacementStep step =
         new PlacementStep.MoveVoter(
             log, Cluster.id(cluster.node(from)), Cluster.id(cluster.node(to)));
-    ClusterAdminClient admin = participant(cluster.node(cluster.leader(log))).operator();
-    admin.execute(step);
+    ClusterAdminClient admin = participant(cluster.node(cluster.leader(log))).adminClient();
+    admin.executeStep(step);
   }
 
   /** Waits until a log is idle, and its leader has heard that every node is open. */
   private static void awaitKnown(Cluster cluster, String log, int nodes) {
     cluster.last(log);
-    ClusterAdminClient admin = participant(cluster.node(cluster.leader(log))).operator();
+    ClusterAdminClient admin = participant(cluster.node(cluster.leader(log))).adminClient();
     Nodes.await(
         "all are open",
-        () -> admin.answering().stream().filter(PeerStatus::isAvailable).count() == nodes);
+        () -> admin.reachableNodes().stream().filter(PeerStatus::isAvailable).count() == nodes);
   }
 
   @Test
@@ -136,13 +136,14 @@ final class VoterPlacementTest {
         ClusterSetup operator = new ClusterSetup(cluster.config(0))) {
       Hall.putOnSale(cluster.node(0), 10);
       Nodes.submit(
-          cluster.node(0), Request.unkeyed(new SwitchBehaviour(VersionedFeature.PAPERS.since())));
+          cluster.node(0),
+          Request.unkeyed(new SwitchBehaviour(VersionedFeature.DOCUMENTS.sinceVersion())));
 
       awaitKnown(cluster, "main", 4);
       moveVote(cluster, "main", 1, 3);
       cluster.stop(2);
 
-      operator.remove("n3", "n4");
+      operator.removeNode("n3", "n4");
 
       assertThat(Cluster.voters(cluster.node(0), "main"))
           .containsExactlyInAnyOrderElementsOf(
@@ -157,9 +158,13 @@ final class VoterPlacementTest {
       moveVote(cluster, "s1", 1, 3);
 
       cluster.stop(2);
-      Nodes.await("it is missed", () -> !cluster.node(3).votes().getFirst().missing().isEmpty());
+      Nodes.await(
+          "it is missed",
+          () -> !cluster.node(3).quorumStatuses().getFirst().missingVoters().isEmpty());
 
-      assertThat(cluster.node(3).votes()).extracting(QuorumStatus::voteAwaited).containsOnlyNulls();
+      assertThat(cluster.node(3).quorumStatuses())
+          .extracting(QuorumStatus::voteAwaited)
+          .containsOnlyNulls();
     }
   }
 

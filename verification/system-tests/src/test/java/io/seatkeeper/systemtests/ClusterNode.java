@@ -119,7 +119,7 @@ final class ClusterNode implements AutoCloseable {
   void admin(String... order) throws Exception {
     try (Program program = Program.run(java(), folder.resolve("admin"), arguments(order))) {
       assertThat(program.process().waitFor(LONGEST_MILLIS, TimeUnit.MILLISECONDS)).isTrue();
-      if (program.process().exitValue() != ExitCode.WELL) {
+      if (program.process().exitValue() != ExitCode.OK) {
         assertThat(program.process().exitValue()).as(program.errors()).isEqualTo(ExitCode.BROKEN);
         assertThat(program.errors()).contains("already belongs to a node");
       }

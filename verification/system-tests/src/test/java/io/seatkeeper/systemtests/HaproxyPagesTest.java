@@ -35,7 +35,8 @@ class HaproxyPagesTest {
         HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
       haproxy.awaitNodes();
       URI file =
-          URI.create("http://127.0.0.1:" + haproxy.port() + StaticFiles.OURS.folder() + "main.js");
+          URI.create(
+              "http://127.0.0.1:" + haproxy.port() + StaticFiles.BUILT_IN.folder() + "main.js");
 
       for (int time = 0; time < 6; time++) {
         assertThat(

@@ -54,7 +54,7 @@ class PassTest {
 
   private void assertOpensToThoseLetIn(ManualShop shop, String line) {
     Until.holds("the shop answers", () -> ask(shop, "/gala", "") != null);
-    String pass = signatures.pass("gala", now + 600);
+    String pass = signatures.issueAdmissionJwt("gala", now + 600);
 
     HttpResponse<String> brought = answer(shop, "/gala?seatkeeper_pass=" + pass, "");
     assertThat(brought.statusCode()).isEqualTo(302);
@@ -66,9 +66,9 @@ class PassTest {
         List.of(
             "",
             "no-pass",
-            signatures.pass("gala", now - 5),
-            signatures.pass("other", now + 600),
-            new BuyerSignatures("0".repeat(64)).pass("gala", now + 600))) {
+            signatures.issueAdmissionJwt("gala", now - 5),
+            signatures.issueAdmissionJwt("other", now + 600),
+            new BuyerSignatures("0".repeat(64)).issueAdmissionJwt("gala", now + 600))) {
       for (HttpResponse<String> refused :
           List.of(
               answer(shop, "/gala", wrong), answer(shop, "/gala?seatkeeper_pass=" + wrong, ""))) {

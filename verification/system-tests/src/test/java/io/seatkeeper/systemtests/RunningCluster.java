@@ -286,7 +286,7 @@ final class RunningCluster implements AutoCloseable {
 
   /** Hands the leadership to a node, and waits until it has it. */
   void transfer(String to) {
-    operator.transfer(SHARD, to);
+    operator.transferLeadership(SHARD, to);
     Until.holds(to + " leads", PATIENCE, () -> leader().equals(to));
   }
 

@@ -29,7 +29,7 @@ final class RunningHouse implements AutoCloseable {
       new IntegrationFileSettings(
           IntegrationFileSettings.DEFAULT.stripeStandIn(),
           IntegrationFileSettings.DEFAULT.acme(),
-          WebhookUrlPolicy.and(List.of("127.0.0.1")));
+          WebhookUrlPolicy.allowingHosts(List.of("127.0.0.1")));
 
   private final Path dataDirectory;
   private final Mode mode;
@@ -92,7 +92,7 @@ final class RunningHouse implements AutoCloseable {
 
   /** Backs the node up, does something, and restores it to before that, quarantined. */
   void restoreToBefore(Runnable later, Path backups) throws IOException, InterruptedException {
-    server.backUp(
+    server.startBackup(
         new BackupSettings(Files.createDirectory(backups), 50, BackupSettings.KEEP_MILLIS), "n1");
     long point = time.millis();
     time.advance(Duration.ofSeconds(1));

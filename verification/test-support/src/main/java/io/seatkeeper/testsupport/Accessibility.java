@@ -10,10 +10,10 @@ import java.io.UncheckedIOException;
 
 /** Checks a page's accessibility with axe-core. */
 public final class Accessibility {
-  private static final String AXE = read();
+  private static final String AXE = readAxeScript();
 
   /** Without {@code resultTypes}, axe also describes every element that passes. */
-  private static final String FOUND =
+  private static final String FIND_VIOLATIONS =
       """
       async () => (await axe.run(document, { resultTypes: ['violations'] })).violations
         .filter(({ impact }) => impact === 'serious' || impact === 'critical')
@@ -30,12 +30,12 @@ public final class Accessibility {
     if (!Boolean.TRUE.equals(page.evaluate("() => 'axe' in window"))) {
       page.evaluate(AXE);
     }
-    assertThat((Iterable<?>) page.evaluate(FOUND))
+    assertThat((Iterable<?>) page.evaluate(FIND_VIOLATIONS))
         .as("serious and critical violations while the page shows: " + state)
         .isEmpty();
   }
 
-  private static String read() {
+  private static String readAxeScript() {
     try (InputStream script = Accessibility.class.getResourceAsStream("/axe.min.js")) {
       if (script == null) {
         throw new IllegalStateException("axe-core is not on the class path");

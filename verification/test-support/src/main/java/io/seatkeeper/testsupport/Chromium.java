@@ -50,7 +50,7 @@ public final class Chromium implements AutoCloseable {
 
   /** Uses the full browser, which supports notifications but needs more CPU time. */
   public static Chromium whole() {
-    return new Chromium(RequiredProgram.wholeChromium());
+    return new Chromium(RequiredProgram.fullChromium());
   }
 
   /** Starts a browser, or takes one that nobody uses any more. */
@@ -71,7 +71,7 @@ public final class Chromium implements AutoCloseable {
   @Override
   public void close() {
     special.forEach(Browser::close);
-    browsers.forEach(browser -> driver.takeBack(program, browser));
+    browsers.forEach(browser -> driver.returnToPool(program, browser));
     IDLE.add(driver);
   }
 
@@ -99,7 +99,7 @@ public final class Chromium implements AutoCloseable {
                   .setArgs(flags));
     }
 
-    void takeBack(Path program, Browser browser) {
+    void returnToPool(Path program, Browser browser) {
       if (browser.isConnected()) {
         List.copyOf(browser.contexts()).forEach(BrowserContext::close);
         idle.computeIfAbsent(program, _ -> new ArrayDeque<>()).add(browser);

@@ -43,7 +43,7 @@ public final class RequiredProgram {
   }
 
   /** The full browser, which alone supports notifications. */
-  static Path wholeChromium() {
+  static Path fullChromium() {
     return new RequiredProgram(
             "chromium", List.of("chromium", "chromium-browser", "google-chrome"), System.getenv())
         .path();

@@ -17,10 +17,12 @@ final class CssTemplates {
   private CssTemplates() {}
 
   static String minify(String module) {
-    return TEMPLATE.matcher(module).replaceAll(css -> Matcher.quoteReplacement(rules(css.group())));
+    return TEMPLATE
+        .matcher(module)
+        .replaceAll(css -> Matcher.quoteReplacement(minifyRules(css.group())));
   }
 
-  private static String rules(String css) {
+  private static String minifyRules(String css) {
     return SPACE
         .matcher(COMMENT.matcher(css).replaceAll(""))
         .replaceAll(found -> found.group(1) != null ? "$1" : found.group(2) != null ? "" : " ")

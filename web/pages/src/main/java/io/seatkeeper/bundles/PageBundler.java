@@ -75,18 +75,18 @@ public final class PageBundler {
 
   /** Takes the folder with the pages' sources, and the one for the files. */
   public static void main(String[] args) throws IOException {
-    PageBundler bundler = new PageBundler(PageModules.in(Path.of(args[0])), Path.of(args[1]));
+    PageBundler bundler = new PageBundler(PageModules.readFrom(Path.of(args[0])), Path.of(args[1]));
     for (Bundle bundle : BUNDLES) {
-      bundler.make(bundle);
+      bundler.compileBundle(bundle);
     }
     Files.writeString(
         bundler.target.resolve(CONTENTS), bundler.contents + bundler.modules.digests());
   }
 
   /** Compiles a bundle with those that import it. Nodes serve standalone bundles at more URLs. */
-  private void make(Bundle first) throws IOException {
+  private void compileBundle(Bundle first) throws IOException {
     List<JSChunk> files = new ArrayList<>();
-    place(first, null, new HashSet<>(), files);
+    assignModules(first, null, new HashSet<>(), files);
     Compiler compiler = new Compiler(System.err);
     // It is told nothing about browsers, which would take it seconds for each file: so it leaves
     // every name alone that no module declares.
@@ -103,7 +103,7 @@ public final class PageBundler {
   }
 
   /** Assigns a bundle the unassigned modules that it needs or that its importers share. */
-  private void place(
+  private void assignModules(
       Bundle bundle, @Nullable JSChunk before, Set<String> placed, List<JSChunk> files)
       throws IOException {
     JSChunk file = new JSChunk(bundle.name());
@@ -111,10 +111,10 @@ public final class PageBundler {
       file.addDependency(before);
     }
     files.add(file);
-    Set<String> own = new LinkedHashSet<>(modules.neededBy(bundle.module()));
+    Set<String> own = new LinkedHashSet<>(modules.withDependencies(bundle.module()));
     Set<String> once = new HashSet<>();
     for (Bundle later : bundle.later()) {
-      neededBy(later).stream().filter(module -> !once.add(module)).forEach(own::add);
+      requiredModules(later).stream().filter(module -> !once.add(module)).forEach(own::add);
     }
     for (String module : own) {
       if (placed.add(module)) {
@@ -122,15 +122,15 @@ public final class PageBundler {
       }
     }
     for (Bundle later : bundle.later()) {
-      place(later, file, placed, files);
+      assignModules(later, file, placed, files);
     }
   }
 
   /** Returns the modules of a bundle and its importers, dependencies first. */
-  private Set<String> neededBy(Bundle bundle) throws IOException {
-    Set<String> needed = new LinkedHashSet<>(modules.neededBy(bundle.module()));
+  private Set<String> requiredModules(Bundle bundle) throws IOException {
+    Set<String> needed = new LinkedHashSet<>(modules.withDependencies(bundle.module()));
     for (Bundle later : bundle.later()) {
-      needed.addAll(neededBy(later));
+      needed.addAll(requiredModules(later));
     }
     return needed;
   }

@@ -57,7 +57,7 @@ final class PageModules {
   private PageModules() {}
 
   /** Reads the modules in a folder's subfolders. */
-  static PageModules in(Path folder) throws IOException {
+  static PageModules readFrom(Path folder) throws IOException {
     PageModules modules = new PageModules();
     try (Stream<Path> files = Files.walk(folder, 2)) {
       for (Path file : files.filter(path -> path.toString().endsWith(".js")).toList()) {
@@ -68,9 +68,9 @@ final class PageModules {
   }
 
   /** Returns a module and its transitive imports, dependencies first. */
-  SequencedSet<String> neededBy(String name) throws IOException {
+  SequencedSet<String> withDependencies(String name) throws IOException {
     SequencedSet<String> needed = new LinkedHashSet<>();
-    collect(name, new LinkedHashSet<>(), needed);
+    collectDependencies(name, new LinkedHashSet<>(), needed);
     return needed;
   }
 
@@ -91,11 +91,11 @@ final class PageModules {
     }
   }
 
-  private void collect(String name, SequencedSet<String> seen, SequencedSet<String> needed)
-      throws IOException {
+  private void collectDependencies(
+      String name, SequencedSet<String> seen, SequencedSet<String> needed) throws IOException {
     if (seen.add(name)) {
       for (String other : module(name).imports()) {
-        collect(other, seen, needed);
+        collectDependencies(other, seen, needed);
       }
       needed.add(name);
     }
@@ -106,7 +106,8 @@ final class PageModules {
     if (known != null) {
       return known;
     }
-    String code = own.containsKey(name) ? CssTemplates.minify(own.get(name)) : library(name);
+    String code =
+        own.containsKey(name) ? CssTemplates.minify(own.get(name)) : readLibraryFile(name);
     List<String> imports = new ArrayList<>();
     String named =
         IMPORT
@@ -130,7 +131,7 @@ final class PageModules {
   }
 
   /** A file of a WebJar: its path there names the version, too. */
-  private static String library(String name) throws IOException {
+  private static String readLibraryFile(String name) throws IOException {
     String artifact = name.substring(0, name.indexOf('/'));
     Properties maven = new Properties();
     try (InputStream stream =

@@ -30,7 +30,7 @@ public final class BestAvailableSeatIndex {
     this.accessible = new long[(size + 63) >>> 6];
     this.ordinary = new long[accessible.length];
     for (int spot = 0; spot < size; spot++) {
-      VenueObject drawn = venue.drawn(spot);
+      VenueObject drawn = venue.objectAtSpot(spot);
       distancesBefore[spot + 1] = distancesBefore[spot] + drawn.distance();
       if (drawn.accessible()) {
         accessible[spot >>> 6] |= 1L << spot;
@@ -44,8 +44,8 @@ public final class BestAvailableSeatIndex {
     this.nearestFirstBySection = new int[seats.length][][];
     for (int preference = 0; preference < seats.length; preference++) {
       stretches[preference] = stretchesOf(seats[preference]);
-      nearestFirst[preference] = byDistance(seats[preference]);
-      nearestFirstBySection[preference] = bySection(nearestFirst[preference]);
+      nearestFirst[preference] = sortByDistance(seats[preference]);
+      nearestFirstBySection[preference] = groupBySection(nearestFirst[preference]);
     }
   }
 
@@ -54,12 +54,12 @@ public final class BestAvailableSeatIndex {
   }
 
   /** Bit set of the spots of accessible objects. */
-  public long[] accessible() {
+  public long[] accessibleSpots() {
     return accessible;
   }
 
   /** Bit set of the spots that are neither accessible nor companion seats. */
-  public long[] ordinary() {
+  public long[] ordinarySpots() {
     return ordinary;
   }
 
@@ -74,12 +74,12 @@ public final class BestAvailableSeatIndex {
   }
 
   /** The seats of a category (or {@link #ANY_CATEGORY}), nearest first, then by spot. */
-  public int[] nearestFirst(int category) {
+  public int[] seatsNearestFirst(int category) {
     return nearestFirst[category + 1];
   }
 
   /** The seats of a category in one section, nearest first, then by spot. */
-  public int[] nearestFirst(int category, int section) {
+  public int[] seatsNearestFirst(int category, int section) {
     return nearestFirstBySection[category + 1][section];
   }
 
@@ -87,7 +87,7 @@ public final class BestAvailableSeatIndex {
    * Bits {@code start} to {@code start + length - 1} of a set, moved to the lowest place; 1 to 64
    * of them.
    */
-  public static long bits(long[] set, int start, int length) {
+  public static long extractBits(long[] set, int start, int length) {
     int word = start >>> 6;
     long bits = set[word] >>> start;
     if ((start & 63) + length > 64) {
@@ -101,9 +101,9 @@ public final class BestAvailableSeatIndex {
     IntArrayList[] seats = new IntArrayList[venue.categories().size() + 1];
     Arrays.setAll(seats, _ -> new IntArrayList());
     for (int spot = 0; spot < venue.spotCount(); spot++) {
-      if (venue.drawn(spot).kind() == ObjectKind.SEAT) {
+      if (venue.objectAtSpot(spot).kind() == ObjectKind.SEAT) {
         seats[0].addInt(spot);
-        seats[venue.drawn(spot).category() + 1].addInt(spot);
+        seats[venue.objectAtSpot(spot).category() + 1].addInt(spot);
       }
     }
     return Arrays.stream(seats).map(IntArrayList::toIntArray).toArray(int[][]::new);
@@ -114,7 +114,7 @@ public final class BestAvailableSeatIndex {
     int[] ends = new int[seats.length];
     int count = 0;
     for (int spot : seats) {
-      if (count > 0 && ends[count - 1] == spot && joins(spot - 1, spot)) {
+      if (count > 0 && ends[count - 1] == spot && areAdjacent(spot - 1, spot)) {
         ends[count - 1] = spot + 1;
       } else {
         starts[count] = spot;
@@ -125,10 +125,10 @@ public final class BestAvailableSeatIndex {
     return nearestStretchesFirst(starts, ends, count);
   }
 
-  private boolean joins(int spot, int next) {
+  private boolean areAdjacent(int spot, int next) {
     return venue.runAt(spot) >= 0
         && venue.runAt(spot) == venue.runAt(next)
-        && venue.drawn(spot).section() == venue.drawn(next).section();
+        && venue.objectAtSpot(spot).section() == venue.objectAtSpot(next).section();
   }
 
   private Stretches nearestStretchesFirst(int[] starts, int[] ends, int count) {
@@ -136,7 +136,7 @@ public final class BestAvailableSeatIndex {
     for (int stretch = 0; stretch < count; stretch++) {
       int least = Integer.MAX_VALUE;
       for (int spot = starts[stretch]; spot < ends[stretch]; spot++) {
-        least = Math.min(least, venue.drawn(spot).distance());
+        least = Math.min(least, venue.objectAtSpot(spot).distance());
       }
       order[stretch] = ((long) least << 32) | stretch;
     }
@@ -151,27 +151,28 @@ public final class BestAvailableSeatIndex {
     return new Stretches(table);
   }
 
-  private int[] byDistance(int[] seats) {
+  private int[] sortByDistance(int[] seats) {
     long[] order = new long[seats.length];
     Arrays.setAll(
         order,
-        position -> ((long) venue.drawn(seats[position]).distance() << 32) | seats[position]);
+        position ->
+            ((long) venue.objectAtSpot(seats[position]).distance() << 32) | seats[position]);
     Arrays.sort(order);
     int[] nearestFirst = new int[seats.length];
     Arrays.setAll(nearestFirst, position -> (int) order[position]);
     return nearestFirst;
   }
 
-  private int[][] bySection(int[] seats) {
+  private int[][] groupBySection(int[] seats) {
     int[] sizes = new int[venue.sections().size()];
     for (int seat : seats) {
-      sizes[venue.drawn(seat).section()]++;
+      sizes[venue.objectAtSpot(seat).section()]++;
     }
     int[][] sections = new int[sizes.length][];
     Arrays.setAll(sections, section -> sizes[section] == 0 ? NO_SEATS : new int[sizes[section]]);
     Arrays.fill(sizes, 0);
     for (int seat : seats) {
-      int section = venue.drawn(seat).section();
+      int section = venue.objectAtSpot(seat).section();
       sections[section][sizes[section]++] = seat;
     }
     return sections;
@@ -199,7 +200,7 @@ public final class BestAvailableSeatIndex {
     }
 
     /** The distance of its nearest seat. */
-    public int leastDistance(int stretch) {
+    public int minDistance(int stretch) {
       return table[3 * stretch + 2];
     }
   }

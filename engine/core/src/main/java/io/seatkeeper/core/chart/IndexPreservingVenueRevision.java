@@ -20,25 +20,25 @@ public final class IndexPreservingVenueRevision {
   private static final int SEVERAL = -2;
 
   private final Venue before;
-  private final Venue drawing;
+  private final Venue chart;
 
   /** The previous index of each spot in the new chart, or {@link #NONE}. */
   private final int[] indexes;
 
   /** For each previous index, whether it was matched in the new chart. */
-  private final boolean[] found;
+  private final boolean[] matched;
 
-  private IndexPreservingVenueRevision(Venue before, Venue drawing) {
+  private IndexPreservingVenueRevision(Venue before, Venue chart) {
     this.before = before;
-    this.drawing = drawing;
-    this.indexes = new int[drawing.spotCount()];
-    this.found = new boolean[before.objectCount()];
+    this.chart = chart;
+    this.indexes = new int[chart.spotCount()];
+    this.matched = new boolean[before.objectCount()];
     Arrays.fill(indexes, NONE);
   }
 
-  private record Place(int kind, int x, int y) {
-    static Place of(VenueObject object) {
-      return new Place(object.kind().number(), object.x(), object.y());
+  private record Position(int kind, int x, int y) {
+    static Position of(VenueObject object) {
+      return new Position(object.kind().number(), object.x(), object.y());
     }
   }
 
@@ -46,8 +46,8 @@ public final class IndexPreservingVenueRevision {
   public static Venue of(Venue before, Venue drawing) {
     IndexPreservingVenueRevision renewed = new IndexPreservingVenueRevision(before, drawing);
     renewed.matchLabels();
-    renewed.matchPlaces();
-    renewed.matchGone();
+    renewed.matchPositions();
+    renewed.matchRemoved();
     return renewed.build();
   }
 
@@ -55,20 +55,20 @@ public final class IndexPreservingVenueRevision {
    * Whether every index of a venue refers to the same object in the next one, or to a removed one.
    * Always true for the result of {@link #of}.
    */
-  public static boolean continues(Venue before, Venue next) {
+  public static boolean preservesIndexes(Venue before, Venue next) {
     if (next.objectCount() < before.objectCount()) {
       return false;
     }
     for (int index = 0; index < before.objectCount(); index++) {
       VenueObject old = before.object(index);
       VenueObject now = next.object(index);
-      int called = old.isGone() ? NONE : next.indexOf(old.label());
+      int called = old.isRemoved() ? NONE : next.indexOf(old.label());
       boolean elsewhere =
           called >= 0 && called != index && next.object(called).kind() == old.kind();
       boolean same =
-          now.isGone()
+          now.isRemoved()
               || now.label().equals(old.label())
-              || (!old.isGone() && Place.of(now).equals(Place.of(old)));
+              || (!old.isRemoved() && Position.of(now).equals(Position.of(old)));
       if (now.kind() != old.kind() || elsewhere || !same) {
         return false;
       }
@@ -77,24 +77,24 @@ public final class IndexPreservingVenueRevision {
   }
 
   /** Returns the venue with its indexes in chart order, and without removed objects. */
-  public static Venue drawn(Venue venue) {
-    if (!venue.isRenewed()) {
+  public static Venue inChartOrder(Venue venue) {
+    if (!venue.hasInheritedIndexes()) {
       return venue;
     }
-    VenueBuilder drawing = builder(venue);
+    VenueBuilder drawing = builderWithoutObjects(venue);
     int spot = 0;
     for (int run = 0; run < venue.runCount(); run++) {
       for (; spot < venue.runStart(run); spot++) {
-        drawing.object(venue.drawn(spot));
+        drawing.object(venue.objectAtSpot(spot));
       }
       List<VenueObject> seats = new ArrayList<>();
       for (; spot < venue.runEnd(run); spot++) {
-        seats.add(venue.drawn(spot));
+        seats.add(venue.objectAtSpot(spot));
       }
-      drawing.run(seats);
+      drawing.addRun(seats);
     }
     for (; spot < venue.spotCount(); spot++) {
-      drawing.object(venue.drawn(spot));
+      drawing.object(venue.objectAtSpot(spot));
     }
     venue.outlines().stream()
         .map(outline -> new Outline(venue.spotOf(outline.object()), outline.points()))
@@ -104,7 +104,7 @@ public final class IndexPreservingVenueRevision {
   }
 
   /** Returns a builder with everything but the venue's objects. */
-  private static VenueBuilder builder(Venue venue) {
+  private static VenueBuilder builderWithoutObjects(Venue venue) {
     VenueBuilder builder = new VenueBuilder(venue.name());
     venue.categories().forEach(builder::category);
     venue.zones().forEach(builder::zone);
@@ -115,7 +115,7 @@ public final class IndexPreservingVenueRevision {
 
   private void matchLabels() {
     for (int spot = 0; spot < indexes.length; spot++) {
-      VenueObject object = drawing.drawn(spot);
+      VenueObject object = chart.objectAtSpot(spot);
       int index = before.indexOf(object.label());
       if (index >= 0 && before.object(index).kind() == object.kind()) {
         match(spot, index);
@@ -123,42 +123,42 @@ public final class IndexPreservingVenueRevision {
     }
   }
 
-  private void matchPlaces() {
-    Object2IntHashMap<Place> left = new Object2IntHashMap<>(NONE);
-    for (int index = 0; index < found.length; index++) {
-      if (!found[index] && !before.object(index).isGone()) {
-        addOnly(left, Place.of(before.object(index)), index);
+  private void matchPositions() {
+    Object2IntHashMap<Position> left = new Object2IntHashMap<>(NONE);
+    for (int index = 0; index < matched.length; index++) {
+      if (!matched[index] && !before.object(index).isRemoved()) {
+        putIfUnique(left, Position.of(before.object(index)), index);
       }
     }
-    Object2IntHashMap<Place> fresh = new Object2IntHashMap<>(NONE);
+    Object2IntHashMap<Position> fresh = new Object2IntHashMap<>(NONE);
     for (int spot = 0; spot < indexes.length; spot++) {
       if (indexes[spot] == NONE) {
-        addOnly(fresh, Place.of(drawing.drawn(spot)), spot);
+        putIfUnique(fresh, Position.of(chart.objectAtSpot(spot)), spot);
       }
     }
     for (int spot = 0; spot < indexes.length; spot++) {
-      Place place = Place.of(drawing.drawn(spot));
+      Position place = Position.of(chart.objectAtSpot(spot));
       if (left.getValue(place) >= 0 && fresh.getValue(place) == spot) {
         match(spot, left.getValue(place));
       }
     }
   }
 
-  private static void addOnly(Object2IntHashMap<Place> places, Place place, int number) {
+  private static void putIfUnique(Object2IntHashMap<Position> places, Position place, int number) {
     places.put(place, places.containsKey(place) ? SEVERAL : number);
   }
 
   /** An object that is added again gets its old index back. */
-  private void matchGone() {
+  private void matchRemoved() {
     Object2IntHashMap<String> gone = new Object2IntHashMap<>(NONE);
-    for (int index = 0; index < found.length; index++) {
+    for (int index = 0; index < matched.length; index++) {
       VenueObject object = before.object(index);
-      if (object.isGone()) {
+      if (object.isRemoved()) {
         gone.put(object.kind().number() + object.label(), index);
       }
     }
     for (int spot = 0; spot < indexes.length; spot++) {
-      VenueObject object = drawing.drawn(spot);
+      VenueObject object = chart.objectAtSpot(spot);
       int index = gone.getValue(object.kind().number() + object.label());
       if (indexes[spot] == NONE && index >= 0) {
         match(spot, index);
@@ -168,42 +168,42 @@ public final class IndexPreservingVenueRevision {
 
   private void match(int spot, int index) {
     indexes[spot] = index;
-    found[index] = true;
+    matched[index] = true;
   }
 
   private Venue build() {
     List<@Nullable VenueObject> objects = new ArrayList<>();
-    for (int index = 0; index < found.length; index++) {
-      objects.add(found[index] ? null : gone(before.object(index)));
+    for (int index = 0; index < matched.length; index++) {
+      objects.add(matched[index] ? null : asRemoved(before.object(index)));
     }
     for (int spot = 0; spot < indexes.length; spot++) {
       if (indexes[spot] == NONE) {
         indexes[spot] = objects.size();
         objects.add(null);
       }
-      objects.set(indexes[spot], drawing.drawn(spot));
+      objects.set(indexes[spot], chart.objectAtSpot(spot));
     }
-    VenueBuilder venue = builder(drawing);
+    VenueBuilder venue = builderWithoutObjects(chart);
     for (VenueObject object : objects) {
-      if (object != null && object.isGone()) {
-        venue.gone(object);
+      if (object != null && object.isRemoved()) {
+        venue.addRemoved(object);
       } else if (object != null) {
         venue.object(object);
       }
     }
-    outlines().forEach(venue::outline);
+    reindexOutlines().forEach(venue::outline);
     List<int[]> runs = new ArrayList<>();
-    for (int run = 0; run < drawing.runCount(); run++) {
-      runs.add(new int[] {drawing.runStart(run), drawing.runEnd(run)});
+    for (int run = 0; run < chart.runCount(); run++) {
+      runs.add(new int[] {chart.runStart(run), chart.runEnd(run)});
     }
-    venue.arrange(indexes, runs);
+    venue.setChartOrder(indexes, runs);
     return venue.build();
   }
 
   /** A removed object keeps its label, because earlier orders refer to it. */
-  private VenueObject gone(VenueObject object) {
-    int category = drawing.categoryIndexOf(before.categories().get(object.category()).key());
-    int section = drawing.sectionIndexOf(before.sections().get(object.section()).label());
+  private VenueObject asRemoved(VenueObject object) {
+    int category = chart.categoryIndexOf(before.categories().get(object.category()).key());
+    int section = chart.sectionIndexOf(before.sections().get(object.section()).label());
     return new VenueObject(
         object.label(),
         object.kind(),
@@ -219,10 +219,10 @@ public final class IndexPreservingVenueRevision {
         object.restrictedView());
   }
 
-  private List<Outline> outlines() {
+  private List<Outline> reindexOutlines() {
     List<Outline> outlines = new ArrayList<>();
-    for (Outline outline : drawing.outlines()) {
-      int index = indexes[drawing.spotOf(outline.object())];
+    for (Outline outline : chart.outlines()) {
+      int index = indexes[chart.spotOf(outline.object())];
       outlines.add(new Outline(index, outline.points()));
     }
     outlines.sort((one, other) -> Integer.compare(one.object(), other.object()));

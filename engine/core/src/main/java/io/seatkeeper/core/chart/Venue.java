@@ -58,7 +58,8 @@ public final class Venue {
     this.runStarts = runStarts;
     this.runEnds = runEnds;
     this.objectOfSpot = objectOfSpot;
-    this.spotOfObject = objectOfSpot == null ? null : spots(objectOfSpot, this.objects.length);
+    this.spotOfObject =
+        objectOfSpot == null ? null : invertSpots(objectOfSpot, this.objects.length);
     this.runOfSpot = new int[spotCount()];
     Arrays.fill(runOfSpot, -1);
     for (int run = 0; run < runStarts.length; run++) {
@@ -78,7 +79,7 @@ public final class Venue {
     this.seatCount = countSeats(this.objects);
   }
 
-  private static int[] spots(int[] objectOfSpot, int objects) {
+  private static int[] invertSpots(int[] objectOfSpot, int objects) {
     int[] spots = new int[objects];
     Arrays.fill(spots, -1);
     for (int spot = 0; spot < objectOfSpot.length; spot++) {
@@ -136,14 +137,14 @@ public final class Venue {
     return spotOfObject == null ? object : spotOfObject[object];
   }
 
-  public VenueObject drawn(int spot) {
+  public VenueObject objectAtSpot(int spot) {
     return objects[objectAt(spot)];
   }
 
   /**
    * Whether its indexes are those of an earlier version, so that they may differ from the spots.
    */
-  public boolean isRenewed() {
+  public boolean hasInheritedIndexes() {
     return objectOfSpot != null;
   }
 
@@ -225,7 +226,7 @@ public final class Venue {
   }
 
   /** The capacity in people, counting every chair of every table. */
-  public long peopleCount() {
+  public long totalCapacity() {
     long people = 0;
     for (VenueObject object : objects) {
       people += object.capacity();
@@ -241,7 +242,7 @@ public final class Venue {
   private static long countSeats(VenueObject[] objects) {
     long seats = 0;
     for (VenueObject object : objects) {
-      seats += object.kind() == ObjectKind.AREA ? object.capacity() : object.isGone() ? 0 : 1;
+      seats += object.kind() == ObjectKind.AREA ? object.capacity() : object.isRemoved() ? 0 : 1;
     }
     return seats;
   }

@@ -81,7 +81,7 @@ public final class VenueBuilder {
     int last = outlines.isEmpty() ? -1 : outlines.getLast().object();
     if (outline.object() <= last
         || outline.object() >= objects.size()
-        || objects.get(outline.object()).isGone()) {
+        || objects.get(outline.object()).isRemoved()) {
       throw new IllegalArgumentException("no outline may follow for object " + outline.object());
     }
     outlines.add(outline);
@@ -92,7 +92,7 @@ public final class VenueBuilder {
    *
    * @throws IllegalArgumentException when one is not a seat, or {@link #object} rejects it
    */
-  public void run(List<VenueObject> seats) {
+  public void addRun(List<VenueObject> seats) {
     int start = objects.size();
     for (VenueObject seat : seats) {
       if (seat.kind() != ObjectKind.SEAT) {
@@ -106,11 +106,11 @@ public final class VenueBuilder {
   }
 
   /**
-   * Reserves the index of a removed object, whose label may have been reused. {@link #arrange} must
-   * be called afterwards.
+   * Reserves the index of a removed object, whose label may have been reused. {@link
+   * #setChartOrder} must be called afterwards.
    */
-  public void gone(VenueObject object) {
-    if (!object.isGone()) {
+  public void addRemoved(VenueObject object) {
+    if (!object.isRemoved()) {
       throw new IllegalArgumentException(object.label() + " is not gone");
     }
     objects.add(object);
@@ -124,10 +124,10 @@ public final class VenueBuilder {
    * @throws IllegalArgumentException when an object is missing or named twice, or a run has
    *     something else than seats
    */
-  public void arrange(int[] objectOfSpot, List<int[]> runs) {
+  public void setChartOrder(int[] objectOfSpot, List<int[]> runs) {
     boolean[] seen = new boolean[objects.size()];
     for (int object : objectOfSpot) {
-      if (object < 0 || object >= seen.length || seen[object] || objects.get(object).isGone()) {
+      if (object < 0 || object >= seen.length || seen[object] || objects.get(object).isRemoved()) {
         throw new IllegalArgumentException("no spot is possible for object " + object);
       }
       seen[object] = true;

@@ -42,7 +42,7 @@ public record VenueObject(
   }
 
   /** Whether the object was removed from the chart, and only its index remains. */
-  public boolean isGone() {
+  public boolean isRemoved() {
     return capacity == 0;
   }
 }

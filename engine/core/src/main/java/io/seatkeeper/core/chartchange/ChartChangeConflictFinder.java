@@ -19,26 +19,26 @@ public final class ChartChangeConflictFinder {
    *
    * @param next a venue that preserves the event's indexes
    */
-  public static List<Integer> lostIn(Venue next, EventView event) {
+  public static List<Integer> findConflicts(Venue next, EventView event) {
     List<Integer> lost = new ArrayList<>();
     Venue venue = event.venue();
     for (int object = 0; object < venue.objectCount(); object++) {
       int capacity = next.object(object).capacity();
       if (venue.areaOf(object) >= 0
-          ? !holds(capacity, event, object)
-          : isHad(event.statusCode(object)) && capacity != venue.object(object).capacity()) {
+          ? !fitsCapacity(capacity, event, object)
+          : isTaken(event.statusCode(object)) && capacity != venue.object(object).capacity()) {
         lost.add(object);
       }
     }
     return lost;
   }
 
-  private static boolean isHad(int status) {
+  private static boolean isTaken(int status) {
     return status == EventView.HELD || status == EventView.BOOKED;
   }
 
   /** Whether a capacity covers an area's holds, bookings and channel allotments. */
-  private static boolean holds(int capacity, EventView event, int object) {
+  private static boolean fitsCapacity(int capacity, EventView event, int object) {
     if (capacity == 0) {
       return event.areaHeld(object) + event.areaBooked(object) == 0;
     }

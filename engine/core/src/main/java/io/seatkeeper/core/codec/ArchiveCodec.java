@@ -51,27 +51,27 @@ public final class ArchiveCodec {
     index.setName(content.archive().name()).setContentHash(content.archive().contentHash());
     for (int at = 0; at < content.events().size(); at++) {
       EventStateSnapshot event = content.canonicalEvent(at);
-      add(EventSnapshotWire.write(event, content.charts().get(at).venue()))
+      addBlock(EventSnapshotWire.write(event, content.charts().get(at).venue()))
           .setEvent(event.number());
     }
     for (List<OrderView> orders :
         content.orders().stream().gather(Gatherers.windowFixed(BLOCK_ORDERS)).toList()) {
       OrdersPartMessage.Builder part = OrdersPartMessage.newBuilder();
       orders.forEach(order -> part.addOrders(OrderWire.write(order)));
-      add(part.build()).setFirstOrder(orders.getFirst().reference());
+      addBlock(part.build()).setFirstOrder(orders.getFirst().reference());
     }
     Map<String, ArchiveFolderMessage.Builder> folders = new TreeMap<>();
     for (StoredDocument document : content.documents()) {
       folders
           .computeIfAbsent(
-              ArchiveDocuments.folderOf(document.name()), _ -> ArchiveFolderMessage.newBuilder())
+              ArchiveDocuments.prefixOf(document.name()), _ -> ArchiveFolderMessage.newBuilder())
           .addDocuments(CatalogueWire.write(document));
     }
-    folders.forEach((name, folder) -> add(folder.build()).setFolder(name));
-    return ArchiveIndex.file(index.build(), blocks.toByteArray());
+    folders.forEach((name, folder) -> addBlock(folder.build()).setFolder(name));
+    return ArchiveIndex.assembleFile(index.build(), blocks.toByteArray());
   }
 
-  private ArchiveBlockMessage.Builder add(Message message) {
+  private ArchiveBlockMessage.Builder addBlock(Message message) {
     byte[] deflated = Deflate.deflate(message.toByteArray(), 0);
     blocks.writeBytes(deflated);
     return index
@@ -98,14 +98,17 @@ public final class ArchiveCodec {
       switch (archive) {
         case ArchivedGroup group -> {
           for (int at = 0; at < group.events().size(); at++) {
-            events.add(index.event(bytes, group.events().get(at).number(), charts.get(at).venue()));
+            events.add(
+                index.readEvent(bytes, group.events().get(at).number(), charts.get(at).venue()));
           }
           for (int block : index.orderBlocks()) {
-            orders.addAll(index.orders(bytes, block));
+            orders.addAll(index.readOrders(bytes, block));
           }
         }
         case ArchivedDocuments stored ->
-            stored.folders().forEach(each -> documents.addAll(index.documents(bytes, each.name())));
+            stored
+                .prefixes()
+                .forEach(each -> documents.addAll(index.readDocuments(bytes, each.name())));
       }
       ArchiveContent content = new ArchiveContent(archive, events, charts, orders, documents);
       if (!content.matchesHash()) {
@@ -120,7 +123,7 @@ public final class ArchiveCodec {
   }
 
   /** The commands that return a file's content to memory, in order. */
-  public static List<UnarchiveChunk> chunks(Archive archive, byte[] file) {
+  public static List<UnarchiveChunk> toUnarchiveChunks(Archive archive, byte[] file) {
     int count = Math.ceilDiv(file.length, CHUNK_BYTES);
     // Nodes that send the same file at the same time continue each other's upload.
     long upload = ArchiveIndex.checksum(file);

@@ -46,13 +46,13 @@ public final class ArchiveDecoder implements ArchiveSource {
 
   @Override
   public EventView event(ArchivedGroup group, int number, StoredChart chart) {
-    ArchiveIndex index = index(group);
+    ArchiveIndex index = readIndex(group);
     return storage.load(
         group,
         "event " + number,
         file -> {
           ChartVersion opened = chart.open();
-          EventStateSnapshot event = index.event(file, number, opened.venue());
+          EventStateSnapshot event = index.readEvent(file, number, opened.venue());
           long entries =
               (long) event.orders().length
                   + event.buyers().length
@@ -71,7 +71,8 @@ public final class ArchiveDecoder implements ArchiveSource {
         group,
         "header " + number,
         file -> {
-          EventStateSnapshot event = index(group, file).event(file, number, chart.open().venue());
+          EventStateSnapshot event =
+              readIndex(group, file).readEvent(file, number, chart.open().venue());
           EventHeader header =
               new EventHeader(
                   event.settings(),
@@ -84,7 +85,7 @@ public final class ArchiveDecoder implements ArchiveSource {
 
   @Override
   public @Nullable OrderView order(ArchivedGroup group, String reference) {
-    ArchiveIndex index = index(group);
+    ArchiveIndex index = readIndex(group);
     Integer block = index.orderBlockOf(reference);
     for (OrderView order : block == null ? List.<OrderView>of() : orders(group, index, block)) {
       if (order.reference().equals(reference)) {
@@ -96,7 +97,7 @@ public final class ArchiveDecoder implements ArchiveSource {
 
   @Override
   public List<OrderView> orders(ArchivedGroup group) {
-    ArchiveIndex index = index(group);
+    ArchiveIndex index = readIndex(group);
     List<OrderView> orders = new ArrayList<>(group.orders());
     index.orderBlocks().forEach(block -> orders.addAll(orders(group, index, block)));
     return orders;
@@ -107,35 +108,35 @@ public final class ArchiveDecoder implements ArchiveSource {
         group,
         "orders " + block,
         file -> {
-          List<OrderView> orders = index.orders(file, block);
+          List<OrderView> orders = index.readOrders(file, block);
           return new Decoded<>(orders, (long) orders.size() * ORDER_BYTES);
         });
   }
 
   @Override
-  public List<StoredDocument> documents(ArchivedDocuments archive, String folder) {
+  public List<StoredDocument> documents(ArchivedDocuments archive, String prefix) {
     return storage.load(
         archive,
-        folder,
+        prefix,
         file -> {
-          List<StoredDocument> documents = index(archive, file).documents(file, folder);
+          List<StoredDocument> documents = readIndex(archive, file).readDocuments(file, prefix);
           return new Decoded<>(
               documents,
               documents.stream().mapToLong(each -> ENTRY_BYTES + each.bytes().length()).sum());
         });
   }
 
-  private ArchiveIndex index(ArchivedGroup group) {
+  private ArchiveIndex readIndex(ArchivedGroup group) {
     return storage.load(
         group,
         "index",
         file -> {
-          ArchiveIndex index = index(group, file);
-          return new Decoded<>(index, (1L + index.size()) * ENTRY_BYTES);
+          ArchiveIndex index = readIndex(group, file);
+          return new Decoded<>(index, (1L + index.blockCount()) * ENTRY_BYTES);
         });
   }
 
-  private static ArchiveIndex index(Archive archive, ArchiveIndex.File file) {
+  private static ArchiveIndex readIndex(Archive archive, ArchiveIndex.File file) {
     return ArchiveIndex.read(file, archive.name(), archive.contentHash());
   }
 }

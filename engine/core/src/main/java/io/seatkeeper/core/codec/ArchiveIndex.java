@@ -1,6 +1,6 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requireKnown;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
@@ -76,14 +76,14 @@ public final class ArchiveIndex {
     this.offsets = new long[blocks.size() + 1];
     offsets[0] = firstOffset;
     for (int at = 0; at < blocks.size(); at++) {
-      offsets[at + 1] = offsets[at] + known(blocks.get(at)).getLength();
+      offsets[at + 1] = offsets[at] + requireKnown(blocks.get(at)).getLength();
       if (blocks.get(at).hasFirstOrder()) {
         orderBlocks.put(blocks.get(at).getFirstOrder(), at);
       }
     }
   }
 
-  static byte[] file(ArchiveIndexMessage index, byte[] blocks) {
+  static byte[] assembleFile(ArchiveIndexMessage index, byte[] blocks) {
     byte[] bytes = index.toByteArray();
     return ByteBuffer.allocate(HEAD_BYTES + bytes.length + blocks.length)
         .put(MAGIC)
@@ -96,13 +96,13 @@ public final class ArchiveIndex {
 
   /** Reads the index of a file, which must be that of an archive with this name and hash. */
   public static ArchiveIndex read(File file, String name, long contentHash) {
-    ByteBuffer head = ByteBuffer.wrap(bytes(file, 0, HEAD_BYTES));
+    ByteBuffer head = ByteBuffer.wrap(readBytes(file, 0, HEAD_BYTES));
     if (!Arrays.equals(head.array(), 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
       throw new UnreadableException("it has no archive header");
     }
     int length = head.position(MAGIC.length).getInt();
     ArchiveIndexMessage message =
-        parse(ArchiveIndexMessage.parser(), checked(file, HEAD_BYTES, length, head.getInt()));
+        parse(ArchiveIndexMessage.parser(), readVerified(file, HEAD_BYTES, length, head.getInt()));
     if (!message.getName().equals(name) || message.getContentHash() != contentHash) {
       throw new UnreadableException("it belongs to another archive");
     }
@@ -116,17 +116,17 @@ public final class ArchiveIndex {
   /** Checks every block against its checksum. */
   public void verify(File file) {
     for (int block = 0; block < blocks.size(); block++) {
-      var _ = deflated(file, block);
+      var _ = readDeflated(file, block);
     }
   }
 
-  int size() {
+  int blockCount() {
     return blocks.size();
   }
 
-  EventStateSnapshot event(File file, int number, Venue venue) {
-    int block = find(each -> each.hasEvent() && each.getEvent() == number);
-    return EventSnapshotWire.read(message(file, block, EventPartMessage.parser()), venue);
+  EventStateSnapshot readEvent(File file, int number, Venue venue) {
+    int block = findBlock(each -> each.hasEvent() && each.getEvent() == number);
+    return EventSnapshotWire.read(readMessage(file, block, EventPartMessage.parser()), venue);
   }
 
   /** In the order of their references. */
@@ -140,18 +140,18 @@ public final class ArchiveIndex {
     return block == null ? null : block.getValue();
   }
 
-  List<OrderView> orders(File file, int block) {
-    return OrderWire.read(message(file, block, OrdersPartMessage.parser()).getOrdersList());
+  List<OrderView> readOrders(File file, int block) {
+    return OrderWire.read(readMessage(file, block, OrdersPartMessage.parser()).getOrdersList());
   }
 
-  List<StoredDocument> documents(File file, String folder) {
-    int block = find(each -> each.getFolder().equals(folder));
-    return message(file, block, ArchiveFolderMessage.parser()).getDocumentsList().stream()
-        .map(document -> CatalogueWire.read(known(document)))
+  List<StoredDocument> readDocuments(File file, String prefix) {
+    int block = findBlock(each -> each.getFolder().equals(prefix));
+    return readMessage(file, block, ArchiveFolderMessage.parser()).getDocumentsList().stream()
+        .map(document -> CatalogueWire.read(requireKnown(document)))
         .toList();
   }
 
-  private int find(Predicate<ArchiveBlockMessage> wanted) {
+  private int findBlock(Predicate<ArchiveBlockMessage> wanted) {
     for (int block = 0; block < blocks.size(); block++) {
       if (wanted.test(blocks.get(block))) {
         return block;
@@ -160,33 +160,33 @@ public final class ArchiveIndex {
     throw new UnreadableException("a block is missing");
   }
 
-  private <M extends Message> M message(File file, int block, Parser<M> parser) {
+  private <M extends Message> M readMessage(File file, int block, Parser<M> parser) {
     int length = blocks.get(block).getInflatedLength();
-    return parse(parser, Deflate.inflate(deflated(file, block), 0, length));
+    return parse(parser, Deflate.inflate(readDeflated(file, block), 0, length));
   }
 
-  private byte[] deflated(File file, int block) {
+  private byte[] readDeflated(File file, int block) {
     ArchiveBlockMessage message = blocks.get(block);
-    return checked(file, offsets[block], message.getLength(), message.getChecksum());
+    return readVerified(file, offsets[block], message.getLength(), message.getChecksum());
   }
 
   private static <M extends Message> M parse(Parser<M> parser, byte[] bytes) {
     try {
-      return known(parser.parseFrom(bytes));
+      return requireKnown(parser.parseFrom(bytes));
     } catch (InvalidProtocolBufferException e) {
       throw new UnreadableException("a block is malformed: " + e.getMessage(), e);
     }
   }
 
-  private static byte[] checked(File file, long position, int length, int checksum) {
-    byte[] bytes = bytes(file, position, length);
+  private static byte[] readVerified(File file, long position, int length, int checksum) {
+    byte[] bytes = readBytes(file, position, length);
     if (checksum(bytes) != checksum) {
       throw new UnreadableException("the checksum at byte " + position + " does not match");
     }
     return bytes;
   }
 
-  private static byte[] bytes(File file, long position, int length) {
+  private static byte[] readBytes(File file, long position, int length) {
     if (length < 0 || position + length > file.length()) {
       throw new UnreadableException("it is truncated");
     }

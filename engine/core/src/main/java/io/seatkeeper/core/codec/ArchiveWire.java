@@ -1,7 +1,7 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
-import static io.seatkeeper.core.codec.ProtobufEnvelope.text;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requireKnown;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.validText;
 
 import io.seatkeeper.core.codec.wire.ArchiveDocumentsMessage;
 import io.seatkeeper.core.codec.wire.ArchiveGroupMessage;
@@ -31,23 +31,26 @@ final class ArchiveWire {
     switch (command) {
       case ArchiveGroup(String group, long contentHash) ->
           request.setArchiveGroup(
-              ArchiveGroupMessage.newBuilder().setGroup(text(group)).setContentHash(contentHash));
+              ArchiveGroupMessage.newBuilder()
+                  .setGroup(validText(group))
+                  .setContentHash(contentHash));
       case ArchiveDocuments documents ->
           request.setArchiveDocuments(
               ArchiveDocumentsMessage.newBuilder()
-                  .setWorkspace(text(documents.workspace()))
-                  .setSubject(text(documents.subject()))
-                  .addAllFolders(documents.folders().stream().map(ProtobufEnvelope::text).toList())
+                  .setWorkspace(validText(documents.workspace()))
+                  .setSubject(validText(documents.subject()))
+                  .addAllFolders(
+                      documents.folders().stream().map(ProtobufEnvelope::validText).toList())
                   .setContentHash(documents.contentHash()));
       case UnarchiveChunk chunk ->
           request.setUnarchiveChunk(
               UnarchiveChunkMessage.newBuilder()
-                  .setArchive(text(chunk.archive()))
+                  .setArchive(validText(chunk.archive()))
                   .setContentHash(chunk.contentHash())
                   .setUpload(chunk.upload())
                   .setChunk(chunk.chunk())
                   .setChunks(chunk.chunks())
-                  .setBytes(CommandWriter.bytes(chunk.bytes())));
+                  .setBytes(CommandWriter.toByteString(chunk.bytes())));
     }
   }
 
@@ -70,7 +73,7 @@ final class ArchiveWire {
         message.getUpload(),
         message.getChunk(),
         message.getChunks(),
-        CommandReader.bytes(message.getBytes()));
+        CommandReader.readBytes(message.getBytes()));
   }
 
   static SnapshotPartMessage.Builder write(Archive archive) {
@@ -111,7 +114,7 @@ final class ArchiveWire {
             .setSubject(documents.subject())
             .setContentHash(documents.contentHash())
             .setHighestRevision(documents.highestRevision());
-    for (ArchivedDocuments.Folder folder : documents.folders()) {
+    for (ArchivedDocuments.Prefix folder : documents.prefixes()) {
       message.addFolders(
           ArchivedFolderMessage.newBuilder()
               .setName(folder.name())
@@ -124,7 +127,7 @@ final class ArchiveWire {
     String group = message.getGroup();
     List<ArchivedGroup.Event> events = new ArrayList<>(message.getEventsCount());
     for (ArchivedEventMessage event : message.getEventsList()) {
-      known(event);
+      requireKnown(event);
       events.add(
           new ArchivedGroup.Event(
               event.getNumber(),
@@ -147,9 +150,10 @@ final class ArchiveWire {
   }
 
   static Archive read(ArchivedDocumentsMessage message) {
-    List<ArchivedDocuments.Folder> folders = new ArrayList<>(message.getFoldersCount());
+    List<ArchivedDocuments.Prefix> folders = new ArrayList<>(message.getFoldersCount());
     for (ArchivedFolderMessage folder : message.getFoldersList()) {
-      folders.add(new ArchivedDocuments.Folder(known(folder).getName(), folder.getDocuments()));
+      folders.add(
+          new ArchivedDocuments.Prefix(requireKnown(folder).getName(), folder.getDocuments()));
     }
     return new ArchivedDocuments(
         message.getWorkspace(),

@@ -1,6 +1,6 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requireKnown;
 
 import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.codec.wire.AddKeyMessage;
@@ -29,16 +29,16 @@ final class CatalogueWire {
       case Command.AddKey add ->
           request.setAddKey(
               AddKeyMessage.newBuilder()
-                  .setWorkspace(ProtobufEnvelope.text(add.workspace()))
-                  .setName(ProtobufEnvelope.text(add.name()))
+                  .setWorkspace(ProtobufEnvelope.validText(add.workspace()))
+                  .setName(ProtobufEnvelope.validText(add.name()))
                   .setSecret(add.secret())
-                  .setKeyHash(ProtobufEnvelope.text(add.keyHash()))
+                  .setKeyHash(ProtobufEnvelope.validText(add.keyHash()))
                   .setRole(write(add.role())));
       case Command.RevokeKey revoke ->
           request.setRevokeKey(
               RevokeKeyMessage.newBuilder()
-                  .setWorkspace(ProtobufEnvelope.text(revoke.workspace()))
-                  .setName(ProtobufEnvelope.text(revoke.name())));
+                  .setWorkspace(ProtobufEnvelope.validText(revoke.workspace()))
+                  .setName(ProtobufEnvelope.validText(revoke.name())));
     }
   }
 
@@ -91,7 +91,7 @@ final class CatalogueWire {
   static List<WorkspaceKey> read(WorkspaceKeysPartMessage part) {
     List<WorkspaceKey> keys = new ArrayList<>(part.getKeysCount());
     for (WorkspaceKeyMessage key : part.getKeysList()) {
-      known(key);
+      requireKnown(key);
       keys.add(
           new WorkspaceKey(
               key.getName(),
@@ -106,37 +106,37 @@ final class CatalogueWire {
   static void write(Command.PaperCommand command, RequestMessage.Builder request) {
     PaperMessage.Builder message =
         PaperMessage.newBuilder()
-            .setWorkspace(ProtobufEnvelope.text(command.workspace()))
-            .setName(ProtobufEnvelope.text(command.name()))
+            .setWorkspace(ProtobufEnvelope.validText(command.workspace()))
+            .setName(ProtobufEnvelope.validText(command.name()))
             .setRevision(command.revision());
     switch (command) {
       case Command.StorePaper store ->
-          request.setStorePaper(message.setBytes(CommandWriter.bytes(store.bytes())));
+          request.setStorePaper(message.setBytes(CommandWriter.toByteString(store.bytes())));
       case Command.RemovePaper _ -> request.setRemovePaper(message);
       case Command.RenamePaper rename ->
           request.setRenamePaper(
               RenamePaperMessage.newBuilder()
                   .setPaper(message)
-                  .setNewName(ProtobufEnvelope.text(rename.newName())));
+                  .setNewName(ProtobufEnvelope.validText(rename.newName())));
     }
   }
 
-  static Command store(PaperMessage message) {
+  static Command readStoreDocument(PaperMessage message) {
     return new Command.StorePaper(
         message.getWorkspace(),
         message.getName(),
         message.getRevision(),
-        CommandReader.bytes(message.getBytes()));
+        CommandReader.readBytes(message.getBytes()));
   }
 
-  static Command remove(PaperMessage message) {
+  static Command readRemoveDocument(PaperMessage message) {
     return new Command.RemovePaper(
         message.getWorkspace(), message.getName(), message.getRevision());
   }
 
-  static Command rename(PaperMessage paper, String newName) {
+  static Command readRenameDocument(PaperMessage document, String newName) {
     return new Command.RenamePaper(
-        paper.getWorkspace(), paper.getName(), paper.getRevision(), newName);
+        document.getWorkspace(), document.getName(), document.getRevision(), newName);
   }
 
   static PaperPartMessage write(StoredDocument document) {
@@ -145,7 +145,7 @@ final class CatalogueWire {
         .setName(document.name())
         .setRevision(document.revision())
         .setStoredWallMillis(document.storedWallMillis())
-        .setBytes(CommandWriter.bytes(document.bytes()))
+        .setBytes(CommandWriter.toByteString(document.bytes()))
         .build();
   }
 
@@ -155,13 +155,13 @@ final class CatalogueWire {
         part.getName(),
         part.getRevision(),
         part.getStoredWallMillis(),
-        CommandReader.bytes(part.getBytes()));
+        CommandReader.readBytes(part.getBytes()));
   }
 
   static RemoveChartVersionMessage write(Command.RemoveChartVersion command) {
     return RemoveChartVersionMessage.newBuilder()
-        .setWorkspace(ProtobufEnvelope.text(command.workspace()))
-        .setChart(ProtobufEnvelope.text(command.chart()))
+        .setWorkspace(ProtobufEnvelope.validText(command.workspace()))
+        .setChart(ProtobufEnvelope.validText(command.chart()))
         .setVersion(command.version())
         .build();
   }

@@ -1,6 +1,6 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requireKnown;
 
 import io.seatkeeper.core.codec.format.UnknownFormatException;
 import io.seatkeeper.core.codec.format.UnreadableException;
@@ -30,7 +30,7 @@ public final class ChangeCodec {
       case Change.EventChanged event ->
           message.setEventChanged(
               EventChangedMessage.newBuilder()
-                  .setFact(number(event.fact()))
+                  .setFact(factNumber(event.fact()))
                   .setDetail(event.detail()));
       case Change.OrderChanged order ->
           message.setOrderChanged(
@@ -74,22 +74,22 @@ public final class ChangeCodec {
    */
   public static Change decode(byte[] bytes, int offset, int length) {
     ChangeMessage message =
-        known(
+        requireKnown(
             ProtobufEnvelope.read(
                 "a change", FORMAT, ChangeMessage.parser(), bytes, offset, length));
     return switch (message.getChangeCase()) {
-      case OBJECT_CHANGED -> read(message, known(message.getObjectChanged()));
+      case OBJECT_CHANGED -> read(message, requireKnown(message.getObjectChanged()));
       case EVENT_CHANGED -> {
-        EventChangedMessage part = known(message.getEventChanged());
+        EventChangedMessage part = requireKnown(message.getEventChanged());
         yield new Change.EventChanged(
             message.getEvent(),
             message.getEventVersion(),
-            fact(part.getFact()),
+            readFact(part.getFact()),
             part.getDetail(),
             message.getBy());
       }
       case ORDER_CHANGED -> {
-        OrderChangedMessage part = known(message.getOrderChanged());
+        OrderChangedMessage part = requireKnown(message.getOrderChanged());
         yield new Change.OrderChanged(
             message.getEvent(),
             message.getEventVersion(),
@@ -97,7 +97,7 @@ public final class ChangeCodec {
             OrderWire.read(part.getState()),
             part.getTotal(),
             message.getBy(),
-            ResaleWire.action(part.getAction()));
+            ResaleWire.readAction(part.getAction()));
       }
       case CHANGE_NOT_SET -> throw new UnreadableException("a change without a kind");
     };
@@ -108,9 +108,9 @@ public final class ChangeCodec {
         message.getEvent(),
         message.getEventVersion(),
         part.getObject(),
-        reason(part.getReason()),
-        status(part.getPreviousStatus(), part.getPreviousCustomStatus()),
-        status(part.getStatus(), part.getCustomStatus()),
+        readReason(part.getReason()),
+        readStatus(part.getPreviousStatus(), part.getPreviousCustomStatus()),
+        readStatus(part.getStatus(), part.getCustomStatus()),
         !part.getNotForSale(),
         part.getBlocked(),
         part.getQuantityLessOne() + 1,
@@ -126,7 +126,7 @@ public final class ChangeCodec {
     return number < 0 ? CUSTOM_STATUS : number;
   }
 
-  private static String status(int number, String custom) {
+  private static String readStatus(int number, String custom) {
     if (number == CUSTOM_STATUS) {
       return custom;
     }
@@ -136,7 +136,7 @@ public final class ChangeCodec {
     return KNOWN_STATUSES.get(number);
   }
 
-  private static Change.Reason reason(int number) {
+  private static Change.Reason readReason(int number) {
     try {
       return Change.Reason.ofNumber(number);
     } catch (IllegalArgumentException e) {
@@ -144,7 +144,7 @@ public final class ChangeCodec {
     }
   }
 
-  private static int number(Change.EventFact fact) {
+  private static int factNumber(Change.EventFact fact) {
     return switch (fact) {
       case CREATED -> 0;
       case UPDATED -> 1;
@@ -165,7 +165,7 @@ public final class ChangeCodec {
     };
   }
 
-  private static Change.EventFact fact(int number) {
+  private static Change.EventFact readFact(int number) {
     return switch (number) {
       case 0 -> Change.EventFact.CREATED;
       case 1 -> Change.EventFact.UPDATED;

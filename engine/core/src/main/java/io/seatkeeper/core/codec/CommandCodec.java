@@ -46,12 +46,12 @@ public final class CommandCodec {
    */
   public static Request decode(byte[] bytes, int offset, int length) {
     RequestMessage message =
-        ProtobufEnvelope.known(
+        ProtobufEnvelope.requireKnown(
             ProtobufEnvelope.read(
                 "a request", FORMAT, RequestMessage.parser(), bytes, offset, length));
     return new Request(
         CommandReader.read(message),
-        message.hasKey() ? key(message.getKey()) : null,
+        message.hasKey() ? readKey(message.getKey()) : null,
         message.getBy());
   }
 
@@ -59,7 +59,7 @@ public final class CommandCodec {
    * Whether an encoded request is a hold. Cheap, as it reads only field numbers; false for
    * malformed bytes.
    */
-  public static boolean holds(byte[] bytes) {
+  public static boolean isHoldRequest(byte[] bytes) {
     if (bytes.length == 0) {
       return false;
     }
@@ -78,8 +78,8 @@ public final class CommandCodec {
     }
   }
 
-  private static RequestKey key(RequestKeyMessage message) {
-    ProtobufEnvelope.known(message);
+  private static RequestKey readKey(RequestKeyMessage message) {
+    ProtobufEnvelope.requireKnown(message);
     return new RequestKey(
         message.getIdentityHigh(),
         message.getIdentityLow(),

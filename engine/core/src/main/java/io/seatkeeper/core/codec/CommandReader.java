@@ -1,7 +1,7 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
-import static io.seatkeeper.core.codec.ProtobufEnvelope.required;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requireKnown;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requirePresent;
 
 import com.google.protobuf.ByteString;
 import io.seatkeeper.core.codec.format.UnknownFormatException;
@@ -48,120 +48,126 @@ final class CommandReader {
 
   static Command read(RequestMessage request) {
     return switch (request.getCommandCase()) {
-      case HOLD_OBJECTS -> hold(known(request.getHoldObjects()));
-      case HOLD_BEST_AVAILABLE -> best(known(request.getHoldBestAvailable()));
-      case BOOK_OBJECTS -> book(known(request.getBookObjects()));
-      case RELEASE_OBJECTS -> release(known(request.getReleaseObjects()));
-      case END_TOKEN -> end(known(request.getEndToken()));
-      case CHANGE_OBJECT_STATUS -> changeStatus(known(request.getChangeObjectStatus()));
+      case HOLD_OBJECTS -> readHold(requireKnown(request.getHoldObjects()));
+      case HOLD_BEST_AVAILABLE -> readBestAvailable(requireKnown(request.getHoldBestAvailable()));
+      case BOOK_OBJECTS -> readBook(requireKnown(request.getBookObjects()));
+      case RELEASE_OBJECTS -> readRelease(requireKnown(request.getReleaseObjects()));
+      case END_TOKEN -> readEndToken(requireKnown(request.getEndToken()));
+      case CHANGE_OBJECT_STATUS -> readChangeStatus(requireKnown(request.getChangeObjectStatus()));
       case CHANGE_PLACES -> SelectionWire.read(request.getChangePlaces());
       case RESTORE_BOOKINGS -> OrderCodec.read(request.getRestoreBookings());
       case START_RECEIPT_SERIES ->
-          new Command.StartReceiptSeries(known(request.getStartReceiptSeries()).getSeries());
+          new Command.StartReceiptSeries(requireKnown(request.getStartReceiptSeries()).getSeries());
       case TICK -> {
-        known(request.getTick());
+        requireKnown(request.getTick());
         yield new Command.Tick();
       }
       case CHECKPOINT -> {
-        CheckpointMessage message = known(request.getCheckpoint());
+        CheckpointMessage message = requireKnown(request.getCheckpoint());
         yield new Command.Checkpoint(message.getPosition(), message.getStateHash());
       }
-      case CREATE_WORKSPACE -> createWorkspace(known(request.getCreateWorkspace()));
-      case ADD_KEY -> CatalogueWire.read(known(request.getAddKey()));
-      case REVOKE_KEY -> CatalogueWire.read(known(request.getRevokeKey()));
-      case STORE_PAPER -> CatalogueWire.store(known(request.getStorePaper()));
-      case REMOVE_PAPER -> CatalogueWire.remove(known(request.getRemovePaper()));
+      case CREATE_WORKSPACE -> readCreateWorkspace(requireKnown(request.getCreateWorkspace()));
+      case ADD_KEY -> CatalogueWire.read(requireKnown(request.getAddKey()));
+      case REVOKE_KEY -> CatalogueWire.read(requireKnown(request.getRevokeKey()));
+      case STORE_PAPER -> CatalogueWire.readStoreDocument(requireKnown(request.getStorePaper()));
+      case REMOVE_PAPER -> CatalogueWire.readRemoveDocument(requireKnown(request.getRemovePaper()));
       case RENAME_PAPER ->
-          CatalogueWire.rename(
-              known(known(request.getRenamePaper()).getPaper()),
+          CatalogueWire.readRenameDocument(
+              requireKnown(requireKnown(request.getRenamePaper()).getPaper()),
               request.getRenamePaper().getNewName());
-      case ARCHIVE_GROUP -> ArchiveWire.read(known(request.getArchiveGroup()));
-      case ARCHIVE_DOCUMENTS -> ArchiveWire.read(known(request.getArchiveDocuments()));
-      case UNARCHIVE_CHUNK -> ArchiveWire.read(known(request.getUnarchiveChunk()));
-      case REMOVE_CHART_VERSION -> CatalogueWire.read(known(request.getRemoveChartVersion()));
-      case STORE_CHART_CHUNK -> storeChunk(known(request.getStoreChartChunk()));
-      case CREATE_EVENT -> createEvent(known(request.getCreateEvent()));
-      case UPDATE_EVENT -> updateEvent(known(request.getUpdateEvent()));
+      case ARCHIVE_GROUP -> ArchiveWire.read(requireKnown(request.getArchiveGroup()));
+      case ARCHIVE_DOCUMENTS -> ArchiveWire.read(requireKnown(request.getArchiveDocuments()));
+      case UNARCHIVE_CHUNK -> ArchiveWire.read(requireKnown(request.getUnarchiveChunk()));
+      case REMOVE_CHART_VERSION ->
+          CatalogueWire.read(requireKnown(request.getRemoveChartVersion()));
+      case STORE_CHART_CHUNK -> readStoreChunk(requireKnown(request.getStoreChartChunk()));
+      case CREATE_EVENT -> readCreateEvent(requireKnown(request.getCreateEvent()));
+      case UPDATE_EVENT -> readUpdateEvent(requireKnown(request.getUpdateEvent()));
       case DELETE_EVENT -> {
-        DeleteEventMessage message = known(request.getDeleteEvent());
+        DeleteEventMessage message = requireKnown(request.getDeleteEvent());
         yield new Command.DeleteEvent(message.getEvent(), message.getOver());
       }
       case BRING_EVENT_BACK ->
-          new Command.BringEventBack(known(request.getBringEventBack()).getEvent());
-      case FORGET_EVENT -> new Command.ForgetEvent(known(request.getForgetEvent()).getEvent());
-      case UPDATE_OBJECTS -> updateObjects(known(request.getUpdateObjects()));
+          new Command.BringEventBack(requireKnown(request.getBringEventBack()).getEvent());
+      case FORGET_EVENT ->
+          new Command.ForgetEvent(requireKnown(request.getForgetEvent()).getEvent());
+      case UPDATE_OBJECTS -> readUpdateObjects(requireKnown(request.getUpdateObjects()));
       case SWITCH_BEHAVIOUR ->
-          new Command.SwitchBehaviour(known(request.getSwitchBehaviour()).getVersion());
+          new Command.SwitchBehaviour(requireKnown(request.getSwitchBehaviour()).getVersion());
       case CONFIGURE_SHARD -> {
-        ConfigureShardMessage message = known(request.getConfigureShard());
+        ConfigureShardMessage message = requireKnown(request.getConfigureShard());
         yield new Command.ConfigureShard(
             message.getRequestCapacity(), message.getRequestWindowMillis());
       }
-      case COPY_CHART_CHUNK -> copyChunk(known(request.getCopyChartChunk()));
+      case COPY_CHART_CHUNK -> readCopyChunk(requireKnown(request.getCopyChartChunk()));
       case NUMBER_EVENTS -> {
-        NumberEventsMessage message = known(request.getNumberEvents());
+        NumberEventsMessage message = requireKnown(request.getNumberEvents());
         yield new Command.NumberEvents(message.getFirstEvent(), message.getLastEvent());
       }
-      case PLACE_GROUP -> PlacementGroupCommandWire.place(known(request.getPlaceGroup()));
-      case BEGIN_MOVE -> PlacementGroupCommandWire.begin(known(request.getBeginMove()));
+      case PLACE_GROUP ->
+          PlacementGroupCommandWire.readPlaceGroup(requireKnown(request.getPlaceGroup()));
+      case BEGIN_MOVE ->
+          PlacementGroupCommandWire.readBeginMove(requireKnown(request.getBeginMove()));
       case FINISH_MOVE ->
           PlacementGroupCommandWire.read(request.getFinishMove(), Command.FinishMove::new);
       case ABANDON_MOVE ->
           PlacementGroupCommandWire.read(request.getAbandonMove(), Command.AbandonMove::new);
-      case FREEZE_GROUP -> PlacementGroupCommandWire.freeze(known(request.getFreezeGroup()));
+      case FREEZE_GROUP ->
+          PlacementGroupCommandWire.readFreeze(requireKnown(request.getFreezeGroup()));
       case UNFREEZE_GROUP ->
           PlacementGroupCommandWire.read(request.getUnfreezeGroup(), Command.UnfreezeGroup::new);
       case ACTIVATE_GROUP_CHUNK ->
-          PlacementGroupCommandWire.activate(known(request.getActivateGroupChunk()));
+          PlacementGroupCommandWire.readActivate(requireKnown(request.getActivateGroupChunk()));
       case FORGET_GROUP ->
           PlacementGroupCommandWire.read(request.getForgetGroup(), Command.ForgetGroup::new);
       case SET_TOKEN_DEADLINE -> {
-        SetTokenDeadlineMessage message = known(request.getSetTokenDeadline());
-        yield new Command.SetTokenDeadline(lease(message.hasLease(), message.getLease()));
+        SetTokenDeadlineMessage message = requireKnown(request.getSetTokenDeadline());
+        yield new Command.SetTokenDeadline(readLease(message.hasLease(), message.getLease()));
       }
       case EXTEND_TOKEN -> {
-        ExtendTokenMessage message = known(request.getExtendToken());
+        ExtendTokenMessage message = requireKnown(request.getExtendToken());
         yield new Command.ExtendToken(message.getToken(), message.getDeadlineLogMillis());
       }
-      case SET_PRICES -> SaleWire.read(known(request.getSetPrices()));
-      case SCHEDULE_SALE -> SaleWire.read(known(request.getScheduleSale()));
+      case SET_PRICES -> SaleWire.read(requireKnown(request.getSetPrices()));
+      case SCHEDULE_SALE -> SaleWire.read(requireKnown(request.getScheduleSale()));
       case SET_SALE_STATE -> SaleWire.read(request.getSetSaleState(), Command.SetSaleState::new);
       case STOP_SALE -> SaleWire.read(request.getStopSale());
       case CHANGE_CHART -> {
-        ChangeChartMessage part = known(request.getChangeChart());
+        ChangeChartMessage part = requireKnown(request.getChangeChart());
         yield new Command.ChangeChart(part.getEvent(), part.getChartVersion());
       }
-      case SET_ROOM -> WaitingRoomCommandWire.read(known(request.getSetRoom()));
-      case SET_DOOR -> WaitingRoomCommandWire.read(known(request.getSetDoor()));
-      case LOG_SLIPS -> WaitingRoomCommandWire.read(known(request.getLogSlips()));
-      case RECORD_SEED -> WaitingRoomCommandWire.read(known(request.getRecordSeed()));
-      case MOVE_DOOR -> WaitingRoomCommandWire.move(known(request.getMoveDoor()));
-      case ENTER -> WaitingRoomCommandWire.enter(known(request.getEnter()));
-      case LET_IN -> WaitingRoomCommandWire.letIn(known(request.getLetIn()));
-      case ADD_TIME -> WaitingRoomCommandWire.read(known(request.getAddTime()));
-      case CALL_MORE -> WaitingRoomCommandWire.read(known(request.getCallMore()));
-      case SET_WAITING_LIST -> ResaleWire.read(known(request.getSetWaitingList()));
-      case JOIN_WAITING_LIST -> ResaleWire.read(known(request.getJoinWaitingList()));
-      case LEAVE_WAITING_LIST -> ResaleWire.read(known(request.getLeaveWaitingList()));
-      case START_OFFER -> ResaleWire.read(known(request.getStartOffer()));
-      case SUSPEND_OFFER -> ResaleWire.read(known(request.getSuspendOffer()));
-      case HIDE_TICKET_TYPES -> ResaleWire.read(known(request.getHideTicketTypes()));
-      case CHANGE_TICKET -> ResaleWire.read(known(request.getChangeTicket()));
+      case SET_ROOM -> WaitingRoomCommandWire.read(requireKnown(request.getSetRoom()));
+      case SET_DOOR -> WaitingRoomCommandWire.read(requireKnown(request.getSetDoor()));
+      case LOG_SLIPS -> WaitingRoomCommandWire.read(requireKnown(request.getLogSlips()));
+      case RECORD_SEED -> WaitingRoomCommandWire.read(requireKnown(request.getRecordSeed()));
+      case MOVE_DOOR ->
+          WaitingRoomCommandWire.readAdvanceAdmission(requireKnown(request.getMoveDoor()));
+      case ENTER -> WaitingRoomCommandWire.readEnter(requireKnown(request.getEnter()));
+      case LET_IN -> WaitingRoomCommandWire.readAdmitGuest(requireKnown(request.getLetIn()));
+      case ADD_TIME -> WaitingRoomCommandWire.read(requireKnown(request.getAddTime()));
+      case CALL_MORE -> WaitingRoomCommandWire.read(requireKnown(request.getCallMore()));
+      case SET_WAITING_LIST -> ResaleWire.read(requireKnown(request.getSetWaitingList()));
+      case JOIN_WAITING_LIST -> ResaleWire.read(requireKnown(request.getJoinWaitingList()));
+      case LEAVE_WAITING_LIST -> ResaleWire.read(requireKnown(request.getLeaveWaitingList()));
+      case START_OFFER -> ResaleWire.read(requireKnown(request.getStartOffer()));
+      case SUSPEND_OFFER -> ResaleWire.read(requireKnown(request.getSuspendOffer()));
+      case HIDE_TICKET_TYPES -> ResaleWire.read(requireKnown(request.getHideTicketTypes()));
+      case CHANGE_TICKET -> ResaleWire.read(requireKnown(request.getChangeTicket()));
       case COMMAND_NOT_SET -> throw new UnreadableException("a request without a command");
       default -> OrderWire.read(request);
     };
   }
 
-  private static Command hold(HoldObjectsMessage message) {
+  private static Command readHold(HoldObjectsMessage message) {
     return new Command.HoldObjects(
-        lease(message.hasLease(), message.getLease()),
+        readLease(message.hasLease(), message.getLease()),
         SelectionWire.read(message.getSelectionsList()),
-        access(message.hasAccess(), message.getAccess()));
+        readAccess(message.hasAccess(), message.getAccess()));
   }
 
-  private static Command best(HoldBestAvailableMessage message) {
+  private static Command readBestAvailable(HoldBestAvailableMessage message) {
     return new Command.HoldBestAvailable(
-        lease(message.hasLease(), message.getLease()),
+        readLease(message.hasLease(), message.getLease()),
         message.getEvent(),
         message.getCount(),
         List.copyOf(message.getCategoriesList()),
@@ -171,28 +177,28 @@ final class CommandReader {
         message.getScattered(),
         message.getAcrossSections(),
         message.getArea(),
-        access(message.hasAccess(), message.getAccess()));
+        readAccess(message.hasAccess(), message.getAccess()));
   }
 
-  private static Command book(BookObjectsMessage message) {
+  private static Command readBook(BookObjectsMessage message) {
     return new Command.BookObjects(
         message.getToken(),
         message.getOrder(),
         message.getBuyer(),
         SelectionWire.read(message.getSelectionsList()),
-        access(message.hasAccess(), message.getAccess()));
+        readAccess(message.hasAccess(), message.getAccess()));
   }
 
-  private static Command release(ReleaseObjectsMessage message) {
+  private static Command readRelease(ReleaseObjectsMessage message) {
     return new Command.ReleaseObjects(
         message.getToken(), message.getOrder(), SelectionWire.read(message.getSelectionsList()));
   }
 
-  private static Command end(EndTokenMessage message) {
-    return new Command.EndToken(lease(message.hasLease(), message.getLease()));
+  private static Command readEndToken(EndTokenMessage message) {
+    return new Command.EndToken(readLease(message.hasLease(), message.getLease()));
   }
 
-  private static Command changeStatus(ChangeObjectStatusMessage message) {
+  private static Command readChangeStatus(ChangeObjectStatusMessage message) {
     return new Command.ChangeObjectStatus(
         SelectionWire.read(message.getSelectionsList()),
         message.getStatus(),
@@ -200,26 +206,26 @@ final class CommandReader {
         List.copyOf(message.getRejectedPreviousList()));
   }
 
-  static Command.CreateWorkspace createWorkspace(CreateWorkspaceMessage message) {
+  static Command.CreateWorkspace readCreateWorkspace(CreateWorkspaceMessage message) {
     return new Command.CreateWorkspace(
         message.getWorkspace(),
-        mode(message.getMode()),
+        readMode(message.getMode()),
         message.getSecretKeyHash(),
         message.getPublicKeyHash(),
-        bytes(message.getTokenSecret()));
+        readBytes(message.getTokenSecret()));
   }
 
-  private static Command storeChunk(StoreChartChunkMessage message) {
+  private static Command readStoreChunk(StoreChartChunkMessage message) {
     return new Command.StoreChartChunk(
         message.getWorkspace(),
         message.getChart(),
         message.getUpload(),
         message.getChunk(),
         message.getChunks(),
-        bytes(message.getBytes()));
+        readBytes(message.getBytes()));
   }
 
-  private static Command copyChunk(CopyChartChunkMessage message) {
+  private static Command readCopyChunk(CopyChartChunkMessage message) {
     return new Command.CopyChartChunk(
         message.getWorkspace(),
         message.getChart(),
@@ -227,60 +233,60 @@ final class CommandReader {
         message.getUpload(),
         message.getChunk(),
         message.getChunks(),
-        bytes(message.getBytes()));
+        readBytes(message.getBytes()));
   }
 
-  private static Command createEvent(CreateEventMessage message) {
+  private static Command readCreateEvent(CreateEventMessage message) {
     return new Command.CreateEvent(
         message.getWorkspace(),
         message.getKey(),
         message.getName(),
         message.getChart(),
         message.getChartVersion(),
-        SaleWire.settings(required(message.hasSettings(), message.getSettings())),
+        SaleWire.convertSettings(requirePresent(message.hasSettings(), message.getSettings())),
         message.getDraft());
   }
 
-  private static Command updateEvent(UpdateEventMessage message) {
+  private static Command readUpdateEvent(UpdateEventMessage message) {
     return new Command.UpdateEvent(
         message.getEvent(),
         message.hasName() ? message.getName() : null,
-        SaleWire.change(known(message.getSettings())));
+        SaleWire.convertSettingsChange(requireKnown(message.getSettings())));
   }
 
-  private static Command updateObjects(UpdateObjectsMessage message) {
+  private static Command readUpdateObjects(UpdateObjectsMessage message) {
     List<ObjectUpdate> updates = new ArrayList<>(message.getUpdatesCount());
     for (ObjectUpdateMessage update : message.getUpdatesList()) {
-      updates.add(update(known(update)));
+      updates.add(readObjectUpdate(requireKnown(update)));
     }
     return new Command.UpdateObjects(message.getEvent(), updates);
   }
 
-  private static ObjectUpdate update(ObjectUpdateMessage message) {
+  private static ObjectUpdate readObjectUpdate(ObjectUpdateMessage message) {
     return new ObjectUpdate(
         message.getObject(),
         message.hasForSale() ? message.getForSale() : null,
         message.hasBlockReason() ? message.getBlockReason() : null,
         message.hasChannel() ? message.getChannel() : null,
-        capacities(message),
+        readCapacities(message),
         message.hasExtraData() ? message.getExtraData() : null);
   }
 
-  private static @Nullable List<ChannelCapacity> capacities(ObjectUpdateMessage message) {
+  private static @Nullable List<ChannelCapacity> readCapacities(ObjectUpdateMessage message) {
     if (!message.hasChannelCapacities()) {
       return null;
     }
-    ChannelCapacitiesMessage column = known(message.getChannelCapacities());
+    ChannelCapacitiesMessage column = requireKnown(message.getChannelCapacities());
     List<ChannelCapacity> capacities = new ArrayList<>(column.getCapacitiesCount());
     for (ChannelCapacityMessage capacity : column.getCapacitiesList()) {
-      known(capacity);
+      requireKnown(capacity);
       capacities.add(new ChannelCapacity(capacity.getChannel(), capacity.getCapacity()));
     }
     return capacities;
   }
 
-  static TokenLease lease(boolean present, TokenLeaseMessage message) {
-    required(present, message);
+  static TokenLease readLease(boolean present, TokenLeaseMessage message) {
+    requirePresent(present, message);
     return new TokenLease(
         message.getToken(),
         message.getWorkspace(),
@@ -288,19 +294,19 @@ final class CommandReader {
         message.getBuyer());
   }
 
-  static ChannelAccess access(boolean present, ChannelAccessMessage message) {
+  static ChannelAccess readAccess(boolean present, ChannelAccessMessage message) {
     if (!present) {
       return ChannelAccess.GENERAL;
     }
-    known(message);
+    requireKnown(message);
     return new ChannelAccess(
         message.getEveryChannel(),
         List.copyOf(message.getChannelsList()),
-        SaleWire.caller(message.hasBuyer(), message.getBuyer()),
+        SaleWire.readCaller(message.hasBuyer(), message.getBuyer()),
         message.getChannelsOnly());
   }
 
-  private static Command.Mode mode(ModeWire mode) {
+  private static Command.Mode readMode(ModeWire mode) {
     return switch (mode) {
       case MODE_WIRE_TEST -> Command.Mode.TEST;
       case MODE_WIRE_LIVE -> Command.Mode.LIVE;
@@ -310,7 +316,7 @@ final class CommandReader {
     };
   }
 
-  static Bytes bytes(ByteString bytes) {
+  static Bytes readBytes(ByteString bytes) {
     return Bytes.copyOf(bytes.toByteArray());
   }
 }

@@ -1,6 +1,6 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.ProtobufEnvelope.text;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.validText;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
@@ -74,30 +74,33 @@ final class CommandWriter {
     switch (command) {
       case Command.HoldObjects hold -> {
         HoldObjectsMessage.Builder message = HoldObjectsMessage.newBuilder();
-        message.setLease(lease(hold.lease()));
+        message.setLease(writeLease(hold.lease()));
         for (Selection selection : hold.selections()) {
           message.addSelections(SelectionWire.write(selection));
         }
         if (!hold.access().equals(ChannelAccess.GENERAL)) {
-          message.setAccess(access(hold.access()));
+          message.setAccess(writeAccess(hold.access()));
         }
         request.setHoldObjects(message);
       }
-      case Command.HoldBestAvailable best -> request.setHoldBestAvailable(best(best));
+      case Command.HoldBestAvailable best -> request.setHoldBestAvailable(writeBestAvailable(best));
       case Command.BookObjects book -> {
         BookObjectsMessage.Builder message = BookObjectsMessage.newBuilder();
-        message.setToken(book.token()).setOrder(text(book.order())).setBuyer(text(book.buyer()));
+        message
+            .setToken(book.token())
+            .setOrder(validText(book.order()))
+            .setBuyer(validText(book.buyer()));
         for (Selection selection : book.selections()) {
           message.addSelections(SelectionWire.write(selection));
         }
         if (!book.access().equals(ChannelAccess.GENERAL)) {
-          message.setAccess(access(book.access()));
+          message.setAccess(writeAccess(book.access()));
         }
         request.setBookObjects(message);
       }
       case Command.ReleaseObjects release -> {
         ReleaseObjectsMessage.Builder message = ReleaseObjectsMessage.newBuilder();
-        message.setToken(release.token()).setOrder(text(release.order()));
+        message.setToken(release.token()).setOrder(validText(release.order()));
         for (Selection selection : release.selections()) {
           message.addSelections(SelectionWire.write(selection));
         }
@@ -105,9 +108,9 @@ final class CommandWriter {
       }
       case Command.SetTokenDeadline set ->
           request.setSetTokenDeadline(
-              SetTokenDeadlineMessage.newBuilder().setLease(lease(set.lease())));
+              SetTokenDeadlineMessage.newBuilder().setLease(writeLease(set.lease())));
       case Command.EndToken end ->
-          request.setEndToken(EndTokenMessage.newBuilder().setLease(lease(end.lease())));
+          request.setEndToken(EndTokenMessage.newBuilder().setLease(writeLease(end.lease())));
       case Command.ExtendToken(long token, long deadlineLogMillis) ->
           request.setExtendToken(
               ExtendTokenMessage.newBuilder()
@@ -122,34 +125,34 @@ final class CommandWriter {
         }
         request.setChangeObjectStatus(
             message
-                .setStatus(text(change.status()))
-                .addAllAllowedPrevious(texts(change.allowedPrevious()))
-                .addAllRejectedPrevious(texts(change.rejectedPrevious())));
+                .setStatus(validText(change.status()))
+                .addAllAllowedPrevious(validTexts(change.allowedPrevious()))
+                .addAllRejectedPrevious(validTexts(change.rejectedPrevious())));
       }
     }
   }
 
-  private static HoldBestAvailableMessage best(Command.HoldBestAvailable best) {
+  private static HoldBestAvailableMessage writeBestAvailable(Command.HoldBestAvailable best) {
     HoldBestAvailableMessage.Builder message =
         HoldBestAvailableMessage.newBuilder()
-            .setLease(lease(best.lease()))
+            .setLease(writeLease(best.lease()))
             .setEvent(best.event())
             .setCount(best.count())
-            .addAllCategories(texts(best.categories()))
+            .addAllCategories(validTexts(best.categories()))
             .setAccessible(best.accessible())
             .setScattered(best.scattered())
             .setAcrossSections(best.acrossSections())
             .setArea(best.area());
     String section = best.section();
     if (section != null) {
-      message.setSection(text(section));
+      message.setSection(validText(section));
     }
     String zone = best.zone();
     if (zone != null) {
-      message.setZone(text(zone));
+      message.setZone(validText(zone));
     }
     if (!best.access().equals(ChannelAccess.GENERAL)) {
-      message.setAccess(access(best.access()));
+      message.setAccess(writeAccess(best.access()));
     }
     return message.build();
   }
@@ -159,12 +162,12 @@ final class CommandWriter {
       case Command.CreateEvent create ->
           request.setCreateEvent(
               CreateEventMessage.newBuilder()
-                  .setWorkspace(text(create.workspace()))
-                  .setKey(text(create.key()))
-                  .setName(text(create.name()))
-                  .setChart(text(create.chart()))
+                  .setWorkspace(validText(create.workspace()))
+                  .setKey(validText(create.key()))
+                  .setName(validText(create.name()))
+                  .setChart(validText(create.chart()))
                   .setChartVersion(create.chartVersion())
-                  .setSettings(SaleWire.settings(create.settings()))
+                  .setSettings(SaleWire.convertSettings(create.settings()))
                   .setDraft(create.draft()));
       case Command.SetPrices prices -> request.setSetPrices(SaleWire.write(prices));
       case Command.ScheduleSale schedule -> request.setScheduleSale(SaleWire.write(schedule));
@@ -172,16 +175,16 @@ final class CommandWriter {
           request.setSetSaleState(SaleWire.write(event, state));
       case Command.StopSale stop -> request.setStopSale(SaleWire.write(stop));
       case Command.ChangeChart(int event, int chartVersion) ->
-          request.setChangeChart(chartChange(event, chartVersion));
+          request.setChangeChart(writeChartChange(event, chartVersion));
       case Command.UpdateEvent update -> {
         UpdateEventMessage.Builder message = UpdateEventMessage.newBuilder();
         message.setEvent(update.event());
         String name = update.name();
         if (name != null) {
-          message.setName(text(name));
+          message.setName(validText(name));
         }
         if (!update.settings().equals(SettingsChange.NONE)) {
-          message.setSettings(SaleWire.change(update.settings()));
+          message.setSettings(SaleWire.convertSettingsChange(update.settings()));
         }
         request.setUpdateEvent(message);
       }
@@ -196,14 +199,14 @@ final class CommandWriter {
         UpdateObjectsMessage.Builder message = UpdateObjectsMessage.newBuilder();
         message.setEvent(update.event());
         for (ObjectUpdate object : update.updates()) {
-          message.addUpdates(update(object));
+          message.addUpdates(writeObjectUpdate(object));
         }
         request.setUpdateObjects(message);
       }
     }
   }
 
-  private static ObjectUpdateMessage update(ObjectUpdate update) {
+  private static ObjectUpdateMessage writeObjectUpdate(ObjectUpdate update) {
     ObjectUpdateMessage.Builder message = ObjectUpdateMessage.newBuilder();
     message.setObject(update.object());
     Boolean forSale = update.forSale();
@@ -212,11 +215,11 @@ final class CommandWriter {
     }
     String blockReason = update.blockReason();
     if (blockReason != null) {
-      message.setBlockReason(text(blockReason));
+      message.setBlockReason(validText(blockReason));
     }
     String channel = update.channel();
     if (channel != null) {
-      message.setChannel(text(channel));
+      message.setChannel(validText(channel));
     }
     List<ChannelCapacity> capacities = update.channelCapacities();
     if (capacities != null) {
@@ -224,14 +227,14 @@ final class CommandWriter {
       for (ChannelCapacity capacity : capacities) {
         column.addCapacities(
             ChannelCapacityMessage.newBuilder()
-                .setChannel(text(capacity.channel()))
+                .setChannel(validText(capacity.channel()))
                 .setCapacity(capacity.capacity()));
       }
       message.setChannelCapacities(column);
     }
     String extraData = update.extraData();
     if (extraData != null) {
-      message.setExtraData(text(extraData));
+      message.setExtraData(validText(extraData));
     }
     return message.build();
   }
@@ -239,40 +242,40 @@ final class CommandWriter {
   private static void writeCatalogue(
       Command.CatalogueCommand command, RequestMessage.Builder request) {
     switch (command) {
-      case Command.CreateWorkspace create -> request.setCreateWorkspace(workspace(create));
+      case Command.CreateWorkspace create -> request.setCreateWorkspace(writeWorkspace(create));
       case Command.KeyCommand key -> CatalogueWire.write(key, request);
-      case Command.PaperCommand paper -> CatalogueWire.write(paper, request);
+      case Command.PaperCommand document -> CatalogueWire.write(document, request);
       case Command.RemoveChartVersion removed ->
           request.setRemoveChartVersion(CatalogueWire.write(removed));
       case Command.StoreChartChunk store ->
           request.setStoreChartChunk(
               StoreChartChunkMessage.newBuilder()
-                  .setWorkspace(text(store.workspace()))
-                  .setChart(text(store.chart()))
+                  .setWorkspace(validText(store.workspace()))
+                  .setChart(validText(store.chart()))
                   .setUpload(store.upload())
                   .setChunk(store.chunk())
                   .setChunks(store.chunks())
-                  .setBytes(bytes(store.bytes())));
+                  .setBytes(toByteString(store.bytes())));
       case Command.CopyChartChunk copy ->
           request.setCopyChartChunk(
               CopyChartChunkMessage.newBuilder()
-                  .setWorkspace(text(copy.workspace()))
-                  .setChart(text(copy.chart()))
+                  .setWorkspace(validText(copy.workspace()))
+                  .setChart(validText(copy.chart()))
                   .setVersion(copy.version())
                   .setUpload(copy.upload())
                   .setChunk(copy.chunk())
                   .setChunks(copy.chunks())
-                  .setBytes(bytes(copy.bytes())));
+                  .setBytes(toByteString(copy.bytes())));
     }
   }
 
-  static CreateWorkspaceMessage workspace(Command.CreateWorkspace create) {
+  static CreateWorkspaceMessage writeWorkspace(Command.CreateWorkspace create) {
     return CreateWorkspaceMessage.newBuilder()
-        .setWorkspace(text(create.workspace()))
-        .setMode(mode(create.mode()))
-        .setSecretKeyHash(text(create.secretKeyHash()))
-        .setPublicKeyHash(text(create.publicKeyHash()))
-        .setTokenSecret(bytes(create.tokenSecret()))
+        .setWorkspace(validText(create.workspace()))
+        .setMode(writeMode(create.mode()))
+        .setSecretKeyHash(validText(create.secretKeyHash()))
+        .setPublicKeyHash(validText(create.publicKeyHash()))
+        .setTokenSecret(toByteString(create.tokenSecret()))
         .build();
   }
 
@@ -293,58 +296,58 @@ final class CommandWriter {
                   .setRequestCapacity(configure.requestCapacity())
                   .setRequestWindowMillis(configure.requestWindowMillis()));
       case Command.NumberEvents(int firstEvent, int lastEvent) ->
-          request.setNumberEvents(numbers(firstEvent, lastEvent));
+          request.setNumberEvents(writeEventRange(firstEvent, lastEvent));
       case Command.StartReceiptSeries(int series) ->
           request.setStartReceiptSeries(ReceiptSeriesMessage.newBuilder().setSeries(series));
     }
   }
 
-  static ChangeChartMessage chartChange(int event, int chartVersion) {
+  static ChangeChartMessage writeChartChange(int event, int chartVersion) {
     return ChangeChartMessage.newBuilder().setEvent(event).setChartVersion(chartVersion).build();
   }
 
-  static NumberEventsMessage numbers(int firstEvent, int lastEvent) {
+  static NumberEventsMessage writeEventRange(int firstEvent, int lastEvent) {
     return NumberEventsMessage.newBuilder()
         .setFirstEvent(firstEvent)
         .setLastEvent(lastEvent)
         .build();
   }
 
-  static TokenLeaseMessage lease(TokenLease lease) {
+  static TokenLeaseMessage writeLease(TokenLease lease) {
     return TokenLeaseMessage.newBuilder()
         .setToken(lease.token())
-        .setWorkspace(text(lease.workspace()))
+        .setWorkspace(validText(lease.workspace()))
         .setDeadlineLogMillis(lease.deadlineLogMillis())
-        .setBuyer(text(lease.buyer()))
+        .setBuyer(validText(lease.buyer()))
         .build();
   }
 
-  static ChannelAccessMessage access(ChannelAccess access) {
+  static ChannelAccessMessage writeAccess(ChannelAccess access) {
     ChannelAccessMessage.Builder message =
         ChannelAccessMessage.newBuilder()
             .setEveryChannel(access.everyChannel())
             .setChannelsOnly(access.channelsOnly())
-            .addAllChannels(texts(access.channels()));
+            .addAllChannels(validTexts(access.channels()));
     if (access.caller() instanceof Caller.Buyer buyer) {
       message.setBuyer(SaleWire.write(buyer));
     }
     return message.build();
   }
 
-  private static ModeWire mode(Command.Mode mode) {
+  private static ModeWire writeMode(Command.Mode mode) {
     return switch (mode) {
       case TEST -> ModeWire.MODE_WIRE_TEST;
       case LIVE -> ModeWire.MODE_WIRE_LIVE;
     };
   }
 
-  static ByteString bytes(Bytes bytes) {
+  static ByteString toByteString(Bytes bytes) {
     return UnsafeByteOperations.unsafeWrap(bytes.toArray());
   }
 
-  private static List<String> texts(List<String> texts) {
+  private static List<String> validTexts(List<String> texts) {
     for (String text : texts) {
-      text(text);
+      validText(text);
     }
     return texts;
   }

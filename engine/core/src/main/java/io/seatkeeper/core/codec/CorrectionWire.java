@@ -1,7 +1,7 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
-import static io.seatkeeper.core.codec.ProtobufEnvelope.text;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requireKnown;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.validText;
 
 import io.seatkeeper.core.codec.wire.AdjustmentMessage;
 import io.seatkeeper.core.codec.wire.CorrectOrderMessage;
@@ -24,7 +24,7 @@ final class CorrectionWire {
     CorrectOrderMessage.Builder message =
         CorrectOrderMessage.newBuilder()
             .setEvent(correct.event())
-            .setOrder(text(correct.order()))
+            .setOrder(validText(correct.order()))
             .setCorrections(correct.corrections())
             .setKept(correct.kept())
             .setAllowance(correct.allowance());
@@ -43,7 +43,7 @@ final class CorrectionWire {
   static CorrectOrder read(CorrectOrderMessage message) {
     List<NewPlace> taken = new ArrayList<>(message.getTakenCount());
     for (NewPlaceMessage place : message.getTakenList()) {
-      known(place);
+      requireKnown(place);
       taken.add(
           new NewPlace(
               OrderWire.read(place.getItem()),
@@ -65,7 +65,7 @@ final class CorrectionWire {
             .setCount(corrections.count())
             .setFirstEvent(corrections.firstEvent())
             .setCharged(corrections.charged())
-            .setKeptAtEnd(corrections.keptAtEnd());
+            .setKeptAtEnd(corrections.retainedAtEnd());
     corrections.returned().forEach(line -> message.addReturned(OrderWire.write(line)));
     for (Adjustment adjustment : corrections.adjustments()) {
       message.addAdjustments(
@@ -85,19 +85,19 @@ final class CorrectionWire {
   static OrderCorrectionHistory read(OrderCorrectionsMessage message) {
     List<Adjustment> adjustments = new ArrayList<>(message.getAdjustmentsCount());
     for (AdjustmentMessage adjustment : message.getAdjustmentsList()) {
-      known(adjustment);
+      requireKnown(adjustment);
       adjustments.add(new Adjustment(adjustment.getEvent(), adjustment.getAmount()));
     }
     List<FurtherPayment> payments = new ArrayList<>(message.getPaymentsCount());
     for (FurtherPaymentMessage payment : message.getPaymentsList()) {
-      known(payment);
+      requireKnown(payment);
       payments.add(new FurtherPayment(payment.getPayment(), payment.getAmount()));
     }
     return new OrderCorrectionHistory(
         message.getCount(),
         message.getFirstEvent(),
         message.getCharged(),
-        OrderWire.lines(message.getReturnedList()),
+        OrderWire.readLines(message.getReturnedList()),
         adjustments,
         message.getKeptAtEnd(),
         payments);

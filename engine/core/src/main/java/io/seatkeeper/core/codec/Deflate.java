@@ -9,7 +9,7 @@ import java.util.zip.Inflater;
 /** Deflate compression that bounds the output size before decompressing. */
 final class Deflate {
   /** No byte inflates to more than this. */
-  private static final int HIGHEST_RATIO = 1032;
+  private static final int MAX_RATIO = 1032;
 
   private Deflate() {}
 
@@ -41,7 +41,7 @@ final class Deflate {
    */
   static byte[] inflate(byte[] bytes, int offset, int length) {
     int deflated = bytes.length - offset;
-    if (length > (long) HIGHEST_RATIO * deflated) {
+    if (length > (long) MAX_RATIO * deflated) {
       throw new UnreadableException(
           deflated + " deflated bytes cannot be " + length + " bytes, as announced");
     }

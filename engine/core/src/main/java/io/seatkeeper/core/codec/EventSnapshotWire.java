@@ -1,7 +1,7 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
-import static io.seatkeeper.core.codec.ProtobufEnvelope.required;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requireKnown;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requirePresent;
 
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.codec.format.UnreadableException;
@@ -43,7 +43,7 @@ final class EventSnapshotWire {
             .setChart(event.chart())
             .setChartVersion(event.chartVersion())
             .setName(event.name())
-            .setSettings(SaleWire.settings(event.settings()))
+            .setSettings(SaleWire.convertSettings(event.settings()))
             .setVersion(event.version())
             .setFenced(event.fenced())
             .addAllStatuses(event.statuses())
@@ -87,7 +87,7 @@ final class EventSnapshotWire {
     message.setObjects(cells.length / 2);
     int last = 0;
     for (int object = 0; object < cells.length / 2; object++) {
-      long properties = cells[2 * object] ^ untouched(venue, object);
+      long properties = cells[2 * object] ^ initialProperties(venue, object);
       long owner = cells[2 * object + 1];
       if (properties != 0 || owner != 0) {
         message
@@ -100,8 +100,8 @@ final class EventSnapshotWire {
     }
   }
 
-  private static long untouched(Venue venue, int object) {
-    return EventStateSnapshot.untouched(venue.object(object));
+  private static long initialProperties(Venue venue, int object) {
+    return EventStateSnapshot.initialProperties(venue.object(object));
   }
 
   private static TextsMessage write(Texts texts) {
@@ -144,7 +144,7 @@ final class EventSnapshotWire {
   static EventStateSnapshot read(EventPartMessage message, Venue venue) {
     List<StandingAreaSnapshot> areas = new ArrayList<>(message.getAreasCount());
     for (AreaPartMessage area : message.getAreasList()) {
-      areas.add(read(known(area)));
+      areas.add(read(requireKnown(area)));
     }
     ProtobufColumnReader.requireSize("areas", areas.size(), venue.areaCount());
     ProtobufColumnReader.requireSize(
@@ -157,7 +157,7 @@ final class EventSnapshotWire {
         message.getChart(),
         message.getChartVersion(),
         message.getName(),
-        SaleWire.settings(required(message.hasSettings(), message.getSettings())),
+        SaleWire.convertSettings(requirePresent(message.hasSettings(), message.getSettings())),
         message.hasSale() ? SaleWire.read(message.getSale()) : EventSale.OPEN,
         message.hasPrices() ? SaleWire.read(message.getPrices()) : Prices.FREE,
         message.getVersion(),
@@ -166,16 +166,16 @@ final class EventSnapshotWire {
         List.copyOf(message.getChannelsList()),
         readCells(message, venue),
         message.getOrdersList().toArray(String[]::new),
-        ProtobufColumnReader.ints(message.getOrderCountsList()),
+        ProtobufColumnReader.toIntArray(message.getOrderCountsList()),
         message.getBuyersList().toArray(String[]::new),
-        ProtobufColumnReader.ints(message.getBuyerCountsList()),
+        ProtobufColumnReader.toIntArray(message.getBuyerCountsList()),
         read(message.getBlockReasons(), venue),
         read(message.getExtraData(), venue),
         areas,
         message.hasRoom()
-            ? WaitingRoomSnapshotWire.read(known(message.getRoom()))
+            ? WaitingRoomSnapshotWire.read(requireKnown(message.getRoom()))
             : WaitingRoomSnapshot.NONE,
-        message.hasDeletion() ? read(known(message.getDeletion())) : Deletion.NONE,
+        message.hasDeletion() ? read(requireKnown(message.getDeletion())) : Deletion.NONE,
         ResaleWire.read(message.getWaitingList()));
   }
 
@@ -191,7 +191,7 @@ final class EventSnapshotWire {
     ProtobufColumnReader.requireSize("owners", message.getOwnersLowCount(), touched);
     long[] cells = new long[2 * venue.objectCount()];
     for (int object = 0; object < venue.objectCount(); object++) {
-      cells[2 * object] = untouched(venue, object);
+      cells[2 * object] = initialProperties(venue, object);
     }
     int object = 0;
     for (int at = 0; at < touched; at++) {
@@ -206,9 +206,9 @@ final class EventSnapshotWire {
   }
 
   private static Texts read(TextsMessage message, Venue venue) {
-    known(message);
+    requireKnown(message);
     ProtobufColumnReader.requireSize("texts", message.getTextsCount(), message.getObjectsCount());
-    int[] objects = ProtobufColumnReader.ints(message.getObjectsList());
+    int[] objects = ProtobufColumnReader.toIntArray(message.getObjectsList());
     for (int object : objects) {
       requireObject(object, venue);
     }
@@ -227,24 +227,24 @@ final class EventSnapshotWire {
     ProtobufColumnReader.requireSize("held", message.getHeldCount(), allotments);
     ProtobufColumnReader.requireSize("booked", message.getBookedCount(), allotments);
     return new StandingAreaSnapshot(
-        ProtobufColumnReader.ints(message.getChannelsList()),
-        ProtobufColumnReader.ints(message.getCapacitiesList()),
-        ProtobufColumnReader.ints(message.getHeldList()),
-        ProtobufColumnReader.ints(message.getBookedList()),
+        ProtobufColumnReader.toIntArray(message.getChannelsList()),
+        ProtobufColumnReader.toIntArray(message.getCapacitiesList()),
+        ProtobufColumnReader.toIntArray(message.getHeldList()),
+        ProtobufColumnReader.toIntArray(message.getBookedList()),
         read(message.getHolds()),
         read(message.getBookings()));
   }
 
   private static Shares read(SharesMessage message) {
-    known(message);
+    requireKnown(message);
     int shares = message.getOwnersCount();
     ProtobufColumnReader.requireSize("channels", message.getChannelsCount(), shares);
     ProtobufColumnReader.requireSize("buyers", message.getBuyersCount(), shares);
     ProtobufColumnReader.requireSize("quantities", message.getQuantitiesCount(), shares);
     return new Shares(
-        ProtobufColumnReader.longs(message.getOwnersList()),
-        ProtobufColumnReader.ints(message.getChannelsList()),
-        ProtobufColumnReader.ints(message.getBuyersList()),
-        ProtobufColumnReader.ints(message.getQuantitiesList()));
+        ProtobufColumnReader.toLongArray(message.getOwnersList()),
+        ProtobufColumnReader.toIntArray(message.getChannelsList()),
+        ProtobufColumnReader.toIntArray(message.getBuyersList()),
+        ProtobufColumnReader.toIntArray(message.getQuantitiesList()));
   }
 }

@@ -13,14 +13,14 @@ import org.agrona.collections.LongArrayList;
 /** Collects the hold tokens of a snapshot, part by part. */
 final class HoldTokenSnapshotCollector {
   /** Event, object and quantity. */
-  static final int NUMBERS_A_HOLDING = 3;
+  static final int INTS_PER_HOLDING = 3;
 
   private final LongArrayList tokens = new LongArrayList();
   private final LongArrayList deadlines = new LongArrayList();
   private final List<Boolean> ended = new ArrayList<>();
   private final List<String> workspaces = new ArrayList<>();
   private final List<String> buyers = new ArrayList<>();
-  private final List<TokenLifecycle> uses = new ArrayList<>();
+  private final List<TokenLifecycle> lifecycles = new ArrayList<>();
   private final IntArrayList holdingCounts = new IntArrayList();
   private final IntArrayList holdings = new IntArrayList();
   private String workspace = "";
@@ -40,9 +40,9 @@ final class HoldTokenSnapshotCollector {
       tokens.addLong(part.getTokens(token));
       deadlines.addLong(part.getDeadlines(token));
       ended.add(part.getEnded(token));
-      workspaces.add(shared(part.getWorkspaces(token)));
+      workspaces.add(internWorkspace(part.getWorkspaces(token)));
       buyers.add(part.getBuyers(token));
-      uses.add(part.getUsesCount() == 0 ? TokenLifecycle.NONE : read(part.getUses(token)));
+      lifecycles.add(part.getUsesCount() == 0 ? TokenLifecycle.NONE : read(part.getUses(token)));
       int holdingCount = part.getHoldingCounts(token);
       if (holdingCount < 0 || holdingCount > part.getHoldingsCount()) {
         throw new UnreadableException("a token cannot have " + holdingCount + " holdings");
@@ -50,7 +50,7 @@ final class HoldTokenSnapshotCollector {
       holdingCounts.addInt(holdingCount);
       held += holdingCount;
     }
-    ProtobufColumnReader.requireSize("holdings", part.getHoldingsCount(), NUMBERS_A_HOLDING * held);
+    ProtobufColumnReader.requireSize("holdings", part.getHoldingsCount(), INTS_PER_HOLDING * held);
     for (int at = 0; at < part.getHoldingsCount(); at++) {
       holdings.addInt(part.getHoldings(at));
     }
@@ -65,20 +65,20 @@ final class HoldTokenSnapshotCollector {
   }
 
   static TokenLifecycle read(TokenUseMessage message) {
-    ProtobufEnvelope.known(message);
+    ProtobufEnvelope.requireKnown(message);
     return new TokenLifecycle(
         message.getExtensions(), message.getExtendedMillis(), message.getOrders());
   }
 
   /** Lets consecutive tokens of one workspace share the string. */
-  private String shared(String next) {
+  private String internWorkspace(String next) {
     if (!workspace.equals(next)) {
       workspace = next;
     }
     return workspace;
   }
 
-  HoldTokenTableSnapshot image() {
+  HoldTokenTableSnapshot toSnapshot() {
     boolean[] endedColumn = new boolean[ended.size()];
     for (int token = 0; token < endedColumn.length; token++) {
       endedColumn[token] = ended.get(token);
@@ -89,7 +89,7 @@ final class HoldTokenSnapshotCollector {
         endedColumn,
         workspaces.toArray(String[]::new),
         buyers.toArray(String[]::new),
-        uses.toArray(TokenLifecycle[]::new),
+        lifecycles.toArray(TokenLifecycle[]::new),
         holdingCounts.toIntArray(),
         holdings.toIntArray());
   }

@@ -12,7 +12,7 @@ import java.util.Map;
 /** Collects the idempotency cache entries of a snapshot or export, part by part. */
 final class IdempotencySnapshotCollector {
   /** Identity and digest. */
-  private static final int NUMBERS_A_KEY = 4;
+  private static final int LONGS_PER_KEY = 4;
 
   private final IdempotencyCacheSnapshot requests = new IdempotencyCacheSnapshot();
 
@@ -20,33 +20,33 @@ final class IdempotencySnapshotCollector {
   private final Map<String, String> groups = new LinkedHashMap<>();
 
   /** Splits the entries into parts of bounded size, each all evictable or all pinned. */
-  static Iterator<RequestsPartMessage> parts(IdempotencyCacheSnapshot requests) {
+  static Iterator<RequestsPartMessage> splitIntoParts(IdempotencyCacheSnapshot requests) {
     return new Parts(requests);
   }
 
   private static final class Parts implements Iterator<RequestsPartMessage> {
     private final Iterator<CachedOutcome> requests;
-    private int firm;
-    private int light;
+    private int pinned;
+    private int evictable;
 
     Parts(IdempotencyCacheSnapshot requests) {
       this.requests = requests.iterator();
-      this.firm = requests.firmSize();
-      this.light = requests.size() - firm;
+      this.pinned = requests.pinnedCount();
+      this.evictable = requests.size() - pinned;
     }
 
     @Override
     public boolean hasNext() {
-      return firm + light > 0;
+      return pinned + evictable > 0;
     }
 
     @Override
     public RequestsPartMessage next() {
-      boolean isLight = firm == 0;
-      int count = Math.min(SnapshotWriter.PART_ENTRIES, isLight ? light : firm);
-      firm -= isLight ? 0 : count;
-      light -= isLight ? count : 0;
-      return write(requests, count, isLight);
+      boolean isEvictable = pinned == 0;
+      int count = Math.min(SnapshotWriter.PART_ENTRIES, isEvictable ? evictable : pinned);
+      pinned -= isEvictable ? 0 : count;
+      evictable -= isEvictable ? count : 0;
+      return write(requests, count, isEvictable);
     }
   }
 
@@ -80,7 +80,7 @@ final class IdempotencySnapshotCollector {
   /** Adds a part; throws {@link UnreadableException} if its columns do not match. */
   void add(RequestsPartMessage part) {
     int count = part.getOutcomesCount();
-    ProtobufColumnReader.requireSize("request keys", part.getKeysCount(), NUMBERS_A_KEY * count);
+    ProtobufColumnReader.requireSize("request keys", part.getKeysCount(), LONGS_PER_KEY * count);
     ProtobufColumnReader.requireSize("requests' times", part.getLogMillisCount(), count);
     if (part.getGroupNamesCount() > 0) {
       ProtobufColumnReader.requireSize("requests' groups", part.getGroupsCount(), count);
@@ -88,7 +88,7 @@ final class IdempotencySnapshotCollector {
       ProtobufColumnReader.requireSize("requests' groups", part.getGroupsCount(), 0);
     }
     for (int at = 0; at < count; at++) {
-      int key = NUMBERS_A_KEY * at;
+      int key = LONGS_PER_KEY * at;
       requests.add(
           new CachedOutcome(
               new RequestKey(
@@ -97,17 +97,17 @@ final class IdempotencySnapshotCollector {
                   part.getKeys(key + 2),
                   part.getKeys(key + 3)),
               part.getLogMillis(at),
-              part.getGroupsCount() == 0 ? "" : group(part, part.getGroups(at)),
+              part.getGroupsCount() == 0 ? "" : groupName(part, part.getGroups(at)),
               part.getLight(),
               OutcomeCodec.read(part.getOutcomes(at))));
     }
   }
 
-  IdempotencyCacheSnapshot image() {
+  IdempotencyCacheSnapshot toSnapshot() {
     return requests;
   }
 
-  private String group(RequestsPartMessage part, int place) {
+  private String groupName(RequestsPartMessage part, int place) {
     if (place < 0 || place > part.getGroupNamesCount()) {
       throw new UnreadableException("a request cannot have group " + place);
     }

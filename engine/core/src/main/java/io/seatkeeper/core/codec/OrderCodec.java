@@ -1,7 +1,7 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
-import static io.seatkeeper.core.codec.ProtobufEnvelope.text;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requireKnown;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.validText;
 
 import io.seatkeeper.core.codec.format.UnknownFormatException;
 import io.seatkeeper.core.codec.format.UnreadableException;
@@ -47,7 +47,7 @@ public final class OrderCodec {
     for (RestoredOrder order : command.orders()) {
       message.addOrders(
           RestoredOrderMessage.newBuilder()
-              .setOrder(CommandWriter.bytes(order.order()))
+              .setOrder(CommandWriter.toByteString(order.order()))
               .setReplacesWallMillis(order.replacesWallMillis()));
     }
     for (RestoredBooking booking : command.bookings()) {
@@ -55,7 +55,7 @@ public final class OrderCodec {
           RestoredBookingMessage.newBuilder()
               .setEvent(booking.event())
               .setObject(booking.object())
-              .setReference(text(booking.reference()))
+              .setReference(validText(booking.reference()))
               .setQuantity(booking.quantity()));
     }
     return message.build();
@@ -63,14 +63,15 @@ public final class OrderCodec {
 
   static RestoreBookings read(RestoreBookingsMessage message) {
     List<RestoredOrder> orders = new ArrayList<>();
-    for (RestoredOrderMessage order : known(message).getOrdersList()) {
+    for (RestoredOrderMessage order : requireKnown(message).getOrdersList()) {
       orders.add(
           new RestoredOrder(
-              CommandReader.bytes(known(order).getOrder()), order.getReplacesWallMillis()));
+              CommandReader.readBytes(requireKnown(order).getOrder()),
+              order.getReplacesWallMillis()));
     }
     List<RestoredBooking> bookings = new ArrayList<>();
     for (RestoredBookingMessage booking : message.getBookingsList()) {
-      known(booking);
+      requireKnown(booking);
       bookings.add(
           new RestoredBooking(
               booking.getEvent(),

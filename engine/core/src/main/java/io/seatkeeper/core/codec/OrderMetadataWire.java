@@ -1,7 +1,7 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
-import static io.seatkeeper.core.codec.ProtobufEnvelope.text;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requireKnown;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.validText;
 
 import io.seatkeeper.core.codec.wire.ExtendReservationMessage;
 import io.seatkeeper.core.codec.wire.OrderCodeMessage;
@@ -24,16 +24,16 @@ final class OrderMetadataWire {
   static OrderCodeMessage write(OrderCode code) {
     OrderCodeMessage.Builder message =
         OrderCodeMessage.newBuilder()
-            .setCode(text(code.code()))
+            .setCode(validText(code.code()))
             .setMostOrders(code.mostOrders())
             .setPercent(code.percent())
             .setAmount(code.amount());
-    code.ticketTypes().forEach(type -> message.addTicketTypes(text(type)));
+    code.ticketTypes().forEach(type -> message.addTicketTypes(validText(type)));
     return message.build();
   }
 
   static OrderCode read(OrderCodeMessage message) {
-    known(message);
+    requireKnown(message);
     return new OrderCode(
         message.getCode(),
         message.getMostOrders(),
@@ -45,27 +45,27 @@ final class OrderMetadataWire {
   static ProlongOrderMessage write(ProlongOrder prolong) {
     return ProlongOrderMessage.newBuilder()
         .setEvent(prolong.event())
-        .setOrder(text(prolong.order()))
+        .setOrder(validText(prolong.order()))
         .setPayByLogMillis(prolong.payByLogMillis())
         .build();
   }
 
   static ProlongOrder read(ProlongOrderMessage message) {
-    known(message);
+    requireKnown(message);
     return new ProlongOrder(message.getEvent(), message.getOrder(), message.getPayByLogMillis());
   }
 
   static ExtendReservationMessage write(ExtendReservation extend) {
     return ExtendReservationMessage.newBuilder()
         .setEvent(extend.event())
-        .setOrder(text(extend.order()))
+        .setOrder(validText(extend.order()))
         .setOriginalWallMillis(extend.originalWallMillis())
         .setUntilWallMillis(extend.untilWallMillis())
         .build();
   }
 
   static ExtendReservation read(ExtendReservationMessage message) {
-    known(message);
+    requireKnown(message);
     return new ExtendReservation(
         message.getEvent(),
         message.getOrder(),
@@ -81,7 +81,7 @@ final class OrderMetadataWire {
     return message
         .setCode(marks.code())
         .setCodeEvent(marks.codeEvent())
-        .setSaved(marks.saved())
+        .setSaved(marks.discount())
         .setProlonged(marks.prolonged())
         .setReceipt(marks.receipt())
         .setReceiptSeries(marks.receiptSeries())
@@ -92,7 +92,7 @@ final class OrderMetadataWire {
   }
 
   static OrderAnnotations read(OrderMarksMessage message) {
-    known(message);
+    requireKnown(message);
     return new OrderAnnotations(
         message.getCode(),
         message.getCodeEvent(),
@@ -110,14 +110,14 @@ final class OrderMetadataWire {
 
   static ShopNoteMessage write(ShopNote note) {
     return ShopNoteMessage.newBuilder()
-        .setReference(text(note.reference()))
-        .setMetadata(text(note.metadata()))
-        .setBasket(text(note.basket()))
+        .setReference(validText(note.reference()))
+        .setMetadata(validText(note.metadata()))
+        .setBasket(validText(note.basket()))
         .build();
   }
 
   static ShopNote read(ShopNoteMessage message) {
-    known(message);
+    requireKnown(message);
     ShopNote note =
         new ShopNote(message.getReference(), message.getMetadata(), message.getBasket());
     return note.isNone() ? ShopNote.NONE : note;

@@ -1,6 +1,6 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requireKnown;
 
 import io.seatkeeper.core.codec.wire.ExtendTokenMessage;
 import io.seatkeeper.core.codec.wire.OrderAnswerMessage;
@@ -16,14 +16,14 @@ import io.seatkeeper.core.outcome.Outcome;
 final class OrderOutcomes {
   private OrderOutcomes() {}
 
-  static ExtendTokenMessage extended(Outcome.TokenExtended extended) {
+  static ExtendTokenMessage convertTokenExtended(Outcome.TokenExtended extended) {
     return ExtendTokenMessage.newBuilder()
         .setToken(extended.token())
         .setDeadlineLogMillis(extended.deadlineLogMillis())
         .build();
   }
 
-  static Outcome extended(ExtendTokenMessage message) {
+  static Outcome convertTokenExtended(ExtendTokenMessage message) {
     return new Outcome.TokenExtended(message.getToken(), message.getDeadlineLogMillis());
   }
 
@@ -37,17 +37,19 @@ final class OrderOutcomes {
                   .setCurrency(opened.currency())
                   .setTotal(opened.total()));
       case Outcome.OrderConfirmed(String order, int objects) ->
-          message.setOrderConfirmed(answer(order, objects));
-      case Outcome.OrderFailed(String order) -> message.setOrderFailed(answer(order, 0));
+          message.setOrderConfirmed(resultMessage(order, objects));
+      case Outcome.OrderFailed(String order) -> message.setOrderFailed(resultMessage(order, 0));
       case Outcome.OrderCancelled(String order, OrderState state, int objects) ->
-          message.setOrderCancelled(answer(order, objects).setState(OrderWire.write(state)));
+          message.setOrderCancelled(resultMessage(order, objects).setState(OrderWire.write(state)));
       case Outcome.OrderVoided(String order, int objects) ->
-          message.setOrderVoided(answer(order, objects));
+          message.setOrderVoided(resultMessage(order, objects));
       case Outcome.PaymentRecorded(String order, OrderState state) ->
-          message.setPaymentRecorded(answer(order, 0).setState(OrderWire.write(state)));
-      case Outcome.RefundRecorded(String order) -> message.setRefundRecorded(answer(order, 0));
+          message.setPaymentRecorded(resultMessage(order, 0).setState(OrderWire.write(state)));
+      case Outcome.RefundRecorded(String order) ->
+          message.setRefundRecorded(resultMessage(order, 0));
       case Outcome.RefundFailureRecorded(String order, OrderState state) ->
-          message.setRefundFailureRecorded(answer(order, 0).setState(OrderWire.write(state)));
+          message.setRefundFailureRecorded(
+              resultMessage(order, 0).setState(OrderWire.write(state)));
       case Outcome.OrderCorrected corrected ->
           message.setOrderCorrected(
               OrderCorrectedMessage.newBuilder()
@@ -60,7 +62,7 @@ final class OrderOutcomes {
     }
   }
 
-  private static OrderAnswerMessage.Builder answer(String order, int objects) {
+  private static OrderAnswerMessage.Builder resultMessage(String order, int objects) {
     return OrderAnswerMessage.newBuilder().setOrder(order).setObjects(objects);
   }
 
@@ -69,37 +71,38 @@ final class OrderOutcomes {
       case PRICES_SET -> new Outcome.PricesSet(message.getPricesSet());
       case SALE_SCHEDULED -> SaleWire.read(message.getSaleScheduled(), Outcome.SaleScheduled::new);
       case SALE_STATE_SET -> SaleWire.read(message.getSaleStateSet(), Outcome.SaleStateSet::new);
-      case ORDER_OPENED -> opened(known(message.getOrderOpened()));
+      case ORDER_OPENED -> readOpened(requireKnown(message.getOrderOpened()));
       case ORDER_CONFIRMED -> {
-        OrderAnswerMessage part = known(message.getOrderConfirmed());
+        OrderAnswerMessage part = requireKnown(message.getOrderConfirmed());
         yield new Outcome.OrderConfirmed(part.getOrder(), part.getObjects());
       }
-      case ORDER_FAILED -> new Outcome.OrderFailed(known(message.getOrderFailed()).getOrder());
+      case ORDER_FAILED ->
+          new Outcome.OrderFailed(requireKnown(message.getOrderFailed()).getOrder());
       case ORDER_CANCELLED -> {
-        OrderAnswerMessage part = known(message.getOrderCancelled());
+        OrderAnswerMessage part = requireKnown(message.getOrderCancelled());
         yield new Outcome.OrderCancelled(
             part.getOrder(), OrderWire.read(part.getState()), part.getObjects());
       }
       case ORDER_VOIDED -> {
-        OrderAnswerMessage part = known(message.getOrderVoided());
+        OrderAnswerMessage part = requireKnown(message.getOrderVoided());
         yield new Outcome.OrderVoided(part.getOrder(), part.getObjects());
       }
       case PAYMENT_RECORDED -> {
-        OrderAnswerMessage part = known(message.getPaymentRecorded());
+        OrderAnswerMessage part = requireKnown(message.getPaymentRecorded());
         yield new Outcome.PaymentRecorded(part.getOrder(), OrderWire.read(part.getState()));
       }
       case REFUND_RECORDED ->
-          new Outcome.RefundRecorded(known(message.getRefundRecorded()).getOrder());
+          new Outcome.RefundRecorded(requireKnown(message.getRefundRecorded()).getOrder());
       case REFUND_FAILURE_RECORDED -> {
-        OrderAnswerMessage part = known(message.getRefundFailureRecorded());
+        OrderAnswerMessage part = requireKnown(message.getRefundFailureRecorded());
         yield new Outcome.RefundFailureRecorded(part.getOrder(), OrderWire.read(part.getState()));
       }
-      case ORDER_CORRECTED -> corrected(known(message.getOrderCorrected()));
+      case ORDER_CORRECTED -> readCorrected(requireKnown(message.getOrderCorrected()));
       default -> throw new IllegalArgumentException("not an outcome about a sale or an order");
     };
   }
 
-  private static Outcome corrected(OrderCorrectedMessage message) {
+  private static Outcome readCorrected(OrderCorrectedMessage message) {
     return new Outcome.OrderCorrected(
         message.getOrder(),
         OrderWire.read(message.getState()),
@@ -109,7 +112,7 @@ final class OrderOutcomes {
         message.getObjects());
   }
 
-  private static Outcome opened(OrderOpenedMessage message) {
+  private static Outcome readOpened(OrderOpenedMessage message) {
     return new Outcome.OrderOpened(
         message.getOrder(), message.getPayByLogMillis(), message.getCurrency(), message.getTotal());
   }

@@ -1,7 +1,7 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
-import static io.seatkeeper.core.codec.ProtobufEnvelope.text;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requireKnown;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.validText;
 
 import io.seatkeeper.core.codec.format.UnknownFormatException;
 import io.seatkeeper.core.codec.format.UnreadableException;
@@ -33,15 +33,15 @@ final class OrderWire {
 
   static void write(OrderCommand command, RequestMessage.Builder request) {
     switch (command) {
-      case OrderCommand.OpenOrder open -> request.setOpenOrder(open(open));
+      case OrderCommand.OpenOrder open -> request.setOpenOrder(convertOpenOrder(open));
       case OrderCommand.ConfirmOrder confirm ->
-          request.setConfirmOrder(step(confirm, confirm.payment()));
-      case OrderCommand.FailOrder fail -> request.setFailOrder(step(fail, ""));
-      case OrderCommand.CancelOrder cancel -> request.setCancelOrder(step(cancel, ""));
-      case OrderCommand.VoidOrder giveUp -> request.setVoidOrder(step(giveUp, ""));
+          request.setConfirmOrder(convertStep(confirm, confirm.payment()));
+      case OrderCommand.FailOrder fail -> request.setFailOrder(convertStep(fail, ""));
+      case OrderCommand.CancelOrder cancel -> request.setCancelOrder(convertStep(cancel, ""));
+      case OrderCommand.VoidOrder voiding -> request.setVoidOrder(convertStep(voiding, ""));
       case OrderCommand.RecordPayment payment ->
           request.setRecordPayment(
-              step(payment, payment.payment()).toBuilder()
+              convertStep(payment, payment.payment()).toBuilder()
                   .setEvenSecond(payment.evenSecond())
                   .setTaken(payment.taken()));
       case OrderCommand.CorrectOrder correct ->
@@ -52,23 +52,23 @@ final class OrderWire {
       case OrderCommand.ExtendReservation extend ->
           request.setExtendReservation(OrderMetadataWire.write(extend));
       case OrderCommand.RecordRefundFailure failure ->
-          request.setRecordRefundFailure(step(failure, failure.refund()));
+          request.setRecordRefundFailure(convertStep(failure, failure.refund()));
       case OrderCommand.RecordRefund refund ->
           request.setRecordRefund(
-              step(refund, refund.refund()).toBuilder()
-                  .setPayment(text(refund.payment()))
+              convertStep(refund, refund.refund()).toBuilder()
+                  .setPayment(validText(refund.payment()))
                   .setAmount(refund.amount()));
     }
   }
 
-  private static OpenOrderMessage open(OrderCommand.OpenOrder open) {
+  private static OpenOrderMessage convertOpenOrder(OrderCommand.OpenOrder open) {
     OpenOrderMessage.Builder message =
         OpenOrderMessage.newBuilder()
             .setEvent(open.event())
-            .setOrder(text(open.order()))
+            .setOrder(validText(open.order()))
             .setToken(open.token())
             .setPayByLogMillis(open.payByLogMillis())
-            .setIdempotencyId(text(open.idempotencyId()))
+            .setIdempotencyId(validText(open.idempotencyId()))
             .setWithoutFees(open.withoutFees());
     for (OrderItem item : open.items()) {
       message.addItems(write(item));
@@ -90,49 +90,49 @@ final class OrderWire {
         .setEvent(item.event())
         .setObject(item.object())
         .setQuantity(item.quantity())
-        .setTicketType(text(item.ticketType()))
+        .setTicketType(validText(item.ticketType()))
         .build();
   }
 
   static OrderItem read(OrderItemMessage item) {
-    known(item);
+    requireKnown(item);
     return new OrderItem(
         item.getEvent(), item.getObject(), item.getQuantity(), item.getTicketType());
   }
 
-  private static OrderStepMessage step(OrderCommand step, String reference) {
+  private static OrderStepMessage convertStep(OrderCommand step, String reference) {
     return OrderStepMessage.newBuilder()
         .setEvent(step.event())
-        .setOrder(text(step.order()))
-        .setReference(text(reference))
+        .setOrder(validText(step.order()))
+        .setReference(validText(reference))
         .build();
   }
 
   static Command read(RequestMessage request) {
     return switch (request.getCommandCase()) {
-      case OPEN_ORDER -> open(known(request.getOpenOrder()));
+      case OPEN_ORDER -> convertOpenOrder(requireKnown(request.getOpenOrder()));
       case CONFIRM_ORDER -> {
-        OrderStepMessage step = plain(request.getConfirmOrder());
+        OrderStepMessage step = requirePlainStep(request.getConfirmOrder());
         yield new OrderCommand.ConfirmOrder(step.getEvent(), step.getOrder(), step.getReference());
       }
-      case RECORD_PAYMENT -> payment(known(request.getRecordPayment()));
-      case RECORD_REFUND -> refund(known(request.getRecordRefund()));
-      case FAIL_ORDER -> step(request.getFailOrder(), OrderCommand.FailOrder::new);
-      case CANCEL_ORDER -> step(request.getCancelOrder(), OrderCommand.CancelOrder::new);
-      case CORRECT_ORDER -> CorrectionWire.read(known(request.getCorrectOrder()));
+      case RECORD_PAYMENT -> readPayment(requireKnown(request.getRecordPayment()));
+      case RECORD_REFUND -> readRefund(requireKnown(request.getRecordRefund()));
+      case FAIL_ORDER -> convertStep(request.getFailOrder(), OrderCommand.FailOrder::new);
+      case CANCEL_ORDER -> convertStep(request.getCancelOrder(), OrderCommand.CancelOrder::new);
+      case CORRECT_ORDER -> CorrectionWire.read(requireKnown(request.getCorrectOrder()));
       case PROLONG_ORDER -> OrderMetadataWire.read(request.getProlongOrder());
       case EXTEND_RESERVATION -> OrderMetadataWire.read(request.getExtendReservation());
       case RECORD_REFUND_FAILURE -> {
-        OrderStepMessage step = plain(request.getRecordRefundFailure());
+        OrderStepMessage step = requirePlainStep(request.getRecordRefundFailure());
         yield new OrderCommand.RecordRefundFailure(
             step.getEvent(), step.getOrder(), step.getReference());
       }
-      case VOID_ORDER -> step(request.getVoidOrder(), OrderCommand.VoidOrder::new);
+      case VOID_ORDER -> convertStep(request.getVoidOrder(), OrderCommand.VoidOrder::new);
       default -> throw new IllegalArgumentException("not a command about an order");
     };
   }
 
-  private static Command open(OpenOrderMessage message) {
+  private static Command convertOpenOrder(OpenOrderMessage message) {
     List<OrderItem> items = new ArrayList<>(message.getItemsCount());
     for (OrderItemMessage item : message.getItemsList()) {
       items.add(read(item));
@@ -144,36 +144,36 @@ final class OrderWire {
         items,
         message.getPayByLogMillis(),
         message.getIdempotencyId(),
-        SaleWire.caller(message.hasBuyer(), message.getBuyer()),
+        SaleWire.readCaller(message.hasBuyer(), message.getBuyer()),
         message.hasCode() ? OrderMetadataWire.read(message.getCode()) : OrderCode.NONE,
         message.getWithoutFees(),
         OrderMetadataWire.read(message.getNote()));
   }
 
-  private interface OfStep {
+  private interface StepFactory {
     Command of(int event, String order);
   }
 
-  private static Command step(OrderStepMessage message, OfStep made) {
-    if (!plain(message).getReference().isEmpty()) {
-      throw unexpected();
+  private static Command convertStep(OrderStepMessage message, StepFactory factory) {
+    if (!requirePlainStep(message).getReference().isEmpty()) {
+      throw unexpectedField();
     }
-    return made.of(message.getEvent(), message.getOrder());
+    return factory.of(message.getEvent(), message.getOrder());
   }
 
   /** Requires that a step has only an event, an order and optionally a provider's reference. */
-  private static OrderStepMessage plain(OrderStepMessage message) {
-    known(message);
+  private static OrderStepMessage requirePlainStep(OrderStepMessage message) {
+    requireKnown(message);
     boolean more = !message.getPayment().isEmpty() || message.getAmount() != 0;
     if (message.getEvenSecond() || more || message.getTaken() != 0) {
-      throw unexpected();
+      throw unexpectedField();
     }
     return message;
   }
 
-  private static Command payment(OrderStepMessage message) {
+  private static Command readPayment(OrderStepMessage message) {
     if (!message.getPayment().isEmpty() || message.getAmount() != 0) {
-      throw unexpected();
+      throw unexpectedField();
     }
     return new OrderCommand.RecordPayment(
         message.getEvent(),
@@ -183,9 +183,9 @@ final class OrderWire {
         message.getTaken());
   }
 
-  private static Command refund(OrderStepMessage message) {
+  private static Command readRefund(OrderStepMessage message) {
     if (message.getEvenSecond() || message.getTaken() != 0) {
-      throw unexpected();
+      throw unexpectedField();
     }
     return new OrderCommand.RecordRefund(
         message.getEvent(),
@@ -195,7 +195,7 @@ final class OrderWire {
         message.getAmount());
   }
 
-  private static UnreadableException unexpected() {
+  private static UnreadableException unexpectedField() {
     return new UnreadableException("a step of an order with something it cannot have");
   }
 
@@ -229,8 +229,8 @@ final class OrderWire {
     if (order.isCorrected()) {
       message.setCorrections(CorrectionWire.write(order.corrections()));
     }
-    if (!order.marks().isNone()) {
-      message.setMarks(OrderMetadataWire.write(order.marks()));
+    if (!order.annotations().isNone()) {
+      message.setMarks(OrderMetadataWire.write(order.annotations()));
     }
     return message.build();
   }
@@ -247,10 +247,10 @@ final class OrderWire {
         .build();
   }
 
-  static List<OrderLine> lines(List<OrderLineMessage> messages) {
+  static List<OrderLine> readLines(List<OrderLineMessage> messages) {
     List<OrderLine> lines = new ArrayList<>(messages.size());
     for (OrderLineMessage line : messages) {
-      known(line);
+      requireKnown(line);
       lines.add(
           new OrderLine(
               line.getEvent(),
@@ -267,13 +267,13 @@ final class OrderWire {
   static List<OrderView> read(List<OrderMessage> messages) {
     List<OrderView> orders = new ArrayList<>(messages.size());
     for (OrderMessage message : messages) {
-      orders.add(read(known(message)));
+      orders.add(read(requireKnown(message)));
     }
     return orders;
   }
 
   private static OrderView read(OrderMessage message) {
-    List<OrderLine> lines = lines(message.getLinesList());
+    List<OrderLine> lines = readLines(message.getLinesList());
     if (lines.isEmpty()) {
       throw new UnreadableException("an order of nothing");
     }
@@ -294,18 +294,18 @@ final class OrderWire {
         message.getIdempotencyId(),
         message.getPayment(),
         message.getRefund(),
-        ledger(message),
+        readLedger(message),
         message.hasMarks() ? OrderMetadataWire.read(message.getMarks()) : OrderAnnotations.NONE);
   }
 
-  private static OrderLedger ledger(OrderMessage message) {
+  private static OrderLedger readLedger(OrderMessage message) {
     boolean plain = message.getSecondPaymentsCount() == 0 && message.getRefundsCount() == 0;
     if (plain && !message.hasCorrections()) {
       return OrderLedger.EMPTY;
     }
     List<OrderLedger.Refund> refunds = new ArrayList<>(message.getRefundsCount());
     for (OrderRefundMessage refund : message.getRefundsList()) {
-      known(refund);
+      requireKnown(refund);
       refunds.add(
           new OrderLedger.Refund(refund.getRefund(), refund.getPayment(), refund.getAmount()));
     }
@@ -313,7 +313,7 @@ final class OrderWire {
         message.getSecondPaymentsList(),
         refunds,
         message.hasCorrections()
-            ? CorrectionWire.read(known(message.getCorrections()))
+            ? CorrectionWire.read(requireKnown(message.getCorrections()))
             : OrderCorrectionHistory.NONE);
   }
 

@@ -1,6 +1,6 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requireKnown;
 
 import io.seatkeeper.core.codec.format.UnknownFormatException;
 import io.seatkeeper.core.codec.format.UnreadableException;
@@ -65,7 +65,7 @@ public final class OutcomeCodec {
       case Outcome.EventUpdated(int event) -> message.setEventUpdated(event);
       case Outcome.EventDeleted(int event) -> message.setEventDeleted(event);
       case Outcome.ChartChanged(int event, int chartVersion) ->
-          message.setChartChanged(CommandWriter.chartChange(event, chartVersion));
+          message.setChartChanged(CommandWriter.writeChartChange(event, chartVersion));
       case Outcome.ObjectsUpdated(int event, int objects) ->
           message.setObjectsUpdated(
               ObjectsUpdatedMessage.newBuilder().setEvent(event).setObjects(objects));
@@ -89,26 +89,27 @@ public final class OutcomeCodec {
       case Outcome.ShardConfigured() ->
           message.setShardConfigured(EmptyMessage.getDefaultInstance());
       case Outcome.EventsNumbered(int firstEvent, int lastEvent) ->
-          message.setEventsNumbered(CommandWriter.numbers(firstEvent, lastEvent));
+          message.setEventsNumbered(CommandWriter.writeEventRange(firstEvent, lastEvent));
       case Outcome.GroupPlaced(String group, String shard, long epoch) ->
-          message.setGroupPlaced(PlacementGroupCommandWire.placed(group, shard, epoch));
-      case Outcome.MoveBegun begun -> message.setMoveBegun(PlacementGroupCommandWire.begun(begun));
+          message.setGroupPlaced(PlacementGroupCommandWire.convertPlaced(group, shard, epoch));
+      case Outcome.MoveBegun begun ->
+          message.setMoveBegun(PlacementGroupCommandWire.convertMoveBegun(begun));
       case Outcome.MoveFinished(String group, String shard, long epoch) ->
-          message.setMoveFinished(PlacementGroupCommandWire.placed(group, shard, epoch));
+          message.setMoveFinished(PlacementGroupCommandWire.convertPlaced(group, shard, epoch));
       case Outcome.MoveAbandoned(String group, long epoch) ->
-          message.setMoveAbandoned(PlacementGroupCommandWire.move(group, epoch));
+          message.setMoveAbandoned(PlacementGroupCommandWire.writeMove(group, epoch));
       case Outcome.GroupFrozen(String group, long epoch) ->
-          message.setGroupFrozen(PlacementGroupCommandWire.move(group, epoch));
+          message.setGroupFrozen(PlacementGroupCommandWire.writeMove(group, epoch));
       case Outcome.GroupUnfrozen(String group, long epoch) ->
-          message.setGroupUnfrozen(PlacementGroupCommandWire.move(group, epoch));
+          message.setGroupUnfrozen(PlacementGroupCommandWire.writeMove(group, epoch));
       case Outcome.GroupChunkStored stored ->
-          message.setGroupChunkStored(PlacementGroupCommandWire.stored(stored));
+          message.setGroupChunkStored(PlacementGroupCommandWire.convertChunkStored(stored));
       case Outcome.GroupActivated(String group, long epoch) ->
-          message.setGroupActivated(PlacementGroupCommandWire.move(group, epoch));
+          message.setGroupActivated(PlacementGroupCommandWire.writeMove(group, epoch));
       case Outcome.GroupForgotten(String group, long epoch) ->
-          message.setGroupForgotten(PlacementGroupCommandWire.move(group, epoch));
+          message.setGroupForgotten(PlacementGroupCommandWire.writeMove(group, epoch));
       case Outcome.TokenExtended extended ->
-          message.setTokenExtended(OrderOutcomes.extended(extended));
+          message.setTokenExtended(OrderOutcomes.convertTokenExtended(extended));
       case Outcome.SaleDone sale -> SaleWire.write(sale, message);
       case Outcome.RoomDone room -> WaitingRoomCommandWire.write(room, message);
       case Outcome.OrderDone order -> OrderOutcomes.write(order, message);
@@ -128,16 +129,16 @@ public final class OutcomeCodec {
   }
 
   static Outcome read(OutcomeMessage message) {
-    known(message);
+    requireKnown(message);
     return switch (message.getOutcomeCase()) {
-      case REFUSED -> refused(known(message.getRefused()));
-      case OBJECTS_HELD -> held(known(message.getObjectsHeld()));
-      case OBJECTS_BOOKED -> booked(known(message.getObjectsBooked()));
+      case REFUSED -> readRejection(requireKnown(message.getRefused()));
+      case OBJECTS_HELD -> readHeld(requireKnown(message.getObjectsHeld()));
+      case OBJECTS_BOOKED -> readBooked(requireKnown(message.getObjectsBooked()));
       case OBJECTS_RELEASED -> new Outcome.ObjectsReleased(message.getObjectsReleased());
       case STATUS_CHANGED -> new Outcome.StatusChanged(message.getStatusChanged());
       case TOKEN_ENDED -> new Outcome.TokenEnded(message.getTokenEnded());
       case TICKED -> {
-        known(message.getTicked());
+        requireKnown(message.getTicked());
         yield new Outcome.Ticked();
       }
       case CHECKPOINT_PASSED -> new Outcome.CheckpointPassed(message.getCheckpointPassed());
@@ -145,47 +146,50 @@ public final class OutcomeCodec {
       case KEY_ADDED -> new Outcome.KeyAdded(message.getKeyAdded());
       case KEY_REVOKED -> new Outcome.KeyRevoked(message.getKeyRevoked());
       case PAPER_STORED -> {
-        PaperStoredMessage stored = known(message.getPaperStored());
+        PaperStoredMessage stored = requireKnown(message.getPaperStored());
         yield new Outcome.PaperStored(stored.getName(), stored.getRevision());
       }
       case PAPER_REMOVED -> new Outcome.PaperRemoved(message.getPaperRemoved());
       case ARCHIVED -> new Outcome.Archived(message.getArchived());
       case UNARCHIVED -> new Outcome.Unarchived(message.getUnarchived());
       case CHART_VERSION_REMOVED -> {
-        ChartStoredMessage part = known(message.getChartVersionRemoved());
+        ChartStoredMessage part = requireKnown(message.getChartVersionRemoved());
         yield new Outcome.ChartVersionRemoved(part.getChart(), part.getVersion());
       }
       case CHART_CHUNK_STORED -> new Outcome.ChartChunkStored(message.getChartChunkStored());
       case CHART_STORED -> {
-        ChartStoredMessage part = known(message.getChartStored());
+        ChartStoredMessage part = requireKnown(message.getChartStored());
         yield new Outcome.ChartStored(part.getChart(), part.getVersion());
       }
       case EVENT_CREATED -> {
-        EventCreatedMessage part = known(message.getEventCreated());
+        EventCreatedMessage part = requireKnown(message.getEventCreated());
         yield new Outcome.EventCreated(part.getEvent(), part.getKey());
       }
       case EVENT_UPDATED -> new Outcome.EventUpdated(message.getEventUpdated());
       case EVENT_DELETED -> new Outcome.EventDeleted(message.getEventDeleted());
       case CHART_CHANGED -> {
-        ChangeChartMessage part = known(message.getChartChanged());
+        ChangeChartMessage part = requireKnown(message.getChartChanged());
         yield new Outcome.ChartChanged(part.getEvent(), part.getChartVersion());
       }
       case OBJECTS_UPDATED -> {
-        ObjectsUpdatedMessage part = known(message.getObjectsUpdated());
+        ObjectsUpdatedMessage part = requireKnown(message.getObjectsUpdated());
         yield new Outcome.ObjectsUpdated(part.getEvent(), part.getObjects());
       }
       case BEHAVIOUR_SWITCHED -> new Outcome.BehaviourSwitched(message.getBehaviourSwitched());
       case SHARD_CONFIGURED -> {
-        known(message.getShardConfigured());
+        requireKnown(message.getShardConfigured());
         yield new Outcome.ShardConfigured();
       }
       case EVENTS_NUMBERED -> {
-        NumberEventsMessage part = known(message.getEventsNumbered());
+        NumberEventsMessage part = requireKnown(message.getEventsNumbered());
         yield new Outcome.EventsNumbered(part.getFirstEvent(), part.getLastEvent());
       }
-      case GROUP_PLACED -> PlacementGroupCommandWire.placed(known(message.getGroupPlaced()));
-      case MOVE_BEGUN -> PlacementGroupCommandWire.begun(known(message.getMoveBegun()));
-      case MOVE_FINISHED -> PlacementGroupCommandWire.finished(known(message.getMoveFinished()));
+      case GROUP_PLACED ->
+          PlacementGroupCommandWire.convertPlaced(requireKnown(message.getGroupPlaced()));
+      case MOVE_BEGUN ->
+          PlacementGroupCommandWire.convertMoveBegun(requireKnown(message.getMoveBegun()));
+      case MOVE_FINISHED ->
+          PlacementGroupCommandWire.readMoveFinished(requireKnown(message.getMoveFinished()));
       case MOVE_ABANDONED ->
           PlacementGroupCommandWire.read(message.getMoveAbandoned(), Outcome.MoveAbandoned::new);
       case GROUP_FROZEN ->
@@ -193,23 +197,25 @@ public final class OutcomeCodec {
       case GROUP_UNFROZEN ->
           PlacementGroupCommandWire.read(message.getGroupUnfrozen(), Outcome.GroupUnfrozen::new);
       case GROUP_CHUNK_STORED ->
-          PlacementGroupCommandWire.stored(known(message.getGroupChunkStored()));
+          PlacementGroupCommandWire.convertChunkStored(requireKnown(message.getGroupChunkStored()));
       case GROUP_ACTIVATED ->
           PlacementGroupCommandWire.read(message.getGroupActivated(), Outcome.GroupActivated::new);
       case GROUP_FORGOTTEN ->
           PlacementGroupCommandWire.read(message.getGroupForgotten(), Outcome.GroupForgotten::new);
-      case TOKEN_EXTENDED -> OrderOutcomes.extended(known(message.getTokenExtended()));
+      case TOKEN_EXTENDED ->
+          OrderOutcomes.convertTokenExtended(requireKnown(message.getTokenExtended()));
       case ROOM_SET -> new Outcome.RoomSet(message.getRoomSet());
-      case SLIPS_LOGGED -> WaitingRoomCommandWire.read(known(message.getSlipsLogged()));
+      case SLIPS_LOGGED -> WaitingRoomCommandWire.read(requireKnown(message.getSlipsLogged()));
       case SEED_RECORDED -> new Outcome.SeedRecorded(message.getSeedRecorded());
-      case DOOR_MOVED -> WaitingRoomCommandWire.moved(known(message.getDoorMoved()));
-      case ENTERED -> WaitingRoomCommandWire.read(known(message.getEntered()));
+      case DOOR_MOVED ->
+          WaitingRoomCommandWire.readAdmissionAdvanced(requireKnown(message.getDoorMoved()));
+      case ENTERED -> WaitingRoomCommandWire.read(requireKnown(message.getEntered()));
       case OUTCOME_NOT_SET -> throw new UnreadableException("an outcome without a kind");
       default -> OrderOutcomes.read(message);
     };
   }
 
-  private static Outcome refused(RefusedMessage message) {
+  private static Outcome readRejection(RefusedMessage message) {
     try {
       return new Outcome.Refused(Rejection.ofNumber(message.getRejection()), message.getSubject());
     } catch (IllegalArgumentException e) {
@@ -217,14 +223,14 @@ public final class OutcomeCodec {
     }
   }
 
-  private static Outcome held(ObjectsHeldMessage message) {
+  private static Outcome readHeld(ObjectsHeldMessage message) {
     return new Outcome.ObjectsHeld(
         message.getToken(),
         message.getDeadlineLogMillis(),
         SelectionWire.read(message.getSelectionsList()));
   }
 
-  private static Outcome booked(ObjectsBookedMessage message) {
+  private static Outcome readBooked(ObjectsBookedMessage message) {
     return new Outcome.ObjectsBooked(message.getOrder(), message.getObjects());
   }
 }

@@ -32,7 +32,7 @@ public final class PackedVenue implements StoredVenue {
   }
 
   @Override
-  public VenueSummary facts() {
+  public VenueSummary summary() {
     return summary;
   }
 

@@ -1,7 +1,7 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
-import static io.seatkeeper.core.codec.ProtobufEnvelope.text;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requireKnown;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.validText;
 
 import io.seatkeeper.core.codec.wire.ActivateGroupChunkMessage;
 import io.seatkeeper.core.codec.wire.BeginMoveMessage;
@@ -23,14 +23,16 @@ final class PlacementGroupCommandWire {
     switch (command) {
       case Command.PlaceGroup(String group, String shard) ->
           request.setPlaceGroup(
-              PlaceGroupMessage.newBuilder().setGroup(text(group)).setShard(text(shard)));
+              PlaceGroupMessage.newBuilder().setGroup(validText(group)).setShard(validText(shard)));
       case Command.BeginMove(String group, String toShard) ->
           request.setBeginMove(
-              BeginMoveMessage.newBuilder().setGroup(text(group)).setToShard(text(toShard)));
+              BeginMoveMessage.newBuilder()
+                  .setGroup(validText(group))
+                  .setToShard(validText(toShard)));
       case Command.FinishMove(String group, long epoch) ->
-          request.setFinishMove(move(group, epoch));
+          request.setFinishMove(writeMove(group, epoch));
       case Command.AbandonMove(String group, long epoch) ->
-          request.setAbandonMove(move(group, epoch));
+          request.setAbandonMove(writeMove(group, epoch));
     }
   }
 
@@ -39,39 +41,39 @@ final class PlacementGroupCommandWire {
       case Command.FreezeGroup(String group, long epoch, String toShard) ->
           request.setFreezeGroup(
               FreezeGroupMessage.newBuilder()
-                  .setGroup(text(group))
+                  .setGroup(validText(group))
                   .setEpoch(epoch)
-                  .setToShard(text(toShard)));
+                  .setToShard(validText(toShard)));
       case Command.UnfreezeGroup(String group, long epoch) ->
-          request.setUnfreezeGroup(move(group, epoch));
+          request.setUnfreezeGroup(writeMove(group, epoch));
       case Command.ForgetGroup(String group, long epoch) ->
-          request.setForgetGroup(move(group, epoch));
+          request.setForgetGroup(writeMove(group, epoch));
       case Command.ActivateGroupChunk chunk ->
           request.setActivateGroupChunk(
               ActivateGroupChunkMessage.newBuilder()
-                  .setGroup(text(chunk.group()))
+                  .setGroup(validText(chunk.group()))
                   .setEpoch(chunk.epoch())
-                  .setFromShard(text(chunk.fromShard()))
+                  .setFromShard(validText(chunk.fromShard()))
                   .setUpload(chunk.upload())
                   .setChunk(chunk.chunk())
                   .setChunks(chunk.chunks())
-                  .setBytes(CommandWriter.bytes(chunk.bytes())));
+                  .setBytes(CommandWriter.toByteString(chunk.bytes())));
     }
   }
 
-  static Command place(PlaceGroupMessage message) {
+  static Command readPlaceGroup(PlaceGroupMessage message) {
     return new Command.PlaceGroup(message.getGroup(), message.getShard());
   }
 
-  static Command begin(BeginMoveMessage message) {
+  static Command readBeginMove(BeginMoveMessage message) {
     return new Command.BeginMove(message.getGroup(), message.getToShard());
   }
 
-  static Command freeze(FreezeGroupMessage message) {
+  static Command readFreeze(FreezeGroupMessage message) {
     return new Command.FreezeGroup(message.getGroup(), message.getEpoch(), message.getToShard());
   }
 
-  static Command activate(ActivateGroupChunkMessage message) {
+  static Command readActivate(ActivateGroupChunkMessage message) {
     return new Command.ActivateGroupChunk(
         message.getGroup(),
         message.getEpoch(),
@@ -79,27 +81,27 @@ final class PlacementGroupCommandWire {
         message.getUpload(),
         message.getChunk(),
         message.getChunks(),
-        CommandReader.bytes(message.getBytes()));
+        CommandReader.readBytes(message.getBytes()));
   }
 
-  interface OfMove<T> {
+  interface MoveFactory<T> {
     T of(String group, long epoch);
   }
 
-  static <T> T read(MoveMessage message, OfMove<T> made) {
-    known(message);
-    return made.of(message.getGroup(), message.getEpoch());
+  static <T> T read(MoveMessage message, MoveFactory<T> factory) {
+    requireKnown(message);
+    return factory.of(message.getGroup(), message.getEpoch());
   }
 
-  static MoveMessage move(String group, long epoch) {
-    return MoveMessage.newBuilder().setGroup(text(group)).setEpoch(epoch).build();
+  static MoveMessage writeMove(String group, long epoch) {
+    return MoveMessage.newBuilder().setGroup(validText(group)).setEpoch(epoch).build();
   }
 
-  static GroupPlacedMessage placed(String group, String shard, long epoch) {
+  static GroupPlacedMessage convertPlaced(String group, String shard, long epoch) {
     return GroupPlacedMessage.newBuilder().setGroup(group).setShard(shard).setEpoch(epoch).build();
   }
 
-  static MoveBegunMessage begun(Outcome.MoveBegun begun) {
+  static MoveBegunMessage convertMoveBegun(Outcome.MoveBegun begun) {
     return MoveBegunMessage.newBuilder()
         .setGroup(begun.group())
         .setFromShard(begun.fromShard())
@@ -108,27 +110,27 @@ final class PlacementGroupCommandWire {
         .build();
   }
 
-  static GroupChunkStoredMessage stored(Outcome.GroupChunkStored stored) {
+  static GroupChunkStoredMessage convertChunkStored(Outcome.GroupChunkStored stored) {
     return GroupChunkStoredMessage.newBuilder()
         .setGroup(stored.group())
         .setChunk(stored.chunk())
         .build();
   }
 
-  static Outcome placed(GroupPlacedMessage message) {
+  static Outcome convertPlaced(GroupPlacedMessage message) {
     return new Outcome.GroupPlaced(message.getGroup(), message.getShard(), message.getEpoch());
   }
 
-  static Outcome finished(GroupPlacedMessage message) {
+  static Outcome readMoveFinished(GroupPlacedMessage message) {
     return new Outcome.MoveFinished(message.getGroup(), message.getShard(), message.getEpoch());
   }
 
-  static Outcome begun(MoveBegunMessage message) {
+  static Outcome convertMoveBegun(MoveBegunMessage message) {
     return new Outcome.MoveBegun(
         message.getGroup(), message.getFromShard(), message.getToShard(), message.getEpoch());
   }
 
-  static Outcome stored(GroupChunkStoredMessage message) {
+  static Outcome convertChunkStored(GroupChunkStoredMessage message) {
     return new Outcome.GroupChunkStored(message.getGroup(), message.getChunk());
   }
 }

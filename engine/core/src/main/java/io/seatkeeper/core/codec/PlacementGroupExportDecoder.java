@@ -1,6 +1,6 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requireKnown;
 
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.codec.format.UnknownFormatException;
@@ -71,10 +71,11 @@ public final class PlacementGroupExportDecoder {
     content.ended().forEach(token -> message.addEnded(PlacementGroupSnapshotWire.write(token)));
     content.orders().forEach(order -> message.addOrders(OrderWire.write(order)));
     message.setWallMillis(content.wallMillis());
-    IdempotencySnapshotCollector.parts(content.requests()).forEachRemaining(message::addRequests);
+    IdempotencySnapshotCollector.splitIntoParts(content.requests())
+        .forEachRemaining(message::addRequests);
     byte[] checked = ProtobufEnvelope.write(FORMAT, message.build());
     byte[] bytes = Arrays.copyOf(checked, checked.length + CHECK_BYTES);
-    ByteBuffer.wrap(bytes).putInt(checked.length, check(bytes));
+    ByteBuffer.wrap(bytes).putInt(checked.length, checksum(bytes));
     return bytes;
   }
 
@@ -89,11 +90,11 @@ public final class PlacementGroupExportDecoder {
       throw new UnreadableException("a group of " + bytes.length + " bytes is cut short");
     }
     int length = bytes.length - CHECK_BYTES;
-    if (ByteBuffer.wrap(bytes).getInt(length) != check(bytes)) {
+    if (ByteBuffer.wrap(bytes).getInt(length) != checksum(bytes)) {
       throw new UnreadableException("a group is damaged: its check sum does not fit");
     }
     return new PlacementGroupExportDecoder(
-        known(
+        requireKnown(
             ProtobufEnvelope.read(
                 "a group", FORMAT, GroupExportMessage.parser(), bytes, 0, length)));
   }
@@ -111,7 +112,7 @@ public final class PlacementGroupExportDecoder {
   public List<ChartReference> charts() {
     List<ChartReference> charts = new ArrayList<>();
     for (ChartReferenceMessage chart : message.getChartsList()) {
-      known(chart);
+      requireKnown(chart);
       charts.add(
           new ChartReference(
               chart.getWorkspace(), chart.getChart(), chart.getVersion(), chart.getVenueHash()));
@@ -130,7 +131,7 @@ public final class PlacementGroupExportDecoder {
     charts.forEach(chart -> venues.put(VersionedChart.of(chart), chart.venue()));
     List<EventStateSnapshot> events = new ArrayList<>();
     for (EventPartMessage event : message.getEventsList()) {
-      known(event);
+      requireKnown(event);
       Venue venue =
           venues.get(
               new VersionedChart(event.getWorkspace(), event.getChart(), event.getChartVersion()));
@@ -141,7 +142,7 @@ public final class PlacementGroupExportDecoder {
     }
     IdempotencySnapshotCollector requests = new IdempotencySnapshotCollector();
     for (RequestsPartMessage part : message.getRequestsList()) {
-      requests.add(known(part));
+      requests.add(requireKnown(part));
     }
     return new PlacementGroupContent(
         message.getGroup(),
@@ -152,10 +153,10 @@ public final class PlacementGroupExportDecoder {
         PlacementGroupSnapshotWire.read(message.getEndedList()),
         OrderWire.read(message.getOrdersList()),
         message.getWallMillis(),
-        requests.image());
+        requests.toSnapshot());
   }
 
-  private static int check(byte[] bytes) {
+  private static int checksum(byte[] bytes) {
     CRC32C check = new CRC32C();
     check.update(bytes, 0, bytes.length - CHECK_BYTES);
     return (int) check.getValue();

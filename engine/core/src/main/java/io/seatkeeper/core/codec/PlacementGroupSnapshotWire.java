@@ -1,6 +1,6 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requireKnown;
 
 import com.google.protobuf.ByteString;
 import io.seatkeeper.core.codec.format.UnknownFormatException;
@@ -42,7 +42,7 @@ final class PlacementGroupSnapshotWire {
   static List<ShardPlacementSnapshot> read(PlacementsPartMessage message) {
     List<ShardPlacementSnapshot> placements = new ArrayList<>(message.getPlacementsCount());
     for (PlacementMessage placement : message.getPlacementsList()) {
-      known(placement);
+      requireKnown(placement);
       placements.add(
           new ShardPlacementSnapshot(
               placement.getGroup(),
@@ -79,7 +79,7 @@ final class PlacementGroupSnapshotWire {
         message.getToShard(),
         message.getFrozenLogMillis(),
         read(message.getParkedList()),
-        ProtobufColumnReader.ints(message.getMovedEventsList()));
+        ProtobufColumnReader.toIntArray(message.getMovedEventsList()));
   }
 
   static ParkedTokenMessage write(ParkedToken token) {
@@ -89,8 +89,8 @@ final class PlacementGroupSnapshotWire {
             .setWorkspace(token.workspace())
             .setBuyer(token.buyer())
             .setRemainingMillis(token.remainingMillis());
-    if (!token.use().equals(TokenLifecycle.NONE)) {
-      message.setUse(HoldTokenSnapshotCollector.write(token.use()));
+    if (!token.lifecycle().equals(TokenLifecycle.NONE)) {
+      message.setUse(HoldTokenSnapshotCollector.write(token.lifecycle()));
     }
     for (int number : token.holdings()) {
       message.addHoldings(number);
@@ -101,8 +101,8 @@ final class PlacementGroupSnapshotWire {
   static List<ParkedToken> read(List<ParkedTokenMessage> messages) {
     List<ParkedToken> tokens = new ArrayList<>(messages.size());
     for (ParkedTokenMessage message : messages) {
-      known(message);
-      if (message.getHoldingsCount() % HoldTokenSnapshotCollector.NUMBERS_A_HOLDING != 0) {
+      requireKnown(message);
+      if (message.getHoldingsCount() % HoldTokenSnapshotCollector.INTS_PER_HOLDING != 0) {
         throw new UnreadableException("a parked token has half a holding");
       }
       tokens.add(
@@ -114,7 +114,7 @@ final class PlacementGroupSnapshotWire {
               message.hasUse()
                   ? HoldTokenSnapshotCollector.read(message.getUse())
                   : TokenLifecycle.NONE,
-              ProtobufColumnReader.ints(message.getHoldingsList())));
+              ProtobufColumnReader.toIntArray(message.getHoldingsList())));
     }
     return tokens;
   }
@@ -128,7 +128,7 @@ final class PlacementGroupSnapshotWire {
             .setChunks(upload.chunks())
             .setTouchedLogMillis(upload.touchedLogMillis());
     for (Bytes piece : upload.pieces()) {
-      message.addPieces(CommandWriter.bytes(piece));
+      message.addPieces(CommandWriter.toByteString(piece));
     }
     return message.build();
   }
@@ -136,7 +136,7 @@ final class PlacementGroupSnapshotWire {
   static PlacementGroupUploadSnapshot read(GroupUploadPartMessage message) {
     List<Bytes> pieces = new ArrayList<>(message.getPiecesCount());
     for (ByteString piece : message.getPiecesList()) {
-      pieces.add(CommandReader.bytes(piece));
+      pieces.add(CommandReader.readBytes(piece));
     }
     return new PlacementGroupUploadSnapshot(
         message.getGroup(),

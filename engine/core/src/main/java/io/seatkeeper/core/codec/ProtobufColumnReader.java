@@ -7,7 +7,7 @@ import java.util.List;
 final class ProtobufColumnReader {
   private ProtobufColumnReader() {}
 
-  static int[] ints(List<Integer> column) {
+  static int[] toIntArray(List<Integer> column) {
     int[] numbers = new int[column.size()];
     for (int at = 0; at < numbers.length; at++) {
       numbers[at] = column.get(at);
@@ -15,7 +15,7 @@ final class ProtobufColumnReader {
     return numbers;
   }
 
-  static long[] longs(List<Long> column) {
+  static long[] toLongArray(List<Long> column) {
     long[] numbers = new long[column.size()];
     for (int at = 0; at < numbers.length; at++) {
       numbers[at] = column.get(at);

@@ -52,7 +52,7 @@ final class ProtobufEnvelope {
   }
 
   /** Returns the message if it has no unknown fields. Nested messages are not checked. */
-  static <M extends Message> M known(M message) {
+  static <M extends Message> M requireKnown(M message) {
     if (!message.getUnknownFields().isEmpty()) {
       throw new UnknownFormatException(
           message.getDescriptorForType().getName()
@@ -62,11 +62,11 @@ final class ProtobufEnvelope {
   }
 
   /** Returns the message if it is present and has no unknown fields. */
-  static <M extends Message> M required(boolean present, M message) {
+  static <M extends Message> M requirePresent(boolean present, M message) {
     if (!present) {
       throw new UnreadableException(message.getDescriptorForType().getName() + " is missing");
     }
-    return known(message);
+    return requireKnown(message);
   }
 
   /**
@@ -74,7 +74,7 @@ final class ProtobufEnvelope {
    *
    * @throws IllegalArgumentException when it has half a surrogate pair
    */
-  static String text(String text) {
+  static String validText(String text) {
     for (int position = 0; position < text.length(); position++) {
       char character = text.charAt(position);
       if (Character.isSurrogate(character)) {

@@ -1,7 +1,7 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
-import static io.seatkeeper.core.codec.ProtobufEnvelope.text;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requireKnown;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.validText;
 
 import io.seatkeeper.core.codec.format.UnknownFormatException;
 import io.seatkeeper.core.codec.wire.ChangeTicketMessage;
@@ -49,7 +49,7 @@ final class ResaleWire {
                   .setEvent(join.event())
                   .setEntry(join.entry())
                   .setDemand(write(join.demand()))
-                  .setSlip(CommandWriter.bytes(join.slip()))
+                  .setSlip(CommandWriter.toByteString(join.slip()))
                   .setProof(WaitingRoomCommandWire.write(join.proof())));
       case LeaveWaitingList(int event, long entry) ->
           request.setLeaveWaitingList(
@@ -60,7 +60,7 @@ final class ResaleWire {
           request.setHideTicketTypes(
               HideTicketTypesMessage.newBuilder()
                   .setEvent(event)
-                  .addAllTicketTypes(types.stream().map(type -> text(type)).toList()));
+                  .addAllTicketTypes(types.stream().map(type -> validText(type)).toList()));
       case StartOffer(int event, long entry, long token, long deadline) ->
           request.setStartOffer(
               StartOfferMessage.newBuilder()
@@ -74,11 +74,11 @@ final class ResaleWire {
   static ChangeTicketMessage write(ChangeTicket command) {
     return ChangeTicketMessage.newBuilder()
         .setEvent(command.event())
-        .setOrder(text(command.order()))
+        .setOrder(validText(command.order()))
         .setAction(command.action().number())
         .setObject(command.object())
         .setOrdinal(command.ordinal())
-        .setTicketType(text(command.ticketType()))
+        .setTicketType(validText(command.ticketType()))
         .setCorrections(command.corrections())
         .setTransfer(command.transfer())
         .build();
@@ -87,7 +87,7 @@ final class ResaleWire {
   private static DemandMessage write(Demand demand) {
     DemandMessage.Builder message =
         DemandMessage.newBuilder().setQuantity(demand.quantity()).setSplit(demand.split());
-    demand.categories().forEach(category -> message.addCategories(text(category)));
+    demand.categories().forEach(category -> message.addCategories(validText(category)));
     return message.build();
   }
 
@@ -101,7 +101,7 @@ final class ResaleWire {
             .setTokens(header.tokens())
             .setRoomPeople(header.roomPeople())
             .addAllHiddenTypes(header.hiddenTypes())
-            .addAllUsedSlips(list.usedSlips());
+            .addAllUsedSlips(list.usedQueueEntries());
     for (WaitingListEntry entry : list.entries()) {
       message.addEntries(
           WaitingListEntryMessage.newBuilder()
@@ -132,7 +132,7 @@ final class ResaleWire {
 
   static Command read(SetWaitingListMessage message) {
     return new SetWaitingList(
-        message.getEvent(), constant(Mode.values(), Mode::number, message.getMode()));
+        message.getEvent(), enumOfNumber(Mode.values(), Mode::number, message.getMode()));
   }
 
   static Command read(JoinWaitingListMessage message) {
@@ -140,7 +140,7 @@ final class ResaleWire {
         message.getEvent(),
         message.getEntry(),
         read(message.getDemand()),
-        CommandReader.bytes(message.getSlip()),
+        CommandReader.readBytes(message.getSlip()),
         WaitingRoomCommandWire.read(message.getProof()));
   }
 
@@ -165,7 +165,7 @@ final class ResaleWire {
     return new ChangeTicket(
         message.getEvent(),
         message.getOrder(),
-        action(message.getAction()),
+        readAction(message.getAction()),
         message.getObject(),
         message.getOrdinal(),
         message.getTicketType(),
@@ -174,15 +174,15 @@ final class ResaleWire {
   }
 
   private static Demand read(DemandMessage message) {
-    known(message);
+    requireKnown(message);
     return new Demand(message.getQuantity(), message.getCategoriesList(), message.getSplit());
   }
 
   static WaitingListSnapshot read(WaitingListMessage message) {
-    known(message);
+    requireKnown(message);
     return new WaitingListSnapshot(
         new WaitingListSnapshot.Header(
-            constant(Mode.values(), Mode::number, message.getMode()),
+            enumOfNumber(Mode.values(), Mode::number, message.getMode()),
             message.getHoldToken(),
             message.getJoins(),
             message.getTokens(),
@@ -193,22 +193,22 @@ final class ResaleWire {
   }
 
   private static WaitingListEntry read(WaitingListEntryMessage message) {
-    known(message);
+    requireKnown(message);
     return new WaitingListEntry(
         message.getId(),
         message.getSequence(),
         message.getRank(),
         read(message.getDemand()),
-        constant(
+        enumOfNumber(
             WaitingListEntry.Status.values(), WaitingListEntry.Status::number, message.getStatus()),
         message.getPassed(),
         message.getToken());
   }
 
   static TicketChange read(TicketChangeMessage message) {
-    known(message);
+    requireKnown(message);
     return new TicketChange(
-        action(message.getAction()),
+        readAction(message.getAction()),
         message.getEvent(),
         message.getObject(),
         message.getOrdinal(),
@@ -219,11 +219,12 @@ final class ResaleWire {
         message.getBuyerOrder());
   }
 
-  static TicketAction action(int number) {
-    return constant(TicketAction.values(), TicketAction::number, number);
+  static TicketAction readAction(int number) {
+    return enumOfNumber(TicketAction.values(), TicketAction::number, number);
   }
 
-  private static <E extends Enum<E>> E constant(E[] values, ToIntFunction<E> numberOf, int number) {
+  private static <E extends Enum<E>> E enumOfNumber(
+      E[] values, ToIntFunction<E> numberOf, int number) {
     for (E value : values) {
       if (numberOf.applyAsInt(value) == number) {
         return value;

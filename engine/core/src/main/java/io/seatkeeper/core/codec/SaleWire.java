@@ -1,8 +1,8 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
-import static io.seatkeeper.core.codec.ProtobufEnvelope.required;
-import static io.seatkeeper.core.codec.ProtobufEnvelope.text;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requireKnown;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requirePresent;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.validText;
 
 import io.seatkeeper.core.codec.format.UnknownFormatException;
 import io.seatkeeper.core.codec.format.UnreadableException;
@@ -52,7 +52,7 @@ final class SaleWire {
 
   static Command read(SetPricesMessage message) {
     return new Command.SetPrices(
-        message.getEvent(), read(required(message.hasPrices(), message.getPrices())));
+        message.getEvent(), read(requirePresent(message.hasPrices(), message.getPrices())));
   }
 
   static ScheduleSaleMessage write(Command.ScheduleSale command) {
@@ -64,7 +64,7 @@ final class SaleWire {
 
   static Command read(ScheduleSaleMessage message) {
     return new Command.ScheduleSale(
-        message.getEvent(), read(required(message.hasSchedule(), message.getSchedule())));
+        message.getEvent(), read(requirePresent(message.hasSchedule(), message.getSchedule())));
   }
 
   static StopSaleMessage write(Command.StopSale command) {
@@ -72,7 +72,7 @@ final class SaleWire {
   }
 
   static Command read(StopSaleMessage message) {
-    return new Command.StopSale(known(message).getEvent());
+    return new Command.StopSale(requireKnown(message).getEvent());
   }
 
   static SetSaleStateMessage write(int event, SaleState state) {
@@ -89,27 +89,27 @@ final class SaleWire {
     }
   }
 
-  interface OfSale<T> {
+  interface SaleStateFactory<T> {
     T of(int event, SaleState state);
   }
 
-  static <T> T read(SetSaleStateMessage message, OfSale<T> made) {
-    known(message);
-    return made.of(message.getEvent(), read(message.getState()));
+  static <T> T read(SetSaleStateMessage message, SaleStateFactory<T> factory) {
+    requireKnown(message);
+    return factory.of(message.getEvent(), read(message.getState()));
   }
 
   static BuyerMessage write(Caller.Buyer buyer) {
-    return BuyerMessage.newBuilder().setCodeHash(text(buyer.codeHash())).build();
+    return BuyerMessage.newBuilder().setCodeHash(validText(buyer.codeHash())).build();
   }
 
-  static Caller caller(boolean buys, BuyerMessage message) {
-    return buys ? new Caller.Buyer(known(message).getCodeHash()) : Caller.ORGANISER;
+  static Caller readCaller(boolean buys, BuyerMessage message) {
+    return buys ? new Caller.Buyer(requireKnown(message).getCodeHash()) : Caller.ORGANISER;
   }
 
   static PricesMessage write(Prices prices) {
     PricesMessage.Builder message =
         PricesMessage.newBuilder()
-            .setCurrency(text(prices.currency()))
+            .setCurrency(validText(prices.currency()))
             .setFeePerTicket(prices.feePerTicket())
             .setFeePerOrder(prices.feePerOrder());
     for (TicketType type : prices.ticketTypes()) {
@@ -118,8 +118,8 @@ final class SaleWire {
     for (Price price : prices.prices()) {
       message.addPrices(
           PriceMessage.newBuilder()
-              .setCategory(text(price.category()))
-              .setTicketType(text(price.ticketType()))
+              .setCategory(validText(price.category()))
+              .setTicketType(validText(price.ticketType()))
               .setAmount(price.amount()));
     }
     return message.build();
@@ -127,7 +127,9 @@ final class SaleWire {
 
   private static TicketTypeMessage write(TicketType type) {
     TicketTypeMessage.Builder message =
-        TicketTypeMessage.newBuilder().setKey(text(type.key())).setName(text(type.name()));
+        TicketTypeMessage.newBuilder()
+            .setKey(validText(type.key()))
+            .setName(validText(type.name()));
     Tier tier = type.tier();
     if (!tier.isNone()) {
       message.setTier(
@@ -135,27 +137,27 @@ final class SaleWire {
               .setQuantity(tier.quantity())
               .setFromWallMillis(tier.fromWallMillis())
               .setUntilWallMillis(tier.untilWallMillis())
-              .setAfter(text(tier.after())));
+              .setAfter(validText(tier.after())));
     }
     return message.build();
   }
 
   private static Tier read(TierMessage tier) {
-    known(tier);
+    requireKnown(tier);
     return new Tier(
         tier.getQuantity(), tier.getFromWallMillis(), tier.getUntilWallMillis(), tier.getAfter());
   }
 
   static Prices read(PricesMessage message) {
-    known(message);
+    requireKnown(message);
     List<TicketType> types = new ArrayList<>(message.getTicketTypesCount());
     for (TicketTypeMessage type : message.getTicketTypesList()) {
-      known(type);
+      requireKnown(type);
       types.add(new TicketType(type.getKey(), type.getName(), read(type.getTier())));
     }
     List<Price> prices = new ArrayList<>(message.getPricesCount());
     for (PriceMessage price : message.getPricesList()) {
-      known(price);
+      requireKnown(price);
       prices.add(new Price(price.getCategory(), price.getTicketType(), price.getAmount()));
     }
     return new Prices(
@@ -172,11 +174,11 @@ final class SaleWire {
   }
 
   static EventSale read(EventSaleMessage message) {
-    known(message);
+    requireKnown(message);
     return new EventSale(
         read(message.getState()),
         message.getOpened(),
-        read(required(message.hasSchedule(), message.getSchedule())),
+        read(requirePresent(message.hasSchedule(), message.getSchedule())),
         message.getStopped());
   }
 
@@ -184,12 +186,12 @@ final class SaleWire {
     ScheduleMessage.Builder message =
         ScheduleMessage.newBuilder()
             .setOnSaleWallMillis(schedule.onSaleWallMillis())
-            .setTimeZone(text(schedule.timeZone()));
+            .setTimeZone(validText(schedule.timeZone()));
     for (PresaleWindow window : schedule.presales()) {
       message.addPresales(
           PresaleMessage.newBuilder()
-              .setChannel(text(window.channel()))
-              .setCodeHash(text(window.codeHash()))
+              .setChannel(validText(window.channel()))
+              .setCodeHash(validText(window.codeHash()))
               .setFromWallMillis(window.fromWallMillis())
               .setUntilWallMillis(window.untilWallMillis()));
     }
@@ -199,7 +201,7 @@ final class SaleWire {
   private static SaleSchedule read(ScheduleMessage message) {
     List<PresaleWindow> presales = new ArrayList<>(message.getPresalesCount());
     for (PresaleMessage window : message.getPresalesList()) {
-      known(window);
+      requireKnown(window);
       presales.add(
           new PresaleWindow(
               window.getChannel(),
@@ -233,13 +235,13 @@ final class SaleWire {
     };
   }
 
-  static EventSettingsMessage settings(EventSettings settings) {
+  static EventSettingsMessage convertSettings(EventSettings settings) {
     EventSettingsMessage.Builder message =
         EventSettingsMessage.newBuilder()
             .setPurchaseLimit(settings.purchaseLimit())
             .setObjectsPerToken(settings.objectsPerToken())
             .setMaxHoldMillis(settings.maxHoldMillis());
-    if (!settings.extendsByDefault()) {
+    if (!settings.hasDefaultExtensions()) {
       message.setExtensions(
           ExtensionLimitsMessage.newBuilder()
               .setMaxExtensions(settings.maxExtensions())
@@ -248,9 +250,9 @@ final class SaleWire {
     return message.setRefusesLoneSeats(settings.refusesLoneSeats()).build();
   }
 
-  static EventSettings settings(EventSettingsMessage message) {
+  static EventSettings convertSettings(EventSettingsMessage message) {
     EventSettings usual = EventSettings.DEFAULT;
-    ExtensionLimitsMessage extensions = known(message.getExtensions());
+    ExtensionLimitsMessage extensions = requireKnown(message.getExtensions());
     return new EventSettings(
         message.getPurchaseLimit(),
         message.getObjectsPerToken(),
@@ -260,7 +262,7 @@ final class SaleWire {
         message.getRefusesLoneSeats());
   }
 
-  static SettingsChangeMessage change(SettingsChange change) {
+  static SettingsChangeMessage convertSettingsChange(SettingsChange change) {
     SettingsChangeMessage.Builder message = SettingsChangeMessage.newBuilder();
     if (change.purchaseLimit() != null) {
       message.setPurchaseLimit(change.purchaseLimit());
@@ -283,7 +285,7 @@ final class SaleWire {
     return message.build();
   }
 
-  static SettingsChange change(SettingsChangeMessage change) {
+  static SettingsChange convertSettingsChange(SettingsChangeMessage change) {
     return new SettingsChange(
         change.hasPurchaseLimit() ? change.getPurchaseLimit() : null,
         change.hasObjectsPerToken() ? change.getObjectsPerToken() : null,

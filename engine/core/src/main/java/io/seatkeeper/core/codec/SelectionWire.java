@@ -1,7 +1,7 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
-import static io.seatkeeper.core.codec.ProtobufEnvelope.text;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requireKnown;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.validText;
 
 import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.codec.wire.ChangePlacesMessage;
@@ -46,7 +46,7 @@ final class SelectionWire {
   }
 
   private static Selection read(SelectionMessage message) {
-    known(message);
+    requireKnown(message);
     int[] objects = new int[message.getObjectsCount()];
     for (int position = 0; position < objects.length; position++) {
       objects[position] = message.getObjects(position);
@@ -77,27 +77,27 @@ final class SelectionWire {
             .setEvent(step.event())
             .setObject(step.object())
             .setQuantity(step.quantity())
-            .setStatus(text(step.status()))
+            .setStatus(validText(step.status()))
             .setToken(step.token())
-            .setOrder(text(step.order()));
-    step.allowedPrevious().forEach(status -> message.addAllowedPrevious(text(status)));
-    step.rejectedPrevious().forEach(status -> message.addRejectedPrevious(text(status)));
+            .setOrder(validText(step.order()));
+    step.allowedPrevious().forEach(status -> message.addAllowedPrevious(validText(status)));
+    step.rejectedPrevious().forEach(status -> message.addRejectedPrevious(validText(status)));
     if (!step.access().equals(ChannelAccess.GENERAL)) {
-      message.setAccess(CommandWriter.access(step.access()));
+      message.setAccess(CommandWriter.writeAccess(step.access()));
     }
     if (step.extraData() != null) {
-      message.setExtraData(text(step.extraData()));
+      message.setExtraData(validText(step.extraData()));
     }
     return message.build();
   }
 
   static ChangePlaces read(ChangePlacesMessage message) {
     return new ChangePlaces(
-        known(message).getStepsList().stream().map(SelectionWire::readStep).toList());
+        requireKnown(message).getStepsList().stream().map(SelectionWire::readStep).toList());
   }
 
   private static ObjectStatusStep readStep(PlaceStepMessage message) {
-    known(message);
+    requireKnown(message);
     return new ObjectStatusStep(
         message.getEvent(),
         message.getObject(),
@@ -105,7 +105,7 @@ final class SelectionWire {
         message.getStatus(),
         message.getToken(),
         message.getOrder(),
-        CommandReader.access(message.hasAccess(), message.getAccess()),
+        CommandReader.readAccess(message.hasAccess(), message.getAccess()),
         message.getAllowedPreviousList(),
         message.getRejectedPreviousList(),
         message.hasExtraData() ? message.getExtraData() : null);

@@ -30,7 +30,7 @@ public final class Snapshot {
   }
 
   /** Writes all frames, in order; may be called on any thread, and again. */
-  public void frames(FrameSink sink) throws IOException {
+  public void writeFrames(FrameSink sink) throws IOException {
     SnapshotWriter.write(image, sink);
   }
 }

@@ -15,7 +15,7 @@ import java.util.zip.CRC32C;
  * payload, and a four-byte CRC32C of all of these. Numbers are big-endian.
  */
 public final class SnapshotFraming {
-  public static final int LARGEST_BYTES = 1 << 20;
+  public static final int MAX_BYTES = 1 << 20;
 
   private static final int FORMAT = 1;
   private static final int HEAD_BYTES = 5;
@@ -23,7 +23,7 @@ public final class SnapshotFraming {
 
   private SnapshotFraming() {}
 
-  private static int check(byte[] frame) {
+  private static int checksum(byte[] frame) {
     CRC32C check = new CRC32C();
     check.update(frame, 0, frame.length - CHECK_BYTES);
     return (int) check.getValue();
@@ -32,7 +32,7 @@ public final class SnapshotFraming {
   /** Splits its output into frames; closing it emits the last one. */
   static final class Output extends OutputStream {
     private final FrameSink sink;
-    private final byte[] content = new byte[LARGEST_BYTES - HEAD_BYTES - CHECK_BYTES];
+    private final byte[] content = new byte[MAX_BYTES - HEAD_BYTES - CHECK_BYTES];
     private int used;
     private int number;
 
@@ -43,7 +43,7 @@ public final class SnapshotFraming {
     @Override
     public void write(int oneByte) throws IOException {
       if (used == content.length) {
-        pass();
+        emitFrame();
       }
       content[used++] = (byte) oneByte;
     }
@@ -54,7 +54,7 @@ public final class SnapshotFraming {
       int left = length;
       while (left > 0) {
         if (used == content.length) {
-          pass();
+          emitFrame();
         }
         int fits = Math.min(left, content.length - used);
         System.arraycopy(bytes, from, content, used, fits);
@@ -67,16 +67,16 @@ public final class SnapshotFraming {
     @Override
     public void close() throws IOException {
       if (used > 0) {
-        pass();
+        emitFrame();
       }
     }
 
-    private void pass() throws IOException {
+    private void emitFrame() throws IOException {
       byte[] frame = new byte[HEAD_BYTES + used + CHECK_BYTES];
       ByteBuffer.wrap(frame).put((byte) FORMAT).putInt(number++).put(content, 0, used);
-      ByteBuffer.wrap(frame).putInt(frame.length - CHECK_BYTES, check(frame));
+      ByteBuffer.wrap(frame).putInt(frame.length - CHECK_BYTES, checksum(frame));
       used = 0;
-      sink.frame(frame);
+      sink.writeFrame(frame);
     }
   }
 
@@ -94,7 +94,7 @@ public final class SnapshotFraming {
 
     @Override
     public int read() throws IOException {
-      return position < end || next() ? frame[position++] & 0xFF : -1;
+      return position < end || readFrame() ? frame[position++] & 0xFF : -1;
     }
 
     @Override
@@ -102,7 +102,7 @@ public final class SnapshotFraming {
       if (length == 0) {
         return 0;
       }
-      if (position == end && !next()) {
+      if (position == end && !readFrame()) {
         return -1;
       }
       int fits = Math.min(length, end - position);
@@ -115,13 +115,13 @@ public final class SnapshotFraming {
       return position == end;
     }
 
-    private boolean next() throws IOException {
-      byte[] read = source.next();
+    private boolean readFrame() throws IOException {
+      byte[] read = source.nextFrame();
       if (read == null) {
         return false;
       }
       String name = "frame " + number + " of the snapshot";
-      if (read.length <= HEAD_BYTES + CHECK_BYTES || read.length > LARGEST_BYTES) {
+      if (read.length <= HEAD_BYTES + CHECK_BYTES || read.length > MAX_BYTES) {
         throw new UnreadableException(name + " cannot have " + read.length + " bytes");
       }
       if (read[0] != FORMAT) {
@@ -129,7 +129,7 @@ public final class SnapshotFraming {
             name + " is in format " + read[0] + ", but this build reads format " + FORMAT);
       }
       ByteBuffer fields = ByteBuffer.wrap(read);
-      if (fields.getInt(read.length - CHECK_BYTES) != check(read)) {
+      if (fields.getInt(read.length - CHECK_BYTES) != checksum(read)) {
         throw new UnreadableException(name + " is damaged: its check sum does not fit");
       }
       int found = fields.getInt(1);

@@ -1,6 +1,6 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requireKnown;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -40,7 +40,7 @@ public final class SnapshotReader {
   private final SnapshotFraming.Input in;
   private final int newestBehaviour;
   private final List<WorkspaceView> workspaces = new ArrayList<>();
-  private final List<StoredDocument> papers = new ArrayList<>();
+  private final List<StoredDocument> documents = new ArrayList<>();
   private final Map<VersionedChart, StoredChart> charts = new LinkedHashMap<>();
 
   /** The charts that events use, kept reachable until the events are restored. */
@@ -71,69 +71,70 @@ public final class SnapshotReader {
    */
   public ShardStateSnapshot read() throws IOException {
     while (true) {
-      SnapshotPartMessage part = next();
+      SnapshotPartMessage part = readPart();
       if (part.getPartCase() == SnapshotPartMessage.PartCase.END) {
-        long written = known(part.getEnd()).getParts();
+        long written = requireKnown(part.getEnd()).getParts();
         if (written != parts || !in.isAtFrameEnd()) {
           throw new UnreadableException(
               "the snapshot ends after " + parts + " parts, not after " + written);
         }
-        return image();
+        return toSnapshot();
       }
-      take(part);
+      addPart(part);
       parts++;
     }
   }
 
-  private SnapshotPartMessage next() throws IOException {
+  private SnapshotPartMessage readPart() throws IOException {
     try {
       SnapshotPartMessage part = SnapshotPartMessage.parseDelimitedFrom(in);
       if (part == null) {
         throw new UnreadableException(
             "the snapshot is cut short: it has " + parts + " parts and no end");
       }
-      return known(part);
+      return requireKnown(part);
     } catch (InvalidProtocolBufferException e) {
       throw new UnreadableException(
           "part " + parts + " of the snapshot is damaged or cut short: " + e.getMessage(), e);
     }
   }
 
-  private void take(SnapshotPartMessage part) {
+  private void addPart(SnapshotPartMessage part) {
     boolean isHead = part.getPartCase() == SnapshotPartMessage.PartCase.HEAD;
     if (isHead != (parts == 0)) {
       throw new UnreadableException("part " + parts + " of the snapshot is out of its place");
     }
     switch (part.getPartCase()) {
-      case HEAD -> head = head(known(part.getHead()));
-      case WORKSPACE -> workspaces.add(workspace(known(part.getWorkspace())));
+      case HEAD -> head = checkHead(requireKnown(part.getHead()));
+      case WORKSPACE -> workspaces.add(readWorkspace(requireKnown(part.getWorkspace())));
       case WORKSPACE_KEYS -> {
         if (workspaces.isEmpty()) {
           throw new UnreadableException("part " + parts + " of the snapshot is of no workspace");
         }
         WorkspaceView founded = workspaces.removeLast();
-        workspaces.add(founded.withKeys(CatalogueWire.read(known(part.getWorkspaceKeys()))));
+        workspaces.add(founded.withKeys(CatalogueWire.read(requireKnown(part.getWorkspaceKeys()))));
       }
-      case PAPER -> papers.add(CatalogueWire.read(known(part.getPaper())));
-      case CHART -> take(known(part.getChart()));
-      case UPLOAD -> uploads.add(upload(known(part.getUpload())));
-      case EVENT -> events.add(event(known(part.getEvent())));
+      case PAPER -> documents.add(CatalogueWire.read(requireKnown(part.getPaper())));
+      case CHART -> addPart(requireKnown(part.getChart()));
+      case UPLOAD -> uploads.add(readUpload(requireKnown(part.getUpload())));
+      case EVENT -> events.add(readEvent(requireKnown(part.getEvent())));
       case PLACEMENTS ->
-          placements.addAll(PlacementGroupSnapshotWire.read(known(part.getPlacements())));
-      case GROUP -> groups.add(PlacementGroupSnapshotWire.read(known(part.getGroup())));
+          placements.addAll(PlacementGroupSnapshotWire.read(requireKnown(part.getPlacements())));
+      case GROUP -> groups.add(PlacementGroupSnapshotWire.read(requireKnown(part.getGroup())));
       case GROUP_UPLOAD ->
-          groupUploads.add(PlacementGroupSnapshotWire.read(known(part.getGroupUpload())));
-      case ORDERS -> orders.addAll(OrderWire.read(known(part.getOrders()).getOrdersList()));
-      case TOKENS -> tokens.add(known(part.getTokens()));
-      case REQUESTS -> requests.add(known(part.getRequests()));
-      case ARCHIVED_GROUP -> archives.add(ArchiveWire.read(known(part.getArchivedGroup())));
-      case ARCHIVED_DOCUMENTS -> archives.add(ArchiveWire.read(known(part.getArchivedDocuments())));
+          groupUploads.add(PlacementGroupSnapshotWire.read(requireKnown(part.getGroupUpload())));
+      case ORDERS -> orders.addAll(OrderWire.read(requireKnown(part.getOrders()).getOrdersList()));
+      case TOKENS -> tokens.add(requireKnown(part.getTokens()));
+      case REQUESTS -> requests.add(requireKnown(part.getRequests()));
+      case ARCHIVED_GROUP -> archives.add(ArchiveWire.read(requireKnown(part.getArchivedGroup())));
+      case ARCHIVED_DOCUMENTS ->
+          archives.add(ArchiveWire.read(requireKnown(part.getArchivedDocuments())));
       case END, PART_NOT_SET ->
           throw new UnreadableException("part " + parts + " of the snapshot is empty");
     }
   }
 
-  private SnapshotHeadMessage head(SnapshotHeadMessage message) {
+  private SnapshotHeadMessage checkHead(SnapshotHeadMessage message) {
     if (message.getBehaviourVersion() > newestBehaviour) {
       throw new UnknownFormatException(
           "the snapshot has behaviour version "
@@ -144,8 +145,8 @@ public final class SnapshotReader {
     return message;
   }
 
-  private static WorkspaceView workspace(CreateWorkspaceMessage message) {
-    Command.CreateWorkspace founded = CommandReader.createWorkspace(message);
+  private static WorkspaceView readWorkspace(CreateWorkspaceMessage message) {
+    Command.CreateWorkspace founded = CommandReader.readCreateWorkspace(message);
     return new WorkspaceView(
         founded.workspace(),
         founded.mode(),
@@ -154,8 +155,8 @@ public final class SnapshotReader {
         founded.tokenSecret());
   }
 
-  private void take(ChartPartMessage message) {
-    Bytes bytes = CommandReader.bytes(message.getVenue());
+  private void addPart(ChartPartMessage message) {
+    Bytes bytes = CommandReader.readBytes(message.getVenue());
     StoredChart chart =
         new StoredChart(
             message.getWorkspace(),
@@ -166,10 +167,10 @@ public final class SnapshotReader {
     charts.put(VersionedChart.of(chart), chart);
   }
 
-  private static ChartUploadSnapshot upload(UploadPartMessage message) {
+  private static ChartUploadSnapshot readUpload(UploadPartMessage message) {
     List<Bytes> pieces = new ArrayList<>(message.getPiecesCount());
     for (ByteString piece : message.getPiecesList()) {
-      pieces.add(CommandReader.bytes(piece));
+      pieces.add(CommandReader.readBytes(piece));
     }
     return new ChartUploadSnapshot(
         message.getWorkspace(),
@@ -181,7 +182,7 @@ public final class SnapshotReader {
         pieces);
   }
 
-  private EventStateSnapshot event(EventPartMessage message) {
+  private EventStateSnapshot readEvent(EventPartMessage message) {
     VersionedChart name =
         new VersionedChart(message.getWorkspace(), message.getChart(), message.getChartVersion());
     StoredChart chart = charts.get(name);
@@ -191,11 +192,11 @@ public final class SnapshotReader {
     return EventSnapshotWire.read(message, opened.computeIfAbsent(name, _ -> chart.open()).venue());
   }
 
-  private ShardStateSnapshot image() {
+  private ShardStateSnapshot toSnapshot() {
     if (head == null) {
       throw new UnreadableException("the snapshot has no head");
     }
-    NumberEventsMessage numbers = known(head.getEventNumbers());
+    NumberEventsMessage numbers = requireKnown(head.getEventNumbers());
     return new ShardStateSnapshot(
         head.getIndex(),
         head.getPosition(),
@@ -210,7 +211,7 @@ public final class SnapshotReader {
         head.getReceiptSeries(),
         head.getStateHash(),
         workspaces,
-        papers,
+        documents,
         List.copyOf(charts.values()),
         uploads,
         placements,
@@ -218,8 +219,8 @@ public final class SnapshotReader {
         orders,
         groups,
         groupUploads,
-        tokens.image(),
-        requests.image(),
+        tokens.toSnapshot(),
+        requests.toSnapshot(),
         archives);
   }
 }

@@ -57,7 +57,7 @@ final class SnapshotWriter {
   }
 
   private void write(ShardStateSnapshot image) throws IOException {
-    part(SnapshotPartMessage.newBuilder().setHead(head(image)));
+    writePart(SnapshotPartMessage.newBuilder().setHead(headMessage(image)));
     for (WorkspaceView workspace : image.workspaces()) {
       Command.CreateWorkspace founded =
           new Command.CreateWorkspace(
@@ -66,23 +66,24 @@ final class SnapshotWriter {
               workspace.secretKeyHash(),
               workspace.publicKeyHash(),
               workspace.tokenSecret());
-      part(SnapshotPartMessage.newBuilder().setWorkspace(CommandWriter.workspace(founded)));
-      if (!workspace.hasFoundingKeys()) {
-        part(
+      writePart(
+          SnapshotPartMessage.newBuilder().setWorkspace(CommandWriter.writeWorkspace(founded)));
+      if (!workspace.hasInitialKeys()) {
+        writePart(
             SnapshotPartMessage.newBuilder()
                 .setWorkspaceKeys(CatalogueWire.write(workspace.keys())));
       }
     }
-    for (StoredDocument document : image.papers()) {
-      part(SnapshotPartMessage.newBuilder().setPaper(CatalogueWire.write(document)));
+    for (StoredDocument document : image.documents()) {
+      writePart(SnapshotPartMessage.newBuilder().setPaper(CatalogueWire.write(document)));
     }
     Map<VersionedChart, StoredChart> charts = new LinkedHashMap<>();
     for (StoredChart chart : image.charts()) {
       charts.put(VersionedChart.of(chart), chart);
-      part(SnapshotPartMessage.newBuilder().setChart(chart(chart)));
+      writePart(SnapshotPartMessage.newBuilder().setChart(chartMessage(chart)));
     }
     for (ChartUploadSnapshot upload : image.uploads()) {
-      part(SnapshotPartMessage.newBuilder().setUpload(upload(upload)));
+      writePart(SnapshotPartMessage.newBuilder().setUpload(uploadMessage(upload)));
     }
     writePlacements(image.placements());
     Map<VersionedChart, Venue> venues = new LinkedHashMap<>();
@@ -92,34 +93,35 @@ final class SnapshotWriter {
         throw new IllegalArgumentException("event " + event.number() + " has no chart");
       }
       Venue venue = venues.computeIfAbsent(VersionedChart.of(event), _ -> chart.open().venue());
-      part(SnapshotPartMessage.newBuilder().setEvent(EventSnapshotWire.write(event, venue)));
+      writePart(SnapshotPartMessage.newBuilder().setEvent(EventSnapshotWire.write(event, venue)));
     }
     writeOrders(image.orders());
     for (PlacementGroupMoveRecord group : image.groups()) {
-      part(SnapshotPartMessage.newBuilder().setGroup(PlacementGroupSnapshotWire.write(group)));
+      writePart(SnapshotPartMessage.newBuilder().setGroup(PlacementGroupSnapshotWire.write(group)));
     }
     for (PlacementGroupUploadSnapshot upload : image.groupUploads()) {
-      part(
+      writePart(
           SnapshotPartMessage.newBuilder()
               .setGroupUpload(PlacementGroupSnapshotWire.write(upload)));
     }
     writeTokens(image.tokens());
     writeRequests(image.requests());
     for (Archive archive : image.archives()) {
-      part(ArchiveWire.write(archive));
+      writePart(ArchiveWire.write(archive));
     }
-    part(SnapshotPartMessage.newBuilder().setEnd(SnapshotEndMessage.newBuilder().setParts(parts)));
+    writePart(
+        SnapshotPartMessage.newBuilder().setEnd(SnapshotEndMessage.newBuilder().setParts(parts)));
   }
 
-  private void part(SnapshotPartMessage.Builder part) throws IOException {
+  private void writePart(SnapshotPartMessage.Builder part) throws IOException {
     part.build().writeDelimitedTo(out);
     parts++;
   }
 
-  private static SnapshotHeadMessage head(ShardStateSnapshot image) {
+  private static SnapshotHeadMessage headMessage(ShardStateSnapshot image) {
     SnapshotHeadMessage.Builder head = SnapshotHeadMessage.newBuilder();
     if (image.firstEvent() != FIRST_EVENT || image.lastEvent() != LAST_EVENT) {
-      head.setEventNumbers(CommandWriter.numbers(image.firstEvent(), image.lastEvent()));
+      head.setEventNumbers(CommandWriter.writeEventRange(image.firstEvent(), image.lastEvent()));
     }
     return head.setIndex(image.index())
         .setPosition(image.position())
@@ -134,17 +136,17 @@ final class SnapshotWriter {
         .build();
   }
 
-  private static ChartPartMessage chart(StoredChart chart) {
+  private static ChartPartMessage chartMessage(StoredChart chart) {
     return ChartPartMessage.newBuilder()
         .setWorkspace(chart.workspace())
         .setChart(chart.chart())
         .setVersion(chart.version())
         .setContentHash(chart.contentHash())
-        .setVenue(CommandWriter.bytes(chart.drawing().bytes()))
+        .setVenue(CommandWriter.toByteString(chart.venue().bytes()))
         .build();
   }
 
-  private static UploadPartMessage upload(ChartUploadSnapshot upload) {
+  private static UploadPartMessage uploadMessage(ChartUploadSnapshot upload) {
     UploadPartMessage.Builder message =
         UploadPartMessage.newBuilder()
             .setWorkspace(upload.workspace())
@@ -154,7 +156,7 @@ final class SnapshotWriter {
             .setVersion(upload.version())
             .setTouchedLogMillis(upload.touchedLogMillis());
     for (Bytes piece : upload.pieces()) {
-      message.addPieces(CommandWriter.bytes(piece));
+      message.addPieces(CommandWriter.toByteString(piece));
     }
     return message.build();
   }
@@ -164,7 +166,7 @@ final class SnapshotWriter {
       int to = Math.min(from + PART_ENTRIES, placements.size());
       PlacementsPartMessage message =
           PlacementGroupSnapshotWire.write(placements.subList(from, to));
-      part(SnapshotPartMessage.newBuilder().setPlacements(message));
+      writePart(SnapshotPartMessage.newBuilder().setPlacements(message));
     }
   }
 
@@ -173,7 +175,7 @@ final class SnapshotWriter {
       int to = Math.min(from + PART_ENTRIES, orders.size());
       OrdersPartMessage.Builder message = OrdersPartMessage.newBuilder();
       orders.subList(from, to).forEach(order -> message.addOrders(OrderWire.write(order)));
-      part(SnapshotPartMessage.newBuilder().setOrders(message));
+      writePart(SnapshotPartMessage.newBuilder().setOrders(message));
     }
   }
 
@@ -182,7 +184,7 @@ final class SnapshotWriter {
     for (int from = 0; from < tokens.tokens().length; from += PART_ENTRIES) {
       int to = Math.min(from + PART_ENTRIES, tokens.tokens().length);
       TokensPartMessage.Builder message = TokensPartMessage.newBuilder();
-      boolean used = isUsed(tokens, from, to);
+      boolean used = hasLifecycles(tokens, from, to);
       for (int token = from; token < to; token++) {
         message
             .addTokens(tokens.tokens()[token])
@@ -195,16 +197,16 @@ final class SnapshotWriter {
           message.addUses(HoldTokenSnapshotCollector.write(tokens.uses()[token]));
         }
         int end =
-            holding + HoldTokenSnapshotCollector.NUMBERS_A_HOLDING * tokens.holdingCounts()[token];
+            holding + HoldTokenSnapshotCollector.INTS_PER_HOLDING * tokens.holdingCounts()[token];
         while (holding < end) {
           message.addHoldings(tokens.holdings()[holding++]);
         }
       }
-      part(SnapshotPartMessage.newBuilder().setTokens(message));
+      writePart(SnapshotPartMessage.newBuilder().setTokens(message));
     }
   }
 
-  private static boolean isUsed(HoldTokenTableSnapshot tokens, int from, int to) {
+  private static boolean hasLifecycles(HoldTokenTableSnapshot tokens, int from, int to) {
     boolean used = false;
     for (int token = from; token < to; token++) {
       used |= !tokens.uses()[token].equals(TokenLifecycle.NONE);
@@ -213,9 +215,9 @@ final class SnapshotWriter {
   }
 
   private void writeRequests(IdempotencyCacheSnapshot requests) throws IOException {
-    Iterator<RequestsPartMessage> parts = IdempotencySnapshotCollector.parts(requests);
+    Iterator<RequestsPartMessage> parts = IdempotencySnapshotCollector.splitIntoParts(requests);
     while (parts.hasNext()) {
-      part(SnapshotPartMessage.newBuilder().setRequests(parts.next()));
+      writePart(SnapshotPartMessage.newBuilder().setRequests(parts.next()));
     }
   }
 }

@@ -12,7 +12,7 @@ import io.seatkeeper.core.codec.wire.VenueMessage;
  */
 public final class VenueCodec {
   /** The maximum size of a venue before compression, for writing and reading. */
-  public static final int LONGEST_BYTES = 64 << 20;
+  public static final int MAX_BYTES = 64 << 20;
 
   private static final int FORMAT = 1;
   private static final int HEADER_BYTES = 5;
@@ -23,13 +23,13 @@ public final class VenueCodec {
    * Encodes a venue.
    *
    * @throws IllegalArgumentException when a text has half a surrogate pair, which UTF-8 cannot
-   *     carry, or the venue is longer than {@link #LONGEST_BYTES}
+   *     carry, or the venue is longer than {@link #MAX_BYTES}
    */
   public static byte[] encode(Venue venue) {
     byte[] message = VenueWriter.write(venue).toByteArray();
-    if (message.length > LONGEST_BYTES) {
+    if (message.length > MAX_BYTES) {
       throw new IllegalArgumentException(
-          "a venue of " + message.length + " bytes, more than " + LONGEST_BYTES);
+          "a venue of " + message.length + " bytes, more than " + MAX_BYTES);
     }
     byte[] bytes = Deflate.deflate(message, HEADER_BYTES);
     bytes[0] = FORMAT;
@@ -43,7 +43,7 @@ public final class VenueCodec {
    * Decodes a venue.
    *
    * @throws UnknownFormatException when a newer build wrote it
-   * @throws UnreadableException when it is malformed, invalid or over {@link #LONGEST_BYTES}
+   * @throws UnreadableException when it is malformed, invalid or over {@link #MAX_BYTES}
    */
   public static Venue decode(byte[] bytes) {
     if (bytes.length < HEADER_BYTES) {
@@ -57,9 +57,9 @@ public final class VenueCodec {
     for (int position = 1; position < HEADER_BYTES; position++) {
       length = length << 8 | (bytes[position] & 0xFF);
     }
-    if (length < 0 || length > LONGEST_BYTES) {
+    if (length < 0 || length > MAX_BYTES) {
       throw new UnreadableException(
-          "a venue of " + Integer.toUnsignedString(length) + " bytes, more than " + LONGEST_BYTES);
+          "a venue of " + Integer.toUnsignedString(length) + " bytes, more than " + MAX_BYTES);
     }
     byte[] message = Deflate.inflate(bytes, HEADER_BYTES, length);
     try {

@@ -1,6 +1,6 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requireKnown;
 
 import com.google.protobuf.ByteString;
 import io.seatkeeper.core.chart.Category;
@@ -34,25 +34,25 @@ final class VenueReader {
    * @throws IllegalArgumentException when {@link VenueBuilder} rejects an object
    */
   static Venue read(VenueMessage message) {
-    known(message);
+    requireKnown(message);
     VenueBuilder venue = new VenueBuilder(message.getName());
     for (CategoryMessage part : message.getCategoriesList()) {
-      known(part);
+      requireKnown(part);
       venue.category(
           new Category(part.getKey(), part.getLabel(), part.getColor(), part.getAccessible()));
     }
     for (ZoneMessage part : message.getZonesList()) {
-      known(part);
+      requireKnown(part);
       venue.zone(new Zone(part.getKey(), part.getLabel()));
     }
     for (SectionMessage part : message.getSectionsList()) {
-      known(part);
+      requireKnown(part);
       venue.section(
           new Section(
               part.getLabel(), part.getZone(), part.getEntrance(), part.getDisplayedLabel()));
     }
     for (DecorationMessage part : message.getDecorationsList()) {
-      known(part);
+      requireKnown(part);
       venue.decoration(
           new Decoration(
               part.getText(),
@@ -61,21 +61,22 @@ final class VenueReader {
               part.getWidth(),
               part.getHeight(),
               part.getColor(),
-              corners(part.getX(), part.getY(), part.getCornerXList(), part.getCornerYList())));
+              decodeCorners(
+                  part.getX(), part.getY(), part.getCornerXList(), part.getCornerYList())));
     }
-    List<VenueObject> objects = Arrays.asList(objects(message));
+    List<VenueObject> objects = Arrays.asList(readObjects(message));
     if (message.getSpotStepsCount() == 0) {
       addObjects(message, objects, venue);
     } else {
-      addRenewed(message, objects, venue);
+      addWithInheritedIndexes(message, objects, venue);
     }
     for (OutlineMessage part : message.getOutlinesList()) {
-      venue.outline(outline(known(part), objects));
+      venue.outline(readOutline(requireKnown(part), objects));
     }
     return venue.build();
   }
 
-  private static VenueObject[] objects(VenueMessage message) {
+  private static VenueObject[] readObjects(VenueMessage message) {
     ByteString kinds = message.getKinds();
     int count = kinds.size();
     requireColumn("labels' beginnings", message.getLabelSharedCount(), count);
@@ -87,11 +88,11 @@ final class VenueReader {
     requireColumn("distances", message.getDistancesCount(), count);
     requireColumn("capacities", message.getCapacitiesCount(), count);
     VenueObject[] objects = new VenueObject[count];
-    String[] labels = labels(message.getLabelSharedList(), message.getLabelRestList());
-    String[] displayed = displayedLabels(message, count);
-    boolean[] companions = marked(message.getCompanionGapsList(), count, "companion's seat");
+    String[] labels = decodeLabels(message.getLabelSharedList(), message.getLabelRestList());
+    String[] displayed = readDisplayedLabels(message, count);
+    boolean[] companions = decodeFlags(message.getCompanionGapsList(), count, "companion's seat");
     boolean[] restricted =
-        marked(message.getRestrictedViewGapsList(), count, "place with a restricted view");
+        decodeFlags(message.getRestrictedViewGapsList(), count, "place with a restricted view");
     int x = 0;
     int y = 0;
     int distance = 0;
@@ -118,7 +119,7 @@ final class VenueReader {
     return objects;
   }
 
-  private static String[] displayedLabels(VenueMessage message, int count) {
+  private static String[] readDisplayedLabels(VenueMessage message, int count) {
     if (message.getDisplayedSharedCount() == 0 && message.getDisplayedRestCount() == 0) {
       String[] none = new String[count];
       Arrays.fill(none, "");
@@ -126,11 +127,11 @@ final class VenueReader {
     }
     requireColumn("displayed labels' beginnings", message.getDisplayedSharedCount(), count);
     requireColumn("displayed labels", message.getDisplayedRestCount(), count);
-    return labels(message.getDisplayedSharedList(), message.getDisplayedRestList());
+    return decodeLabels(message.getDisplayedSharedList(), message.getDisplayedRestList());
   }
 
   /** Decodes one flag per object from the gaps between flagged objects. */
-  private static boolean[] marked(List<Integer> gaps, int count, String what) {
+  private static boolean[] decodeFlags(List<Integer> gaps, int count, String what) {
     boolean[] marked = new boolean[count];
     int next = 0;
     for (int gap : gaps) {
@@ -144,7 +145,7 @@ final class VenueReader {
   }
 
   /** Decodes prefix-compressed labels. */
-  private static String[] labels(List<Integer> shared, List<String> rest) {
+  private static String[] decodeLabels(List<Integer> shared, List<String> rest) {
     String[] labels = new String[rest.size()];
     String label = "";
     for (int index = 0; index < labels.length; index++) {
@@ -172,7 +173,7 @@ final class VenueReader {
         venue.object(object);
       }
       added += gap;
-      venue.run(objects.subList(added, added + length));
+      venue.addRun(objects.subList(added, added + length));
       added += length;
     }
     for (VenueObject object : objects.subList(added, objects.size())) {
@@ -180,11 +181,11 @@ final class VenueReader {
     }
   }
 
-  private static void addRenewed(
+  private static void addWithInheritedIndexes(
       VenueMessage message, List<VenueObject> objects, VenueBuilder venue) {
     for (VenueObject object : objects) {
-      if (object.isGone()) {
-        venue.gone(object);
+      if (object.isRemoved()) {
+        venue.addRemoved(object);
       } else {
         venue.object(object);
       }
@@ -203,21 +204,21 @@ final class VenueReader {
       end = start + message.getRunLengths(run);
       runs.add(new int[] {start, end});
     }
-    venue.arrange(objectOfSpot, runs);
+    venue.setChartOrder(objectOfSpot, runs);
   }
 
-  private static Outline outline(OutlineMessage message, List<VenueObject> objects) {
+  private static Outline readOutline(OutlineMessage message, List<VenueObject> objects) {
     int index = message.getObject();
     if (index < 0 || index >= objects.size()) {
       throw new UnreadableException("an outline of object " + index + ", which is not there");
     }
     VenueObject object = objects.get(index);
     return new Outline(
-        index, corners(object.x(), object.y(), message.getXList(), message.getYList()));
+        index, decodeCorners(object.x(), object.y(), message.getXList(), message.getYList()));
   }
 
   /** Decodes delta-encoded corners; the first is relative to the given point. */
-  private static List<Outline.Point> corners(
+  private static List<Outline.Point> decodeCorners(
       int fromX, int fromY, List<Integer> across, List<Integer> down) {
     requireColumn("an outline's y", down.size(), across.size());
     int x = fromX;

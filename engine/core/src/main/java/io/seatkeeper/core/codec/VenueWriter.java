@@ -1,6 +1,6 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.ProtobufEnvelope.text;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.validText;
 
 import com.google.protobuf.UnsafeByteOperations;
 import io.seatkeeper.core.chart.Category;
@@ -27,51 +27,51 @@ final class VenueWriter {
   private VenueWriter() {}
 
   static VenueMessage write(Venue venue) {
-    VenueMessage.Builder message = VenueMessage.newBuilder().setName(text(venue.name()));
+    VenueMessage.Builder message = VenueMessage.newBuilder().setName(validText(venue.name()));
     for (Category category : venue.categories()) {
       message.addCategories(
           CategoryMessage.newBuilder()
-              .setKey(text(category.key()))
-              .setLabel(text(category.label()))
-              .setColor(text(category.color()))
+              .setKey(validText(category.key()))
+              .setLabel(validText(category.label()))
+              .setColor(validText(category.color()))
               .setAccessible(category.accessible()));
     }
     for (Zone zone : venue.zones()) {
       message.addZones(
-          ZoneMessage.newBuilder().setKey(text(zone.key())).setLabel(text(zone.label())));
+          ZoneMessage.newBuilder().setKey(validText(zone.key())).setLabel(validText(zone.label())));
     }
     for (Section section : venue.sections()) {
       message.addSections(
           SectionMessage.newBuilder()
-              .setLabel(text(section.label()))
-              .setZone(text(section.zone()))
-              .setEntrance(text(section.entrance()))
-              .setDisplayedLabel(text(section.displayedLabel())));
+              .setLabel(validText(section.label()))
+              .setZone(validText(section.zone()))
+              .setEntrance(validText(section.entrance()))
+              .setDisplayedLabel(validText(section.displayedLabel())));
     }
     for (Decoration decoration : venue.decorations()) {
-      message.addDecorations(decoration(decoration));
+      message.addDecorations(writeDecoration(decoration));
     }
     writeObjects(venue, message);
     if (venue.hasDisplayedLabels()) {
       writeDisplayedLabels(venue, message);
     }
-    gaps(venue, VenueObject::companion).forEach(message::addCompanionGaps);
-    gaps(venue, VenueObject::restrictedView).forEach(message::addRestrictedViewGaps);
+    encodeFlagGaps(venue, VenueObject::companion).forEach(message::addCompanionGaps);
+    encodeFlagGaps(venue, VenueObject::restrictedView).forEach(message::addRestrictedViewGaps);
     writeRuns(venue, message);
     writeSpots(venue, message);
     writeOutlines(venue, message);
     return message.build();
   }
 
-  private static DecorationMessage decoration(Decoration decoration) {
+  private static DecorationMessage writeDecoration(Decoration decoration) {
     DecorationMessage.Builder message =
         DecorationMessage.newBuilder()
-            .setText(text(decoration.text()))
+            .setText(validText(decoration.text()))
             .setX(decoration.x())
             .setY(decoration.y())
             .setWidth(decoration.width())
             .setHeight(decoration.height())
-            .setColor(text(decoration.color()));
+            .setColor(validText(decoration.color()));
     int x = decoration.x();
     int y = decoration.y();
     for (Outline.Point corner : decoration.corners()) {
@@ -90,7 +90,7 @@ final class VenueWriter {
     int distance = 0;
     for (int index = 0; index < kinds.length; index++) {
       VenueObject object = venue.object(index);
-      int shared = sharedLength(label, text(object.label()));
+      int shared = commonPrefixLength(label, validText(object.label()));
       label = object.label();
       message.addLabelShared(shared).addLabelRest(label.substring(shared));
       kinds[index] = (byte) (object.kind().number() | (object.accessible() ? ACCESSIBLE : 0));
@@ -111,15 +111,15 @@ final class VenueWriter {
   private static void writeDisplayedLabels(Venue venue, VenueMessage.Builder message) {
     String label = "";
     for (int index = 0; index < venue.objectCount(); index++) {
-      String displayed = text(venue.object(index).displayedLabel());
-      int shared = sharedLength(label, displayed);
+      String displayed = validText(venue.object(index).displayedLabel());
+      int shared = commonPrefixLength(label, displayed);
       label = displayed;
       message.addDisplayedShared(shared).addDisplayedRest(label.substring(shared));
     }
   }
 
   /** Returns the number of unflagged objects before each flagged one. */
-  private static IntArrayList gaps(Venue venue, Predicate<VenueObject> mark) {
+  private static IntArrayList encodeFlagGaps(Venue venue, Predicate<VenueObject> mark) {
     IntArrayList gaps = new IntArrayList();
     int next = 0;
     for (int index = 0; index < venue.objectCount(); index++) {
@@ -132,7 +132,7 @@ final class VenueWriter {
   }
 
   /** The length of the common prefix, which never splits a surrogate pair. */
-  private static int sharedLength(String before, String label) {
+  private static int commonPrefixLength(String before, String label) {
     int limit = Math.min(before.length(), label.length());
     int shared = 0;
     while (shared < limit && before.charAt(shared) == label.charAt(shared)) {
@@ -153,7 +153,7 @@ final class VenueWriter {
 
   private static void writeSpots(Venue venue, VenueMessage.Builder message) {
     int before = -1;
-    for (int spot = 0; venue.isRenewed() && spot < venue.spotCount(); spot++) {
+    for (int spot = 0; venue.hasInheritedIndexes() && spot < venue.spotCount(); spot++) {
       message.addSpotSteps(venue.objectAt(spot) - before - 1);
       before = venue.objectAt(spot);
     }

@@ -1,7 +1,7 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
-import static io.seatkeeper.core.codec.ProtobufEnvelope.required;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requireKnown;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requirePresent;
 
 import io.seatkeeper.core.codec.wire.AddTimeMessage;
 import io.seatkeeper.core.codec.wire.CallMoreMessage;
@@ -43,23 +43,24 @@ final class WaitingRoomCommandWire {
           request.setLogSlips(
               LogSlipsMessage.newBuilder()
                   .setEvent(log.event())
-                  .setRoot(CommandWriter.bytes(log.root()))
+                  .setRoot(CommandWriter.toByteString(log.root()))
                   .setPeople(log.people()));
       case RoomCommand.RecordSeed seed ->
           request.setRecordSeed(
               RecordSeedMessage.newBuilder()
                   .setEvent(seed.event())
-                  .setLine(CommandWriter.bytes(seed.line()))
-                  .setMilestones(CommandWriter.bytes(seed.milestones()))
-                  .setBeaconValue(CommandWriter.bytes(seed.beaconValue())));
+                  .setLine(CommandWriter.toByteString(seed.line()))
+                  .setMilestones(CommandWriter.toByteString(seed.milestones()))
+                  .setBeaconValue(CommandWriter.toByteString(seed.beaconValue())));
       case RoomCommand.MoveDoor(int event, long called, long admitted) ->
-          request.setMoveDoor(door(event, called, admitted));
+          request.setMoveDoor(admissionMessage(event, called, admitted));
       case RoomCommand.Enter enter ->
           request.setEnter(
-              enter(enter.event(), enter.lease())
-                  .setSlip(CommandWriter.bytes(enter.slip()))
+              enterMessage(enter.event(), enter.lease())
+                  .setSlip(CommandWriter.toByteString(enter.slip()))
                   .setProof(write(enter.proof())));
-      case RoomCommand.LetIn(int event, TokenLease lease) -> request.setLetIn(enter(event, lease));
+      case RoomCommand.LetIn(int event, TokenLease lease) ->
+          request.setLetIn(enterMessage(event, lease));
       case RoomCommand.AddTime(int event, long millis) ->
           request.setAddTime(AddTimeMessage.newBuilder().setEvent(event).setMillis(millis));
       case RoomCommand.CallMore(int event, int people) ->
@@ -67,13 +68,13 @@ final class WaitingRoomCommandWire {
     }
   }
 
-  private static EnterMessage.Builder enter(int event, TokenLease lease) {
-    return EnterMessage.newBuilder().setEvent(event).setLease(CommandWriter.lease(lease));
+  private static EnterMessage.Builder enterMessage(int event, TokenLease lease) {
+    return EnterMessage.newBuilder().setEvent(event).setLease(CommandWriter.writeLease(lease));
   }
 
   static Command read(SetRoomMessage message) {
     return new RoomCommand.SetRoom(
-        message.getEvent(), read(required(message.hasPlan(), message.getPlan())));
+        message.getEvent(), read(requirePresent(message.hasPlan(), message.getPlan())));
   }
 
   static Command read(SetDoorMessage message) {
@@ -83,15 +84,15 @@ final class WaitingRoomCommandWire {
 
   static Command read(LogSlipsMessage message) {
     return new RoomCommand.LogSlips(
-        message.getEvent(), CommandReader.bytes(message.getRoot()), message.getPeople());
+        message.getEvent(), CommandReader.readBytes(message.getRoot()), message.getPeople());
   }
 
   static Command read(RecordSeedMessage message) {
     return new RoomCommand.RecordSeed(
         message.getEvent(),
-        CommandReader.bytes(message.getLine()),
-        CommandReader.bytes(message.getMilestones()),
-        CommandReader.bytes(message.getBeaconValue()));
+        CommandReader.readBytes(message.getLine()),
+        CommandReader.readBytes(message.getMilestones()),
+        CommandReader.readBytes(message.getBeaconValue()));
   }
 
   static Command read(AddTimeMessage message) {
@@ -102,21 +103,21 @@ final class WaitingRoomCommandWire {
     return new RoomCommand.CallMore(message.getEvent(), message.getPeople());
   }
 
-  static Command move(DoorMessage message) {
+  static Command readAdvanceAdmission(DoorMessage message) {
     return new RoomCommand.MoveDoor(message.getEvent(), message.getCalled(), message.getAdmitted());
   }
 
-  static Command enter(EnterMessage message) {
+  static Command readEnter(EnterMessage message) {
     return new RoomCommand.Enter(
         message.getEvent(),
-        CommandReader.lease(message.hasLease(), message.getLease()),
-        CommandReader.bytes(message.getSlip()),
-        read(required(message.hasProof(), message.getProof())));
+        CommandReader.readLease(message.hasLease(), message.getLease()),
+        CommandReader.readBytes(message.getSlip()),
+        read(requirePresent(message.hasProof(), message.getProof())));
   }
 
-  static Command letIn(EnterMessage message) {
+  static Command readAdmitGuest(EnterMessage message) {
     return new RoomCommand.LetIn(
-        message.getEvent(), CommandReader.lease(message.hasLease(), message.getLease()));
+        message.getEvent(), CommandReader.readLease(message.hasLease(), message.getLease()));
   }
 
   static RoomPlanMessage write(WaitingRoomSettings settings) {
@@ -125,7 +126,7 @@ final class WaitingRoomCommandWire {
         .setOpensBeforeMillis(settings.opensBeforeMillis())
         .setDrawBeforeMillis(settings.drawBeforeMillis())
         .setInsideMillis(settings.insideMillis())
-        .setPuzzle(CommandWriter.bytes(settings.puzzle()))
+        .setPuzzle(CommandWriter.toByteString(settings.puzzle()))
         .setPuzzleBits(settings.puzzleBits())
         .setChainSteps(settings.chainSteps())
         .setBeacon(settings.beacon())
@@ -133,13 +134,13 @@ final class WaitingRoomCommandWire {
   }
 
   static WaitingRoomSettings read(RoomPlanMessage message) {
-    known(message);
+    requireKnown(message);
     return new WaitingRoomSettings(
         message.getOn(),
         message.getOpensBeforeMillis(),
         message.getDrawBeforeMillis(),
         message.getInsideMillis(),
-        CommandReader.bytes(message.getPuzzle()),
+        CommandReader.readBytes(message.getPuzzle()),
         message.getPuzzleBits(),
         message.getChainSteps(),
         message.getBeacon());
@@ -149,14 +150,14 @@ final class WaitingRoomCommandWire {
     return SlipProofMessage.newBuilder()
         .setBatch(proof.batch())
         .setLeaf(proof.leaf())
-        .setPath(CommandWriter.bytes(proof.path()))
+        .setPath(CommandWriter.toByteString(proof.path()))
         .build();
   }
 
   static MerkleProof read(SlipProofMessage message) {
-    known(message);
+    requireKnown(message);
     return new MerkleProof(
-        message.getBatch(), message.getLeaf(), CommandReader.bytes(message.getPath()));
+        message.getBatch(), message.getLeaf(), CommandReader.readBytes(message.getPath()));
   }
 
   static void write(Outcome.RoomDone done, OutcomeMessage.Builder message) {
@@ -171,7 +172,7 @@ final class WaitingRoomCommandWire {
                   .setLate(late));
       case Outcome.SeedRecorded(int event) -> message.setSeedRecorded(event);
       case Outcome.DoorMoved(int event, long called, long admitted) ->
-          message.setDoorMoved(door(event, called, admitted));
+          message.setDoorMoved(admissionMessage(event, called, admitted));
       case Outcome.Entered(int event, long token, long deadlineLogMillis) ->
           message.setEntered(
               EnteredMessage.newBuilder()
@@ -186,7 +187,7 @@ final class WaitingRoomCommandWire {
         message.getEvent(), message.getBatch(), message.getBefore(), message.getLate());
   }
 
-  static Outcome moved(DoorMessage message) {
+  static Outcome readAdmissionAdvanced(DoorMessage message) {
     return new Outcome.DoorMoved(message.getEvent(), message.getCalled(), message.getAdmitted());
   }
 
@@ -195,7 +196,7 @@ final class WaitingRoomCommandWire {
         message.getEvent(), message.getToken(), message.getDeadlineLogMillis());
   }
 
-  private static DoorMessage door(int event, long called, long admitted) {
+  private static DoorMessage admissionMessage(int event, long called, long admitted) {
     return DoorMessage.newBuilder().setEvent(event).setCalled(called).setAdmitted(admitted).build();
   }
 }

@@ -1,7 +1,7 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
-import static io.seatkeeper.core.codec.ProtobufEnvelope.required;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requireKnown;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.requirePresent;
 
 import com.google.protobuf.ByteString;
 import io.seatkeeper.core.codec.wire.RoomDrawMessage;
@@ -30,13 +30,13 @@ final class WaitingRoomSnapshotWire {
             .setCalled(room.called())
             .setAdmitted(room.admitted());
     QueueDraw draw = room.draws().getFirst();
-    if (room.draws().size() == 1 && draw.isPlain()) {
+    if (room.draws().size() == 1 && draw.isLegacy()) {
       message
           .setClosed(draw.closed())
           .setDrawnBatches(draw.batches())
           .setDrawnPeople(draw.people())
-          .setLine(CommandWriter.bytes(draw.line()))
-          .setMilestones(CommandWriter.bytes(draw.milestones()));
+          .setLine(CommandWriter.toByteString(draw.queueHash()))
+          .setMilestones(CommandWriter.toByteString(draw.milestones()));
     } else {
       room.draws().forEach(each -> message.addDraws(write(each)));
     }
@@ -59,11 +59,11 @@ final class WaitingRoomSnapshotWire {
         .setFirstBatch(draw.firstBatch())
         .setBatches(draw.batches())
         .setPeople(draw.people())
-        .setLine(CommandWriter.bytes(draw.line()))
+        .setLine(CommandWriter.toByteString(draw.queueHash()))
         .setClosedWallMillis(draw.closedWallMillis())
         .setBeacon(draw.beacon())
-        .setBeaconValue(CommandWriter.bytes(draw.beaconValue()))
-        .setMilestones(CommandWriter.bytes(draw.milestones()))
+        .setBeaconValue(CommandWriter.toByteString(draw.beaconValue()))
+        .setMilestones(CommandWriter.toByteString(draw.milestones()))
         .build();
   }
 
@@ -75,7 +75,7 @@ final class WaitingRoomSnapshotWire {
     return visitor.isGuest()
         ? message.build()
         : message
-            .setSlip(CommandWriter.bytes(visitor.slip()))
+            .setSlip(CommandWriter.toByteString(visitor.queueEntry()))
             .setProof(WaitingRoomCommandWire.write(visitor.proof()))
             .setPosition(visitor.position())
             .build();
@@ -83,45 +83,45 @@ final class WaitingRoomSnapshotWire {
 
   static WaitingRoomSnapshot read(RoomPartMessage message) {
     return new WaitingRoomSnapshot(
-        WaitingRoomCommandWire.read(required(message.hasPlan(), message.getPlan())),
+        WaitingRoomCommandWire.read(requirePresent(message.hasPlan(), message.getPlan())),
         new AdmissionPolicy(message.getPaused(), message.getPerMinute()),
         message.getDrawsCount() == 0
-            ? List.of(plainDraw(message))
+            ? List.of(readLegacyDraw(message))
             : message.getDrawsList().stream().map(WaitingRoomSnapshotWire::read).toList(),
         message.getCalled(),
         message.getAdmitted(),
-        batches(message),
+        readBatches(message),
         message.getEntriesList().stream().map(WaitingRoomSnapshotWire::read).toList());
   }
 
-  private static QueueDraw plainDraw(RoomPartMessage message) {
+  private static QueueDraw readLegacyDraw(RoomPartMessage message) {
     return new QueueDraw(
         message.getClosed(),
         0,
         message.getDrawnBatches(),
         message.getDrawnPeople(),
-        CommandReader.bytes(message.getLine()),
+        CommandReader.readBytes(message.getLine()),
         0,
         "",
         Bytes.EMPTY,
-        CommandReader.bytes(message.getMilestones()));
+        CommandReader.readBytes(message.getMilestones()));
   }
 
   private static QueueDraw read(RoomDrawMessage message) {
-    known(message);
+    requireKnown(message);
     return new QueueDraw(
         message.getClosed(),
         message.getFirstBatch(),
         message.getBatches(),
         message.getPeople(),
-        CommandReader.bytes(message.getLine()),
+        CommandReader.readBytes(message.getLine()),
         message.getClosedWallMillis(),
         message.getBeacon(),
-        CommandReader.bytes(message.getBeaconValue()),
-        CommandReader.bytes(message.getMilestones()));
+        CommandReader.readBytes(message.getBeaconValue()),
+        CommandReader.readBytes(message.getMilestones()));
   }
 
-  private static List<JoinBatch> batches(RoomPartMessage message) {
+  private static List<JoinBatch> readBatches(RoomPartMessage message) {
     ByteString roots = message.getRoots();
     ProtobufColumnReader.requireSize(
         "roots", roots.size(), message.getPeopleCount() * QueueDrawHasher.BYTES);
@@ -129,16 +129,16 @@ final class WaitingRoomSnapshotWire {
     for (int at = 0; at < message.getPeopleCount(); at++) {
       ByteString root =
           roots.substring(at * QueueDrawHasher.BYTES, (at + 1) * QueueDrawHasher.BYTES);
-      batches.add(new JoinBatch(CommandReader.bytes(root), message.getPeople(at)));
+      batches.add(new JoinBatch(CommandReader.readBytes(root), message.getPeople(at)));
     }
     return batches;
   }
 
   private static AdmittedVisitor read(RoomEntryMessage message) {
-    known(message);
+    requireKnown(message);
     return message.hasProof()
         ? new AdmittedVisitor(
-            CommandReader.bytes(message.getSlip()),
+            CommandReader.readBytes(message.getSlip()),
             WaitingRoomCommandWire.read(message.getProof()),
             message.getPosition(),
             message.getToken(),

@@ -7,5 +7,5 @@ package io.seatkeeper.core.command;
  */
 public record AdmissionPolicy(boolean paused, int perMinute) {
   /** Admits as many visitors as the sale can serve. */
-  public static final AdmissionPolicy MEASURED = new AdmissionPolicy(false, 0);
+  public static final AdmissionPolicy ADAPTIVE = new AdmissionPolicy(false, 0);
 }

@@ -61,7 +61,7 @@ public sealed interface ArchiveCommand extends Command {
     }
 
     /** A document's prefix, including the slash. */
-    public static String folderOf(String document) {
+    public static String prefixOf(String document) {
       return document.substring(0, document.indexOf('/') + 1);
     }
 

@@ -44,7 +44,7 @@ public record EventSettings(
   }
 
   /** Whether extensions are limited as in {@link #DEFAULT}. */
-  public boolean extendsByDefault() {
+  public boolean hasDefaultExtensions() {
     return maxExtensions == EXTENSIONS && maxExtendedMillis == EXTENDED_MILLIS;
   }
 }

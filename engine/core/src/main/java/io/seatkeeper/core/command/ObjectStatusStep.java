@@ -34,11 +34,11 @@ public record ObjectStatusStep(
     rejectedPrevious = List.copyOf(rejectedPrevious);
   }
 
-  public boolean books() {
+  public boolean isBooking() {
     return status.equals("booked");
   }
 
-  public boolean frees() {
+  public boolean isRelease() {
     return status.equals("free");
   }
 }

@@ -30,7 +30,7 @@ public record OrderCode(
   }
 
   /** Returns the discounted price in minor units, rounded down. */
-  public long reduced(long price, String ticketType) {
+  public long discountedPrice(long price, String ticketType) {
     if (!ticketTypes.isEmpty() && !ticketTypes.contains(ticketType)) {
       return price;
     }

@@ -198,7 +198,7 @@ public sealed interface OrderCommand extends Command {
     }
 
     /** Whether it names a payment or an amount. */
-    public boolean isOfPart() {
+    public boolean isPartial() {
       return !payment.isEmpty() || amount != 0;
     }
   }

@@ -14,7 +14,7 @@ public record Request(Command command, @Nullable RequestKey key, String by) {
     this(command, key, "");
   }
 
-  public Request by(String other) {
+  public Request withCaller(String other) {
     return new Request(command, key, other);
   }
 

@@ -17,7 +17,7 @@ public record TokenLease(long token, String workspace, long deadlineLogMillis, S
   public static final String UNNAMED = "token:";
 
   /** Whether the shop has identified the buyer. */
-  public boolean namesBuyer() {
+  public boolean hasNamedBuyer() {
     return !buyer.isEmpty() && !buyer.startsWith(UNNAMED);
   }
 }

@@ -42,7 +42,7 @@ final class AddedSeatPricer {
     this.state = state;
     this.selectionCheck = selectionCheck;
     this.order = order;
-    this.keepsTerms = VersionedFeature.EXCHANGE_TERMS.isIn(state.behaviourVersion());
+    this.keepsTerms = VersionedFeature.EXCHANGE_TERMS.isEnabledAt(state.behaviourVersion());
 
     this.unpaired = new ArrayList<>(keepsTerms ? returned : List.of());
     added.subtract(returned);
@@ -62,7 +62,7 @@ final class AddedSeatPricer {
     for (NewPlace place : places) {
       OrderItem item = place.item();
       replaced.add(new ArrayList<>());
-      pair(
+      pairWithReturned(
           item,
           replaced.getLast(),
           old -> old.event() == item.event() && old.object() == item.object());
@@ -71,8 +71,8 @@ final class AddedSeatPricer {
     List<Part> parts = new ArrayList<>();
     for (int at = 0; at < places.size(); at++) {
       NewPlace place = places.get(at);
-      int more = pair(place.item(), replaced.get(at), _ -> true);
-      replaced.get(at).forEach(old -> parts.add(replacing(old, place)));
+      int more = pairWithReturned(place.item(), replaced.get(at), _ -> true);
+      replaced.get(at).forEach(old -> parts.add(replacementFor(old, place)));
       if (more > 0) {
         parts.add(new Part(place, more, place.item().ticketType(), null));
       }
@@ -82,7 +82,7 @@ final class AddedSeatPricer {
     parts.forEach(part -> added.add(part.place.item().event(), part.type, part.quantity));
     Refused refused = null;
     for (Part part : parts) {
-      refused = refused == null ? add(part) : refused;
+      refused = refused == null ? pricePart(part) : refused;
     }
     return refused;
   }
@@ -95,14 +95,15 @@ final class AddedSeatPricer {
   private record Part(NewPlace place, int quantity, String type, @Nullable OrderLine kept) {}
 
   /** Moves matching returned tickets to an item, and returns how many it still lacks. */
-  private int pair(OrderItem item, List<OrderLine> paired, Predicate<OrderLine> matches) {
+  private int pairWithReturned(
+      OrderItem item, List<OrderLine> paired, Predicate<OrderLine> matches) {
     int missing = item.quantity() - paired.stream().mapToInt(OrderLine::quantity).sum();
     for (int at = 0; at < unpaired.size(); at++) {
       OrderLine old = unpaired.get(at);
       int quantity = matches.test(old) ? Math.min(missing, old.quantity()) : 0;
       if (quantity > 0) {
-        paired.add(old.of(quantity));
-        unpaired.set(at, old.of(old.quantity() - quantity));
+        paired.add(old.withQuantity(quantity));
+        unpaired.set(at, old.withQuantity(old.quantity() - quantity));
         missing -= quantity;
       }
     }
@@ -110,14 +111,14 @@ final class AddedSeatPricer {
   }
 
   /** Keeps the type that staff have not changed, and the price unless the list price differs. */
-  private Part replacing(OrderLine old, NewPlace place) {
+  private Part replacementFor(OrderLine old, NewPlace place) {
     OrderItem item = place.item();
     if (!item.ticketType().isEmpty()) {
       return new Part(place, old.quantity(), item.ticketType(), null);
     }
 
-    EventState from = selectionCheck.event(old.event());
-    EventState to = selectionCheck.event(item.event());
+    EventState from = selectionCheck.checkedEvent(old.event());
+    EventState to = selectionCheck.checkedEvent(item.event());
     Price before = OrderPricer.listPrice(from.view(), old.object(), old.ticketType());
     Price now = OrderPricer.listPrice(to.view(), item.object(), old.ticketType());
     boolean sameCategory =
@@ -134,8 +135,8 @@ final class AddedSeatPricer {
         : new Part(place, old.quantity(), now == null ? "" : old.ticketType(), null);
   }
 
-  private @Nullable Refused add(Part part) {
-    EventState event = selectionCheck.event(part.place.item().event());
+  private @Nullable Refused pricePart(Part part) {
+    EventState event = selectionCheck.checkedEvent(part.place.item().event());
     int object = part.place.item().object();
     OrderLine kept = part.kept;
     if (kept != null) {
@@ -166,23 +167,23 @@ final class AddedSeatPricer {
           new TierAllocation(
                   items,
                   _ -> prices,
-                  (number, key) -> ordered(number, key) + added.of(number, key),
+                  (number, key) -> ticketsOrdered(number, key) + added.count(number, key),
                   state.wallMillis())
               .items();
       items.forEach(item -> added.add(item.event(), item.ticketType(), item.quantity()));
-      if (price == NewPlace.CURRENT && isOutdated(event, items.getLast())) {
+      if (price == NewPlace.CURRENT && hasTierEnded(event, items.getLast())) {
         return Objects.requireNonNullElse(
-            atListPrices(items.subList(0, items.size() - 1)),
+            addAtListPrices(items.subList(0, items.size() - 1)),
             new Refused(Rejection.TICKET_TYPE_NOT_ON_SALE, items.getLast().ticketType()));
       }
     } else if (part.type.isEmpty() && prices.hasTiers()) {
       added.add(event.number(), prices.ticketTypes().getFirst().key(), part.quantity);
     }
-    return price == NewPlace.CURRENT ? atListPrices(items) : atPrice(event, items, price);
+    return price == NewPlace.CURRENT ? addAtListPrices(items) : addAtPrice(event, items, price);
   }
 
   /** Whether a default tier has ended while other types have not. Staff then choose one. */
-  private boolean isOutdated(EventState event, OrderItem item) {
+  private boolean hasTierEnded(EventState event, OrderItem item) {
     List<String> current =
         event.prices().ticketTypes().stream()
             .filter(type -> !TierStatus.hasEnded(type.tier(), state.wallMillis()))
@@ -193,14 +194,14 @@ final class AddedSeatPricer {
             .anyMatch(type -> OrderPricer.listPrice(event.view(), item.object(), type) != null);
   }
 
-  private @Nullable Refused atListPrices(List<OrderItem> items) {
+  private @Nullable Refused addAtListPrices(List<OrderItem> items) {
     OrderPricer pricer = new OrderPricer(state.view());
-    Refused refused = pricer.add(items);
+    Refused refused = pricer.addItems(items);
     pricer.quote().lines().forEach(line -> line.appendTo(lines));
     return refused;
   }
 
-  private @Nullable Refused atPrice(EventState event, List<OrderItem> items, long price) {
+  private @Nullable Refused addAtPrice(EventState event, List<OrderItem> items, long price) {
     List<String> types = event.prices().ticketTypes().stream().map(TicketType::key).toList();
     for (OrderItem item : items) {
       String type =
@@ -222,10 +223,11 @@ final class AddedSeatPricer {
    */
   @Nullable Refused checkTiers() {
     for (OrderLine line : isComplimentary() ? List.<OrderLine>of() : lines) {
-      TicketType type = selectionCheck.event(line.event()).prices().ticketType(line.ticketType());
+      TicketType type =
+          selectionCheck.checkedEvent(line.event()).prices().ticketType(line.ticketType());
       if (type != null
-          && added.of(line.event(), type.key())
-              > TierStatus.remaining(type.tier(), ordered(line.event(), type.key()))) {
+          && added.count(line.event(), type.key())
+              > TierStatus.remaining(type.tier(), ticketsOrdered(line.event(), type.key()))) {
         return new Refused(Rejection.TICKET_TYPE_SOLD_OUT, line.ticketType());
       }
     }
@@ -236,9 +238,9 @@ final class AddedSeatPricer {
 
   /** An unpaid order has a seller's room in a tier only together with that seller's place. */
   private void countLostClaims(List<NewPlace> places) {
-    for (ReturnIndex.Offer claim : state.view().claimedBy(order)) {
+    for (ReturnIndex.Offer claim : state.view().returnsClaimedBy(order)) {
       TicketChange ticket = claim.ticket();
-      if (unpaired.stream().anyMatch(ticket::isIn)
+      if (unpaired.stream().anyMatch(ticket::matchesLine)
           && places.stream()
               .map(NewPlace::item)
               .noneMatch(
@@ -248,7 +250,7 @@ final class AddedSeatPricer {
     }
   }
 
-  private int ordered(int event, String type) {
+  private int ticketsOrdered(int event, String type) {
     return state.orders().ticketsOrdered(event, type, state.behaviourVersion());
   }
 
@@ -257,7 +259,7 @@ final class AddedSeatPricer {
   }
 
   /** A line's discount against current prices, which is its promo code's if they are unchanged. */
-  static long savedBy(OrderLine line, EventState event) {
+  static long discountOf(OrderLine line, EventState event) {
     Prices prices = event.prices();
     Price price = OrderPricer.listPrice(event.view(), line.object(), line.ticketType());
     if (price == null || price.amount() == 0) {

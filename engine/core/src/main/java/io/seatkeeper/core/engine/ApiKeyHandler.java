@@ -28,7 +28,7 @@ final class ApiKeyHandler implements Handler<KeyCommand> {
   @Override
   public @Nullable Outcome check(KeyCommand command) {
     boolean hasRole = command instanceof AddKey add && add.role() != KeyRole.OWNER;
-    Refused refused = check.behaviour(hasRole ? VersionedFeature.ROLES : VersionedFeature.KEYS);
+    Refused refused = check.checkFeature(hasRole ? VersionedFeature.ROLES : VersionedFeature.KEYS);
     if (refused != null) {
       return refused;
     }
@@ -67,18 +67,18 @@ final class ApiKeyHandler implements Handler<KeyCommand> {
     int owners = 0;
     for (WorkspaceKey key : workspace.keys()) {
       revoked = key.name().equals(command.name()) ? key : revoked;
-      owners += key.isOwners() ? 1 : 0;
+      owners += key.isOwnerKey() ? 1 : 0;
     }
     if (revoked == null) {
       return new Refused(Rejection.KEY_NAME_UNKNOWN, command.name());
     }
-    return revoked.isOwners() && owners == 1
+    return revoked.isOwnerKey() && owners == 1
         ? new Refused(Rejection.LAST_SECRET_KEY, command.name())
         : null;
   }
 
   @Override
-  public Outcome carryOut(KeyCommand command) {
+  public Outcome apply(KeyCommand command) {
     WorkspaceView workspace = state.catalogue().workspace(command.workspace());
     if (workspace == null) {
       throw new IllegalStateException("the workspace was not checked");
@@ -86,11 +86,11 @@ final class ApiKeyHandler implements Handler<KeyCommand> {
     return switch (command) {
       case AddKey(String _, String name, boolean secret, String keyHash, KeyRole role) -> {
         WorkspaceKey key = new WorkspaceKey(name, secret, keyHash, state.wallMillis(), role);
-        state.catalogue().replaceWorkspace(workspace.with(key));
+        state.catalogue().replaceWorkspace(workspace.withKey(key));
         yield new KeyAdded(name);
       }
       case RevokeKey(String _, String name) -> {
-        state.catalogue().replaceWorkspace(workspace.without(name));
+        state.catalogue().replaceWorkspace(workspace.withoutKey(name));
         yield new KeyRevoked(name);
       }
     };

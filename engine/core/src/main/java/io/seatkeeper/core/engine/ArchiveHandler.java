@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Archives placement groups and documents, and brings them back. Each command is idempotent. */
 final class ArchiveHandler implements Handler<ArchiveCommand> {
-  private static final Pattern FOLDER = Pattern.compile("[a-z]{1,32}/");
+  private static final Pattern PREFIX = Pattern.compile("[a-z]{1,32}/");
 
   private final ShardState state;
   private final ArchiveTransfer transfer;
@@ -45,31 +45,31 @@ final class ArchiveHandler implements Handler<ArchiveCommand> {
   }
 
   /** The rejection of a command that needs an archive's content; null for no archive. */
-  static @Nullable Refused refusalFor(@Nullable Archive archive) {
+  static @Nullable Refused rejectionFor(@Nullable Archive archive) {
     return archive == null ? null : new Refused(Rejection.ARCHIVED, archive.name());
   }
 
   /** The content that a command would archive, ignoring its hash; null if there is none. */
-  @Nullable ArchiveContent content(Drop command) {
-    if (!VersionedFeature.ARCHIVE.isIn(state.behaviourVersion())
+  @Nullable ArchiveContent contentToArchive(Drop command) {
+    if (!VersionedFeature.ARCHIVE.isEnabledAt(state.behaviourVersion())
         || !isWellFormed(command)
-        || state.archives().named(command.archive()) != null) {
+        || state.archives().findByName(command.archive()) != null) {
       return null;
     }
     return switch (command) {
-      case ArchiveGroup group -> transfer.ofGroup(group.group());
-      case ArchiveDocuments documents -> transfer.ofDocuments(documents);
+      case ArchiveGroup group -> transfer.copyGroup(group.group());
+      case ArchiveDocuments documents -> transfer.copyDocuments(documents);
     };
   }
 
   private static boolean isWellFormed(Drop command) {
     return !(command instanceof ArchiveDocuments documents)
         || (!documents.subject().contains(ArchiveDocuments.PART)
-            && documents.folders().stream().allMatch(FOLDER.asMatchPredicate()));
+            && documents.folders().stream().allMatch(PREFIX.asMatchPredicate()));
   }
 
   /** Removes and returns the content that was archived last; null if there is none. */
-  @Nullable ArchiveContent takeDropped() {
+  @Nullable ArchiveContent takeArchived() {
     ArchiveContent taken = dropped;
     dropped = null;
     return taken;
@@ -78,13 +78,13 @@ final class ArchiveHandler implements Handler<ArchiveCommand> {
   @Override
   public @Nullable Outcome check(ArchiveCommand command) {
     checked = null;
-    Refused refused = SelectionCheck.behaviour(state, VersionedFeature.ARCHIVE);
+    Refused refused = SelectionCheck.checkFeature(state, VersionedFeature.ARCHIVE);
     if (refused != null) {
       return refused;
     }
-    Archive archive = state.archives().named(command.archive());
+    Archive archive = state.archives().findByName(command.archive());
     if (archive != null && archive.contentHash() != command.contentHash()) {
-      return command instanceof Drop ? notArchivable(command) : refusalFor(archive);
+      return command instanceof Drop ? notArchivable(command) : rejectionFor(archive);
     }
     return switch (command) {
       case Drop drop -> archive == null ? check(drop) : new Archived(command.archive());
@@ -94,7 +94,7 @@ final class ArchiveHandler implements Handler<ArchiveCommand> {
   }
 
   private @Nullable Refused check(Drop command) {
-    ArchiveContent content = content(command);
+    ArchiveContent content = contentToArchive(command);
     if (content == null || content.archive().contentHash() != command.contentHash()) {
       return notArchivable(command);
     }
@@ -108,15 +108,16 @@ final class ArchiveHandler implements Handler<ArchiveCommand> {
 
   private @Nullable Outcome check(UnarchiveChunk command, Archive archive) {
     ActivateGroupChunk chunk = asUpload(command);
-    Outcome early = GroupUploads.shape(chunk);
+    Outcome early = GroupUploads.checkShape(chunk);
     if (early == null) {
       early = uploads.check(chunk);
     }
-    if (early != null || !GroupUploads.isLast(chunk)) {
+    if (early != null || !GroupUploads.isLastChunk(chunk)) {
       return early;
     }
     try {
-      checked = ArchiveCodec.decode(archive, state.groups().joinWith(chunk), charts(archive));
+      checked =
+          ArchiveCodec.decode(archive, state.groups().assembleUpload(chunk), chartsOf(archive));
       return null;
     } catch (UnknownFormatException newer) {
       throw new UpgradeNeededException(
@@ -126,7 +127,7 @@ final class ArchiveHandler implements Handler<ArchiveCommand> {
     }
   }
 
-  private List<ChartVersion> charts(Archive archive) {
+  private List<ChartVersion> chartsOf(Archive archive) {
     return archive instanceof ArchivedGroup group
         ? group.events().stream()
             .map(
@@ -150,11 +151,11 @@ final class ArchiveHandler implements Handler<ArchiveCommand> {
   }
 
   @Override
-  public Outcome carryOut(ArchiveCommand command) {
+  public Outcome apply(ArchiveCommand command) {
     ArchiveContent content = checked;
     checked = null;
     if (command instanceof UnarchiveChunk chunk) {
-      if (!uploads.add(asUpload(chunk))) {
+      if (!uploads.addChunk(asUpload(chunk))) {
         return new GroupChunkStored(chunk.archive(), chunk.chunk());
       }
       transfer.unarchive(Objects.requireNonNull(content));

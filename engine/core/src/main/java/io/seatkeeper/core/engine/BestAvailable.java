@@ -46,19 +46,20 @@ final class BestAvailable {
 
   private final BestAvailableSeatIndex index;
   private final OpenPlaces places;
-  private final HoldBestAvailable wish;
-  private final int wishedSection;
+  private final HoldBestAvailable request;
+  private final int requestedSection;
   private long cleanCost = NONE;
   private int cleanStart = -1;
   private long orphanCost = NONE;
   private int orphanStart = -1;
 
-  private BestAvailable(BestAvailableSeatIndex index, OpenPlaces places, HoldBestAvailable wish) {
+  private BestAvailable(
+      BestAvailableSeatIndex index, OpenPlaces places, HoldBestAvailable request) {
     this.index = index;
     this.places = places;
-    this.wish = wish;
-    String section = wish.section();
-    this.wishedSection = section == null ? -1 : index.venue().sectionIndexOf(section);
+    this.request = request;
+    String section = request.section();
+    this.requestedSection = section == null ? -1 : index.venue().sectionIndexOf(section);
   }
 
   /** An event's current availability. */
@@ -70,7 +71,7 @@ final class BestAvailable {
     long[] openSeats();
 
     /** Bit set of the spots that belong to a channel. */
-    long[] channelled();
+    long[] spotsInChannels();
 
     /** Whether the request has access to an object's channel. */
     boolean mayTakeChannelOf(int object);
@@ -79,7 +80,7 @@ final class BestAvailable {
      * Whether an area is for sale, not blocked and has room for people in allotments that may be
      * taken.
      */
-    boolean areaHasRoom(int object, int people);
+    boolean areaHasCapacity(int object, int people);
   }
 
   /**
@@ -87,48 +88,52 @@ final class BestAvailable {
    * and the count must be 1 to 50.
    */
   static @Nullable Selection choose(
-      BestAvailableSeatIndex index, OpenPlaces places, HoldBestAvailable wish) {
-    return new BestAvailable(index, places, wish).choose();
+      BestAvailableSeatIndex index, OpenPlaces places, HoldBestAvailable request) {
+    return new BestAvailable(index, places, request).choose();
   }
 
   private @Nullable Selection choose() {
-    int[] preferences = preferences();
-    if (enoughOpenSeats()) {
+    int[] preferences = preferredCategories();
+    if (hasEnoughOpenSeats()) {
       for (int preference : preferences) {
-        int start = neighbours(index.stretches(preference));
+        int start = findAdjacentSeats(index.stretches(preference));
         if (start >= 0) {
-          return seats(consecutive(start));
+          return toSelection(consecutiveSpots(start));
         }
       }
       for (int preference : preferences) {
-        int[] chosen = wish.scattered() ? nearestOfOneSection(preference) : null;
+        int[] chosen = request.scattered() ? nearestOfOneSection(preference) : null;
         if (chosen != null) {
-          return seats(chosen);
+          return toSelection(chosen);
         }
       }
       for (int preference : preferences) {
-        int[] chosen = wish.acrossSections() ? nearest(index.nearestFirst(preference)) : null;
+        int[] chosen =
+            request.acrossSections() ? findNearestSeats(index.seatsNearestFirst(preference)) : null;
         if (chosen != null) {
-          return seats(chosen);
+          return toSelection(chosen);
         }
       }
     }
-    return wish.area() ? area(preferences) : null;
+    return request.area() ? findArea(preferences) : null;
   }
 
-  private int[] preferences() {
-    if (wish.categories().isEmpty()) {
+  private int[] preferredCategories() {
+    if (request.categories().isEmpty()) {
       return new int[] {BestAvailableSeatIndex.ANY_CATEGORY};
     }
-    return wish.categories().stream().mapToInt(index.venue()::categoryIndexOf).distinct().toArray();
+    return request.categories().stream()
+        .mapToInt(index.venue()::categoryIndexOf)
+        .distinct()
+        .toArray();
   }
 
   /** Fast path for a sold-out event. */
-  private boolean enoughOpenSeats() {
+  private boolean hasEnoughOpenSeats() {
     int open = 0;
     for (long word : places.openSeats()) {
       open += Long.bitCount(word);
-      if (open >= wish.count()) {
+      if (open >= request.count()) {
         return true;
       }
     }
@@ -139,18 +144,18 @@ final class BestAvailable {
    * The first spot of the best neighbours, or -1. Stretches come nearest first, so the search can
    * stop early.
    */
-  private int neighbours(BestAvailableSeatIndex.Stretches stretches) {
+  private int findAdjacentSeats(BestAvailableSeatIndex.Stretches stretches) {
     cleanCost = NONE;
     cleanStart = -1;
     orphanCost = NONE;
     orphanStart = -1;
-    int count = wish.count();
+    int count = request.count();
     for (int stretch = 0; stretch < stretches.size(); stretch++) {
-      if ((long) count * stretches.leastDistance(stretch) > cleanCost) {
+      if ((long) count * stretches.minDistance(stretch) > cleanCost) {
         break;
       }
       int start = stretches.start(stretch);
-      if (stretches.end(stretch) - start >= count && inWishedPart(start)) {
+      if (stretches.end(stretch) - start >= count && isInSectionAndZone(start)) {
         searchStretch(start, stretches.end(stretch));
       }
     }
@@ -162,11 +167,11 @@ final class BestAvailable {
    * of them.
    */
   private void searchStretch(int start, int end) {
-    int count = wish.count();
+    int count = request.count();
     for (int piece = start; piece <= end - count; piece += 65 - count) {
-      long windows = windowStarts(eligible(piece, Math.min(end - piece, 64)), count);
+      long windows = windowStarts(eligibleSeatBits(piece, Math.min(end - piece, 64)), count);
       while (windows != 0) {
-        consider(piece + Long.numberOfTrailingZeros(windows));
+        considerWindow(piece + Long.numberOfTrailingZeros(windows));
         windows &= windows - 1;
       }
     }
@@ -184,10 +189,10 @@ final class BestAvailable {
     return starts;
   }
 
-  private void consider(int start) {
-    long cost = index.distanceSum(start, start + wish.count());
+  private void considerWindow(int start) {
+    long cost = index.distanceSum(start, start + request.count());
     if (cost < cleanCost || (cost == cleanCost && start < cleanStart)) {
-      if (!leavesOrphan(start, start + wish.count())) {
+      if (!leavesOrphan(start, start + request.count())) {
         cleanCost = cost;
         cleanStart = start;
       } else if (cost < orphanCost || (cost == orphanCost && start < orphanStart)) {
@@ -213,11 +218,12 @@ final class BestAvailable {
   /**
    * Eligible seats from the spot {@code start} on, a bit each, whatever their category and section.
    */
-  private long eligible(int start, int length) {
-    long[] wished = wish.accessible() ? index.accessible() : index.ordinary();
-    long bits = BestAvailableSeatIndex.bits(places.openSeats(), start, length);
-    bits &= BestAvailableSeatIndex.bits(wished, start, length);
-    long channelled = bits & BestAvailableSeatIndex.bits(places.channelled(), start, length);
+  private long eligibleSeatBits(int start, int length) {
+    long[] requested = request.accessible() ? index.accessibleSpots() : index.ordinarySpots();
+    long bits = BestAvailableSeatIndex.extractBits(places.openSeats(), start, length);
+    bits &= BestAvailableSeatIndex.extractBits(requested, start, length);
+    long channelled =
+        bits & BestAvailableSeatIndex.extractBits(places.spotsInChannels(), start, length);
     while (channelled != 0) {
       long lowest = channelled & -channelled;
       int spot = start + Long.numberOfTrailingZeros(lowest);
@@ -233,10 +239,10 @@ final class BestAvailable {
     int[] best = null;
     long bestCost = NONE;
     for (int section = 0; section < index.venue().sections().size(); section++) {
-      if (wishedSection >= 0 && section != wishedSection) {
+      if (requestedSection >= 0 && section != requestedSection) {
         continue;
       }
-      int[] chosen = nearest(index.nearestFirst(preference, section));
+      int[] chosen = findNearestSeats(index.seatsNearestFirst(preference, section));
       long cost = chosen == null ? NONE : costOf(chosen);
       if (cost < bestCost) {
         best = chosen;
@@ -246,11 +252,11 @@ final class BestAvailable {
     return best;
   }
 
-  private int @Nullable [] nearest(int[] nearestFirst) {
-    int[] chosen = new int[wish.count()];
+  private int @Nullable [] findNearestSeats(int[] nearestFirst) {
+    int[] chosen = new int[request.count()];
     int found = 0;
     for (int spot : nearestFirst) {
-      if (inWishedPart(spot) && eligible(spot, 1) != 0) {
+      if (isInSectionAndZone(spot) && eligibleSeatBits(spot, 1) != 0) {
         chosen[found++] = spot;
         if (found == chosen.length) {
           Arrays.sort(chosen);
@@ -261,43 +267,43 @@ final class BestAvailable {
     return null;
   }
 
-  private @Nullable Selection area(int[] preferences) {
+  private @Nullable Selection findArea(int[] preferences) {
     Venue venue = index.venue();
     for (int preference : preferences) {
       for (int area = 0; area < venue.areaCount(); area++) {
         int object = venue.objectOfArea(area);
         VenueObject drawn = venue.object(object);
-        boolean wished =
+        boolean requested =
             (preference == BestAvailableSeatIndex.ANY_CATEGORY || drawn.category() == preference)
-                && drawn.accessible() == wish.accessible()
-                && inWishedPart(drawn);
-        if (wished && places.areaHasRoom(object, wish.count())) {
+                && drawn.accessible() == request.accessible()
+                && isInSectionAndZone(drawn);
+        if (requested && places.areaHasCapacity(object, request.count())) {
           return Selection.withQuantities(
-              wish.event(), new int[] {object}, new int[] {wish.count()});
+              request.event(), new int[] {object}, new int[] {request.count()});
         }
       }
     }
     return null;
   }
 
-  private boolean inWishedPart(int spot) {
-    return (wish.section() == null && wish.zone() == null)
-        || inWishedPart(index.venue().drawn(spot));
+  private boolean isInSectionAndZone(int spot) {
+    return (request.section() == null && request.zone() == null)
+        || isInSectionAndZone(index.venue().objectAtSpot(spot));
   }
 
-  private boolean inWishedPart(VenueObject drawn) {
+  private boolean isInSectionAndZone(VenueObject drawn) {
     int section = drawn.section();
-    return (wish.section() == null || section == wishedSection)
-        && (wish.zone() == null
-            || index.venue().sections().get(section).zone().equals(wish.zone()));
+    return (request.section() == null || section == requestedSection)
+        && (request.zone() == null
+            || index.venue().sections().get(section).zone().equals(request.zone()));
   }
 
   private boolean isOpen(int spot) {
     return (places.openSeats()[spot >>> 6] & (1L << spot)) != 0;
   }
 
-  private int[] consecutive(int start) {
-    int[] chosen = new int[wish.count()];
+  private int[] consecutiveSpots(int start) {
+    int[] chosen = new int[request.count()];
     Arrays.setAll(chosen, position -> start + position);
     return chosen;
   }
@@ -310,10 +316,10 @@ final class BestAvailable {
     return cost;
   }
 
-  private Selection seats(int[] spots) {
+  private Selection toSelection(int[] spots) {
     int[] chosen = new int[spots.length];
     Arrays.setAll(chosen, position -> index.venue().objectAt(spots[position]));
     Arrays.sort(chosen);
-    return Selection.of(wish.event(), chosen);
+    return Selection.of(request.event(), chosen);
   }
 }

@@ -31,55 +31,57 @@ final class BestAvailableHandler implements Handler<HoldBestAvailable> {
 
   @Override
   public @Nullable Outcome check(HoldBestAvailable command) {
-    Refused refused = LeaseCheck.shape(command.lease());
+    Refused refused = LeaseCheck.checkShape(command.lease());
     if (refused == null && (command.count() < 1 || command.count() > Limits.BEST_AVAILABLE_COUNT)) {
       refused = new Refused(Rejection.MALFORMED_COMMAND, "count");
     }
     if (refused == null) {
-      refused = selectionCheck.event(command.event(), leaseCheck.workspace(command.lease()));
+      refused = selectionCheck.checkEvent(command.event(), leaseCheck.workspaceOf(command.lease()));
     }
     if (refused == null) {
-      refused = saleGate.open(selectionCheck.event(command.event()), command.access().caller());
+      refused =
+          saleGate.checkOnSale(
+              selectionCheck.checkedEvent(command.event()), command.access().caller());
     }
     if (refused == null) {
-      refused = filters(command, selectionCheck.event(command.event()).venue());
+      refused = checkFilters(command, selectionCheck.checkedEvent(command.event()).venue());
     }
     if (refused == null) {
       List<Selection> nothingYet = List.of(Selection.of(command.event()));
-      refused = holdHandler.token(command.lease(), nothingYet, command.access().caller());
+      refused = holdHandler.checkToken(command.lease(), nothingYet, command.access().caller());
     }
     if (refused != null) {
       return refused;
     }
-    EventState event = selectionCheck.event(command.event());
+    EventState event = selectionCheck.checkedEvent(command.event());
     Selection found =
         BestAvailable.choose(
             event.chart().seatIndex(),
-            new Places(event, saleGate.reach(event, command.access())),
+            new Places(event, saleGate.scope(event, command.access())),
             command);
     if (found == null) {
       return new Refused(Rejection.NO_BEST_AVAILABLE, Integer.toString(command.count()));
     }
     chosen = List.of(found);
-    return holdHandler.limits(command.lease(), chosen);
+    return holdHandler.checkLimits(command.lease(), chosen);
   }
 
   @Override
-  public Outcome carryOut(HoldBestAvailable command) {
+  public Outcome apply(HoldBestAvailable command) {
     return holdHandler.hold(command.lease(), chosen, command.access());
   }
 
   /** An event's availability for one caller. */
   private static final class Places implements BestAvailable.OpenPlaces {
     private final EventState event;
-    private final PurchaseScope reach;
+    private final PurchaseScope scope;
     private final long[] openSeats;
 
-    Places(EventState event, PurchaseScope reach) {
+    Places(EventState event, PurchaseScope scope) {
       this.event = event;
-      this.reach = reach;
+      this.scope = scope;
       long[] open = event.objects().openSeats();
-      this.openSeats = reach.general() ? open : both(open, event.objects().channelled());
+      this.openSeats = scope.general() ? open : intersect(open, event.objects().spotsInChannels());
     }
 
     @Override
@@ -88,21 +90,22 @@ final class BestAvailableHandler implements Handler<HoldBestAvailable> {
     }
 
     @Override
-    public long[] channelled() {
-      return event.objects().channelled();
+    public long[] spotsInChannels() {
+      return event.objects().spotsInChannels();
     }
 
     @Override
     public boolean mayTakeChannelOf(int object) {
-      return reach.admits(event, object);
+      return scope.includes(event, object);
     }
 
     @Override
-    public boolean areaHasRoom(int object, int people) {
-      return event.objects().isOpen(object) && reach.room(event, event.area(object)) >= people;
+    public boolean areaHasCapacity(int object, int people) {
+      return event.objects().isOpen(object)
+          && scope.freeCapacity(event, event.area(object)) >= people;
     }
 
-    private static long[] both(long[] some, long[] others) {
+    private static long[] intersect(long[] some, long[] others) {
       long[] both = some.clone();
       for (int at = 0; at < both.length; at++) {
         both[at] &= others[at];
@@ -111,7 +114,7 @@ final class BestAvailableHandler implements Handler<HoldBestAvailable> {
     }
   }
 
-  private static @Nullable Refused filters(HoldBestAvailable command, Venue venue) {
+  private static @Nullable Refused checkFilters(HoldBestAvailable command, Venue venue) {
     for (String category : command.categories()) {
       if (venue.categoryIndexOf(category) < 0) {
         return new Refused(Rejection.CATEGORY_UNKNOWN, category);

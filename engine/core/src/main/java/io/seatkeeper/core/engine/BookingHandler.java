@@ -37,22 +37,23 @@ final class BookingHandler implements Handler<BookObjects> {
 
   @Override
   public @Nullable Outcome check(BookObjects command) {
-    Refused refused = selectionCheck.shape(command.selections());
+    Refused refused = selectionCheck.checkShape(command.selections());
     if (refused == null
         && (command.order().isEmpty() || command.order().length() > Limits.ORDER_CHARACTERS)) {
       refused = new Refused(Rejection.MALFORMED_COMMAND, "order");
     }
     if (refused == null) {
-      refused = selectionCheck.events(command.selections(), null);
+      refused = selectionCheck.checkEvents(command.selections(), null);
     }
     if (refused == null && isBookedAlready(command)) {
       return new ObjectsBooked(command.order(), 0);
     }
     if (refused == null) {
-      refused = itself(command);
+      refused = checkReference(command);
     }
     if (refused == null && !isPaidFor(command)) {
-      refused = saleGate.open(command.selections(), selectionCheck, command.access().caller());
+      refused =
+          saleGate.checkOnSale(command.selections(), selectionCheck, command.access().caller());
     }
     if (refused == null && command.token() != 0) {
       int slot = tokens.slotOf(command.token());
@@ -61,48 +62,48 @@ final class BookingHandler implements Handler<BookObjects> {
       }
     }
     if (refused == null && command.token() == 0) {
-      refused = room(command);
+      refused = checkAdmitted(command);
     }
     if (refused == null) {
-      refused = objects(command);
+      refused = checkObjects(command);
     }
-    return refused == null && command.token() == 0 ? limit(command) : refused;
+    return refused == null && command.token() == 0 ? checkPurchaseLimit(command) : refused;
   }
 
   @Override
-  public Outcome carryOut(BookObjects command) {
+  public Outcome apply(BookObjects command) {
     int slot = command.token() == 0 ? TokenTable.UNKNOWN : tokens.slotOf(command.token());
     for (int at = 0; at < command.selections().size(); at++) {
       Selection selection = command.selections().get(at);
-      EventState event = selectionCheck.event(selection);
+      EventState event = selectionCheck.checkedEvent(selection);
       for (int position = 0; position < selection.size(); position++) {
         int object = selection.object(position);
         int quantity = selection.quantity(position);
         if (slot == TokenTable.UNKNOWN) {
-          PurchaseScope reach = saleGate.reach(event, command.access());
-          transfers.bookFree(event, object, quantity, reach, command.order(), command.buyer());
+          PurchaseScope scope = saleGate.scope(event, command.access());
+          transfers.bookFree(event, object, quantity, scope, command.order(), command.buyer());
         } else {
           transfers.bookHeld(event, object, quantity, slot, command.order());
         }
       }
     }
-    return new ObjectsBooked(command.order(), SelectionCheck.objects(command.selections()));
+    return new ObjectsBooked(command.order(), SelectionCheck.countObjects(command.selections()));
   }
 
   /** The reference must not belong to a priced order, which is confirmed rather than booked. */
-  private @Nullable Refused itself(BookObjects command) {
-    EventState event = selectionCheck.event(command.selections().getFirst());
-    return selectionCheck.isOfOrder(event, command.order())
+  private @Nullable Refused checkReference(BookObjects command) {
+    EventState event = selectionCheck.checkedEvent(command.selections().getFirst());
+    return selectionCheck.isOrderReference(event, command.order())
         ? new Refused(Rejection.ORDER_EXISTS, command.order())
         : null;
   }
 
   /** A buyer who books without a hold has not passed through a waiting room. */
-  private @Nullable Refused room(BookObjects command) {
+  private @Nullable Refused checkAdmitted(BookObjects command) {
     Refused refused = null;
     for (int at = 0; refused == null && at < command.selections().size(); at++) {
-      EventState event = selectionCheck.event(command.selections().get(at));
-      refused = saleGate.lets(event, command.access().caller(), command.token());
+      EventState event = selectionCheck.checkedEvent(command.selections().get(at));
+      refused = saleGate.checkAdmitted(event, command.access().caller(), command.token());
     }
     return refused;
   }
@@ -115,11 +116,11 @@ final class BookingHandler implements Handler<BookObjects> {
   private boolean isBookedAlready(BookObjects command) {
     for (int at = 0; at < command.selections().size(); at++) {
       Selection selection = command.selections().get(at);
-      EventState event = selectionCheck.event(selection);
+      EventState event = selectionCheck.checkedEvent(selection);
       for (int position = 0; position < selection.size(); position++) {
         int object = selection.object(position);
-        if (!SelectionCheck.isKnown(event, object)
-            || !hasAlready(event, object, selection.quantity(position), command.order())) {
+        if (!SelectionCheck.isKnownObject(event, object)
+            || !isBookedBy(event, object, selection.quantity(position), command.order())) {
           return false;
         }
       }
@@ -127,25 +128,25 @@ final class BookingHandler implements Handler<BookObjects> {
     return true;
   }
 
-  private static boolean hasAlready(EventState event, int object, int quantity, String order) {
+  private static boolean isBookedBy(EventState event, int object, int quantity, String order) {
     return event.objects().isArea(object)
         ? event.areaBookedBy(object, order) >= quantity
         : event.orderOf(object).equals(order);
   }
 
-  private @Nullable Refused objects(BookObjects command) {
+  private @Nullable Refused checkObjects(BookObjects command) {
     for (int at = 0; at < command.selections().size(); at++) {
       Selection selection = command.selections().get(at);
-      EventState event = selectionCheck.event(selection);
+      EventState event = selectionCheck.checkedEvent(selection);
       for (int position = 0; position < selection.size(); position++) {
         int object = selection.object(position);
         int quantity = selection.quantity(position);
-        Refused refused = selectionCheck.object(event, object, quantity);
+        Refused refused = selectionCheck.checkObject(event, object, quantity);
         if (refused == null) {
           refused =
               command.token() == 0
-                  ? free(event, object, quantity, command)
-                  : held(event, object, quantity, command.token());
+                  ? checkFree(event, object, quantity, command)
+                  : checkHeld(event, object, quantity, command.token());
         }
         if (refused != null) {
           return refused;
@@ -155,20 +156,22 @@ final class BookingHandler implements Handler<BookObjects> {
     return null;
   }
 
-  private @Nullable Refused free(EventState event, int object, int quantity, BookObjects command) {
-    Refused refused = selectionCheck.onSale(event, object);
+  private @Nullable Refused checkFree(
+      EventState event, int object, int quantity, BookObjects command) {
+    Refused refused = selectionCheck.checkForSale(event, object);
     if (refused == null
         && event.objects().isArea(object)
-        && hasAlready(event, object, quantity, command.order())) {
+        && isBookedBy(event, object, quantity, command.order())) {
       refused = new Refused(Rejection.OBJECT_NOT_FREE, SelectionCheck.label(event, object));
     }
     return refused == null
-        ? selectionCheck.bookable(event, object, quantity, saleGate.reach(event, command.access()))
+        ? selectionCheck.checkBookable(
+            event, object, quantity, saleGate.scope(event, command.access()))
         : refused;
   }
 
-  private @Nullable Refused held(EventState event, int object, int quantity, long token) {
-    Refused refused = selectionCheck.onSale(event, object);
+  private @Nullable Refused checkHeld(EventState event, int object, int quantity, long token) {
+    Refused refused = selectionCheck.checkForSale(event, object);
     boolean held =
         event.objects().isArea(object)
             ? event.area(object).heldBy(token) >= quantity
@@ -176,15 +179,17 @@ final class BookingHandler implements Handler<BookObjects> {
     if (refused == null && !held) {
       refused = new Refused(Rejection.NOT_HELD_BY_TOKEN, SelectionCheck.label(event, object));
     }
-    return refused == null ? selectionCheck.notKept(event, object, quantity, token) : refused;
+    return refused == null
+        ? selectionCheck.checkNotInOpenOrder(event, object, quantity, token)
+        : refused;
   }
 
-  private @Nullable Refused limit(BookObjects command) {
+  private @Nullable Refused checkPurchaseLimit(BookObjects command) {
     Refused refused = null;
     for (int at = 0; refused == null && at < command.selections().size(); at++) {
-      EventState event = selectionCheck.event(command.selections().get(at));
-      long people = selectionCheck.peopleIn(command.selections(), event);
-      refused = leaseCheck.withinLimit(event, command.buyer(), people);
+      EventState event = selectionCheck.checkedEvent(command.selections().get(at));
+      long people = selectionCheck.quantityIn(command.selections(), event);
+      refused = leaseCheck.checkPurchaseLimit(event, command.buyer(), people);
     }
     return refused;
   }

@@ -16,14 +16,14 @@ import java.util.List;
 /** The changes of the command being applied; writing one raises its event's version. */
 final class ChangeLog {
   private List<Change> changes = new ArrayList<>();
-  private String by = "";
+  private String caller = "";
 
-  /** Attributes the following changes to an API key, until the next {@link #take}. */
-  void askedBy(String key) {
-    by = key;
+  /** Attributes the following changes to an API key, until the next {@link #drain}. */
+  void setCaller(String key) {
+    caller = key;
   }
 
-  void object(
+  void addObjectChange(
       EventState event,
       int object,
       Reason reason,
@@ -47,18 +47,18 @@ final class ChangeLog {
             area ? event.area(object).booked() : 0,
             token,
             order,
-            by));
+            caller));
   }
 
-  void event(EventState event, EventFact fact, String detail) {
-    changes.add(new EventChanged(event.number(), event.nextVersion(), fact, detail, by));
+  void addEventChange(EventState event, EventFact fact, String detail) {
+    changes.add(new EventChanged(event.number(), event.nextVersion(), fact, detail, caller));
   }
 
-  void order(EventState event, OrderView order) {
-    order(event, order, TicketAction.NONE);
+  void addOrderChange(EventState event, OrderView order) {
+    addOrderChange(event, order, TicketAction.NONE);
   }
 
-  void order(EventState event, OrderView order, TicketAction action) {
+  void addOrderChange(EventState event, OrderView order, TicketAction action) {
     changes.add(
         new OrderChanged(
             event.number(),
@@ -66,7 +66,7 @@ final class ChangeLog {
             order.reference(),
             order.state(),
             order.total(),
-            by,
+            caller,
             action));
   }
 
@@ -76,8 +76,8 @@ final class ChangeLog {
   }
 
   /** The changes since the last call. */
-  List<Change> take() {
-    by = "";
+  List<Change> drain() {
+    caller = "";
     if (changes.isEmpty()) {
       return List.of();
     }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * so all references by index stay valid.
  */
 final class ChartChangeHandler implements Handler<ChangeChart> {
-  private static final int NAMED = 10;
+  private static final int MAX_LABELS = 10;
 
   private final ShardState state;
   private final ChangeLog changes;
@@ -37,9 +37,9 @@ final class ChartChangeHandler implements Handler<ChangeChart> {
 
   @Override
   public @Nullable Outcome check(ChangeChart command) {
-    Refused refused = selectionCheck.behaviour(VersionedFeature.RECHARTING);
+    Refused refused = selectionCheck.checkFeature(VersionedFeature.CHART_CHANGES);
     if (refused == null) {
-      refused = selectionCheck.event(command.event(), null);
+      refused = selectionCheck.checkEvent(command.event(), null);
     }
     if (refused == null && command.chartVersion() < 1) {
       refused = new Refused(Rejection.MALFORMED_COMMAND, "chartVersion");
@@ -47,44 +47,45 @@ final class ChartChangeHandler implements Handler<ChangeChart> {
     if (refused != null) {
       return refused;
     }
-    EventState event = selectionCheck.event(command.event());
+    EventState event = selectionCheck.checkedEvent(command.event());
     if (event.chart().version() == command.chartVersion()) {
       return new ChartChanged(event.number(), command.chartVersion());
     }
-    ChartVersion next = chart(event, command);
+    ChartVersion next = targetChart(event, command);
     if (next == null) {
       String name = event.chart().chart() + " in version " + command.chartVersion();
       return new Refused(Rejection.CHART_UNKNOWN, name);
     }
-    return fits(event, next);
+    return checkCompatible(event, next);
   }
 
   @Override
-  public Outcome carryOut(ChangeChart command) {
-    EventState event = selectionCheck.event(command.event());
-    state.events().setChart(event, Objects.requireNonNull(chart(event, command)));
-    changes.event(event, EventFact.CHART_CHANGED, Integer.toString(command.chartVersion()));
+  public Outcome apply(ChangeChart command) {
+    EventState event = selectionCheck.checkedEvent(command.event());
+    state.events().setChart(event, Objects.requireNonNull(targetChart(event, command)));
+    changes.addEventChange(
+        event, EventFact.CHART_CHANGED, Integer.toString(command.chartVersion()));
     return new ChartChanged(event.number(), command.chartVersion());
   }
 
-  private @Nullable ChartVersion chart(EventState event, ChangeChart command) {
+  private @Nullable ChartVersion targetChart(EventState event, ChangeChart command) {
     return state
         .catalogue()
         .chart(event.origin().workspace(), event.chart().chart(), command.chartVersion());
   }
 
-  private @Nullable Refused fits(EventState event, ChartVersion next) {
-    if (!IndexPreservingVenueRevision.continues(event.venue(), next.venue())) {
+  private @Nullable Refused checkCompatible(EventState event, ChartVersion next) {
+    if (!IndexPreservingVenueRevision.preservesIndexes(event.venue(), next.venue())) {
       return new Refused(Rejection.CHART_NOT_CONTINUED, event.key());
     }
-    List<Integer> lost = ChartChangeConflictFinder.lostIn(next.venue(), event.view());
+    List<Integer> lost = ChartChangeConflictFinder.findConflicts(next.venue(), event.view());
     if (!lost.isEmpty()) {
-      return new Refused(Rejection.PLACES_IN_USE, named(event, lost));
+      return new Refused(Rejection.PLACES_IN_USE, formatLabels(event, lost));
     }
-    for (ReturnIndex.Offer offer : event.view().returns()) {
+    for (ReturnIndex.Offer offer : event.view().returnOffers()) {
       int object = offer.ticket().object();
       Refused refused =
-          selectionCheck.leavesReturns(
+          selectionCheck.checkReturnsCovered(
               event,
               object,
               event.venue().object(object).capacity() - next.venue().object(object).capacity());
@@ -92,7 +93,7 @@ final class ChartChangeHandler implements Handler<ChangeChart> {
         return refused;
       }
     }
-    String fault = PriceCheck.fault(event.prices(), next.venue());
+    String fault = PriceCheck.findError(event.prices(), next.venue());
     if (fault != null) {
       return new Refused(Rejection.PRICES_NOT_POSSIBLE, fault);
     }
@@ -102,13 +103,13 @@ final class ChartChangeHandler implements Handler<ChangeChart> {
         : null;
   }
 
-  private static String named(EventState event, List<Integer> objects) {
+  private static String formatLabels(EventState event, List<Integer> objects) {
     String labels =
         objects.stream()
-            .limit(NAMED)
+            .limit(MAX_LABELS)
             .map(object -> SelectionCheck.label(event, object))
             .collect(Collectors.joining(", "));
-    int others = objects.size() - NAMED;
+    int others = objects.size() - MAX_LABELS;
     return others > 0 ? labels + " and " + others + " more" : labels;
   }
 }

@@ -47,17 +47,17 @@ final class ChartHandler {
     @Override
     public @Nullable Outcome check(StoreChartChunk command) {
       ChartPiece piece = ChartPiece.of(command);
-      Refused refused = shape(piece);
+      Refused refused = checkShape(piece);
       if (refused == null) {
-        refused = place(piece);
+        refused = checkChunkExpected(piece);
       }
-      return refused == null ? content(piece) : refused;
+      return refused == null ? checkContent(piece) : refused;
     }
 
     @Override
-    public Outcome carryOut(StoreChartChunk command) {
-      StoredChart newest = catalogue.kept(command.workspace(), command.chart(), 0);
-      return keep(ChartPiece.of(command), newest == null ? 1 : newest.version() + 1);
+    public Outcome apply(StoreChartChunk command) {
+      StoredChart newest = catalogue.storedChart(command.workspace(), command.chart(), 0);
+      return storeChunk(ChartPiece.of(command), newest == null ? 1 : newest.version() + 1);
     }
   }
 
@@ -66,39 +66,43 @@ final class ChartHandler {
     @Override
     public @Nullable Outcome check(CopyChartChunk command) {
       ChartPiece piece = ChartPiece.of(command);
-      Refused refused = shape(piece);
+      Refused refused = checkShape(piece);
       if (refused == null && command.version() < 1) {
         refused = new Refused(Rejection.MALFORMED_COMMAND, "version");
       }
       if (refused != null) {
         return refused;
       }
-      if (catalogue.has(piece)) {
+      if (catalogue.hasChunk(piece)) {
         return new ChartChunkStored(command.chunk());
       }
-      refused = place(piece);
-      StoredChart there = catalogue.kept(command.workspace(), command.chart(), command.version());
+      refused = checkChunkExpected(piece);
+      StoredChart existing =
+          catalogue.storedChart(command.workspace(), command.chart(), command.version());
       if (refused != null) {
         return refused;
       }
-      return there != null && piece.isLast() ? compare(piece, there) : content(piece);
+      return existing != null && piece.isLast()
+          ? compareWithExisting(piece, existing)
+          : checkContent(piece);
     }
 
     @Override
-    public Outcome carryOut(CopyChartChunk command) {
-      return keep(ChartPiece.of(command), command.version());
+    public Outcome apply(CopyChartChunk command) {
+      return storeChunk(ChartPiece.of(command), command.version());
     }
 
-    private Outcome compare(ChartPiece last, StoredChart there) {
-      Refused refused = read(last);
+    private Outcome compareWithExisting(ChartPiece last, StoredChart existing) {
+      Refused refused = decodeChart(last);
       if (refused != null) {
         return refused;
       }
       Venue read = Objects.requireNonNull(venue);
       venue = null;
-      return VenueCodec.hash(read) == VenueCodec.hash(there.open().venue())
-          ? new ChartStored(there.chart(), there.version())
-          : new Refused(Rejection.CHART_DIFFERS, there.chart() + " in version " + there.version());
+      return VenueCodec.hash(read) == VenueCodec.hash(existing.open().venue())
+          ? new ChartStored(existing.chart(), existing.version())
+          : new Refused(
+              Rejection.CHART_DIFFERS, existing.chart() + " in version " + existing.version());
     }
   }
 
@@ -106,28 +110,28 @@ final class ChartHandler {
   final class Remove implements Handler<RemoveChartVersion> {
     @Override
     public @Nullable Outcome check(RemoveChartVersion command) {
-      Refused refused = SelectionCheck.behaviour(state, VersionedFeature.ARCHIVE);
+      Refused refused = SelectionCheck.checkFeature(state, VersionedFeature.ARCHIVE);
       if (refused != null) {
         return refused;
       }
       String name = command.chart() + " in version " + command.version();
-      StoredChart there = command.version() < 1 ? null : kept(command, command.version());
-      if (there == null) {
+      StoredChart existing = command.version() < 1 ? null : findVersion(command, command.version());
+      if (existing == null) {
         return new Refused(Rejection.CHART_UNKNOWN, name);
       }
-      return there.equals(kept(command, 0)) || isUsed(there)
+      return existing.equals(findVersion(command, 0)) || isUsed(existing)
           ? new Refused(Rejection.CHART_VERSION_IN_USE, name)
           : null;
     }
 
     @Override
-    public Outcome carryOut(RemoveChartVersion command) {
-      catalogue.removeChart(Objects.requireNonNull(kept(command, command.version())));
+    public Outcome apply(RemoveChartVersion command) {
+      catalogue.removeChart(Objects.requireNonNull(findVersion(command, command.version())));
       return new ChartVersionRemoved(command.chart(), command.version());
     }
 
-    private @Nullable StoredChart kept(RemoveChartVersion command, int version) {
-      return catalogue.kept(command.workspace(), command.chart(), version);
+    private @Nullable StoredChart findVersion(RemoveChartVersion command, int version) {
+      return catalogue.storedChart(command.workspace(), command.chart(), version);
     }
 
     private boolean isUsed(StoredChart chart) {
@@ -140,7 +144,7 @@ final class ChartHandler {
     }
   }
 
-  private static @Nullable Refused shape(ChartPiece piece) {
+  private static @Nullable Refused checkShape(ChartPiece piece) {
     if (!CHART.matcher(piece.chart()).matches()) {
       return new Refused(Rejection.MALFORMED_COMMAND, "chart");
     }
@@ -154,21 +158,21 @@ final class ChartHandler {
   }
 
   /** Checks that the workspace exists and that the chunk is the next one. */
-  private @Nullable Refused place(ChartPiece piece) {
+  private @Nullable Refused checkChunkExpected(ChartPiece piece) {
     venue = null;
     if (catalogue.workspace(piece.workspace()) == null) {
       return new Refused(Rejection.WORKSPACE_UNKNOWN, piece.workspace());
     }
-    return catalogue.expects(piece, oldestUpload())
+    return catalogue.expectsChunk(piece, uploadExpiryCutoff())
         ? null
         : new Refused(Rejection.CHART_CHUNK_UNEXPECTED, piece.chart());
   }
 
-  private @Nullable Refused content(ChartPiece piece) {
+  private @Nullable Refused checkContent(ChartPiece piece) {
     if (!piece.isLast()) {
-      return room(piece);
+      return checkUploadCapacity(piece);
     }
-    Refused refused = read(piece);
+    Refused refused = decodeChart(piece);
     boolean full =
         catalogue.chartVersionCount() >= Limits.CHART_VERSIONS
             || (venue != null
@@ -176,17 +180,17 @@ final class ChartHandler {
     return refused == null && full ? new Refused(Rejection.TOO_MUCH_STATE, "charts") : refused;
   }
 
-  private @Nullable Refused room(ChartPiece piece) {
-    long others = catalogue.uploadBytes(oldestUpload());
-    long replaced = piece.chunk() == 0 ? catalogue.uploadBytes(piece, oldestUpload()) : 0;
+  private @Nullable Refused checkUploadCapacity(ChartPiece piece) {
+    long others = catalogue.uploadBytes(uploadExpiryCutoff());
+    long replaced = piece.chunk() == 0 ? catalogue.uploadBytes(piece, uploadExpiryCutoff()) : 0;
     return others - replaced + piece.bytes().length() > Limits.UPLOAD_BYTES
         ? new Refused(Rejection.TOO_MUCH_STATE, "chart uploads")
         : null;
   }
 
   /** Decodes and validates the whole chart when its last chunk arrives. */
-  private @Nullable Refused read(ChartPiece last) {
-    byte[] bytes = catalogue.joinWith(last);
+  private @Nullable Refused decodeChart(ChartPiece last) {
+    byte[] bytes = catalogue.assembleUpload(last);
     Venue read;
     try {
       read = VenueCodec.decode(bytes);
@@ -196,15 +200,15 @@ final class ChartHandler {
     } catch (UnreadableException unreadable) {
       return new Refused(Rejection.CHART_UNREADABLE, last.chart());
     }
-    Refused refused = size(read);
+    Refused refused = checkSize(read);
     if (refused == null && (read.hasDisplayedLabels() || read.hasCompanions())) {
-      refused = SelectionCheck.behaviour(state, VersionedFeature.DISPLAYING);
+      refused = SelectionCheck.checkFeature(state, VersionedFeature.DISPLAYED_LABELS);
     }
     if (refused == null && read.hasRestrictedViewsOrPolygons()) {
-      refused = SelectionCheck.behaviour(state, VersionedFeature.RESTRICTED_VIEW);
+      refused = SelectionCheck.checkFeature(state, VersionedFeature.RESTRICTED_VIEW);
     }
-    if (refused == null && read.isRenewed()) {
-      refused = SelectionCheck.behaviour(state, VersionedFeature.RECHARTING);
+    if (refused == null && read.hasInheritedIndexes()) {
+      refused = SelectionCheck.checkFeature(state, VersionedFeature.CHART_CHANGES);
     }
     if (refused == null) {
       venue = read;
@@ -213,9 +217,9 @@ final class ChartHandler {
     return refused;
   }
 
-  private static @Nullable Refused size(Venue venue) {
-    if (venue.peopleCount() > Limits.CHART_PEOPLE) {
-      return new Refused(Rejection.CHART_TOO_LARGE, Limits.CHART_PEOPLE + " people");
+  private static @Nullable Refused checkSize(Venue venue) {
+    if (venue.totalCapacity() > Limits.CHART_CAPACITY) {
+      return new Refused(Rejection.CHART_TOO_LARGE, Limits.CHART_CAPACITY + " people");
     }
     if (venue.categories().size() > Limits.CHART_CATEGORIES) {
       return new Refused(Rejection.CHART_TOO_LARGE, Limits.CHART_CATEGORIES + " categories");
@@ -226,10 +230,10 @@ final class ChartHandler {
   }
 
   /** Stores a checked chunk; the last one creates the chart version. */
-  private Outcome keep(ChartPiece piece, int version) {
-    catalogue.dropUploadsUntouchedSince(oldestUpload());
+  private Outcome storeChunk(ChartPiece piece, int version) {
+    catalogue.dropUploadsUntouchedSince(uploadExpiryCutoff());
     if (!piece.isLast()) {
-      catalogue.addPiece(piece, state.logMillis());
+      catalogue.addChunk(piece, state.logMillis());
       return new ChartChunkStored(piece.chunk());
     }
     catalogue.dropUpload(piece);
@@ -244,7 +248,7 @@ final class ChartHandler {
     return new ChartStored(piece.chart(), version);
   }
 
-  private long oldestUpload() {
+  private long uploadExpiryCutoff() {
     return state.logMillis() - Limits.UPLOAD_MILLIS;
   }
 }

@@ -19,39 +19,39 @@ final class CommandPlacementGroupLookup {
   }
 
   /** The group of a command that is about to be applied; empty for none. */
-  String of(Command command) {
+  String groupOf(Command command) {
     if (command instanceof CreateEvent create) {
       return EventOrigin.groupOf(create.key());
     }
     if (command instanceof EndToken end) {
-      return ofToken(end.lease().token());
+      return groupOfToken(end.lease().token());
     }
     if (command instanceof Command.SetTokenDeadline set) {
-      return ofToken(set.lease().token());
+      return groupOfToken(set.lease().token());
     }
     if (command instanceof ExtendToken extend) {
-      return ofToken(extend.token());
+      return groupOfToken(extend.token());
     }
     int event = EventFence.firstEventOf(command);
-    return event == EventFence.NO_EVENT ? "" : ofEvent(event);
+    return event == EventFence.NO_EVENT ? "" : groupOfEvent(event);
   }
 
   /**
    * None: a token can hold seats in several groups, so the outcome must stay here and be copied
    * with each group that leaves. Before version 15, the group of its oldest hold.
    */
-  private String ofToken(long token) {
-    if (VersionedFeature.TOKEN_RETRIES.isIn(state.behaviourVersion())) {
+  private String groupOfToken(long token) {
+    if (VersionedFeature.TOKEN_RETRIES.isEnabledAt(state.behaviourVersion())) {
       return "";
     }
     TokenTable tokens = state.tokens();
     int slot = tokens.slotOf(token);
-    return slot == TokenTable.UNKNOWN || tokens.holdings(slot) == 0
+    return slot == TokenTable.UNKNOWN || tokens.holdingCount(slot) == 0
         ? ""
-        : ofEvent(tokens.event(slot, 0));
+        : groupOfEvent(tokens.holdingEvent(slot, 0));
   }
 
-  private String ofEvent(int number) {
+  private String groupOfEvent(int number) {
     EventState event = state.event(number);
     return event == null ? "" : event.group();
   }

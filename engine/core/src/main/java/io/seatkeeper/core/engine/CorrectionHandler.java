@@ -30,24 +30,24 @@ final class CorrectionHandler {
   private final ShardState state;
   private final SelectionCheck selectionCheck;
   private final SaleGate saleGate;
-  private final OrderTransitions transfers;
+  private final OrderTransitions transitions;
 
   CorrectionHandler(
       ShardState state,
       SelectionCheck selectionCheck,
       SaleGate saleGate,
-      OrderTransitions transfers) {
+      OrderTransitions transitions) {
     this.state = state;
     this.selectionCheck = selectionCheck;
     this.saleGate = saleGate;
-    this.transfers = transfers;
+    this.transitions = transitions;
   }
 
-  static @Nullable Refused shape(CorrectOrder command) {
-    if (isNoAmount(command.kept())) {
+  static @Nullable Refused checkShape(CorrectOrder command) {
+    if (isInvalidAmount(command.kept())) {
       return new Refused(Rejection.MALFORMED_COMMAND, "kept");
     }
-    if (isNoAmount(command.allowance())) {
+    if (isInvalidAmount(command.allowance())) {
       return new Refused(Rejection.MALFORMED_COMMAND, "allowance");
     }
     int places = command.returned().size() + command.taken().size();
@@ -55,7 +55,7 @@ final class CorrectionHandler {
       return new Refused(Rejection.NOTHING_SELECTED, "");
     }
     if (places > Limits.OBJECTS_PER_COMMAND) {
-      return tooMany();
+      return tooManyObjects();
     }
     for (OrderItem item : command.returned()) {
       if (item.quantity() < 1) {
@@ -66,7 +66,7 @@ final class CorrectionHandler {
       if (place.item().quantity() < 1) {
         return new Refused(Rejection.QUANTITY_INVALID, Integer.toString(place.item().object()));
       }
-      if (place.price() != NewPlace.CURRENT && isNoAmount(place.price())) {
+      if (place.price() != NewPlace.CURRENT && isInvalidAmount(place.price())) {
         return new Refused(Rejection.MALFORMED_COMMAND, "price");
       }
     }
@@ -74,61 +74,61 @@ final class CorrectionHandler {
   }
 
   @Nullable Refused check(CorrectOrder command, OrderView order) {
-    Refused refused = stands(command, order);
+    Refused refused = checkCorrectable(command, order);
     if (refused == null && touchesOfferedTickets(command, order)) {
       refused = new Refused(Rejection.RETURN_PENDING, order.reference());
     }
     for (OrderItem item : command.returned()) {
-      refused = refused == null ? selectionCheck.event(item.event(), null) : refused;
+      refused = refused == null ? selectionCheck.checkEvent(item.event(), null) : refused;
     }
     for (int at = 0; refused == null && at < command.taken().size(); at++) {
-      refused = place(command, at, order);
+      refused = checkNewPlace(command, at, order);
     }
     return refused == null ? new Correction(command, order).check() : refused;
   }
 
-  Outcome carryOut(CorrectOrder command, OrderView order) {
+  Outcome apply(CorrectOrder command, OrderView order) {
     Correction correction = new Correction(command, order);
     Refused refused = correction.check();
     if (refused != null) {
       throw new IllegalStateException("the correction was checked");
     }
-    OrderView corrected = correction.corrected(state.wallMillis());
-    transfers.correct(order, correction.returned(), correction.taken(), corrected);
+    OrderView corrected = correction.correctedOrder(state.wallMillis());
+    transitions.correct(order, correction.returnedLines(), correction.addedLines(), corrected);
     return new OrderCorrected(
         order.reference(),
         corrected.state(),
         corrected.total(),
         corrected.refundDue(),
         corrected.owed(),
-        correction.returned().size() + correction.taken().size());
+        correction.returnedLines().size() + correction.addedLines().size());
   }
 
   /**
    * The order after one of its offered tickets was resold. Its refund is what the order still has.
    */
-  OrderView without(TicketChange ticket, OrderView order) {
+  OrderView withoutResoldTicket(TicketChange ticket, OrderView order) {
     List<OrderItem> item =
         List.of(new OrderItem(ticket.event(), ticket.object(), 1, ticket.ticketType()));
-    OrderView corrected = returning(item, 0, order);
+    OrderView corrected = withItemsReturned(item, 0, order);
     long overdrawn = -corrected.amountIn(ticket.event());
-    return overdrawn > 0 ? returning(item, overdrawn, order) : corrected;
+    return overdrawn > 0 ? withItemsReturned(item, overdrawn, order) : corrected;
   }
 
-  private OrderView returning(List<OrderItem> items, long kept, OrderView order) {
+  private OrderView withItemsReturned(List<OrderItem> items, long kept, OrderView order) {
     Correction correction =
         new Correction(
             new CorrectOrder(
                 items.getFirst().event(), order.reference(), 0, items, List.of(), kept, 0),
             order);
-    if (!correction.giveBack(items.getFirst())) {
+    if (!correction.returnItem(items.getFirst())) {
       throw new InvariantBrokenException("offered tickets are in their orders");
     }
-    return correction.corrected(state.wallMillis());
+    return correction.correctedOrder(state.wallMillis());
   }
 
   private static boolean touchesOfferedTickets(CorrectOrder command, OrderView order) {
-    return order.marks().tickets().offered().stream()
+    return order.annotations().tickets().offeredTickets().stream()
         .anyMatch(
             ticket ->
                 Stream.concat(
@@ -136,16 +136,16 @@ final class CorrectionHandler {
                     .anyMatch(item -> item.event() == ticket.event()));
   }
 
-  private @Nullable Refused stands(CorrectOrder command, OrderView order) {
-    OrderState stands = order.state();
-    if (stands == OrderState.OPEN) {
+  private @Nullable Refused checkCorrectable(CorrectOrder command, OrderView order) {
+    OrderState orderState = order.state();
+    if (orderState == OrderState.OPEN) {
       return new Refused(Rejection.ORDER_NOT_CONFIRMED, order.reference());
     }
-    if (!stands.isBooked()) {
-      return new Refused(Rejection.ORDER_ENDED, stands.name());
+    if (!orderState.isBooked()) {
+      return new Refused(Rejection.ORDER_ENDED, orderState.name());
     }
-    if (order.awaitsPayment() && !isPossibleUnpaid(command, order)) {
-      return new Refused(Rejection.ORDER_STEP_NOT_POSSIBLE, stands.name());
+    if (order.awaitsPayment() && !isAllowedUnpaid(command, order)) {
+      return new Refused(Rejection.ORDER_STEP_NOT_POSSIBLE, orderState.name());
     }
     if (command.corrections() != order.corrections().count()) {
       return new Refused(Rejection.ORDER_CORRECTED, order.reference());
@@ -156,58 +156,58 @@ final class CorrectionHandler {
   }
 
   /** Nothing was paid, so nothing can be kept or refunded. */
-  private boolean isPossibleUnpaid(CorrectOrder command, OrderView order) {
-    return VersionedFeature.UNPAID_CORRECTIONS.isIn(state.behaviourVersion())
+  private boolean isAllowedUnpaid(CorrectOrder command, OrderView order) {
+    return VersionedFeature.UNPAID_CORRECTIONS.isEnabledAt(state.behaviourVersion())
         && command.kept() == 0
         && command.allowance() == 0
         && order.ledger().secondPayments().isEmpty();
   }
 
-  private @Nullable Refused place(CorrectOrder command, int at, OrderView order) {
+  private @Nullable Refused checkNewPlace(CorrectOrder command, int at, OrderView order) {
     OrderItem item = command.taken().get(at).item();
-    Refused refused = selectionCheck.event(item.event(), null);
+    Refused refused = selectionCheck.checkEvent(item.event(), null);
     if (refused != null) {
       return refused;
     }
-    EventState event = selectionCheck.event(item.event());
+    EventState event = selectionCheck.checkedEvent(item.event());
     boolean near =
         event.group().equals(order.group()) && event.origin().workspace().equals(order.workspace());
     if (!near) {
       return new Refused(Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key());
     }
-    refused = saleGate.open(event, Caller.ORGANISER);
+    refused = saleGate.checkOnSale(event, Caller.ORGANISER);
     if (refused == null) {
-      refused = selectionCheck.object(event, item.object(), item.quantity());
+      refused = selectionCheck.checkObject(event, item.object(), item.quantity());
     }
     if (refused != null) {
       return refused;
     }
     for (NewPlace earlier : command.taken().subList(0, at)) {
-      if (isSame(earlier.item(), item)) {
+      if (isSamePlace(earlier.item(), item)) {
         return new Refused(Rejection.OBJECT_REPEATED, SelectionCheck.label(event, item.object()));
       }
     }
-    if (!order.isIn(event.number()) && event.hasBookedUnder(order.reference())) {
+    if (!order.hasEvent(event.number()) && event.hasBookedUnder(order.reference())) {
       return new Refused(Rejection.ORDER_EXISTS, order.reference());
     }
     int more = item.quantity();
     for (OrderItem returned : command.returned()) {
-      more -= isSame(returned, item) ? returned.quantity() : 0;
+      more -= isSamePlace(returned, item) ? returned.quantity() : 0;
     }
     return more > 0
-        ? selectionCheck.bookable(event, item.object(), more, PurchaseScope.EVERY)
+        ? selectionCheck.checkBookable(event, item.object(), more, PurchaseScope.EVERY)
         : null;
   }
 
-  private static boolean isSame(OrderItem one, OrderItem other) {
+  private static boolean isSamePlace(OrderItem one, OrderItem other) {
     return one.event() == other.event() && one.object() == other.object();
   }
 
-  private static boolean isNoAmount(long amount) {
+  private static boolean isInvalidAmount(long amount) {
     return amount < 0 || amount > Limits.AMOUNT;
   }
 
-  private static Refused tooMany() {
+  private static Refused tooManyObjects() {
     return new Refused(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.OBJECTS_PER_COMMAND));
   }
 
@@ -224,17 +224,17 @@ final class CorrectionHandler {
       this.left = new ArrayList<>(order.lines());
     }
 
-    List<OrderLine> returned() {
+    List<OrderLine> returnedLines() {
       return returned;
     }
 
-    List<OrderLine> taken() {
+    List<OrderLine> addedLines() {
       return taken;
     }
 
     @Nullable Refused check() {
       for (OrderItem item : command.returned()) {
-        if (!giveBack(item)) {
+        if (!returnItem(item)) {
           String label = selectionCheck.label(item.event(), item.object());
           return new Refused(Rejection.NOT_BOOKED_BY_ORDER, label);
         }
@@ -246,13 +246,13 @@ final class CorrectionHandler {
       }
       taken.addAll(pricer.lines());
       if (left.size() + taken.size() > Limits.OBJECTS_PER_COMMAND) {
-        return tooMany();
+        return tooManyObjects();
       }
       refused = pricer.checkTiers();
-      return refused == null ? money() : refused;
+      return refused == null ? checkAmounts() : refused;
     }
 
-    private boolean giveBack(OrderItem item) {
+    private boolean returnItem(OrderItem item) {
       int missing = item.quantity();
       for (int at = 0; at < left.size() && missing > 0; at++) {
         OrderLine line = left.get(at);
@@ -262,24 +262,24 @@ final class CorrectionHandler {
                 && (item.ticketType().isEmpty() || item.ticketType().equals(line.ticketType()));
         if (named) {
           int given = Math.min(missing, line.quantity());
-          returned.add(line.of(given));
+          returned.add(line.withQuantity(given));
           missing -= given;
           if (given == line.quantity()) {
             left.remove(at--);
           } else {
-            left.set(at, line.of(line.quantity() - given));
+            left.set(at, line.withQuantity(line.quantity() - given));
           }
         }
       }
       return missing == 0;
     }
 
-    private @Nullable Refused money() {
+    private @Nullable Refused checkAmounts() {
       long value = returned.stream().mapToLong(OrderLine::amount).sum();
-      if (command.kept() > value || (isLast() && command.allowance() > 0)) {
+      if (command.kept() > value || (leavesNoTickets() && command.allowance() > 0)) {
         return new Refused(Rejection.CORRECTION_TOO_LARGE, order.reference());
       }
-      OrderView corrected = corrected(0);
+      OrderView corrected = correctedOrder(0);
       for (int event : corrected.events()) {
         if (corrected.amountIn(event) < 0) {
           return new Refused(Rejection.CORRECTION_TOO_LARGE, order.reference());
@@ -290,13 +290,13 @@ final class CorrectionHandler {
           : null;
     }
 
-    private boolean isLast() {
+    private boolean leavesNoTickets() {
       return left.isEmpty() && taken.isEmpty();
     }
 
-    OrderView corrected(long wallMillis) {
-      if (isLast()) {
-        return order.givenBack(command.kept(), wallMillis);
+    OrderView correctedOrder(long wallMillis) {
+      if (leavesNoTickets()) {
+        return order.withAllReturned(command.kept(), wallMillis);
       }
       List<OrderLine> lines = new ArrayList<>(left);
       lines.addAll(taken);
@@ -305,41 +305,44 @@ final class CorrectionHandler {
               order,
               lines,
               OrderAccounting.correctionsSoFar(order)
-                  .with(paidFor(returned), command.kept())
-                  .with(command.event(), -command.allowance()),
+                  .withCorrection(atPaidPrices(returned), command.kept())
+                  .withCorrection(command.event(), -command.allowance()),
               wallMillis);
-      if (VersionedFeature.TICKET_HOLDERS.isIn(state.behaviourVersion())) {
+      if (VersionedFeature.TICKET_HOLDERS.isEnabledAt(state.behaviourVersion())) {
         corrected =
-            corrected.with(
+            corrected.withAnnotations(
                 order
-                    .marks()
-                    .with(
+                    .annotations()
+                    .withTickets(
                         order
-                            .marks()
+                            .annotations()
                             .tickets()
-                            .numbering(order.lines(), order.corrections().count())));
+                            .withNumbering(order.lines(), order.corrections().count())));
       }
       if (order.awaitsPayment()) {
         corrected = OrderAccounting.withCharge(corrected, corrected.total());
       }
-      boolean follows = VersionedFeature.CAPTURING.isIn(state.behaviourVersion());
-      return follows && order.saved() > 0 ? corrected.saving(saved()) : corrected;
+      boolean follows = VersionedFeature.CAPTURING.isEnabledAt(state.behaviourVersion());
+      return follows && order.discount() > 0
+          ? corrected.withDiscount(remainingDiscount())
+          : corrected;
     }
 
     /** Lines with what was paid for them: no later refund is attributed to unpaid ones. */
-    private List<OrderLine> paidFor(List<OrderLine> lines) {
-      return order.awaitsPayment() ? lines.stream().map(OrderLine::unpaid).toList() : lines;
+    private List<OrderLine> atPaidPrices(List<OrderLine> lines) {
+      return order.awaitsPayment() ? lines.stream().map(OrderLine::withoutPrice).toList() : lines;
     }
 
     /** The promo code's remaining discount, which carries over to exchanged places. */
-    private long saved() {
-      long lost = savedBy(returned) - savedBy(taken);
-      return Math.max(0, order.saved() - Math.max(0, lost));
+    private long remainingDiscount() {
+      long lost = discountOf(returned) - discountOf(taken);
+      return Math.max(0, order.discount() - Math.max(0, lost));
     }
 
-    private long savedBy(List<OrderLine> lines) {
+    private long discountOf(List<OrderLine> lines) {
       return lines.stream()
-          .mapToLong(line -> AddedSeatPricer.savedBy(line, selectionCheck.event(line.event())))
+          .mapToLong(
+              line -> AddedSeatPricer.discountOf(line, selectionCheck.checkedEvent(line.event())))
           .sum();
     }
   }

@@ -30,10 +30,10 @@ final class DeadlineExpiry {
       if (orders.firstDeadline() <= tokens.firstDeadline()) {
         orderTransfers.expireFirst();
       } else {
-        transfers.releaseAll(tokens.firstToEnd(), Reason.EXPIRED);
-        tokens.forgetFirst();
+        transfers.releaseAll(tokens.nextToExpire(), Reason.EXPIRED);
+        tokens.removeNextToExpire();
       }
     }
-    state.requests().forgetUntil(state.logMillis() - state.requestWindowMillis());
+    state.outcomeCache().evictUntil(state.logMillis() - state.requestWindowMillis());
   }
 }

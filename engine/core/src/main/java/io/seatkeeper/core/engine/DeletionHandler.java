@@ -29,13 +29,14 @@ import org.jspecify.annotations.Nullable;
  * Deletes, restores and purges events.
  *
  * <p>A deleted event sells nothing and has no key, but keeps everything else: payments and refunds
- * of its orders continue. Before {@link VersionedFeature#KEEPING} an event was purged immediately.
+ * of its orders continue. Before {@link VersionedFeature#SOFT_DELETION} an event was purged
+ * immediately.
  */
 final class DeletionHandler {
   private final ShardState state;
   private final ChangeLog changes;
   private final SelectionCheck selectionCheck;
-  private final List<DeletedEvent> left = new ArrayList<>();
+  private final List<DeletedEvent> purged = new ArrayList<>();
 
   DeletionHandler(ShardState state, ChangeLog changes, SelectionCheck selectionCheck) {
     this.state = state;
@@ -47,53 +48,54 @@ final class DeletionHandler {
   final class Delete implements Handler<DeleteEvent> {
     @Override
     public @Nullable Outcome check(DeleteEvent command) {
-      Refused tooOld = selectionCheck.behaviour(VersionedFeature.MONEY);
+      Refused tooOld = selectionCheck.checkFeature(VersionedFeature.ORDER_LEDGERS);
       Refused refused =
-          command.over() && tooOld != null ? tooOld : selectionCheck.isThere(command.event());
+          command.over() && tooOld != null ? tooOld : selectionCheck.checkPresent(command.event());
       if (refused != null) {
         return refused;
       }
-      EventState event = selectionCheck.event(command.event());
+      EventState event = selectionCheck.checkedEvent(command.event());
       if (event.isDeleted()) {
         return new EventDeleted(event.number());
       }
-      if (has(event, OrderView::isUnsettled)) {
+      if (hasOrder(event, OrderView::isUnsettled)) {
         return new Refused(Rejection.ORDERS_UNSETTLED, event.key());
       }
-      boolean forgetsMoney = tooOld == null && !command.over() && has(event, OrderView::isPaid);
-      if (forgetsMoney) {
+      boolean hasPaidOrders =
+          tooOld == null && !command.over() && hasOrder(event, OrderView::isPaid);
+      if (hasPaidOrders) {
         return new Refused(Rejection.ORDERS_PAID, event.key());
       }
-      return keepsDeleted() && !event.isFenced() ? whileItSells(event) : null;
+      return retainsDeleted() && !event.isFenced() ? checkNotSelling(event) : null;
     }
 
     @Override
-    public Outcome carryOut(DeleteEvent command) {
-      EventState event = selectionCheck.event(command.event());
-      if (keepsDeleted()) {
-        makeRoomFor(event);
-        if (sells(event)) {
-          state.events().setSale(event, event.sale().in(SaleState.PAUSED));
+    public Outcome apply(DeleteEvent command) {
+      EventState event = selectionCheck.checkedEvent(command.event());
+      if (retainsDeleted()) {
+        purgeExcessUnsold(event);
+        if (isSelling(event)) {
+          state.events().setSale(event, event.sale().withState(SaleState.PAUSED));
         }
         long until = state.logMillis() + Limits.DELETED_MILLIS;
         state.events().setDeletion(event, new Deletion(state.wallMillis(), until));
-        changes.event(event, EventFact.DELETED, event.key());
+        changes.addEventChange(event, EventFact.DELETED, event.key());
       } else {
-        forget(event, EventFact.DELETED);
+        purge(event, EventFact.DELETED);
       }
       return new EventDeleted(command.event());
     }
   }
 
   /** Restores a deleted event, unless another one has its key. */
-  final class BringBack implements Handler<BringEventBack> {
+  final class Restore implements Handler<BringEventBack> {
     @Override
     public @Nullable Outcome check(BringEventBack command) {
-      Refused refused = deleted(command.event());
+      Refused refused = checkRetained(command.event());
       if (refused != null) {
         return refused;
       }
-      EventState event = selectionCheck.event(command.event());
+      EventState event = selectionCheck.checkedEvent(command.event());
       if (!event.isDeleted()) {
         return new EventUpdated(event.number());
       }
@@ -103,68 +105,68 @@ final class DeletionHandler {
     }
 
     @Override
-    public Outcome carryOut(BringEventBack command) {
-      EventState event = selectionCheck.event(command.event());
+    public Outcome apply(BringEventBack command) {
+      EventState event = selectionCheck.checkedEvent(command.event());
       state.events().setDeletion(event, Deletion.NONE);
-      changes.event(event, EventFact.BROUGHT_BACK, event.key());
+      changes.addEventChange(event, EventFact.BROUGHT_BACK, event.key());
       return new EventUpdated(event.number());
     }
   }
 
   /** Purges a deleted event ahead of schedule. */
-  final class Forget implements Handler<ForgetEvent> {
+  final class Purge implements Handler<ForgetEvent> {
     @Override
     public @Nullable Outcome check(ForgetEvent command) {
-      Refused refused = deleted(command.event());
+      Refused refused = checkRetained(command.event());
       if (refused != null) {
         return refused;
       }
-      EventState event = selectionCheck.event(command.event());
+      EventState event = selectionCheck.checkedEvent(command.event());
       if (!event.isDeleted()) {
         return new Refused(Rejection.EVENT_NOT_DELETED, event.key());
       }
-      return has(event, OrderView::isUnsettled)
+      return hasOrder(event, OrderView::isUnsettled)
           ? new Refused(Rejection.ORDERS_UNSETTLED, event.key())
           : null;
     }
 
     @Override
-    public Outcome carryOut(ForgetEvent command) {
-      forget(selectionCheck.event(command.event()), EventFact.FORGOTTEN);
+    public Outcome apply(ForgetEvent command) {
+      purge(selectionCheck.checkedEvent(command.event()), EventFact.FORGOTTEN);
       return new EventDeleted(command.event());
     }
   }
 
   /** Purges deleted events whose retention has ended, unless they have unsettled orders. */
-  void forgetWhatIsDue() {
-    left.clear();
+  void purgeDueEvents() {
+    purged.clear();
     while (state.events().nextPurgeLogMillis() <= state.logMillis()) {
       EventState event = state.events().nextToPurge();
-      if (has(event, OrderView::isUnsettled)) {
+      if (hasOrder(event, OrderView::isUnsettled)) {
         long later = state.logMillis() + Limits.UNSETTLED_MILLIS;
         state.events().setDeletion(event, new Deletion(event.deletion().wallMillis(), later));
       } else {
-        forget(event, EventFact.FORGOTTEN);
+        purge(event, EventFact.FORGOTTEN);
       }
     }
   }
 
   /** The events with orders that were purged while the latest request was applied. */
-  List<DeletedEvent> left() {
-    return left.isEmpty() ? List.of() : List.copyOf(left);
+  List<DeletedEvent> purgedEvents() {
+    return purged.isEmpty() ? List.of() : List.copyOf(purged);
   }
 
-  private boolean keepsDeleted() {
-    return VersionedFeature.KEEPING.isIn(state.behaviourVersion());
+  private boolean retainsDeleted() {
+    return VersionedFeature.SOFT_DELETION.isEnabledAt(state.behaviourVersion());
   }
 
-  private @Nullable Refused deleted(int event) {
-    Refused refused = selectionCheck.behaviour(VersionedFeature.KEEPING);
-    return refused == null ? selectionCheck.isThere(event) : refused;
+  private @Nullable Refused checkRetained(int event) {
+    Refused refused = selectionCheck.checkFeature(VersionedFeature.SOFT_DELETION);
+    return refused == null ? selectionCheck.checkPresent(event) : refused;
   }
 
   /** Rejects deletion while places are held, or while an event with bookings is on sale. */
-  private @Nullable Refused whileItSells(EventState event) {
+  private @Nullable Refused checkNotSelling(EventState event) {
     InventoryCounts counts = event.view().counts();
     WorkspaceView workspace = state.catalogue().workspace(event.origin().workspace());
     // Holds and plain bookings do not block deletion in test mode.
@@ -172,17 +174,18 @@ final class DeletionHandler {
     if (live && counts.held() > 0) {
       return new Refused(Rejection.PLACES_HELD, event.key());
     }
-    boolean sold = (live && counts.booked() > 0) || has(event, order -> order.state().isBooked());
-    return sold && sells(event) ? new Refused(Rejection.EVENT_SELLS, event.key()) : null;
+    boolean sold =
+        (live && counts.booked() > 0) || hasOrder(event, order -> order.state().isBooked());
+    return sold && isSelling(event) ? new Refused(Rejection.EVENT_SELLS, event.key()) : null;
   }
 
-  private static boolean sells(EventState event) {
+  private static boolean isSelling(EventState event) {
     SaleState sale = event.sale().state();
     return sale == SaleState.ON_SALE || sale == SaleState.SCHEDULED;
   }
 
   /** A workspace retains only the most recently deleted of its events without sales. */
-  private void makeRoomFor(EventState event) {
+  private void purgeExcessUnsold(EventState event) {
     if (!isUnsold(event)) {
       return;
     }
@@ -204,24 +207,24 @@ final class DeletionHandler {
             || objects > Limits.DELETED_UNSOLD_OBJECTS)) {
       EventState oldest = kept.get(first++);
       objects -= oldest.objects().size();
-      forget(oldest, EventFact.FORGOTTEN);
+      purge(oldest, EventFact.FORGOTTEN);
     }
   }
 
   private boolean isUnsold(EventState event) {
-    return !has(event, order -> true) && event.view().counts().booked() == 0;
+    return !hasOrder(event, order -> true) && event.view().counts().booked() == 0;
   }
 
-  private boolean has(EventState event, Predicate<OrderView> kind) {
-    return state.orders().has(event.number(), event.group(), kind);
+  private boolean hasOrder(EventState event, Predicate<OrderView> kind) {
+    return state.orders().anyMatch(event.number(), event.group(), kind);
   }
 
-  private void forget(EventState event, EventFact fact) {
+  private void purge(EventState event, EventFact fact) {
     DeletedEvent last = DeletedEvent.of(state, event.number());
     if (last != null) {
-      left.add(last);
+      purged.add(last);
     }
-    changes.event(event, fact, event.key());
-    state.forgetEvent(event);
+    changes.addEventChange(event, fact, event.key());
+    state.purgeEvent(event);
   }
 }

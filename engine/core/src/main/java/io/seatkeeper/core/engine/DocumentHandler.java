@@ -25,22 +25,22 @@ final class DocumentHandler implements Handler<PaperCommand> {
       Pattern.compile("[a-z]{1,32}/[A-Za-z0-9][A-Za-z0-9._-]{0,159}");
 
   private final ShardState state;
-  private final DocumentTable papers;
+  private final DocumentTable documents;
   private final SelectionCheck check;
 
   DocumentHandler(ShardState state, SelectionCheck check) {
     this.state = state;
-    this.papers = state.papers();
+    this.documents = state.documents();
     this.check = check;
   }
 
   @Override
   public @Nullable Outcome check(PaperCommand command) {
     Refused refused =
-        check.behaviour(
+        check.checkFeature(
             command instanceof RenamePaper
                 ? VersionedFeature.DOCUMENT_RESERVE
-                : VersionedFeature.PAPERS);
+                : VersionedFeature.DOCUMENTS);
     if (refused != null) {
       return refused;
     }
@@ -51,54 +51,54 @@ final class DocumentHandler implements Handler<PaperCommand> {
     if (state.catalogue().workspace(command.workspace()) == null) {
       return new Refused(Rejection.WORKSPACE_UNKNOWN, command.workspace());
     }
-    refused = archived(command.workspace(), command.name());
+    refused = checkNotArchived(command.workspace(), command.name());
     if (refused == null && command instanceof RenamePaper rename) {
-      refused = archived(command.workspace(), rename.newName());
+      refused = checkNotArchived(command.workspace(), rename.newName());
     }
     if (refused != null) {
       return refused;
     }
-    StoredDocument there = papers.paper(command.workspace(), command.name());
-    if (there == null && !(command instanceof StorePaper)) {
+    StoredDocument existing = documents.document(command.workspace(), command.name());
+    if (existing == null && !(command instanceof StorePaper)) {
       return new Refused(Rejection.PAPER_UNKNOWN, command.name());
     }
-    long revision = there == null ? 0 : there.revision();
+    long revision = existing == null ? 0 : existing.revision();
     if (command.revision() != PaperCommand.ANY_REVISION && command.revision() != revision) {
       return new Refused(Rejection.PAPER_CHANGED, command.name());
     }
-    return command instanceof StorePaper store ? room(store, there) : null;
+    return command instanceof StorePaper store ? checkCapacity(store, existing) : null;
   }
 
-  private @Nullable Refused archived(String workspace, String name) {
-    return ArchiveHandler.refusalFor(
+  private @Nullable Refused checkNotArchived(String workspace, String name) {
+    return ArchiveHandler.rejectionFor(
         state.archives().documents(workspace, ArchiveDocuments.subjectOf(name)));
   }
 
-  private @Nullable Refused room(StorePaper command, @Nullable StoredDocument there) {
+  private @Nullable Refused checkCapacity(StorePaper command, @Nullable StoredDocument existing) {
     int length = command.bytes().length();
-    if (length == 0 || length > Limits.PAPER_BYTES) {
+    if (length == 0 || length > Limits.DOCUMENT_BYTES) {
       return new Refused(Rejection.MALFORMED_COMMAND, "bytes");
     }
-    long others = papers.bytes() - (there == null ? 0 : there.bytes().length());
+    long others = documents.totalBytes() - (existing == null ? 0 : existing.bytes().length());
     int version = state.behaviourVersion();
-    boolean full = others + length > Limits.documentBytes(version);
-    return full || (there == null && papers.size() >= Limits.documents(version))
+    boolean full = others + length > Limits.maxDocumentBytes(version);
+    return full || (existing == null && documents.size() >= Limits.maxDocuments(version))
         ? new Refused(Rejection.TOO_MUCH_STATE, "papers")
         : null;
   }
 
   @Override
-  public Outcome carryOut(PaperCommand command) {
+  public Outcome apply(PaperCommand command) {
     return switch (command) {
       case StorePaper(String workspace, String name, long _, var bytes) ->
           store(workspace, name, bytes);
       case RenamePaper(String workspace, String name, long _, String newName) -> {
-        Bytes bytes = Objects.requireNonNull(papers.paper(workspace, name)).bytes();
-        papers.remove(workspace, name);
+        Bytes bytes = Objects.requireNonNull(documents.document(workspace, name)).bytes();
+        documents.remove(workspace, name);
         yield store(workspace, newName, bytes);
       }
       case RemovePaper(String workspace, String name, long _) -> {
-        papers.remove(workspace, name);
+        documents.remove(workspace, name);
         yield new PaperRemoved(name);
       }
     };
@@ -106,7 +106,7 @@ final class DocumentHandler implements Handler<PaperCommand> {
 
   private Outcome store(String workspace, String name, Bytes bytes) {
     long revision = state.position();
-    papers.put(new StoredDocument(workspace, name, revision, state.wallMillis(), bytes));
+    documents.put(new StoredDocument(workspace, name, revision, state.wallMillis(), bytes));
     return new PaperStored(name, revision);
   }
 }

@@ -26,30 +26,30 @@ final class EndTokenHandler implements Handler<EndToken> {
 
   @Override
   public @Nullable Outcome check(EndToken command) {
-    Refused refused = LeaseCheck.shape(command.lease());
+    Refused refused = LeaseCheck.checkShape(command.lease());
     if (refused != null) {
       return refused;
     }
     String workspace = command.lease().workspace();
-    if (!leaseCheck.workspace(command.lease()).equals(workspace)) {
+    if (!leaseCheck.workspaceOf(command.lease()).equals(workspace)) {
       return new Refused(Rejection.TOKEN_OF_ANOTHER_WORKSPACE, workspace);
     }
-    String parkedIn = leaseCheck.parkedIn(command.lease());
+    String parkedIn = leaseCheck.frozenGroupOf(command.lease());
     if (parkedIn != null) {
       return new Refused(Rejection.GROUP_FROZEN, parkedIn);
     }
-    Refused open = leaseCheck.noOpenOrder(command.lease());
+    Refused open = leaseCheck.checkNoOpenOrder(command.lease());
     if (open != null) {
       return open;
     }
-    return leaseCheck.alive(command.lease()) == null
-        ? leaseCheck.room(command.lease())
+    return leaseCheck.checkAlive(command.lease()) == null
+        ? leaseCheck.checkTokenCapacity(command.lease())
         : new TokenEnded(0);
   }
 
   @Override
-  public Outcome carryOut(EndToken command) {
-    int slot = leaseCheck.learn(command.lease());
+  public Outcome apply(EndToken command) {
+    int slot = leaseCheck.register(command.lease());
     int freed = transfers.releaseAll(slot, Reason.RELEASED);
     tokens.markEnded(slot);
     return new TokenEnded(freed);

@@ -20,7 +20,7 @@ final class EndedTokenCleanup {
   void release(long[] cameBack) {
     for (long token : cameBack) {
       int slot = tokens.slotOf(token);
-      if (tokens.isEnded(slot) && tokens.holdings(slot) > 0) {
+      if (tokens.isEnded(slot) && tokens.holdingCount(slot) > 0) {
         transfers.releaseAll(slot, Reason.RELEASED);
       }
     }

@@ -38,12 +38,12 @@ final class EventCreationHandler {
       if (!Limits.EVENT_KEY.matcher(command.key()).matches()) {
         return new Refused(Rejection.MALFORMED_COMMAND, "key");
       }
-      Refused refused = description(command.name(), command.settings());
+      Refused refused = checkNameAndSettings(command.name(), command.settings());
       if (refused != null) {
         return refused;
       }
       if (command.draft()) {
-        refused = selectionCheck.behaviour(VersionedFeature.SELLING);
+        refused = selectionCheck.checkFeature(VersionedFeature.SELLING);
         if (refused != null) {
           return refused;
         }
@@ -54,40 +54,40 @@ final class EventCreationHandler {
       if (state.catalogue().workspace(command.workspace()) == null) {
         return new Refused(Rejection.WORKSPACE_UNKNOWN, command.workspace());
       }
-      refused = selectionCheck.isHere(EventOrigin.groupOf(command.key()));
+      refused = selectionCheck.checkActive(EventOrigin.groupOf(command.key()));
       if (refused != null) {
         return refused;
       }
       if (state.events().findByKey(command.key()) != null) {
         return new Refused(Rejection.EVENT_EXISTS, command.key());
       }
-      ChartVersion chart = chart(command);
+      ChartVersion chart = findChart(command);
       if (chart == null) {
         return new Refused(Rejection.CHART_UNKNOWN, command.chart());
       }
       boolean full =
-          !state.hasEventNumbers()
+          !state.hasFreeEventNumber()
               || state.events().size() >= Limits.EVENTS
               || state.events().objectCount() + chart.venue().objectCount() > Limits.EVENT_OBJECTS;
       return full ? new Refused(Rejection.TOO_MUCH_STATE, "events") : null;
     }
 
     @Override
-    public Outcome carryOut(CreateEvent command) {
+    public Outcome apply(CreateEvent command) {
       EventState event =
           state.createEvent(
               new EventOrigin(command.workspace(), command.key(), state.wallMillis()),
-              Objects.requireNonNull(chart(command)),
+              Objects.requireNonNull(findChart(command)),
               command.name(),
               command.settings());
       if (command.draft()) {
         event.setSale(EventSale.DRAFT);
       }
-      changes.event(event, EventFact.CREATED, event.key());
+      changes.addEventChange(event, EventFact.CREATED, event.key());
       return new EventCreated(event.number(), event.key());
     }
 
-    private @Nullable ChartVersion chart(CreateEvent command) {
+    private @Nullable ChartVersion findChart(CreateEvent command) {
       return state.catalogue().chart(command.workspace(), command.chart(), command.chartVersion());
     }
   }
@@ -97,33 +97,35 @@ final class EventCreationHandler {
     @Override
     public @Nullable Outcome check(UpdateEvent command) {
       EventSettings possible = command.settings().appliedTo(EventSettings.DEFAULT);
-      Refused refused = description(command.name(), possible);
+      Refused refused = checkNameAndSettings(command.name(), possible);
       if (refused == null) {
-        refused = selectionCheck.event(command.event(), null);
+        refused = selectionCheck.checkEvent(command.event(), null);
       }
       if (refused != null) {
         return refused;
       }
       EventState event = event(command.event());
-      return name(command, event).equals(event.name())
-              && settings(command, event).equals(event.settings())
+      return updatedName(command, event).equals(event.name())
+              && updatedSettings(command, event).equals(event.settings())
           ? new EventUpdated(command.event())
           : null;
     }
 
     @Override
-    public Outcome carryOut(UpdateEvent command) {
+    public Outcome apply(UpdateEvent command) {
       EventState event = event(command.event());
-      state.events().updateDetails(event, name(command, event), settings(command, event));
-      changes.event(event, EventFact.UPDATED, event.key());
+      state
+          .events()
+          .updateDetails(event, updatedName(command, event), updatedSettings(command, event));
+      changes.addEventChange(event, EventFact.UPDATED, event.key());
       return new EventUpdated(command.event());
     }
 
-    private static String name(UpdateEvent command, EventState event) {
+    private static String updatedName(UpdateEvent command, EventState event) {
       return Objects.requireNonNullElse(command.name(), event.name());
     }
 
-    private static EventSettings settings(UpdateEvent command, EventState event) {
+    private static EventSettings updatedSettings(UpdateEvent command, EventState event) {
       return command.settings().appliedTo(event.settings());
     }
   }
@@ -132,7 +134,8 @@ final class EventCreationHandler {
     return Objects.requireNonNull(state.event(number));
   }
 
-  private static @Nullable Refused description(@Nullable String name, EventSettings settings) {
+  private static @Nullable Refused checkNameAndSettings(
+      @Nullable String name, EventSettings settings) {
     if (name != null && name.length() > Limits.EVENT_NAME_CHARACTERS) {
       return new Refused(Rejection.MALFORMED_COMMAND, "name");
     }
@@ -140,12 +143,12 @@ final class EventCreationHandler {
         settings.purchaseLimit() >= 0
             && settings.objectsPerToken() >= 1
             && settings.objectsPerToken() <= Limits.OBJECTS_PER_TOKEN
-            && settings.maxHoldMillis() >= Limits.SHORTEST_HOLD_MILLIS
-            && settings.maxHoldMillis() <= Limits.LONGEST_HOLD_MILLIS
+            && settings.maxHoldMillis() >= Limits.MIN_HOLD_MILLIS
+            && settings.maxHoldMillis() <= Limits.MAX_HOLD_MILLIS
             && settings.maxExtensions() >= 0
             && settings.maxExtensions() <= Limits.EXTENSIONS
             && settings.maxExtendedMillis() >= 0
-            && settings.maxExtendedMillis() <= Limits.LONGEST_HOLD_MILLIS;
+            && settings.maxExtendedMillis() <= Limits.MAX_HOLD_MILLIS;
     return possible ? null : new Refused(Rejection.MALFORMED_COMMAND, "settings");
   }
 }

@@ -83,13 +83,13 @@ final class EventFence {
   void fence(EventState event, RuntimeException broken) {
     if (!event.isFenced()) {
       event.fence();
-      changes.event(event, EventFact.FENCED, invariant(broken));
+      changes.addEventChange(event, EventFact.FENCED, describeFailure(broken));
     }
     state.rehash();
   }
 
   /** The same text on every replica, so it contains no message from the JVM. */
-  private static String invariant(RuntimeException broken) {
+  private static String describeFailure(RuntimeException broken) {
     return broken instanceof InvariantBrokenException named
         ? named.invariant()
         : "no unexpected " + broken.getClass().getSimpleName();

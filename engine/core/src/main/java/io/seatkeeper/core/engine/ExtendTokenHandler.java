@@ -32,14 +32,14 @@ final class ExtendTokenHandler implements Handler<ExtendToken> {
 
   @Override
   public @Nullable Outcome check(ExtendToken command) {
-    Refused refused = selectionCheck.behaviour(VersionedFeature.SELLING);
+    Refused refused = selectionCheck.checkFeature(VersionedFeature.SELLING);
     if (refused != null) {
       return refused;
     }
     if (command.token() == 0) {
       return new Refused(Rejection.MALFORMED_COMMAND, "token");
     }
-    String parkedIn = state.groups().parkedIn(command.token());
+    String parkedIn = state.groups().frozenGroupOf(command.token());
     if (parkedIn != null) {
       return new Refused(Rejection.GROUP_FROZEN, parkedIn);
     }
@@ -51,18 +51,20 @@ final class ExtendTokenHandler implements Handler<ExtendToken> {
     if (command.deadlineLogMillis() <= deadline) {
       return new TokenExtended(command.token(), deadline);
     }
-    for (int at = 0; refused == null && at < tokens.holdings(slot); at++) {
-      refused = allowedBy(selectionCheck.event(tokens.event(slot, at)), command, slot);
+    for (int at = 0; refused == null && at < tokens.holdingCount(slot); at++) {
+      refused =
+          checkEventLimits(
+              selectionCheck.checkedEvent(tokens.holdingEvent(slot, at)), command, slot);
     }
-    return refused == null && tokens.holdings(slot) == 0
-        ? within(EventSettings.DEFAULT, command, slot, "")
+    return refused == null && tokens.holdingCount(slot) == 0
+        ? checkLimits(EventSettings.DEFAULT, command, slot, "")
         : refused;
   }
 
   @Override
-  public Outcome carryOut(ExtendToken command) {
+  public Outcome apply(ExtendToken command) {
     int slot = tokens.slotOf(command.token());
-    TokenLifecycle use = tokens.use(slot);
+    TokenLifecycle use = tokens.lifecycle(slot);
     long more = command.deadlineLogMillis() - tokens.deadline(slot);
     tokens.prolong(
         slot,
@@ -71,13 +73,13 @@ final class ExtendTokenHandler implements Handler<ExtendToken> {
     return new TokenExtended(command.token(), command.deadlineLogMillis());
   }
 
-  private @Nullable Refused allowedBy(EventState event, ExtendToken command, int slot) {
-    return within(event.settings(), command, slot, event.key());
+  private @Nullable Refused checkEventLimits(EventState event, ExtendToken command, int slot) {
+    return checkLimits(event.settings(), command, slot, event.key());
   }
 
-  private @Nullable Refused within(
+  private @Nullable Refused checkLimits(
       EventSettings settings, ExtendToken command, int slot, String event) {
-    TokenLifecycle use = tokens.use(slot);
+    TokenLifecycle use = tokens.lifecycle(slot);
     if (command.deadlineLogMillis() - state.logMillis() > settings.maxHoldMillis()) {
       return new Refused(Rejection.TOKEN_LEASE_TOO_LONG, event);
     }
@@ -102,57 +104,57 @@ final class ExtendTokenHandler implements Handler<ExtendToken> {
     @Override
     public @Nullable Outcome check(SetTokenDeadline command) {
       TokenLease lease = command.lease();
-      Refused refused = selectionCheck.behaviour(VersionedFeature.TOKEN_DEADLINES);
-      refused = refused == null ? LeaseCheck.shape(lease) : refused;
-      refused = refused == null ? usable(lease) : refused;
+      Refused refused = selectionCheck.checkFeature(VersionedFeature.TOKEN_DEADLINES);
+      refused = refused == null ? LeaseCheck.checkShape(lease) : refused;
+      refused = refused == null ? checkLease(lease) : refused;
       if (refused != null) {
         return refused;
       }
       if (isExtension(lease)) {
-        return ExtendTokenHandler.this.check(extension(lease));
+        return ExtendTokenHandler.this.check(toExtendCommand(lease));
       }
       if (tokens.slotOf(lease.token()) == TokenTable.UNKNOWN) {
-        return leaseCheck.room(lease);
+        return leaseCheck.checkTokenCapacity(lease);
       }
-      return leaseCheck.deadline(lease) == lease.deadlineLogMillis()
+      return leaseCheck.deadlineOf(lease) == lease.deadlineLogMillis()
           ? new TokenExtended(lease.token(), lease.deadlineLogMillis())
-          : leaseCheck.noOpenOrder(lease);
+          : leaseCheck.checkNoOpenOrder(lease);
     }
 
-    private @Nullable Refused usable(TokenLease lease) {
-      if (!leaseCheck.workspace(lease).equals(lease.workspace())) {
+    private @Nullable Refused checkLease(TokenLease lease) {
+      if (!leaseCheck.workspaceOf(lease).equals(lease.workspace())) {
         return new Refused(Rejection.TOKEN_OF_ANOTHER_WORKSPACE, lease.workspace());
       }
-      String parkedIn = leaseCheck.parkedIn(lease);
+      String parkedIn = leaseCheck.frozenGroupOf(lease);
       if (parkedIn != null) {
         return new Refused(Rejection.GROUP_FROZEN, parkedIn);
       }
       if (lease.deadlineLogMillis() <= state.logMillis()) {
         return new Refused(Rejection.TOKEN_EXPIRED, "");
       }
-      return lease.deadlineLogMillis() - state.logMillis() > Limits.LONGEST_HOLD_MILLIS
+      return lease.deadlineLogMillis() - state.logMillis() > Limits.MAX_HOLD_MILLIS
           ? new Refused(Rejection.TOKEN_LEASE_TOO_LONG, "")
-          : leaseCheck.alive(lease);
+          : leaseCheck.checkAlive(lease);
     }
 
     private boolean isExtension(TokenLease lease) {
       int slot = tokens.slotOf(lease.token());
       return slot != TokenTable.UNKNOWN
-          && tokens.holdings(slot) > 0
+          && tokens.holdingCount(slot) > 0
           && lease.deadlineLogMillis() > tokens.deadline(slot);
     }
 
-    private static ExtendToken extension(TokenLease lease) {
+    private static ExtendToken toExtendCommand(TokenLease lease) {
       return new ExtendToken(lease.token(), lease.deadlineLogMillis());
     }
 
     @Override
-    public Outcome carryOut(SetTokenDeadline command) {
+    public Outcome apply(SetTokenDeadline command) {
       TokenLease lease = command.lease();
       if (isExtension(lease)) {
-        return ExtendTokenHandler.this.carryOut(extension(lease));
+        return ExtendTokenHandler.this.apply(toExtendCommand(lease));
       }
-      tokens.reschedule(leaseCheck.learn(lease), lease.deadlineLogMillis());
+      tokens.reschedule(leaseCheck.register(lease), lease.deadlineLogMillis());
       return new TokenExtended(lease.token(), lease.deadlineLogMillis());
     }
   }

@@ -23,7 +23,7 @@ final class GroupUploads {
     this.groups = state.groups();
   }
 
-  static @Nullable Refused shape(ActivateGroupChunk chunk) {
+  static @Nullable Refused checkShape(ActivateGroupChunk chunk) {
     if (chunk.chunk() < 0 || chunk.chunk() >= chunk.chunks()) {
       return new Refused(Rejection.MALFORMED_COMMAND, "chunk");
     }
@@ -33,21 +33,23 @@ final class GroupUploads {
         : null;
   }
 
-  static boolean isLast(ActivateGroupChunk chunk) {
+  static boolean isLastChunk(ActivateGroupChunk chunk) {
     return chunk.chunk() == chunk.chunks() - 1;
   }
 
   /** Null if the chunk is the next one and there is room for it. */
   @Nullable Outcome check(ActivateGroupChunk chunk) {
-    if (groups.has(chunk) && !mustRestart(chunk)) {
+    if (groups.hasChunk(chunk) && !mustRestart(chunk)) {
       return new GroupChunkStored(chunk.group(), chunk.chunk());
     }
-    if (!groups.expects(chunk, oldestUpload())) {
+    if (!groups.expectsChunk(chunk, uploadExpiryCutoff())) {
       return new Refused(Rejection.GROUP_CHUNK_UNEXPECTED, chunk.group());
     }
-    long others = groups.uploadBytes(oldestUpload());
-    long replaced = chunk.chunk() == 0 ? groups.uploadBytes(chunk.group(), oldestUpload()) : 0;
-    return !isLast(chunk) && others - replaced + chunk.bytes().length() > Limits.GROUP_UPLOAD_BYTES
+    long others = groups.uploadBytes(uploadExpiryCutoff());
+    long replaced =
+        chunk.chunk() == 0 ? groups.uploadBytes(chunk.group(), uploadExpiryCutoff()) : 0;
+    return !isLastChunk(chunk)
+            && others - replaced + chunk.bytes().length() > Limits.GROUP_UPLOAD_BYTES
         ? new Refused(Rejection.TOO_MUCH_STATE, "groups on their way")
         : null;
   }
@@ -57,22 +59,22 @@ final class GroupUploads {
    * file, which is always sent under the same number, could never be sent again.
    */
   private boolean mustRestart(ActivateGroupChunk chunk) {
-    return VersionedFeature.ARCHIVE.isIn(state.behaviourVersion())
-        && groups.uploadBytes(chunk.group(), oldestUpload()) == 0;
+    return VersionedFeature.ARCHIVE.isEnabledAt(state.behaviourVersion())
+        && groups.uploadBytes(chunk.group(), uploadExpiryCutoff()) == 0;
   }
 
   /** Stores a checked chunk. The last one ends its upload instead, and returns true. */
-  boolean add(ActivateGroupChunk chunk) {
-    groups.dropUploadsUntouchedSince(oldestUpload());
-    if (isLast(chunk)) {
+  boolean addChunk(ActivateGroupChunk chunk) {
+    groups.dropUploadsUntouchedSince(uploadExpiryCutoff());
+    if (isLastChunk(chunk)) {
       groups.dropUpload(chunk.group());
     } else {
-      groups.addPiece(chunk, state.logMillis());
+      groups.addChunk(chunk, state.logMillis());
     }
-    return isLast(chunk);
+    return isLastChunk(chunk);
   }
 
-  private long oldestUpload() {
+  private long uploadExpiryCutoff() {
     return state.logMillis() - Limits.UPLOAD_MILLIS;
   }
 }

@@ -16,5 +16,5 @@ interface Handler<C extends Command> {
   @Nullable Outcome check(C command);
 
   /** Applies the command that was checked last. */
-  Outcome carryOut(C command);
+  Outcome apply(C command);
 }

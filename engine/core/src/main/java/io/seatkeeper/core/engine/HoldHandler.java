@@ -33,82 +33,85 @@ final class HoldHandler implements Handler<HoldObjects> {
 
   @Override
   public @Nullable Outcome check(HoldObjects command) {
-    Refused refused = selectionCheck.shape(command.selections());
+    Refused refused = selectionCheck.checkShape(command.selections());
     if (refused == null) {
-      refused = LeaseCheck.shape(command.lease());
+      refused = LeaseCheck.checkShape(command.lease());
     }
     if (refused == null) {
-      String workspace = leaseCheck.workspace(command.lease());
-      refused = selectionCheck.events(command.selections(), workspace);
+      String workspace = leaseCheck.workspaceOf(command.lease());
+      refused = selectionCheck.checkEvents(command.selections(), workspace);
     }
     if (refused == null) {
-      refused = saleGate.open(command.selections(), selectionCheck, command.access().caller());
+      refused =
+          saleGate.checkOnSale(command.selections(), selectionCheck, command.access().caller());
     }
     if (refused == null) {
-      refused = token(command.lease(), command.selections(), command.access().caller());
+      refused = checkToken(command.lease(), command.selections(), command.access().caller());
     }
     if (refused == null) {
-      refused = objects(command);
+      refused = checkObjects(command);
     }
     if (refused == null) {
-      refused = limits(command.lease(), command.selections());
+      refused = checkLimits(command.lease(), command.selections());
     }
-    return refused == null ? loneSeats(command) : refused;
+    return refused == null ? checkOrphanSeats(command) : refused;
   }
 
   @Override
-  public Outcome carryOut(HoldObjects command) {
+  public Outcome apply(HoldObjects command) {
     return hold(command.lease(), command.selections(), command.access());
   }
 
   /** Checks that the token is alive, and that every event accepts and admits it. */
-  @Nullable Refused token(TokenLease lease, List<Selection> selections, Caller caller) {
-    Refused refused = leaseCheck.alive(lease);
+  @Nullable Refused checkToken(TokenLease lease, List<Selection> selections, Caller caller) {
+    Refused refused = leaseCheck.checkAlive(lease);
     for (int at = 0; refused == null && at < selections.size(); at++) {
-      refused = leaseCheck.acceptedBy(selectionCheck.event(selections.get(at)), lease);
+      refused = leaseCheck.checkLeaseLength(selectionCheck.checkedEvent(selections.get(at)), lease);
     }
     for (int at = 0; refused == null && at < selections.size(); at++) {
-      EventState event = selectionCheck.event(selections.get(at));
-      refused = saleGate.lets(event, caller, lease.token());
+      EventState event = selectionCheck.checkedEvent(selections.get(at));
+      refused = saleGate.checkAdmitted(event, caller, lease.token());
     }
-    return refused == null ? leaseCheck.room(lease) : refused;
+    return refused == null ? leaseCheck.checkTokenCapacity(lease) : refused;
   }
 
   /** Checks each event's limits per token and per buyer. */
-  @Nullable Refused limits(TokenLease lease, List<Selection> selections) {
+  @Nullable Refused checkLimits(TokenLease lease, List<Selection> selections) {
     Refused refused = null;
     for (int at = 0; refused == null && at < selections.size(); at++) {
-      EventState event = selectionCheck.event(selections.get(at));
-      refused = leaseCheck.withinToken(event, lease, selectionCheck.peopleIn(selections, event));
+      EventState event = selectionCheck.checkedEvent(selections.get(at));
+      refused =
+          leaseCheck.checkTokenLimit(event, lease, selectionCheck.quantityIn(selections, event));
     }
     for (int at = 0; refused == null && at < selections.size(); at++) {
-      EventState event = selectionCheck.event(selections.get(at));
-      refused = leaseCheck.withinLimit(event, lease, selectionCheck.peopleIn(selections, event));
+      EventState event = selectionCheck.checkedEvent(selections.get(at));
+      refused =
+          leaseCheck.checkPurchaseLimit(event, lease, selectionCheck.quantityIn(selections, event));
     }
     return refused;
   }
 
   ObjectsHeld hold(TokenLease lease, List<Selection> selections, ChannelAccess access) {
-    int slot = leaseCheck.learn(lease);
+    int slot = leaseCheck.register(lease);
     for (int at = 0; at < selections.size(); at++) {
       Selection selection = selections.get(at);
-      EventState event = selectionCheck.event(selection);
-      PurchaseScope reach = saleGate.reach(event, access);
+      EventState event = selectionCheck.checkedEvent(selection);
+      PurchaseScope scope = saleGate.scope(event, access);
       for (int position = 0; position < selection.size(); position++) {
         int object = selection.object(position);
-        transfers.hold(event, object, selection.quantity(position), reach, slot);
+        transfers.hold(event, object, selection.quantity(position), scope, slot);
       }
     }
-    return new ObjectsHeld(lease.token(), leaseCheck.deadline(lease), selections);
+    return new ObjectsHeld(lease.token(), leaseCheck.deadlineOf(lease), selections);
   }
 
-  private @Nullable Refused loneSeats(HoldObjects command) {
+  private @Nullable Refused checkOrphanSeats(HoldObjects command) {
     for (int at = 0; at < command.selections().size(); at++) {
-      EventState event = selectionCheck.event(command.selections().get(at));
+      EventState event = selectionCheck.checkedEvent(command.selections().get(at));
       if (event.settings().refusesLoneSeats()
           && command.access().caller() instanceof Caller.Buyer) {
-        PurchaseScope reach = saleGate.reach(event, command.access());
-        int lone = new OrphanSeats(event, reach, command.selections()).first();
+        PurchaseScope scope = saleGate.scope(event, command.access());
+        int lone = new OrphanSeats(event, scope, command.selections()).findFirst();
         if (lone != OrphanSeats.NONE) {
           return new Refused(Rejection.SEAT_LEFT_ALONE, SelectionCheck.label(event, lone));
         }
@@ -117,17 +120,17 @@ final class HoldHandler implements Handler<HoldObjects> {
     return null;
   }
 
-  private @Nullable Refused objects(HoldObjects command) {
+  private @Nullable Refused checkObjects(HoldObjects command) {
     for (int at = 0; at < command.selections().size(); at++) {
       Selection selection = command.selections().get(at);
-      EventState event = selectionCheck.event(selection);
-      PurchaseScope reach = saleGate.reach(event, command.access());
+      EventState event = selectionCheck.checkedEvent(selection);
+      PurchaseScope scope = saleGate.scope(event, command.access());
       for (int position = 0; position < selection.size(); position++) {
         int object = selection.object(position);
         int quantity = selection.quantity(position);
-        Refused refused = selectionCheck.object(event, object, quantity);
+        Refused refused = selectionCheck.checkObject(event, object, quantity);
         if (refused == null) {
-          refused = selectionCheck.takeable(event, object, quantity, reach);
+          refused = selectionCheck.checkAvailable(event, object, quantity, scope);
         }
         if (refused != null) {
           return refused;

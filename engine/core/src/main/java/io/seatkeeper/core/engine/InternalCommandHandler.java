@@ -25,11 +25,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Applies the node's internal commands. Time has already advanced when a tick gets here.
  *
- * <p>A checkpoint is compared if its position is among the latest {@link RecentStateHashes#REACH}
- * that this engine applied itself. Older ones, and those from before a restore, are skipped.
+ * <p>A checkpoint is compared if its position is among the latest {@link
+ * RecentStateHashes#CAPACITY} that this engine applied itself. Older ones, and those from before a
+ * restore, are skipped.
  */
 final class InternalCommandHandler implements Handler<ShardCommand> {
-  private static final long SHORTEST_WINDOW_MILLIS = 1000;
+  private static final long MIN_WINDOW_MILLIS = 1000;
 
   private final ShardState state;
   private final RecentStateHashes pastHashes;
@@ -43,27 +44,27 @@ final class InternalCommandHandler implements Handler<ShardCommand> {
   public @Nullable Outcome check(ShardCommand command) {
     return switch (command) {
       case Tick() -> new Ticked();
-      case Checkpoint checkpoint -> compare(checkpoint);
-      case SwitchBehaviour to -> behaviour(to.version());
-      case ConfigureShard configure -> bounds(configure);
-      case NumberEvents number -> numbers(number);
-      case StartReceiptSeries start -> series(start.series());
+      case Checkpoint checkpoint -> verifyCheckpoint(checkpoint);
+      case SwitchBehaviour to -> checkBehaviourSwitch(to.version());
+      case ConfigureShard configure -> checkCacheLimits(configure);
+      case NumberEvents number -> checkEventRange(number);
+      case StartReceiptSeries start -> checkReceiptSeries(start.series());
     };
   }
 
   @Override
-  public Outcome carryOut(ShardCommand command) {
+  public Outcome apply(ShardCommand command) {
     return switch (command) {
       case SwitchBehaviour to -> {
         state.switchBehaviour(to.version());
         yield new BehaviourSwitched(to.version());
       }
       case ConfigureShard configure -> {
-        state.boundRequests(configure.requestCapacity(), configure.requestWindowMillis());
+        state.setCacheLimits(configure.requestCapacity(), configure.requestWindowMillis());
         yield new ShardConfigured();
       }
       case NumberEvents number -> {
-        state.numberEvents(number.firstEvent(), number.lastEvent());
+        state.setEventRange(number.firstEvent(), number.lastEvent());
         yield new EventsNumbered(number.firstEvent(), number.lastEvent());
       }
       case StartReceiptSeries start -> {
@@ -75,20 +76,20 @@ final class InternalCommandHandler implements Handler<ShardCommand> {
     };
   }
 
-  private Outcome compare(Checkpoint checkpoint) {
+  private Outcome verifyCheckpoint(Checkpoint checkpoint) {
     long position = checkpoint.position();
     if (position < 0 || position >= state.position()) {
       return new Refused(Rejection.MALFORMED_COMMAND, "position");
     }
-    if (pastHashes.knows(position) && pastHashes.at(position) != checkpoint.stateHash()) {
+    if (pastHashes.contains(position) && pastHashes.hashAt(position) != checkpoint.stateHash()) {
       throw new StateDivergedException(
           "after command %d this replica's state hash was %016x, but the log says %016x"
-              .formatted(position, pastHashes.at(position), checkpoint.stateHash()));
+              .formatted(position, pastHashes.hashAt(position), checkpoint.stateHash()));
     }
     return new CheckpointPassed(position);
   }
 
-  private @Nullable Outcome behaviour(int version) {
+  private @Nullable Outcome checkBehaviourSwitch(int version) {
     if (version > SeatEngine.NEWEST_BEHAVIOUR) {
       throw new UpgradeNeededException(
           "the log asks for behaviour version %d, but this build knows none above %d: upgrade it"
@@ -100,11 +101,11 @@ final class InternalCommandHandler implements Handler<ShardCommand> {
     return version == state.behaviourVersion() ? new BehaviourSwitched(version) : null;
   }
 
-  private @Nullable Outcome bounds(ConfigureShard configure) {
+  private @Nullable Outcome checkCacheLimits(ConfigureShard configure) {
     if (configure.requestCapacity() < 1 || configure.requestCapacity() > Limits.REQUEST_CAPACITY) {
       return new Refused(Rejection.MALFORMED_COMMAND, "requestCapacity");
     }
-    if (configure.requestWindowMillis() < SHORTEST_WINDOW_MILLIS) {
+    if (configure.requestWindowMillis() < MIN_WINDOW_MILLIS) {
       return new Refused(Rejection.MALFORMED_COMMAND, "requestWindowMillis");
     }
     return configure.requestCapacity() == state.requestCapacity()
@@ -113,8 +114,8 @@ final class InternalCommandHandler implements Handler<ShardCommand> {
         : null;
   }
 
-  private @Nullable Outcome series(int series) {
-    Refused refused = SelectionCheck.behaviour(state, VersionedFeature.RESTORING);
+  private @Nullable Outcome checkReceiptSeries(int series) {
+    Refused refused = SelectionCheck.checkFeature(state, VersionedFeature.RESTORING);
     if (refused != null) {
       return refused;
     }
@@ -124,7 +125,7 @@ final class InternalCommandHandler implements Handler<ShardCommand> {
     return series == state.receiptSeries() ? new ShardConfigured() : null;
   }
 
-  private @Nullable Outcome numbers(NumberEvents number) {
+  private @Nullable Outcome checkEventRange(NumberEvents number) {
     if (number.firstEvent() < 1
         || number.lastEvent() < number.firstEvent()
         || number.lastEvent() == Integer.MAX_VALUE) {
@@ -134,7 +135,7 @@ final class InternalCommandHandler implements Handler<ShardCommand> {
       return new EventsNumbered(number.firstEvent(), number.lastEvent());
     }
     boolean narrows =
-        VersionedFeature.ADDING_SHARDS.isIn(state.behaviourVersion())
+        VersionedFeature.ADDING_SHARDS.isEnabledAt(state.behaviourVersion())
             && number.firstEvent() == state.firstEvent()
             && number.lastEvent() < state.lastEvent()
             && number.lastEvent() >= state.nextEvent() - 1;

@@ -25,94 +25,96 @@ final class LeaseCheck {
     this.tokens = state.tokens();
   }
 
-  static @Nullable Refused shape(TokenLease lease) {
+  static @Nullable Refused checkShape(TokenLease lease) {
     return lease.token() == 0 ? new Refused(Rejection.MALFORMED_COMMAND, "token") : null;
   }
 
-  String workspace(TokenLease lease) {
+  String workspaceOf(TokenLease lease) {
     int slot = tokens.slotOf(lease.token());
     return slot == TokenTable.UNKNOWN ? lease.workspace() : tokens.workspace(slot);
   }
 
   /** The token's deadline, in log time. */
-  long deadline(TokenLease lease) {
+  long deadlineOf(TokenLease lease) {
     int slot = tokens.slotOf(lease.token());
     return slot == TokenTable.UNKNOWN ? lease.deadlineLogMillis() : tokens.deadline(slot);
   }
 
-  @Nullable Refused alive(TokenLease lease) {
+  @Nullable Refused checkAlive(TokenLease lease) {
     int slot = tokens.slotOf(lease.token());
     boolean ended = slot != TokenTable.UNKNOWN && tokens.isEnded(slot);
-    return ended || deadline(lease) <= state.logMillis()
+    return ended || deadlineOf(lease) <= state.logMillis()
         ? new Refused(Rejection.TOKEN_EXPIRED, "")
         : null;
   }
 
-  @Nullable Refused acceptedBy(EventState event, TokenLease lease) {
-    return deadline(lease) - state.logMillis() > event.settings().maxHoldMillis()
+  @Nullable Refused checkLeaseLength(EventState event, TokenLease lease) {
+    return deadlineOf(lease) - state.logMillis() > event.settings().maxHoldMillis()
         ? new Refused(Rejection.TOKEN_LEASE_TOO_LONG, event.key())
         : null;
   }
 
   /** A frozen group of which the token holds something; null when there is none. */
-  @Nullable String parkedIn(TokenLease lease) {
-    return state.groups().parkedIn(lease.token());
+  @Nullable String frozenGroupOf(TokenLease lease) {
+    return state.groups().frozenGroupOf(lease.token());
   }
 
-  @Nullable Refused noOpenOrder(TokenLease lease) {
-    List<OrderView> open = state.orders().openOf(lease.token());
+  @Nullable Refused checkNoOpenOrder(TokenLease lease) {
+    List<OrderView> open = state.orders().openOrdersOf(lease.token());
     return open.isEmpty()
         ? null
         : new Refused(Rejection.ORDER_STILL_OPEN, open.getFirst().reference());
   }
 
   /** Checks that the token is registered, or that the token table has capacity. */
-  @Nullable Refused room(TokenLease lease) {
+  @Nullable Refused checkTokenCapacity(TokenLease lease) {
     return tokens.slotOf(lease.token()) == TokenTable.UNKNOWN
             && tokens.size() + state.groups().parkedTokens() >= TokenTable.CAPACITY
         ? new Refused(Rejection.TOO_MUCH_STATE, "hold tokens")
         : null;
   }
 
-  @Nullable Refused withinToken(EventState event, TokenLease lease, long people) {
+  @Nullable Refused checkTokenLimit(EventState event, TokenLease lease, long quantity) {
     int slot = tokens.slotOf(lease.token());
-    long held = slot == TokenTable.UNKNOWN ? 0 : tokens.peopleIn(slot, event.number());
-    int most = event.settings().objectsPerToken();
-    return held + people > most
-        ? new Refused(Rejection.TOKEN_HOLDS_TOO_MUCH, Integer.toString(most))
+    long held = slot == TokenTable.UNKNOWN ? 0 : tokens.quantityIn(slot, event.number());
+    int max = event.settings().objectsPerToken();
+    return held + quantity > max
+        ? new Refused(Rejection.TOKEN_HOLDS_TOO_MUCH, Integer.toString(max))
         : null;
   }
 
-  @Nullable Refused withinLimit(EventState event, TokenLease lease, long people) {
+  @Nullable Refused checkPurchaseLimit(EventState event, TokenLease lease, long quantity) {
     int slot = tokens.slotOf(lease.token());
-    return withinLimit(
-        event, slot == TokenTable.UNKNOWN ? lease.buyer() : tokens.buyer(slot), people);
+    return checkPurchaseLimit(
+        event, slot == TokenTable.UNKNOWN ? lease.buyer() : tokens.buyer(slot), quantity);
   }
 
-  @Nullable Refused withinLimit(EventState event, String buyer, long people) {
-    int most = event.settings().purchaseLimit();
-    return most > 0
+  @Nullable Refused checkPurchaseLimit(EventState event, String buyer, long quantity) {
+    int max = event.settings().purchaseLimit();
+    return max > 0
             && !buyer.isEmpty()
-            && event.peopleOf(buyer) + offeredBy(event, buyer) + people > most
-        ? new Refused(Rejection.PURCHASE_LIMIT_EXCEEDED, Integer.toString(most))
+            && event.quantityOf(buyer) + quantityOfferedBy(event, buyer) + quantity > max
+        ? new Refused(Rejection.PURCHASE_LIMIT_EXCEEDED, Integer.toString(max))
         : null;
   }
 
-  private int offeredBy(EventState event, String buyer) {
-    int people = 0;
-    for (TicketChange ticket : state.orders().returns().ofSeller(buyer)) {
+  private int quantityOfferedBy(EventState event, String buyer) {
+    int quantity = 0;
+    for (TicketChange ticket : state.orders().returns().offeredBy(buyer)) {
       if (ticket.event() == event.number()) {
-        people += event.objects().isArea(ticket.object()) ? 1 : event.people(ticket.object());
+        quantity +=
+            event.objects().isArea(ticket.object()) ? 1 : event.quantityFor(ticket.object());
       }
     }
-    return VersionedFeature.RETURN_CLAIMS.isIn(state.behaviourVersion()) ? people : 0;
+    return VersionedFeature.RETURN_CLAIMS.isEnabledAt(state.behaviourVersion()) ? quantity : 0;
   }
 
   /** Returns the token's slot, registering the token if it is unknown. */
-  int learn(TokenLease lease) {
+  int register(TokenLease lease) {
     int slot = tokens.slotOf(lease.token());
     return slot == TokenTable.UNKNOWN
-        ? tokens.learn(lease.token(), lease.workspace(), lease.buyer(), lease.deadlineLogMillis())
+        ? tokens.register(
+            lease.token(), lease.workspace(), lease.buyer(), lease.deadlineLogMillis())
         : slot;
   }
 }

@@ -60,18 +60,18 @@ public final class Limits {
   public static final int EXTENSIONS = 100;
 
   /** Bytes of one document. */
-  public static final int PAPER_BYTES = 2 << 20;
+  public static final int DOCUMENT_BYTES = 2 << 20;
 
   /** Bytes of all documents, which every snapshot contains. */
-  public static final long ALL_PAPER_BYTES = 256L << 20;
+  public static final long LEGACY_ALL_DOCUMENT_BYTES = 256L << 20;
 
   /** Documents of all workspaces. */
-  public static final int PAPERS = 100_000;
+  public static final int LEGACY_DOCUMENTS = 100_000;
 
-  /** Replaces {@link #ALL_PAPER_BYTES} from feature version 18. */
+  /** Replaces {@link #LEGACY_ALL_DOCUMENT_BYTES} from feature version 18. */
   public static final long ALL_DOCUMENT_BYTES = 384L << 20;
 
-  /** Replaces {@link #PAPERS} from feature version 18. */
+  /** Replaces {@link #LEGACY_DOCUMENTS} from feature version 18. */
   public static final int DOCUMENTS = 400_000;
 
   /** Keys of one workspace. */
@@ -90,10 +90,10 @@ public final class Limits {
   public static final int OBJECTS_PER_TOKEN = 1000;
 
   /** The shortest limit on a lease an event may set. */
-  public static final long SHORTEST_HOLD_MILLIS = 1000;
+  public static final long MIN_HOLD_MILLIS = 1000;
 
   /** The longest limit on a lease an event may set: 30 days. */
-  public static final long LONGEST_HOLD_MILLIS = 30L * 24 * 60 * 60 * 1000;
+  public static final long MAX_HOLD_MILLIS = 30L * 24 * 60 * 60 * 1000;
 
   public static final int CHART_CHUNK_BYTES = 3 << 20;
 
@@ -128,7 +128,7 @@ public final class Limits {
   /**
    * The capacity of one chart, so that even an order for all of it is counted in an {@code int}.
    */
-  public static final int CHART_PEOPLE = 100_000_000;
+  public static final int CHART_CAPACITY = 100_000_000;
 
   /** Categories of one chart; its seats are sorted once for each. */
   public static final int CHART_CATEGORIES = 256;
@@ -137,10 +137,10 @@ public final class Limits {
   public static final int CHART_SECTIONS = 4096;
 
   /** People who may join a waiting room with one command. */
-  public static final int SLIPS_PER_BATCH = 1_000_000;
+  public static final int JOINS_PER_BATCH = 1_000_000;
 
   /** Join batches of one waiting room: four per second for 11 days. */
-  public static final int SLIP_BATCHES = 4_000_000;
+  public static final int JOIN_BATCHES = 4_000_000;
 
   /** Admissions from one waiting room. */
   public static final int ROOM_ENTRIES = 1_000_000;
@@ -187,13 +187,15 @@ public final class Limits {
   private Limits() {}
 
   /** The limit on the bytes of all documents at a feature version. */
-  public static long documentBytes(int version) {
-    return VersionedFeature.DOCUMENT_RESERVE.isIn(version) ? ALL_DOCUMENT_BYTES : ALL_PAPER_BYTES;
+  public static long maxDocumentBytes(int version) {
+    return VersionedFeature.DOCUMENT_RESERVE.isEnabledAt(version)
+        ? ALL_DOCUMENT_BYTES
+        : LEGACY_ALL_DOCUMENT_BYTES;
   }
 
   /** The limit on the number of documents at a feature version. */
-  public static int documents(int version) {
-    return VersionedFeature.DOCUMENT_RESERVE.isIn(version) ? DOCUMENTS : PAPERS;
+  public static int maxDocuments(int version) {
+    return VersionedFeature.DOCUMENT_RESERVE.isEnabledAt(version) ? DOCUMENTS : LEGACY_DOCUMENTS;
   }
 
   /** Entries of one waiting list, ended ones included. */

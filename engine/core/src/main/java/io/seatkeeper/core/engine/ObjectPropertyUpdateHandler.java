@@ -40,36 +40,36 @@ final class ObjectPropertyUpdateHandler implements Handler<UpdateObjects> {
     if (updates.size() > Limits.OBJECTS_PER_COMMAND) {
       return new Refused(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.OBJECTS_PER_COMMAND));
     }
-    Refused refused = selectionCheck.event(command.event(), null);
+    Refused refused = selectionCheck.checkEvent(command.event(), null);
     if (refused != null) {
       return refused;
     }
-    EventState event = selectionCheck.event(command.event());
+    EventState event = selectionCheck.checkedEvent(command.event());
     boolean changing = false;
     for (int at = 0; at < updates.size(); at++) {
-      refused = update(event, updates, at);
+      refused = checkUpdate(event, updates, at);
       if (refused != null) {
         return refused;
       }
-      changing |= differs(event, updates.get(at));
+      changing |= changesObject(event, updates.get(at));
     }
-    if (newChannels(event, updates) > EventState.CHANNELS - event.channels().size()) {
+    if (countNewChannels(event, updates) > EventState.CHANNELS - event.channels().size()) {
       return new Refused(Rejection.EVENT_NAMES_USED_UP, "channels");
     }
     return changing ? null : new ObjectsUpdated(command.event(), 0);
   }
 
   @Override
-  public Outcome carryOut(UpdateObjects command) {
-    EventState event = selectionCheck.event(command.event());
+  public Outcome apply(UpdateObjects command) {
+    EventState event = selectionCheck.checkedEvent(command.event());
     int changed = 0;
     for (ObjectUpdate update : command.updates()) {
-      if (differs(event, update)) {
-        apply(event, update);
+      if (changesObject(event, update)) {
+        applyUpdate(event, update);
         int object = update.object();
         int status = event.objects().status(object);
         int quantity = event.objects().isArea(object) ? 0 : 1;
-        changes.object(
+        changes.addObjectChange(
             event,
             object,
             Reason.UPDATED,
@@ -83,10 +83,10 @@ final class ObjectPropertyUpdateHandler implements Handler<UpdateObjects> {
     return new ObjectsUpdated(command.event(), changed);
   }
 
-  private @Nullable Refused update(EventState event, List<ObjectUpdate> updates, int at) {
+  private @Nullable Refused checkUpdate(EventState event, List<ObjectUpdate> updates, int at) {
     ObjectUpdate update = updates.get(at);
     int object = update.object();
-    if (!SelectionCheck.isKnown(event, object)) {
+    if (!SelectionCheck.isKnownObject(event, object)) {
       return new Refused(Rejection.OBJECT_UNKNOWN, Integer.toString(object));
     }
     String label = SelectionCheck.label(event, object);
@@ -95,17 +95,17 @@ final class ObjectPropertyUpdateHandler implements Handler<UpdateObjects> {
         return new Refused(Rejection.OBJECT_REPEATED, label);
       }
     }
-    if (!isPossible(event, update)) {
+    if (!isValid(event, update)) {
       return new Refused(Rejection.UPDATE_NOT_POSSIBLE, label);
     }
-    if (update.channelCapacities() != null && !leavesEnough(event, update)) {
+    if (update.channelCapacities() != null && !coversTakenPlaces(event, update)) {
       return new Refused(Rejection.CHANNEL_CAPACITY_TAKEN, label);
     }
     List<ChannelCapacity> capacities = update.channelCapacities();
     Refused offered =
         capacities == null
             ? null
-            : selectionCheck.leavesReturns(
+            : selectionCheck.checkReturnsCovered(
                 event,
                 object,
                 event.area(object).capacityAt(0) - capacityOf("", capacities, event, object));
@@ -119,7 +119,7 @@ final class ObjectPropertyUpdateHandler implements Handler<UpdateObjects> {
         : null;
   }
 
-  private static boolean isPossible(EventState event, ObjectUpdate update) {
+  private static boolean isValid(EventState event, ObjectUpdate update) {
     boolean area = event.objects().isArea(update.object());
     String channel = update.channel();
     List<ChannelCapacity> capacities = update.channelCapacities();
@@ -133,10 +133,11 @@ final class ObjectPropertyUpdateHandler implements Handler<UpdateObjects> {
     if (reason != null && reason.length() > Limits.BLOCK_REASON_CHARACTERS) {
       return false;
     }
-    return capacities == null || fit(capacities, event.venue().object(update.object()).capacity());
+    return capacities == null
+        || fitWithinCapacity(capacities, event.venue().object(update.object()).capacity());
   }
 
-  private static boolean fit(List<ChannelCapacity> capacities, int capacity) {
+  private static boolean fitWithinCapacity(List<ChannelCapacity> capacities, int capacity) {
     if (capacities.size() > EventState.CHANNELS) {
       return false;
     }
@@ -155,12 +156,12 @@ final class ObjectPropertyUpdateHandler implements Handler<UpdateObjects> {
   }
 
   /** Whether each new allotment covers its existing holds and bookings. */
-  private static boolean leavesEnough(EventState event, ObjectUpdate update) {
+  private static boolean coversTakenPlaces(EventState event, ObjectUpdate update) {
     AreaState area = event.area(update.object());
     List<ChannelCapacity> capacities = Objects.requireNonNull(update.channelCapacities());
-    for (int place = 0; place < area.places(); place++) {
+    for (int place = 0; place < area.allotmentCount(); place++) {
       String channel = event.channels().name(area.channelAt(place));
-      if (capacityOf(channel, capacities, event, update.object()) < area.taken(place)) {
+      if (capacityOf(channel, capacities, event, update.object()) < area.takenQuantity(place)) {
         return false;
       }
     }
@@ -179,27 +180,27 @@ final class ObjectPropertyUpdateHandler implements Handler<UpdateObjects> {
     return channel.isEmpty() ? general : 0;
   }
 
-  private static boolean differs(EventState event, ObjectUpdate update) {
+  private static boolean changesObject(EventState event, ObjectUpdate update) {
     int object = update.object();
     Boolean forSale = update.forSale();
     return (forSale != null && forSale != event.objects().isForSale(object))
-        || isOther(update.blockReason(), event.blockReason(object))
-        || isOther(update.channel(), event.channels().name(event.objects().channel(object)))
-        || isOther(update.extraData(), event.extraData(object))
-        || hasOtherAllotments(event, update);
+        || isChanged(update.blockReason(), event.blockReason(object))
+        || isChanged(update.channel(), event.channels().name(event.objects().channel(object)))
+        || isChanged(update.extraData(), event.extraData(object))
+        || changesAllotments(event, update);
   }
 
-  private static boolean isOther(@Nullable String wanted, String now) {
+  private static boolean isChanged(@Nullable String wanted, String now) {
     return wanted != null && !wanted.equals(now);
   }
 
-  private static boolean hasOtherAllotments(EventState event, ObjectUpdate update) {
+  private static boolean changesAllotments(EventState event, ObjectUpdate update) {
     List<ChannelCapacity> capacities = update.channelCapacities();
     if (capacities == null) {
       return false;
     }
     AreaState area = event.area(update.object());
-    boolean other = area.places() != capacities.size() + 1;
+    boolean other = area.allotmentCount() != capacities.size() + 1;
     for (int at = 0; !other && at < capacities.size(); at++) {
       ChannelCapacity part = capacities.get(at);
       other =
@@ -209,7 +210,7 @@ final class ObjectPropertyUpdateHandler implements Handler<UpdateObjects> {
     return other;
   }
 
-  private static int newChannels(EventState event, List<ObjectUpdate> updates) {
+  private static int countNewChannels(EventState event, List<ObjectUpdate> updates) {
     List<String> fresh = new ArrayList<>();
     for (ObjectUpdate update : updates) {
       String channel = update.channel();
@@ -230,7 +231,7 @@ final class ObjectPropertyUpdateHandler implements Handler<UpdateObjects> {
     }
   }
 
-  private static void apply(EventState event, ObjectUpdate update) {
+  private static void applyUpdate(EventState event, ObjectUpdate update) {
     int object = update.object();
     if (update.forSale() != null) {
       event.setForSale(object, update.forSale());
@@ -250,7 +251,7 @@ final class ObjectPropertyUpdateHandler implements Handler<UpdateObjects> {
       int[] sizes = new int[capacities.size() + 1];
       sizes[0] = event.venue().object(object).capacity();
       for (int at = 0; at < capacities.size(); at++) {
-        channels[at + 1] = event.channels().numberFor(capacities.get(at).channel());
+        channels[at + 1] = event.channels().intern(capacities.get(at).channel());
         sizes[at + 1] = capacities.get(at).capacity();
         sizes[0] -= sizes[at + 1];
       }

@@ -43,7 +43,7 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
 
   @Override
   public @Nullable Outcome check(ChangePlaces command) {
-    Refused refused = selectionCheck.behaviour(VersionedFeature.STEPPING);
+    Refused refused = selectionCheck.checkFeature(VersionedFeature.STATUS_BATCHES);
     if (refused != null) {
       return refused;
     }
@@ -55,59 +55,59 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
       return new Refused(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.STEPS_PER_COMMAND));
     }
     for (int at = 0; refused == null && at < steps.size(); at++) {
-      refused = step(steps.get(at), steps.subList(0, at));
+      refused = checkStep(steps.get(at), steps.subList(0, at));
     }
     return refused;
   }
 
-  private @Nullable Refused step(ObjectStatusStep step, List<ObjectStatusStep> before) {
-    Refused refused = selectionCheck.event(step.event(), null);
+  private @Nullable Refused checkStep(ObjectStatusStep step, List<ObjectStatusStep> before) {
+    Refused refused = selectionCheck.checkEvent(step.event(), null);
     if (refused != null) {
       return refused;
     }
-    EventState event = selectionCheck.event(step.event());
+    EventState event = selectionCheck.checkedEvent(step.event());
     if (!before.isEmpty()
-        && !selectionCheck.event(before.getFirst().event()).group().equals(event.group())) {
+        && !selectionCheck.checkedEvent(before.getFirst().event()).group().equals(event.group())) {
       return new Refused(Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key());
     }
-    refused = selectionCheck.object(event, step.object(), step.quantity());
-    refused = refused == null ? shape(event, step) : refused;
-    refused = refused == null && !step.frees() ? mayTake(event, step) : refused;
+    refused = selectionCheck.checkObject(event, step.object(), step.quantity());
+    refused = refused == null ? checkShape(event, step) : refused;
+    refused = refused == null && !step.isRelease() ? checkOnSale(event, step) : refused;
     if (refused != null) {
       return refused;
     }
     return event.objects().isArea(step.object())
-        ? area(event, step, before)
-        : seat(event, step, before);
+        ? checkArea(event, step, before)
+        : checkSeat(event, step, before);
   }
 
-  private @Nullable Refused shape(EventState event, ObjectStatusStep step) {
+  private @Nullable Refused checkShape(EventState event, ObjectStatusStep step) {
     if (step.quantity() < 1) {
-      return refused(Rejection.QUANTITY_INVALID, event, step);
+      return reject(Rejection.QUANTITY_INVALID, event, step);
     }
-    if (!step.books() && !StatusHandler.isSettable(step.status())) {
+    if (!step.isBooking() && !StatusHandler.isSettable(step.status())) {
       return new Refused(Rejection.STATUS_NOT_SETTABLE, step.status());
     }
-    if (step.books()
+    if (step.isBooking()
         && (step.order().isEmpty() || step.order().length() > Limits.ORDER_CHARACTERS)) {
       return new Refused(Rejection.MALFORMED_COMMAND, "order");
     }
-    if (step.books() && selectionCheck.isOfOrder(event, step.order())) {
+    if (step.isBooking() && selectionCheck.isOrderReference(event, step.order())) {
       return new Refused(Rejection.ORDER_EXISTS, step.order());
     }
     String extraData = step.extraData();
     return extraData != null && extraData.getBytes(UTF_8).length > Limits.EXTRA_DATA_BYTES
-        ? refused(Rejection.EXTRA_DATA_TOO_LONG, event, step)
+        ? reject(Rejection.EXTRA_DATA_TOO_LONG, event, step)
         : null;
   }
 
   /** A token's holds are paid for by now, so the sale state does not apply to them. */
-  private @Nullable Refused mayTake(EventState event, ObjectStatusStep step) {
-    Refused refused = step.token() == 0 ? saleGate.open(event, Caller.ORGANISER) : null;
-    return refused == null ? selectionCheck.onSale(event, step.object()) : refused;
+  private @Nullable Refused checkOnSale(EventState event, ObjectStatusStep step) {
+    Refused refused = step.token() == 0 ? saleGate.checkOnSale(event, Caller.ORGANISER) : null;
+    return refused == null ? selectionCheck.checkForSale(event, step.object()) : refused;
   }
 
-  private @Nullable Refused seat(
+  private @Nullable Refused checkSeat(
       EventState event, ObjectStatusStep step, List<ObjectStatusStep> before) {
     String now = event.statuses().name(event.objects().status(step.object()));
     long token = event.tokenOf(step.object());
@@ -119,27 +119,27 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
     }
     boolean allowed = step.allowedPrevious().isEmpty() || step.allowedPrevious().contains(now);
     if (!allowed || step.rejectedPrevious().contains(now)) {
-      return refused(Rejection.STATUS_NOT_ALLOWED, event, step);
+      return reject(Rejection.STATUS_NOT_ALLOWED, event, step);
     }
     if (step.token() != 0 && step.token() != token) {
-      return refused(Rejection.NOT_HELD_BY_TOKEN, event, step);
+      return reject(Rejection.NOT_HELD_BY_TOKEN, event, step);
     }
-    if (step.books() && now.equals(step.status())) {
-      return refused(Rejection.OBJECT_NOT_FREE, event, step);
+    if (step.isBooking() && now.equals(step.status())) {
+      return reject(Rejection.OBJECT_NOT_FREE, event, step);
     }
-    if (!step.frees()
+    if (!step.isRelease()
         && step.token() == 0
-        && !PurchaseScope.of(step.access()).admits(event, step.object())) {
-      return refused(Rejection.CHANNEL_NOT_ALLOWED, event, step);
+        && !PurchaseScope.of(step.access()).includes(event, step.object())) {
+      return reject(Rejection.CHANNEL_NOT_ALLOWED, event, step);
     }
-    Refused refused = selectionCheck.inNoOrder(event, step.object());
-    if (refused == null && !step.frees() && !(step.books() && step.token() != 0)) {
-      refused = selectionCheck.leavesReturns(event, step.object(), 1);
+    Refused refused = selectionCheck.checkNotInOrder(event, step.object());
+    if (refused == null && !step.isRelease() && !(step.isBooking() && step.token() != 0)) {
+      refused = selectionCheck.checkReturnsCovered(event, step.object(), 1);
     }
-    return refused == null ? roomForStatus(event, step, before) : refused;
+    return refused == null ? checkStatusLimit(event, step, before) : refused;
   }
 
-  private static @Nullable Refused roomForStatus(
+  private static @Nullable Refused checkStatusLimit(
       EventState event, ObjectStatusStep step, List<ObjectStatusStep> before) {
     if (event.statuses().numberOf(step.status()) >= 0) {
       return null;
@@ -151,38 +151,38 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
             .filter(status -> event.statuses().numberOf(status) < 0)
             .distinct()
             .count();
-    return event.statuses().size() + fresh > EventState.HIGHEST_STATUS + 1
+    return event.statuses().size() + fresh > EventState.MAX_STATUS + 1
         ? new Refused(Rejection.EVENT_NAMES_USED_UP, "custom statuses")
         : null;
   }
 
-  private @Nullable Refused area(
+  private @Nullable Refused checkArea(
       EventState event, ObjectStatusStep step, List<ObjectStatusStep> before) {
-    if (!step.books() && !step.frees()) {
-      return refused(Rejection.AREA_HAS_NO_STATUS, event, step);
+    if (!step.isBooking() && !step.isRelease()) {
+      return reject(Rejection.AREA_HAS_NO_STATUS, event, step);
     }
     long sum = step.quantity();
     for (ObjectStatusStep earlier : before) {
       sum += isSamePlace(earlier, step) && isSameSource(earlier, step) ? earlier.quantity() : 0;
     }
-    int people = (int) Math.min(sum, Integer.MAX_VALUE);
+    int quantity = (int) Math.min(sum, Integer.MAX_VALUE);
     int object = step.object();
     if (step.token() != 0) {
-      return event.area(object).heldBy(step.token()) < people
-          ? refused(Rejection.NOT_HELD_BY_TOKEN, event, step)
-          : selectionCheck.notKept(event, object, people, step.token());
+      return event.area(object).heldBy(step.token()) < quantity
+          ? reject(Rejection.NOT_HELD_BY_TOKEN, event, step)
+          : selectionCheck.checkNotInOpenOrder(event, object, quantity, step.token());
     }
-    if (step.books()) {
-      return selectionCheck.bookable(event, object, people, PurchaseScope.of(step.access()));
+    if (step.isBooking()) {
+      return selectionCheck.checkBookable(event, object, quantity, PurchaseScope.of(step.access()));
     }
     if (step.order().isEmpty()) {
-      return refused(Rejection.AREA_OWNER_NEEDED, event, step);
+      return reject(Rejection.AREA_OWNER_NEEDED, event, step);
     }
-    if (event.areaBookedBy(object, step.order()) < people) {
-      return refused(Rejection.NOT_BOOKED_BY_ORDER, event, step);
+    if (event.areaBookedBy(object, step.order()) < quantity) {
+      return reject(Rejection.NOT_BOOKED_BY_ORDER, event, step);
     }
-    return selectionCheck.isOfOrder(event, step.order())
-        ? refused(Rejection.OBJECT_IN_ORDER, event, step)
+    return selectionCheck.isOrderReference(event, step.order())
+        ? reject(Rejection.OBJECT_IN_ORDER, event, step)
         : null;
   }
 
@@ -195,26 +195,29 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
     if (one.token() != 0 || other.token() != 0) {
       return one.token() == other.token();
     }
-    return one.books() ? other.books() : other.frees() && one.order().equals(other.order());
+    return one.isBooking()
+        ? other.isBooking()
+        : other.isRelease() && one.order().equals(other.order());
   }
 
-  private static Refused refused(Rejection why, EventState event, ObjectStatusStep step) {
+  private static Refused reject(Rejection why, EventState event, ObjectStatusStep step) {
     return new Refused(why, SelectionCheck.label(event, step.object()));
   }
 
   @Override
-  public Outcome carryOut(ChangePlaces command) {
+  public Outcome apply(ChangePlaces command) {
     int changed = 0;
     for (ObjectStatusStep step : command.steps()) {
-      EventState event = selectionCheck.event(step.event());
-      int moves = move(event, step);
+      EventState event = selectionCheck.checkedEvent(step.event());
+      int moves = applyStep(event, step);
       changed += moves;
       int object = step.object();
       String extraData = step.extraData();
       if (extraData != null && !extraData.equals(event.extraData(object))) {
         event.setExtraData(object, extraData);
         if (moves == 0) {
-          changes.object(event, object, Reason.UPDATED, event.objects().status(object), 1, 0, "");
+          changes.addObjectChange(
+              event, object, Reason.UPDATED, event.objects().status(object), 1, 0, "");
           changed++;
         }
       }
@@ -223,21 +226,21 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
   }
 
   /** Returns the number of changes made. */
-  private int move(EventState event, ObjectStatusStep step) {
+  private int applyStep(EventState event, ObjectStatusStep step) {
     int object = step.object();
-    if (step.token() != 0 && step.books()) {
+    if (step.token() != 0 && step.isBooking()) {
       transfers.bookHeld(event, object, step.quantity(), tokens.slotOf(step.token()), step.order());
       return 1;
     }
     boolean area = event.objects().isArea(object);
-    if (step.books()) {
-      int freed = area ? 0 : mark(event, object, EventView.FREE);
+    if (step.isBooking()) {
+      int freed = area ? 0 : setStatus(event, object, EventView.FREE);
       transfers.bookFree(
           event, object, step.quantity(), PurchaseScope.of(step.access()), step.order(), "");
       return freed + 1;
     }
     if (!area) {
-      return mark(event, object, event.statuses().numberFor(step.status()));
+      return setStatus(event, object, event.statuses().intern(step.status()));
     }
     if (step.token() == 0) {
       transfers.releaseBooked(event, object, step.quantity(), step.order());
@@ -248,12 +251,12 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
     return 1;
   }
 
-  private int mark(EventState event, int object, int status) {
+  private int setStatus(EventState event, int object, int status) {
     if (event.objects().status(object) == status) {
       return 0;
     }
     Reason reason = status == EventView.FREE ? Reason.RELEASED : Reason.STATUS_CHANGED;
-    transfers.takeAway(event, object, status, reason);
+    transfers.forceStatus(event, object, status, reason);
     return 1;
   }
 }

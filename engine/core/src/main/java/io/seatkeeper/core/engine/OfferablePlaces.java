@@ -21,16 +21,17 @@ import java.util.Map;
 record OfferablePlaces(EventState event, Map<Integer, Integer> setAside, TierBudget budget) {
 
   /** The returned places of a category, and at most so many unsold ones: standing places first. */
-  AvailablePlaces of(int category, int unsold) {
+  AvailablePlaces inCategory(int category, int unsold) {
     Venue venue = event.venue();
     AvailablePlaces places = new AvailablePlaces();
     boolean limited = unsold != TierBudget.UNLIMITED;
     int left = unsold;
     for (int area = 0; area < venue.areaCount(); area++) {
       int object = venue.objectOfArea(area);
-      if (isOffered(object, category)) {
-        int room = WaitingListAllocator.room(event, object) + setAside.getOrDefault(object, 0);
-        int returned = limited ? Math.min(room, budget.returned(object)) : room;
+      if (isEligibleIn(object, category)) {
+        int room =
+            WaitingListAllocator.freeQuantity(event, object) + setAside.getOrDefault(object, 0);
+        int returned = limited ? Math.min(room, budget.availableReturns(object)) : room;
         int more = Math.min(left, room - returned);
         left -= more;
         places.add(new Group(venue.spotOf(object), returned + more, true));
@@ -41,21 +42,21 @@ record OfferablePlaces(EventState event, Map<Integer, Integer> setAside, TierBud
       seats[venue.spotOf(object) >>> 6] |= 1L << venue.spotOf(object);
     }
     if (limited) {
-      keepUnsold(seats, category, left);
+      limitUnsoldSeats(seats, category, left);
     }
     addSeats(places, seats, category);
     return places;
   }
 
-  private void keepUnsold(long[] seats, int category, int most) {
+  private void limitUnsoldSeats(long[] seats, int category, int max) {
     BitSet spots = BitSet.valueOf(seats);
     int kept = 0;
     for (int spot = spots.nextSetBit(0); spot >= 0; spot = spots.nextSetBit(spot + 1)) {
       int object = event.venue().objectAt(spot);
-      if (isOffered(object, category)
+      if (isEligibleIn(object, category)
           && !event.objects().isArea(object)
-          && budget.returned(object) == 0
-          && ++kept > most) {
+          && budget.availableReturns(object) == 0
+          && ++kept > max) {
         seats[spot >>> 6] &= ~(1L << spot);
       }
     }
@@ -69,7 +70,8 @@ record OfferablePlaces(EventState event, Map<Integer, Integer> setAside, TierBud
       int size = 0;
       for (int from = rows.start(row); from < rows.end(row); from += Long.SIZE) {
         long bits =
-            BestAvailableSeatIndex.bits(seats, from, Math.min(Long.SIZE, rows.end(row) - from));
+            BestAvailableSeatIndex.extractBits(
+                seats, from, Math.min(Long.SIZE, rows.end(row) - from));
         for (; bits != 0; bits &= bits - 1) {
           int spot = from + Long.numberOfTrailingZeros(bits);
           if (isEligible(event, venue.objectAt(spot))) {
@@ -86,7 +88,7 @@ record OfferablePlaces(EventState event, Map<Integer, Integer> setAside, TierBud
     }
   }
 
-  private boolean isOffered(int object, int category) {
+  private boolean isEligibleIn(int object, int category) {
     return event.venue().object(object).category() == category && isEligible(event, object);
   }
 
@@ -101,6 +103,7 @@ record OfferablePlaces(EventState event, Map<Integer, Integer> setAside, TierBud
     }
     return objects.isArea(object)
         || (drawn.kind() == ObjectKind.SEAT
-            && (objects.channel(object) == 0 || !event.view().returns(object, false).isEmpty()));
+            && (objects.channel(object) == 0
+                || !event.view().returnOffers(object, false).isEmpty()));
   }
 }

@@ -48,32 +48,32 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
 
   @Override
   public @Nullable Outcome check(OpenOrder command) {
-    Refused refused = shape(command);
+    Refused refused = checkShape(command);
     if (refused == null) {
-      refused = selectionCheck.event(command.event(), null);
+      refused = selectionCheck.checkEvent(command.event(), null);
     }
     if (refused != null) {
       return refused;
     }
-    String group = selectionCheck.event(command.event()).group();
+    String group = selectionCheck.checkedEvent(command.event()).group();
     OrderView known = state.orders().find(group, command.order());
     if (known != null) {
-      return again(known, command);
+      return retryOutcome(known, command);
     }
-    refused = token(command, group);
+    refused = checkToken(command, group);
     if (refused != null) {
       return refused;
     }
-    List<OrderItem> items = items(command, group);
-    refused = items(items, command, group);
-    refused = refused == null ? code(command) : refused;
-    return refused == null ? quoted(items, command) : refused;
+    List<OrderItem> items = resolveItems(command, group);
+    refused = checkItems(items, command, group);
+    refused = refused == null ? checkPromoCode(command) : refused;
+    return refused == null ? priceAndCheck(items, command) : refused;
   }
 
   @Override
-  public Outcome carryOut(OpenOrder command) {
+  public Outcome apply(OpenOrder command) {
     int slot = tokens.slotOf(command.token());
-    EventState event = selectionCheck.event(quote.lines().getFirst().event());
+    EventState event = selectionCheck.checkedEvent(quote.lines().getFirst().event());
     OrderView order =
         new OrderView(
             event.origin().workspace(),
@@ -93,36 +93,37 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
             "",
             "",
             OrderLedger.EMPTY,
-            marks(command));
+            annotationsOf(command));
     quote = Quote.NOTHING;
-    TokenLifecycle use = tokens.use(slot);
+    TokenLifecycle use = tokens.lifecycle(slot);
     // The orders of a basket count as one.
-    int orders = use.orders() + (state.orders().openOf(command.token()).isEmpty() ? 1 : 0);
+    int orders = use.orders() + (state.orders().openOrdersOf(command.token()).isEmpty() ? 1 : 0);
     tokens.prolong(
         slot,
         Math.max(tokens.deadline(slot), command.payByLogMillis() + Limits.AFTER_ORDER_MILLIS),
         new TokenLifecycle(use.extensions(), use.extendedMillis(), orders));
     state.orders().put(order);
     claims.forEach(
-        offer -> ResaleFollowUp.assign(state.orders(), order.group(), offer, order.reference()));
-    changes.order(event, order);
-    return opened(order);
+        offer ->
+            ResaleFollowUp.assignClaim(state.orders(), order.group(), offer, order.reference()));
+    changes.addOrderChange(event, order);
+    return openedOutcome(order);
   }
 
-  private OrderAnnotations marks(OpenOrder command) {
-    OrderAnnotations marks =
+  private OrderAnnotations annotationsOf(OpenOrder command) {
+    OrderAnnotations annotations =
         command.code().isNone()
             ? OrderAnnotations.NONE
-            : OrderAnnotations.ofCode(command.code().code(), command.event(), quote.saved());
-    return command.note().isNone() ? marks : marks.withNote(command.note());
+            : OrderAnnotations.ofCode(command.code().code(), command.event(), quote.discount());
+    return command.note().isNone() ? annotations : annotations.withNote(command.note());
   }
 
-  private @Nullable Refused shape(OpenOrder command) {
+  private @Nullable Refused checkShape(OpenOrder command) {
     VersionedFeature needed =
-        command.code().isNone() ? VersionedFeature.SELLING : VersionedFeature.MARKING;
-    needed = command.withoutFees() ? VersionedFeature.WAIVING : needed;
+        command.code().isNone() ? VersionedFeature.SELLING : VersionedFeature.ORDER_ANNOTATIONS;
+    needed = command.withoutFees() ? VersionedFeature.FEE_WAIVERS : needed;
     Refused refused =
-        selectionCheck.behaviour(command.note().isNone() ? needed : VersionedFeature.NOTING);
+        selectionCheck.checkFeature(command.note().isNone() ? needed : VersionedFeature.SHOP_NOTES);
     if (refused != null) {
       return refused;
     }
@@ -135,14 +136,14 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
     if (command.idempotencyId().length() > Limits.PAYMENT_CHARACTERS) {
       return new Refused(Rejection.MALFORMED_COMMAND, "idempotencyId");
     }
-    if (!isPossible(command.code())) {
+    if (!isValid(command.code())) {
       return new Refused(Rejection.MALFORMED_COMMAND, "code");
     }
-    if (!isPossible(command.note())) {
+    if (!isValid(command.note())) {
       return new Refused(Rejection.MALFORMED_COMMAND, "note");
     }
     if (command.items().size() > Limits.OBJECTS_PER_COMMAND) {
-      return tooMany();
+      return tooManyObjects();
     }
     for (OrderItem item : command.items()) {
       if (item.quantity() < 1) {
@@ -152,13 +153,13 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
     return null;
   }
 
-  private static boolean isPossible(ShopNote note) {
+  private static boolean isValid(ShopNote note) {
     return note.reference().length() <= Limits.SHOP_REFERENCE_CHARACTERS
         && note.basket().length() <= Limits.SHOP_REFERENCE_CHARACTERS
         && note.metadata().length() <= Limits.METADATA_CHARACTERS;
   }
 
-  private static boolean isPossible(OrderCode code) {
+  private static boolean isValid(OrderCode code) {
     boolean named = !code.code().isEmpty() && code.code().length() <= Limits.CODE_CHARACTERS;
     return code.isNone()
         || (named
@@ -171,63 +172,63 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
             && code.ticketTypes().size() <= Limits.TICKET_TYPES);
   }
 
-  private Outcome again(OrderView known, OpenOrder command) {
+  private Outcome retryOutcome(OrderView known, OpenOrder command) {
     boolean same =
         known.token() == command.token()
-            && known.isIn(command.event())
+            && known.hasEvent(command.event())
             && known.idempotencyId().equals(command.idempotencyId())
             && known.code().equals(command.code().code())
             && (command.items().isEmpty()
                 || hasSellersTypes(known)
-                || Quote.isOf(
+                || Quote.matchesItems(
                     known.lines(),
                     command.items(),
-                    VersionedFeature.PRICE_TIERS.isIn(state.behaviourVersion())));
+                    VersionedFeature.PRICE_TIERS.isEnabledAt(state.behaviourVersion())));
     if (!same) {
       return new Refused(Rejection.ORDER_EXISTS, command.order());
     }
     return known.state() == OrderState.OPEN || known.state().isBooked()
-        ? opened(known)
+        ? openedOutcome(known)
         : new Refused(Rejection.ORDER_ENDED, known.state().name());
   }
 
   /** Returned tickets can have other types than those that were asked for. */
   private boolean hasSellersTypes(OrderView order) {
-    return order.state() == OrderState.OPEN && !state.view().claimedBy(order).isEmpty();
+    return order.state() == OrderState.OPEN && !state.view().returnsClaimedBy(order).isEmpty();
   }
 
-  private @Nullable Refused token(OpenOrder command, String group) {
+  private @Nullable Refused checkToken(OpenOrder command, String group) {
     int slot = tokens.slotOf(command.token());
     if (slot == TokenTable.UNKNOWN || tokens.isEnded(slot)) {
       return new Refused(Rejection.TOKEN_EXPIRED, "");
     }
-    List<OrderView> open = state.orders().openOf(command.token());
+    List<OrderView> open = state.orders().openOrdersOf(command.token());
     String basket = command.note().basket();
     for (OrderView other : open) {
       // Two orders of one group could ask for the same place.
       if (basket.isEmpty()
-          || !other.marks().note().basket().equals(basket)
+          || !other.annotations().note().basket().equals(basket)
           || other.group().equals(group)) {
         return new Refused(Rejection.ORDER_STILL_OPEN, other.reference());
       }
     }
-    return open.isEmpty() && tokens.use(slot).orders() >= Limits.ORDERS_PER_TOKEN
+    return open.isEmpty() && tokens.lifecycle(slot).orders() >= Limits.ORDERS_PER_TOKEN
         ? new Refused(Rejection.TOKEN_ORDERS_USED_UP, Integer.toString(Limits.ORDERS_PER_TOKEN))
         : null;
   }
 
   /** The command's items, or else all of the token's holds in the group. */
-  private List<OrderItem> items(OpenOrder command, String group) {
+  private List<OrderItem> resolveItems(OpenOrder command, String group) {
     if (!command.items().isEmpty()) {
       return command.items();
     }
     List<OrderItem> items = new ArrayList<>();
     int slot = tokens.slotOf(command.token());
-    for (int at = 0; at < tokens.holdings(slot); at++) {
-      EventState event = selectionCheck.event(tokens.event(slot, at));
+    for (int at = 0; at < tokens.holdingCount(slot); at++) {
+      EventState event = selectionCheck.checkedEvent(tokens.holdingEvent(slot, at));
       if (event.group().equals(group)) {
-        int object = tokens.object(slot, at);
-        int quantity = event.objects().isArea(object) ? tokens.people(slot, at) : 1;
+        int object = tokens.holdingObject(slot, at);
+        int quantity = event.objects().isArea(object) ? tokens.holdingQuantity(slot, at) : 1;
         items.add(new OrderItem(event.number(), object, quantity, ""));
       }
     }
@@ -235,32 +236,32 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
   }
 
   /** The events are of one group, and on sale to the caller; the token holds what is ordered. */
-  private @Nullable Refused items(List<OrderItem> items, OpenOrder command, String group) {
+  private @Nullable Refused checkItems(List<OrderItem> items, OpenOrder command, String group) {
     if (items.isEmpty()) {
       return new Refused(Rejection.NOTHING_SELECTED, "");
     }
     if (items.size() > Limits.OBJECTS_PER_COMMAND) {
-      return tooMany();
+      return tooManyObjects();
     }
     if (items.stream().noneMatch(item -> item.event() == command.event())) {
       return new Refused(Rejection.MALFORMED_COMMAND, "event");
     }
     for (OrderItem item : items) {
-      Refused refused = selectionCheck.event(item.event(), null);
+      Refused refused = selectionCheck.checkEvent(item.event(), null);
       if (refused != null) {
         return refused;
       }
-      EventState event = selectionCheck.event(item.event());
+      EventState event = selectionCheck.checkedEvent(item.event());
       if (!event.group().equals(group)) {
         return new Refused(Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key());
       }
-      refused = saleGate.open(event, command.caller());
+      refused = saleGate.checkOnSale(event, command.caller());
       if (refused != null) {
         return refused;
       }
     }
     for (int at = 0; at < items.size(); at++) {
-      Refused refused = held(items, at, command.token());
+      Refused refused = checkHeld(items, at, command.token());
       if (refused != null) {
         return refused;
       }
@@ -268,10 +269,10 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
     return null;
   }
 
-  private @Nullable Refused held(List<OrderItem> items, int at, long token) {
+  private @Nullable Refused checkHeld(List<OrderItem> items, int at, long token) {
     OrderItem item = items.get(at);
-    EventState event = selectionCheck.event(item.event());
-    Refused refused = selectionCheck.object(event, item.object(), item.quantity());
+    EventState event = selectionCheck.checkedEvent(item.event());
+    Refused refused = selectionCheck.checkObject(event, item.object(), item.quantity());
     if (refused != null) {
       return refused;
     }
@@ -292,27 +293,27 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
     if (!held) {
       return new Refused(Rejection.NOT_HELD_BY_TOKEN, SelectionCheck.label(event, item.object()));
     }
-    boolean mayBeWithdrawn = selectionCheck.behaviour(VersionedFeature.WITHDRAWING) == null;
-    return mayBeWithdrawn ? selectionCheck.onSale(event, item.object()) : null;
+    boolean mayBeWithdrawn = selectionCheck.checkFeature(VersionedFeature.WITHDRAWING) == null;
+    return mayBeWithdrawn ? selectionCheck.checkForSale(event, item.object()) : null;
   }
 
-  private @Nullable Refused code(OpenOrder command) {
+  private @Nullable Refused checkPromoCode(OpenOrder command) {
     OrderCode code = command.code();
     boolean usedUp =
         code.mostOrders() > 0
-            && state.orders().usesOf(command.event(), code.code()) >= code.mostOrders();
+            && state.orders().codeUses(command.event(), code.code()) >= code.mostOrders();
     return usedUp ? new Refused(Rejection.CODE_USED_UP, code.code()) : null;
   }
 
   /** Prices the order, and checks its deadline, its reference and the shard's capacity. */
-  private @Nullable Refused quoted(List<OrderItem> items, OpenOrder command) {
-    CheckoutPricer maker =
+  private @Nullable Refused priceAndCheck(List<OrderItem> items, OpenOrder command) {
+    CheckoutPricer pricer =
         new CheckoutPricer(
             state.view(),
             (event, type) -> state.orders().ticketsOrdered(event, type, state.behaviourVersion()),
             command,
             Limits.OBJECTS_PER_COMMAND);
-    Refused refused = maker.price(items);
+    Refused refused = pricer.price(items);
     if (refused != null) {
       return refused;
     }
@@ -321,7 +322,7 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
       return new Refused(Rejection.MALFORMED_COMMAND, "payByLogMillis");
     }
     for (OrderItem item : items) {
-      EventState event = selectionCheck.event(item.event());
+      EventState event = selectionCheck.checkedEvent(item.event());
       if (event.hasBookedUnder(command.order())) {
         return new Refused(Rejection.ORDER_EXISTS, command.order());
       }
@@ -332,17 +333,17 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
     if (state.orders().size() >= Limits.ORDERS) {
       return new Refused(Rejection.TOO_MUCH_STATE, "orders");
     }
-    quote = maker.quote();
-    claims = maker.claims();
+    quote = pricer.quote();
+    claims = pricer.claims();
     return null;
   }
 
-  static Outcome opened(OrderView order) {
+  static Outcome openedOutcome(OrderView order) {
     return new OrderOpened(
         order.reference(), order.payByLogMillis(), order.currency(), order.total());
   }
 
-  private static Refused tooMany() {
+  private static Refused tooManyObjects() {
     return new Refused(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.OBJECTS_PER_COMMAND));
   }
 }

@@ -49,7 +49,7 @@ final class OrderHandler implements Handler<OrderCommand> {
   private final OpenOrderHandler open;
   private final CorrectionHandler corrections;
   private final ProlongOrderHandler prolonging;
-  private final OrderTransitions transfers;
+  private final OrderTransitions transitions;
   private final TicketHandler tickets;
 
   OrderHandler(
@@ -58,14 +58,14 @@ final class OrderHandler implements Handler<OrderCommand> {
       OpenOrderHandler open,
       CorrectionHandler corrections,
       TicketHandler tickets,
-      OrderTransitions transfers) {
+      OrderTransitions transitions) {
     this.tickets = tickets;
     this.state = state;
     this.selectionCheck = selectionCheck;
     this.open = open;
     this.corrections = corrections;
-    this.transfers = transfers;
-    this.prolonging = new ProlongOrderHandler(state, selectionCheck, transfers);
+    this.transitions = transitions;
+    this.prolonging = new ProlongOrderHandler(state, selectionCheck, transitions);
   }
 
   @Override
@@ -73,124 +73,126 @@ final class OrderHandler implements Handler<OrderCommand> {
     if (command instanceof OpenOrder opening) {
       return open.check(opening);
     }
-    Refused refused = selectionCheck.behaviour(needed(command));
+    Refused refused = selectionCheck.checkFeature(requiredFeature(command));
     if (refused == null) {
-      refused = shape(command);
+      refused = checkShape(command);
     }
     if (refused == null) {
-      refused = selectionCheck.isThere(command.event());
+      refused = selectionCheck.checkPresent(command.event());
     }
     if (refused != null) {
       return refused;
     }
-    OrderView order = find(command);
+    OrderView order = findOrder(command);
     if (order == null) {
       return new Refused(Rejection.ORDER_UNKNOWN, command.order());
     }
     return switch (command) {
-      case ConfirmOrder confirm -> confirm(confirm, order);
-      case FailOrder fail -> fail(order);
-      case CancelOrder cancel -> cancel(order);
-      case VoidOrder giveUp -> giveUp(order);
-      case RecordPayment payment -> payment(payment, order);
-      case RecordRefund refund -> refund(refund, order);
+      case ConfirmOrder confirm -> checkConfirm(confirm, order);
+      case FailOrder fail -> checkFail(order);
+      case CancelOrder cancel -> checkCancel(order);
+      case VoidOrder voiding -> checkVoid(order);
+      case RecordPayment payment -> checkPayment(payment, order);
+      case RecordRefund refund -> checkRefund(refund, order);
       case CorrectOrder correct -> corrections.check(correct, order);
       case ChangeTicket ticket -> tickets.check(ticket, order);
       case ProlongOrder prolong -> prolonging.check(prolong, order);
       case ExtendReservation extend -> prolonging.check(extend, order);
-      case RecordRefundFailure failure -> refundFailure(failure, order);
+      case RecordRefundFailure failure -> checkRefundFailure(failure, order);
       case OpenOrder opening -> throw new IllegalStateException("it was checked by its own");
     };
   }
 
-  private static VersionedFeature needed(OrderCommand command) {
+  private static VersionedFeature requiredFeature(OrderCommand command) {
     return switch (command) {
-      case ProlongOrder prolong -> VersionedFeature.MARKING;
+      case ProlongOrder prolong -> VersionedFeature.ORDER_ANNOTATIONS;
       case ChangeTicket ticket ->
           ticket.action() == TicketAction.EXPIRE_RETURN
               ? VersionedFeature.RETURN_CLAIMS
               : VersionedFeature.RESALE;
       case ExtendReservation extend -> VersionedFeature.RESERVATION_EXTENSIONS;
-      case RecordRefundFailure failure -> VersionedFeature.MARKING;
+      case RecordRefundFailure failure -> VersionedFeature.ORDER_ANNOTATIONS;
       case CorrectOrder correct -> VersionedFeature.CORRECTING;
       case RecordPayment payment when payment.taken() != 0 -> VersionedFeature.CORRECTING;
-      case RecordPayment payment when payment.evenSecond() -> VersionedFeature.MONEY;
-      case RecordRefund refund when refund.isOfPart() -> VersionedFeature.MONEY;
+      case RecordPayment payment when payment.evenSecond() -> VersionedFeature.ORDER_LEDGERS;
+      case RecordRefund refund when refund.isPartial() -> VersionedFeature.ORDER_LEDGERS;
       default -> VersionedFeature.SELLING;
     };
   }
 
   @Override
-  public Outcome carryOut(OrderCommand command) {
+  public Outcome apply(OrderCommand command) {
     if (command instanceof OpenOrder opening) {
-      return open.carryOut(opening);
+      return open.apply(opening);
     }
-    OrderView order = Objects.requireNonNull(find(command));
+    OrderView order = Objects.requireNonNull(findOrder(command));
     String reference = order.reference();
     return switch (command) {
       case ConfirmOrder confirm ->
-          new OrderConfirmed(reference, transfers.book(order, confirm.payment()));
+          new OrderConfirmed(reference, transitions.book(order, confirm.payment()));
       case FailOrder fail -> {
-        transfers.turn(order, OrderState.FAILED, order.payment(), "");
+        transitions.setState(order, OrderState.FAILED, order.payment(), "");
         yield new OrderFailed(reference);
       }
       case CancelOrder cancel -> {
         OrderState next = OrderAccounting.stateAfterRelease(order);
-        yield new OrderCancelled(reference, next, transfers.free(order, next));
+        yield new OrderCancelled(reference, next, transitions.releasePlaces(order, next));
       }
-      case VoidOrder giveUp -> new OrderVoided(reference, transfers.free(order, OrderState.VOIDED));
-      case CorrectOrder correct -> corrections.carryOut(correct, order);
-      case ChangeTicket ticket -> tickets.carryOut(ticket, order);
-      case ProlongOrder prolong -> prolonging.carryOut(prolong, order);
-      case ExtendReservation extend -> prolonging.carryOut(extend, order);
+      case VoidOrder voiding ->
+          new OrderVoided(reference, transitions.releasePlaces(order, OrderState.VOIDED));
+      case CorrectOrder correct -> corrections.apply(correct, order);
+      case ChangeTicket ticket -> tickets.apply(ticket, order);
+      case ProlongOrder prolong -> prolonging.apply(prolong, order);
+      case ExtendReservation extend -> prolonging.apply(extend, order);
       case RecordRefundFailure failure -> {
         OrderView due = OrderAccounting.failRefund(order, failure.refund(), state.wallMillis());
-        transfers.put(due);
+        transitions.storeAndPublish(due);
         yield new RefundFailureRecorded(reference, due.state());
       }
-      case RecordPayment payment when isSecond(payment, order) -> {
+      case RecordPayment payment when isExtraPayment(payment, order) -> {
         long now = state.wallMillis();
-        transfers.put(
-            isCounted(payment, order)
+        transitions.storeAndPublish(
+            countsTowardsTotal(payment, order)
                 ? OrderAccounting.addPayment(order, payment.payment(), payment.taken(), now)
-                : order.with(order.ledger().with(payment.payment()), now));
+                : order.withLedger(order.ledger().with(payment.payment()), now));
         yield new PaymentRecorded(reference, order.state());
       }
       case RecordPayment payment when order.state() == OrderState.CONFIRMED -> {
-        transfers.capture(charging(payment, order), payment.payment());
+        transitions.capture(withCapturedAmount(payment, order), payment.payment());
         yield new PaymentRecorded(reference, OrderState.CAPTURED);
       }
       case RecordPayment payment -> {
-        transfers.turn(charging(payment, order), OrderState.REFUND_DUE, payment.payment(), "");
+        transitions.setState(
+            withCapturedAmount(payment, order), OrderState.REFUND_DUE, payment.payment(), "");
         yield new PaymentRecorded(reference, OrderState.REFUND_DUE);
       }
       case RecordRefund refund -> {
-        carryOut(refund, order);
+        applyRefund(refund, order);
         yield new RefundRecorded(reference);
       }
       case OpenOrder opening -> throw new IllegalStateException("it was carried out by its own");
     };
   }
 
-  private void carryOut(RecordRefund command, OrderView order) {
+  private void applyRefund(RecordRefund command, OrderView order) {
     String payment = paymentOf(command, order);
-    long due = order.dueOf(payment);
+    long due = order.refundDueOf(payment);
     long amount = command.amount() == 0 ? due : command.amount();
     if (payment.equals(order.payment()) && amount == due && !order.isCorrected()) {
-      transfers.turn(order, OrderState.REFUNDED, payment, command.refund());
+      transitions.setState(order, OrderState.REFUNDED, payment, command.refund());
     } else {
       Refund returned = new Refund(command.refund(), payment, amount);
-      transfers.put(OrderAccounting.addRefund(order, returned, state.wallMillis()));
+      transitions.storeAndPublish(OrderAccounting.addRefund(order, returned, state.wallMillis()));
     }
   }
 
   /** The payment that a refund returns; empty when nothing is due. */
   private static String paymentOf(RecordRefund command, OrderView order) {
-    List<String> due = order.paymentsDue();
+    List<String> due = order.paymentsToRefund();
     return !command.payment().isEmpty() || due.isEmpty() ? command.payment() : due.getFirst();
   }
 
-  private boolean isSecond(RecordPayment command, OrderView order) {
+  private boolean isExtraPayment(RecordPayment command, OrderView order) {
     return !order.payment().isEmpty()
         && !order.payment().equals(command.payment())
         && !isCapture(command, order);
@@ -201,31 +203,31 @@ final class OrderHandler implements Handler<OrderCommand> {
    * different one than its authorisation. An uncaptured order has no duplicate payment.
    */
   private boolean isCapture(RecordPayment command, OrderView order) {
-    return VersionedFeature.CAPTURING.isIn(state.behaviourVersion())
+    return VersionedFeature.CAPTURING.isEnabledAt(state.behaviourVersion())
         && command.evenSecond()
-        && !order.isTaken()
-        && order.taken(command.payment()) == 0
-        && isOfPrice(command, order);
+        && !order.wasCaptured()
+        && order.extraPaymentAmount(command.payment()) == 0
+        && matchesPrice(command, order);
   }
 
   /**
    * Whether an amount can be the order's own payment. The buyer of an order that was corrected
    * before it was paid may have sent the earlier total.
    */
-  private static boolean isOfPrice(RecordPayment command, OrderView order) {
+  private static boolean matchesPrice(RecordPayment command, OrderView order) {
     return command.taken() == 0
         || command.taken() == order.charged()
-        || (order.isCorrected() && !order.isTaken());
+        || (order.isCorrected() && !order.wasCaptured());
   }
 
-  private static OrderView charging(RecordPayment command, OrderView order) {
+  private static OrderView withCapturedAmount(RecordPayment command, OrderView order) {
     return order.isCorrected() && command.taken() > 0
         ? OrderAccounting.withCharge(order, command.taken())
         : order;
   }
 
   /** Whether an additional payment counts towards the total of an already captured order. */
-  private static boolean isCounted(RecordPayment command, OrderView order) {
+  private static boolean countsTowardsTotal(RecordPayment command, OrderView order) {
     return command.taken() > 0
         && switch (order.state()) {
           case CAPTURED, REFUND_DUE, REFUNDED -> true;
@@ -233,24 +235,24 @@ final class OrderHandler implements Handler<OrderCommand> {
         };
   }
 
-  private static @Nullable Refused shape(OrderCommand command) {
+  private static @Nullable Refused checkShape(OrderCommand command) {
     return switch (command) {
-      case ConfirmOrder confirm -> text(confirm.payment(), true, "payment");
+      case ConfirmOrder confirm -> checkReference(confirm.payment(), true, "payment");
       case RecordPayment payment -> {
-        Refused refused = text(payment.payment(), false, "payment");
+        Refused refused = checkReference(payment.payment(), false, "payment");
         boolean possible = payment.taken() >= 0 && payment.taken() <= Limits.AMOUNT;
         yield refused == null && !possible
             ? new Refused(Rejection.MALFORMED_COMMAND, "taken")
             : refused;
       }
-      case CorrectOrder correct -> CorrectionHandler.shape(correct);
-      case RecordRefundFailure failure -> text(failure.refund(), false, "refund");
-      case ChangeTicket ticket -> TicketHandler.shape(ticket);
+      case CorrectOrder correct -> CorrectionHandler.checkShape(correct);
+      case RecordRefundFailure failure -> checkReference(failure.refund(), false, "refund");
+      case ChangeTicket ticket -> TicketHandler.checkShape(ticket);
       case ProlongOrder prolong -> null;
       case ExtendReservation extend -> null;
       case RecordRefund refund -> {
-        Refused refused = text(refund.refund(), false, "refund");
-        refused = refused == null ? text(refund.payment(), true, "payment") : refused;
+        Refused refused = checkReference(refund.refund(), false, "refund");
+        refused = refused == null ? checkReference(refund.payment(), true, "payment") : refused;
         yield refused == null && refund.amount() < 0
             ? new Refused(Rejection.MALFORMED_COMMAND, "amount")
             : refused;
@@ -258,23 +260,23 @@ final class OrderHandler implements Handler<OrderCommand> {
       case OpenOrder opening -> null;
       case FailOrder fail -> null;
       case CancelOrder cancel -> null;
-      case VoidOrder giveUp -> null;
+      case VoidOrder voiding -> null;
     };
   }
 
-  private static @Nullable Refused text(String text, boolean mayBeEmpty, String what) {
+  private static @Nullable Refused checkReference(String text, boolean mayBeEmpty, String what) {
     return text.length() > Limits.PAYMENT_CHARACTERS || (text.isEmpty() && !mayBeEmpty)
         ? new Refused(Rejection.MALFORMED_COMMAND, what)
         : null;
   }
 
-  private @Nullable OrderView find(OrderCommand command) {
+  private @Nullable OrderView findOrder(OrderCommand command) {
     String group = Objects.requireNonNull(state.event(command.event())).group();
     OrderView order = state.orders().find(group, command.order());
-    return order != null && order.isIn(command.event()) ? order : null;
+    return order != null && order.hasEvent(command.event()) ? order : null;
   }
 
-  private @Nullable Outcome confirm(ConfirmOrder command, OrderView order) {
+  private @Nullable Outcome checkConfirm(ConfirmOrder command, OrderView order) {
     if (order.state().isBooked()) {
       return order.payment().equals(command.payment())
           ? new OrderConfirmed(order.reference(), 0)
@@ -284,7 +286,7 @@ final class OrderHandler implements Handler<OrderCommand> {
       return new Refused(Rejection.ORDER_ENDED, order.state().name());
     }
     for (int number : order.events()) {
-      EventState event = selectionCheck.event(number);
+      EventState event = selectionCheck.checkedEvent(number);
       if (event.isFenced()) {
         return new Refused(Rejection.EVENT_FENCED, event.key());
       }
@@ -297,7 +299,7 @@ final class OrderHandler implements Handler<OrderCommand> {
         : new Refused(Rejection.PAYMENT_NEEDED, order.reference());
   }
 
-  private static @Nullable Outcome fail(OrderView order) {
+  private static @Nullable Outcome checkFail(OrderView order) {
     return switch (order.state()) {
       case OPEN -> null;
       case FAILED -> new OrderFailed(order.reference());
@@ -308,7 +310,7 @@ final class OrderHandler implements Handler<OrderCommand> {
     };
   }
 
-  private static @Nullable Outcome cancel(OrderView order) {
+  private static @Nullable Outcome checkCancel(OrderView order) {
     return switch (order.state()) {
       case OPEN, CONFIRMED, CAPTURED -> null;
       case CANCELLED, REFUND_DUE, REFUNDED ->
@@ -317,7 +319,7 @@ final class OrderHandler implements Handler<OrderCommand> {
     };
   }
 
-  private static @Nullable Outcome giveUp(OrderView order) {
+  private static @Nullable Outcome checkVoid(OrderView order) {
     return switch (order.state()) {
       case CONFIRMED ->
           order.isFree()
@@ -331,20 +333,20 @@ final class OrderHandler implements Handler<OrderCommand> {
     };
   }
 
-  private @Nullable Outcome payment(RecordPayment command, OrderView order) {
+  private @Nullable Outcome checkPayment(RecordPayment command, OrderView order) {
     if (order.isFree()) {
       return new Refused(Rejection.PAYMENT_NOT_NEEDED, order.reference());
     }
     if (order.state() == OrderState.OPEN) {
       return new Refused(Rejection.ORDER_NOT_CONFIRMED, order.reference());
     }
-    if (isSecond(command, order)) {
+    if (isExtraPayment(command, order)) {
       if (!command.evenSecond()) {
         return new Refused(Rejection.PAYMENT_DIFFERS, order.reference());
       }
-      return second(command, order);
+      return checkExtraPayment(command, order);
     }
-    if (!isOfPrice(command, order)) {
+    if (!matchesPrice(command, order)) {
       return new Refused(Rejection.PAYMENT_DIFFERS, order.reference());
     }
     return switch (order.state()) {
@@ -353,22 +355,22 @@ final class OrderHandler implements Handler<OrderCommand> {
     };
   }
 
-  private static @Nullable Outcome second(RecordPayment command, OrderView order) {
-    long known = order.taken(command.payment());
+  private static @Nullable Outcome checkExtraPayment(RecordPayment command, OrderView order) {
+    long known = order.extraPaymentAmount(command.payment());
     if (known > 0) {
       return command.taken() == 0 || command.taken() == known
           ? new PaymentRecorded(order.reference(), order.state())
           : new Refused(Rejection.PAYMENT_DIFFERS, order.reference());
     }
-    if (!isOfPrice(command, order) && !isCounted(command, order)) {
+    if (!matchesPrice(command, order) && !countsTowardsTotal(command, order)) {
       return new Refused(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name());
     }
-    Refused refused = full(order.ledger().secondPayments());
-    return refused == null ? full(order.corrections().payments()) : refused;
+    Refused refused = checkLedgerLimit(order.ledger().secondPayments());
+    return refused == null ? checkLedgerLimit(order.corrections().payments()) : refused;
   }
 
-  private static @Nullable Outcome refund(RecordRefund command, OrderView order) {
-    if (order.marks().failedRefunds().contains(command.refund())) {
+  private static @Nullable Outcome checkRefund(RecordRefund command, OrderView order) {
+    if (order.annotations().failedRefunds().contains(command.refund())) {
       return new RefundRecorded(order.reference());
     }
     for (Refund known : order.refunds()) {
@@ -379,7 +381,7 @@ final class OrderHandler implements Handler<OrderCommand> {
             : new Refused(Rejection.PAYMENT_DIFFERS, order.reference());
       }
     }
-    long due = order.dueOf(paymentOf(command, order));
+    long due = order.refundDueOf(paymentOf(command, order));
     if (due == 0) {
       boolean returned = order.state() == OrderState.REFUNDED;
       return new Refused(
@@ -387,10 +389,10 @@ final class OrderHandler implements Handler<OrderCommand> {
     }
     return command.amount() > due
         ? new Refused(Rejection.REFUND_TOO_LARGE, order.reference())
-        : full(order.ledger().refunds());
+        : checkLedgerLimit(order.ledger().refunds());
   }
 
-  private static @Nullable Refused full(List<?> entries) {
+  private static @Nullable Refused checkLedgerLimit(List<?> entries) {
     return entries.size() < Limits.LEDGER_ENTRIES
         ? null
         : new Refused(Rejection.TOO_MUCH_STATE, "payments of an order");
@@ -400,8 +402,9 @@ final class OrderHandler implements Handler<OrderCommand> {
    * An unrecorded refund may fail while a refund is due: the report of its success may still
    * arrive, and must then be ignored.
    */
-  private static @Nullable Outcome refundFailure(RecordRefundFailure command, OrderView order) {
-    if (order.marks().failedRefunds().contains(command.refund())) {
+  private static @Nullable Outcome checkRefundFailure(
+      RecordRefundFailure command, OrderView order) {
+    if (order.annotations().failedRefunds().contains(command.refund())) {
       return new RefundFailureRecorded(order.reference(), order.state());
     }
     boolean known =
@@ -409,7 +412,7 @@ final class OrderHandler implements Handler<OrderCommand> {
     if (!known && order.refundDue() == 0) {
       return new Refused(Rejection.REFUND_NOT_DUE, order.reference());
     }
-    return order.marks().failedRefunds().size() < Limits.LEDGER_ENTRIES
+    return order.annotations().failedRefunds().size() < Limits.LEDGER_ENTRIES
         ? null
         : new Refused(Rejection.TOO_MUCH_STATE, "refunds of an order");
   }

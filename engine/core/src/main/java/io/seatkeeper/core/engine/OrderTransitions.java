@@ -44,14 +44,14 @@ final class OrderTransitions {
         booked++;
       }
     }
-    turn(order, OrderState.CONFIRMED, payment, "");
+    setState(order, OrderState.CONFIRMED, payment, "");
     return booked;
   }
 
   void expireFirst() {
-    OrderView order = state.orders().firstToEnd();
-    freeHeld(order, Reason.EXPIRED);
-    turn(order, OrderState.EXPIRED, order.payment(), "");
+    OrderView order = state.orders().nextToExpire();
+    releaseHeld(order, Reason.EXPIRED);
+    setState(order, OrderState.EXPIRED, order.payment(), "");
   }
 
   /**
@@ -59,25 +59,27 @@ final class OrderTransitions {
    *
    * @return the number of released lines
    */
-  int free(OrderView order, OrderState next) {
+  int releasePlaces(OrderView order, OrderState next) {
     int freed =
-        order.state() == OrderState.OPEN ? freeHeld(order, Reason.RELEASED) : freeBooked(order);
-    turn(order, next, order.payment(), "");
+        order.state() == OrderState.OPEN
+            ? releaseHeld(order, Reason.RELEASED)
+            : releaseBooked(order);
+    setState(order, next, order.payment(), "");
     return freed;
   }
 
   /** Sets an order's state and payment references, and publishes the change. */
-  void turn(OrderView order, OrderState next, String payment, String refund) {
-    put(order.paid(next, state.wallMillis(), payment, refund));
+  void setState(OrderView order, OrderState next, String payment, String refund) {
+    storeAndPublish(order.withPayment(next, state.wallMillis(), payment, refund));
   }
 
   /** Marks a confirmed order as captured, and assigns the next receipt number. */
   void capture(OrderView order, String payment) {
-    OrderView paid = order.paid(OrderState.CAPTURED, state.wallMillis(), payment, "");
-    boolean numbered = VersionedFeature.MARKING.isIn(state.behaviourVersion());
+    OrderView paid = order.withPayment(OrderState.CAPTURED, state.wallMillis(), payment, "");
+    boolean numbered = VersionedFeature.ORDER_ANNOTATIONS.isEnabledAt(state.behaviourVersion());
     int series = state.receiptSeries();
-    int last = state.orders().receipts().last(order.event(), series);
-    put(numbered ? paid.withReceipt(series, last + 1) : paid);
+    int last = state.orders().receipts().lastNumber(order.event(), series);
+    storeAndPublish(numbered ? paid.withReceipt(series, last + 1) : paid);
   }
 
   /**
@@ -101,31 +103,31 @@ final class OrderTransitions {
           order.reference(),
           order.buyer());
     }
-    put(corrected);
+    storeAndPublish(corrected);
   }
 
   /** Replaces an order, and publishes the change. */
-  void put(OrderView turned) {
-    put(turned, TicketAction.NONE);
+  void storeAndPublish(OrderView order) {
+    storeAndPublish(order, TicketAction.NONE);
   }
 
-  void put(OrderView turned, TicketAction action) {
-    state.orders().put(turned);
-    for (int number : turned.events()) {
+  void storeAndPublish(OrderView order, TicketAction action) {
+    state.orders().put(order);
+    for (int number : order.events()) {
       EventState event = state.event(number);
       if (event != null) {
-        changes.order(event, turned, action);
+        changes.addOrderChange(event, order, action);
         return;
       }
     }
   }
 
-  private int freeHeld(OrderView order, Reason reason) {
+  private int releaseHeld(OrderView order, Reason reason) {
     int slot = tokens.slotOf(order.token());
     int freed = 0;
     for (OrderLine line : order.lines()) {
       EventState event = state.event(line.event());
-      if (event != null && !event.isFenced() && !isOffer(event, order)) {
+      if (event != null && !event.isFenced() && !isWaitingListOffer(event, order)) {
         try {
           transfers.releaseHeld(event, line.object(), line.quantity(), slot, reason);
           freed++;
@@ -138,14 +140,14 @@ final class OrderTransitions {
   }
 
   /** The places of a waiting list offer stay held until its own deadline. */
-  private boolean isOffer(EventState event, OrderView order) {
-    return VersionedFeature.RETURN_CLAIMS.isIn(state.behaviourVersion())
+  private boolean isWaitingListOffer(EventState event, OrderView order) {
+    return VersionedFeature.RETURN_CLAIMS.isEnabledAt(state.behaviourVersion())
         && event.waitingList().offerOf(order.token()) != null;
   }
 
-  private int freeBooked(OrderView order) {
+  private int releaseBooked(OrderView order) {
     int freed = 0;
-    for (OrderLine line : order.marks().tickets().withoutOffered(order.lines())) {
+    for (OrderLine line : order.annotations().tickets().withoutOffered(order.lines())) {
       EventState event = state.event(line.event());
       if (event != null && !event.isFenced()) {
         transfers.releaseBooked(event, line.object(), line.quantity(), order.reference());

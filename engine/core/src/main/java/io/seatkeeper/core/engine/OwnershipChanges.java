@@ -29,26 +29,26 @@ final class OwnershipChanges {
     this.fence = fence;
   }
 
-  void hold(EventState event, int object, int quantity, PurchaseScope reach, int slot) {
+  void hold(EventState event, int object, int quantity, PurchaseScope scope, int slot) {
     long token = tokens.token(slot);
     String buyer = tokens.buyer(slot);
     if (event.objects().isArea(object)) {
       int left = quantity;
       AreaState area = event.area(object);
-      for (int place : reach.places(event, area)) {
-        int taken = Math.min(left, area.room(place));
+      for (int place : scope.allotmentsInOrder(event, area)) {
+        int taken = Math.min(left, area.freeCapacity(place));
         if (taken > 0) {
           event.ownership().holdInArea(object, place, token, buyer, taken);
           left -= taken;
         }
       }
-      mustBeNone(left);
+      requireNoneLeft(left);
       tokens.hold(slot, event.number(), object, quantity);
     } else {
       event.ownership().hold(object, token, buyer);
-      tokens.hold(slot, event.number(), object, event.people(object));
+      tokens.hold(slot, event.number(), object, event.quantityFor(object));
     }
-    changes.object(event, object, Reason.HELD, EventView.FREE, quantity, token, "");
+    changes.addObjectChange(event, object, Reason.HELD, EventView.FREE, quantity, token, "");
   }
 
   void bookHeld(EventState event, int object, int quantity, int slot, String order) {
@@ -59,33 +59,33 @@ final class OwnershipChanges {
       tokens.release(slot, event.number(), object, quantity);
     } else {
       event.ownership().bookHeld(object, token, buyer, order);
-      tokens.release(slot, event.number(), object, event.people(object));
+      tokens.release(slot, event.number(), object, event.quantityFor(object));
     }
-    changes.object(event, object, Reason.BOOKED, EventView.HELD, quantity, token, order);
+    changes.addObjectChange(event, object, Reason.BOOKED, EventView.HELD, quantity, token, order);
   }
 
   void bookFree(
-      EventState event, int object, int quantity, PurchaseScope reach, String order, String buyer) {
+      EventState event, int object, int quantity, PurchaseScope scope, String order, String buyer) {
     if (event.objects().isArea(object)) {
       int left = quantity;
       AreaState area = event.area(object);
-      for (int place : reach.places(event, area)) {
-        int taken = Math.min(left, area.room(place));
+      for (int place : scope.allotmentsInOrder(event, area)) {
+        int taken = Math.min(left, area.freeCapacity(place));
         if (taken > 0) {
           event.ownership().bookInArea(object, place, order, buyer, taken);
           left -= taken;
         }
       }
-      mustBeNone(left);
+      requireNoneLeft(left);
     } else {
       event.ownership().bookFree(object, order, buyer);
     }
-    changes.object(event, object, Reason.BOOKED, EventView.FREE, quantity, 0, order);
+    changes.addObjectChange(event, object, Reason.BOOKED, EventView.FREE, quantity, 0, order);
   }
 
   void releaseHeld(EventState event, int object, int quantity, int slot, Reason reason) {
-    mustBeKnown(slot);
-    int people = event.objects().isArea(object) ? quantity : event.people(object);
+    requireKnownToken(slot);
+    int people = event.objects().isArea(object) ? quantity : event.quantityFor(object);
     tokens.release(slot, event.number(), object, people);
     freeHeld(event, object, quantity, slot, reason);
   }
@@ -96,25 +96,25 @@ final class OwnershipChanges {
     } else {
       event.ownership().takeFromOrder(object, EventView.FREE);
     }
-    changes.object(event, object, Reason.RELEASED, EventView.BOOKED, quantity, 0, order);
+    changes.addObjectChange(event, object, Reason.RELEASED, EventView.BOOKED, quantity, 0, order);
   }
 
   /** Removes an object from any owner and sets its status; not for areas. */
-  void takeAway(EventState event, int object, int status, Reason reason) {
+  void forceStatus(EventState event, int object, int status, Reason reason) {
     int previous = event.objects().status(object);
     long token = event.tokenOf(object);
     String order = event.orderOf(object);
     switch (previous) {
       case EventView.HELD -> {
         int slot = tokens.slotOf(token);
-        mustBeKnown(slot);
-        tokens.release(slot, event.number(), object, event.people(object));
+        requireKnownToken(slot);
+        tokens.release(slot, event.number(), object, event.quantityFor(object));
         event.ownership().takeFromToken(object, token, tokens.buyer(slot), status);
       }
       case EventView.BOOKED -> event.ownership().takeFromOrder(object, status);
       default -> event.ownership().setStatus(object, status);
     }
-    changes.object(event, object, reason, previous, 1, token, order);
+    changes.addObjectChange(event, object, reason, previous, 1, token, order);
   }
 
   /**
@@ -125,13 +125,13 @@ final class OwnershipChanges {
    */
   int releaseAll(int slot, Reason reason) {
     int freed = 0;
-    for (int position = 0; position < tokens.holdings(slot); position++) {
-      EventState event = state.event(tokens.event(slot, position));
+    for (int position = 0; position < tokens.holdingCount(slot); position++) {
+      EventState event = state.event(tokens.holdingEvent(slot, position));
       if (event != null && !event.isFenced()) {
-        int object = tokens.object(slot, position);
+        int object = tokens.holdingObject(slot, position);
         try {
           boolean area = event.objects().isArea(object);
-          freeHeld(event, object, area ? tokens.people(slot, position) : 1, slot, reason);
+          freeHeld(event, object, area ? tokens.holdingQuantity(slot, position) : 1, slot, reason);
           freed++;
         } catch (RuntimeException broken) {
           fence.fence(event, broken);
@@ -139,10 +139,10 @@ final class OwnershipChanges {
       }
     }
     tokens.releaseAll(slot);
-    for (OrderView order : List.copyOf(state.orders().openOf(tokens.token(slot)))) {
-      OrderView ended = order.in(OrderState.EXPIRED, state.wallMillis());
+    for (OrderView order : List.copyOf(state.orders().openOrdersOf(tokens.token(slot)))) {
+      OrderView ended = order.withState(OrderState.EXPIRED, state.wallMillis());
       state.orders().put(ended);
-      changes.order(Objects.requireNonNull(state.event(order.event())), ended);
+      changes.addOrderChange(Objects.requireNonNull(state.event(order.event())), ended);
     }
     return freed;
   }
@@ -154,16 +154,16 @@ final class OwnershipChanges {
     } else {
       event.ownership().takeFromToken(object, token, tokens.buyer(slot), EventView.FREE);
     }
-    changes.object(event, object, reason, EventView.HELD, quantity, token, "");
+    changes.addObjectChange(event, object, reason, EventView.HELD, quantity, token, "");
   }
 
-  private static void mustBeKnown(int slot) {
+  private static void requireKnownToken(int slot) {
     if (slot == TokenTable.UNKNOWN) {
       throw new InvariantBrokenException("held objects have a token");
     }
   }
 
-  private static void mustBeNone(int left) {
+  private static void requireNoneLeft(int left) {
     if (left > 0) {
       throw new InvariantBrokenException("area has the room that was found");
     }

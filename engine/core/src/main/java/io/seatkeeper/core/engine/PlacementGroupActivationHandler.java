@@ -49,11 +49,11 @@ final class PlacementGroupActivationHandler {
 
   @Nullable Outcome check(ActivateGroupChunk command, PlacementGroupMoveRecord group) {
     content = null;
-    Refused refused = shape(command);
+    Refused refused = checkShape(command);
     if (refused != null) {
       return refused;
     }
-    boolean known = groups.knows(command.group());
+    boolean known = groups.contains(command.group());
     switch (group.state()) {
       case ACTIVE -> {
         if (known && command.epoch() == group.epoch()) {
@@ -78,74 +78,76 @@ final class PlacementGroupActivationHandler {
       return new Refused(Rejection.EPOCH_STALE, command.group());
     }
     Outcome early = uploads.check(command);
-    return early == null && GroupUploads.isLast(command) ? whole(command) : early;
+    return early == null && GroupUploads.isLastChunk(command) ? decodeAndCheck(command) : early;
   }
 
-  Outcome carryOut(ActivateGroupChunk command) {
-    if (!uploads.add(command)) {
+  Outcome apply(ActivateGroupChunk command) {
+    if (!uploads.addChunk(command)) {
       return new GroupChunkStored(command.group(), command.chunk());
     }
     PlacementGroupContent arrived = Objects.requireNonNull(content);
     content = null;
     long[] tokens = state.moves().activate(arrived);
     for (EventState event : state.moves().events(command.group())) {
-      changes.event(event, EventFact.MOVED_HERE, event.key());
+      changes.addEventChange(event, EventFact.MOVED_HERE, event.key());
     }
     endedTokens.release(tokens);
     return new GroupActivated(command.group(), command.epoch());
   }
 
-  static @Nullable Refused room(ShardState state, String group) {
-    return state.groups().size() >= Limits.GROUPS && !state.groups().knows(group)
+  static @Nullable Refused checkGroupLimit(ShardState state, String group) {
+    return state.groups().size() >= Limits.GROUPS && !state.groups().contains(group)
         ? new Refused(Rejection.TOO_MUCH_STATE, "placement groups")
         : null;
   }
 
-  private static @Nullable Refused shape(ActivateGroupChunk command) {
-    Refused refused = PlacementGroupNameCheck.shard(command.fromShard());
-    return refused == null ? GroupUploads.shape(command) : refused;
+  private static @Nullable Refused checkShape(ActivateGroupChunk command) {
+    Refused refused = PlacementGroupNameCheck.checkShard(command.fromShard());
+    return refused == null ? GroupUploads.checkShape(command) : refused;
   }
 
   /** Decodes and validates the whole group when its last chunk arrives. */
-  private @Nullable Refused whole(ActivateGroupChunk command) {
+  private @Nullable Refused decodeAndCheck(ActivateGroupChunk command) {
     try {
       PlacementGroupExportDecoder exported =
-          PlacementGroupExportDecoder.read(groups.joinWith(command));
+          PlacementGroupExportDecoder.read(groups.assembleUpload(command));
       if (!exported.group().equals(command.group()) || exported.epoch() != command.epoch()) {
         return new Refused(Rejection.GROUP_UNREADABLE, command.group());
       }
       List<ChartVersion> charts = new ArrayList<>();
-      Refused refused = charts(exported, charts);
+      Refused refused = resolveCharts(exported, charts);
       if (refused != null) {
         return refused;
       }
       PlacementGroupContent read =
           exported.content(charts.stream().map(ChartVersion::view).toList());
       refused =
-          read.sellsWithOrders() ? SelectionCheck.behaviour(state, VersionedFeature.SELLING) : null;
+          read.usesSellingFeature()
+              ? SelectionCheck.checkFeature(state, VersionedFeature.SELLING)
+              : null;
       if (refused == null && read.hasLedgers()) {
-        refused = SelectionCheck.behaviour(state, VersionedFeature.MONEY);
+        refused = SelectionCheck.checkFeature(state, VersionedFeature.ORDER_LEDGERS);
       }
-      if (refused == null && read.hasLightRequests()) {
-        refused = SelectionCheck.behaviour(state, VersionedFeature.FORGETTING);
+      if (refused == null && read.hasEvictableRequests()) {
+        refused = SelectionCheck.checkFeature(state, VersionedFeature.CACHE_EVICTION);
       }
-      if (refused == null && read.hasMarks()) {
-        refused = SelectionCheck.behaviour(state, VersionedFeature.MARKING);
+      if (refused == null && read.hasAnnotations()) {
+        refused = SelectionCheck.checkFeature(state, VersionedFeature.ORDER_ANNOTATIONS);
       }
       if (refused == null && read.hasRooms()) {
-        refused = SelectionCheck.behaviour(state, VersionedFeature.WAITING);
+        refused = SelectionCheck.checkFeature(state, VersionedFeature.WAITING_ROOMS);
       }
-      if (refused == null && read.hasDatedDraws()) {
-        refused = SelectionCheck.behaviour(state, VersionedFeature.FAIR_WAITING);
+      if (refused == null && read.usesFairWaiting()) {
+        refused = SelectionCheck.checkFeature(state, VersionedFeature.FAIR_WAITING);
       }
       if (refused == null && read.hasResale()) {
-        refused = SelectionCheck.behaviour(state, VersionedFeature.RESALE);
+        refused = SelectionCheck.checkFeature(state, VersionedFeature.RESALE);
       }
       if (refused == null && read.hasDeletedEvents()) {
-        refused = SelectionCheck.behaviour(state, VersionedFeature.KEEPING);
+        refused = SelectionCheck.checkFeature(state, VersionedFeature.SOFT_DELETION);
       }
       if (refused == null) {
-        refused = fits(read);
+        refused = checkFits(read);
       }
       if (refused == null) {
         PlacementGroupStateTransfer.verify(read, charts);
@@ -161,7 +163,7 @@ final class PlacementGroupActivationHandler {
     }
   }
 
-  private @Nullable Refused charts(
+  private @Nullable Refused resolveCharts(
       PlacementGroupExportDecoder exported, List<ChartVersion> charts) {
     for (ChartReference reference : exported.charts()) {
       if (state.catalogue().workspace(reference.workspace()) == null) {
@@ -186,7 +188,7 @@ final class PlacementGroupActivationHandler {
   }
 
   /** Checks that the group conflicts with nothing on this shard, and fits within its limits. */
-  private @Nullable Refused fits(PlacementGroupContent read) {
+  private @Nullable Refused checkFits(PlacementGroupContent read) {
     long objects = state.events().objectCount();
     int last = 0;
     for (EventStateSnapshot event : read.events()) {
@@ -194,7 +196,7 @@ final class PlacementGroupActivationHandler {
         return new Refused(Rejection.GROUP_UNREADABLE, read.group());
       }
       last = event.number();
-      if (state.hasEvent(last) || isOfAnother(last, read.group())) {
+      if (state.hasEvent(last) || movedWithOtherGroup(last, read.group())) {
         return new Refused(Rejection.EVENT_NUMBER_TAKEN, Integer.toString(last));
       }
       objects += event.cells().length / 2;
@@ -206,20 +208,21 @@ final class PlacementGroupActivationHandler {
     if (state.orders().size() + read.orders().size() > Limits.ORDERS) {
       return new Refused(Rejection.TOO_MUCH_STATE, "orders");
     }
-    int firm = state.requests().firmSize() + state.requests().firmAmong(read.requests());
-    if (firm > state.requestCapacity()) {
+    int pinned =
+        state.outcomeCache().pinnedCount() + state.outcomeCache().countNewPinned(read.requests());
+    if (pinned > state.requestCapacity()) {
       return new Refused(Rejection.REQUEST_LOG_FULL, "");
     }
-    Refused refused = tokens(read);
-    return refused == null ? room(state, read.group()) : refused;
+    Refused refused = checkTokens(read);
+    return refused == null ? checkGroupLimit(state, read.group()) : refused;
   }
 
-  private boolean isOfAnother(int event, String group) {
-    String movedWith = state.groups().movedWith(event);
+  private boolean movedWithOtherGroup(int event, String group) {
+    String movedWith = state.groups().groupOfMovedEvent(event);
     return movedWith != null && !movedWith.equals(group);
   }
 
-  private @Nullable Refused tokens(PlacementGroupContent read) {
+  private @Nullable Refused checkTokens(PlacementGroupContent read) {
     TokenTable tokens = state.tokens();
     int unknown = 0;
     List<ParkedToken> all = new ArrayList<>(read.parked());

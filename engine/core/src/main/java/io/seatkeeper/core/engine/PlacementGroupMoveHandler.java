@@ -48,27 +48,27 @@ final class PlacementGroupMoveHandler implements Handler<GroupCommand> {
 
   @Override
   public @Nullable Outcome check(GroupCommand command) {
-    Refused refused = PlacementGroupNameCheck.group(command.group());
+    Refused refused = PlacementGroupNameCheck.checkGroup(command.group());
     if (refused == null && command.epoch() < FIRST_MOVE) {
       refused = new Refused(Rejection.MALFORMED_COMMAND, "epoch");
     }
     if (refused == null) {
-      refused = SelectionCheck.behaviour(state, VersionedFeature.MOVING);
+      refused = SelectionCheck.checkFeature(state, VersionedFeature.MOVING);
     }
     if (refused != null) {
       return refused;
     }
     PlacementGroupMoveRecord group = state.groups().group(command.group());
     return switch (command) {
-      case FreezeGroup freeze -> freeze(freeze, group);
-      case UnfreezeGroup unfreeze -> unfreeze(unfreeze, group);
-      case ForgetGroup forget -> forget(forget, group);
+      case FreezeGroup freeze -> checkFreeze(freeze, group);
+      case UnfreezeGroup unfreeze -> checkUnfreeze(unfreeze, group);
+      case ForgetGroup forget -> checkRemove(forget, group);
       case ActivateGroupChunk chunk -> activation.check(chunk, group);
     };
   }
 
   @Override
-  public Outcome carryOut(GroupCommand command) {
+  public Outcome apply(GroupCommand command) {
     return switch (command) {
       case FreezeGroup freeze -> {
         moves.freeze(freeze.group(), freeze.epoch(), freeze.toShard());
@@ -78,23 +78,23 @@ final class PlacementGroupMoveHandler implements Handler<GroupCommand> {
         if (state.groups().group(unfreeze.group()).state() == GroupState.FROZEN) {
           endedTokens.release(moves.unfreeze(unfreeze.group(), unfreeze.epoch()));
         } else {
-          moves.refuseMovesUntil(unfreeze.group(), unfreeze.epoch());
+          moves.rejectMovesUntil(unfreeze.group(), unfreeze.epoch());
         }
         yield new GroupUnfrozen(unfreeze.group(), unfreeze.epoch());
       }
       case ForgetGroup forget -> {
         moves
             .events(forget.group())
-            .forEach(event -> changes.event(event, EventFact.MOVED_AWAY, event.key()));
-        moves.forget(forget.group());
+            .forEach(event -> changes.addEventChange(event, EventFact.MOVED_AWAY, event.key()));
+        moves.removeGroup(forget.group());
         yield new GroupForgotten(forget.group(), forget.epoch());
       }
-      case ActivateGroupChunk chunk -> activation.carryOut(chunk);
+      case ActivateGroupChunk chunk -> activation.apply(chunk);
     };
   }
 
-  private @Nullable Outcome freeze(FreezeGroup command, PlacementGroupMoveRecord group) {
-    Refused refused = PlacementGroupNameCheck.shard(command.toShard());
+  private @Nullable Outcome checkFreeze(FreezeGroup command, PlacementGroupMoveRecord group) {
+    Refused refused = PlacementGroupNameCheck.checkShard(command.toShard());
     if (refused != null) {
       return refused;
     }
@@ -102,10 +102,10 @@ final class PlacementGroupMoveHandler implements Handler<GroupCommand> {
     boolean again = command.epoch() == latest;
     return switch (group.state()) {
       case ACTIVE -> {
-        Refused archived = ArchiveHandler.refusalFor(state.archives().group(command.group()));
+        Refused archived = ArchiveHandler.rejectionFor(state.archives().group(command.group()));
         yield command.epoch() <= latest
-            ? stale(command)
-            : archived == null ? room(command) : archived;
+            ? rejectStaleEpoch(command)
+            : archived == null ? checkGroupLimit(command) : archived;
       }
       case FROZEN -> {
         if (again && command.toShard().equals(group.toShard())) {
@@ -113,33 +113,33 @@ final class PlacementGroupMoveHandler implements Handler<GroupCommand> {
         }
         yield again
             ? new Refused(Rejection.MOVE_UNDER_WAY, command.group())
-            : command.epoch() < latest ? stale(command) : null;
+            : command.epoch() < latest ? rejectStaleEpoch(command) : null;
       }
       case MOVED ->
           command.epoch() < latest
-              ? stale(command)
+              ? rejectStaleEpoch(command)
               : new Refused(Rejection.GROUP_MOVED, command.group());
     };
   }
 
-  private @Nullable Outcome unfreeze(UnfreezeGroup command, PlacementGroupMoveRecord group) {
+  private @Nullable Outcome checkUnfreeze(UnfreezeGroup command, PlacementGroupMoveRecord group) {
     long latest = group.moveEpoch();
     if (command.epoch() < latest) {
-      return stale(command);
+      return rejectStaleEpoch(command);
     }
     return switch (group.state()) {
       case ACTIVE -> {
         if (command.epoch() > latest) {
-          yield room(command);
+          yield checkGroupLimit(command);
         }
         yield latest > group.epoch()
             ? new GroupUnfrozen(command.group(), command.epoch())
-            : stale(command);
+            : rejectStaleEpoch(command);
       }
       // Frozen for an earlier move, this may be a stale copy of a group that sells elsewhere.
       case FROZEN ->
           command.epoch() > latest
-                  && VersionedFeature.UNFREEZE_FENCING.isIn(state.behaviourVersion())
+                  && VersionedFeature.UNFREEZE_FENCING.isEnabledAt(state.behaviourVersion())
               ? new Refused(Rejection.MOVE_UNDER_WAY, command.group())
               : null;
       case MOVED ->
@@ -147,7 +147,8 @@ final class PlacementGroupMoveHandler implements Handler<GroupCommand> {
     };
   }
 
-  private static @Nullable Outcome forget(ForgetGroup command, PlacementGroupMoveRecord group) {
+  private static @Nullable Outcome checkRemove(
+      ForgetGroup command, PlacementGroupMoveRecord group) {
     long latest = group.moveEpoch();
     boolean latestMove = command.epoch() == latest;
     if (latestMove && group.state() == GroupState.MOVED) {
@@ -157,15 +158,15 @@ final class PlacementGroupMoveHandler implements Handler<GroupCommand> {
       return null;
     }
     return command.epoch() <= latest
-        ? stale(command)
+        ? rejectStaleEpoch(command)
         : new Refused(Rejection.GROUP_NOT_FROZEN, command.group());
   }
 
-  private @Nullable Refused room(GroupCommand command) {
-    return PlacementGroupActivationHandler.room(state, command.group());
+  private @Nullable Refused checkGroupLimit(GroupCommand command) {
+    return PlacementGroupActivationHandler.checkGroupLimit(state, command.group());
   }
 
-  private static Refused stale(GroupCommand command) {
+  private static Refused rejectStaleEpoch(GroupCommand command) {
     return new Refused(Rejection.EPOCH_STALE, command.group());
   }
 }

@@ -18,14 +18,14 @@ final class PriceCheck {
   private PriceCheck() {}
 
   /** Describes the first error in the prices; null if they are valid. */
-  static @Nullable String fault(Prices prices, Venue venue) {
+  static @Nullable String findError(Prices prices, Venue venue) {
     if (prices.equals(Prices.FREE)) {
       return null;
     }
     if (!CURRENCY.matcher(prices.currency()).matches()) {
       return "a currency that is not three capital letters";
     }
-    if (!isPossible(prices.feePerTicket()) || !isPossible(prices.feePerOrder())) {
+    if (!isValid(prices.feePerTicket()) || !isValid(prices.feePerOrder())) {
       return "a fee below 0 or above " + Limits.AMOUNT;
     }
     if (prices.ticketTypes().isEmpty() || prices.ticketTypes().size() > Limits.TICKET_TYPES) {
@@ -38,21 +38,21 @@ final class PriceCheck {
           || types.contains(type.key())) {
         return "the ticket type " + type.key();
       }
-      if (!isPossible(type.tier(), types)) {
+      if (!isValid(type.tier(), types)) {
         return "the tier of " + type.key();
       }
       types.add(type.key());
     }
-    return amounts(prices, types, venue);
+    return findAmountError(prices, types, venue);
   }
 
-  private static @Nullable String amounts(Prices prices, List<String> types, Venue venue) {
+  private static @Nullable String findAmountError(Prices prices, List<String> types, Venue venue) {
     if (prices.prices().size() > Limits.PRICES) {
       return "more than " + Limits.PRICES + " prices";
     }
     for (Price price : prices.prices()) {
       boolean first = price.equals(prices.price(price.category(), price.ticketType()));
-      if (!isPossible(price.amount())
+      if (!isValid(price.amount())
           || !types.contains(price.ticketType())
           || venue.categoryIndexOf(price.category()) < 0
           || !first) {
@@ -65,14 +65,14 @@ final class PriceCheck {
   }
 
   /** A tier follows only an earlier type, so tiers cannot form a cycle. */
-  private static boolean isPossible(Tier tier, List<String> earlier) {
+  private static boolean isValid(Tier tier, List<String> earlier) {
     return tier.quantity() >= 0
         && tier.fromWallMillis() >= 0
         && (tier.untilWallMillis() == 0 || tier.untilWallMillis() > tier.fromWallMillis())
         && (tier.after().isEmpty() || earlier.contains(tier.after()));
   }
 
-  private static boolean isPossible(long amount) {
+  private static boolean isValid(long amount) {
     return amount >= 0 && amount <= Limits.AMOUNT;
   }
 }

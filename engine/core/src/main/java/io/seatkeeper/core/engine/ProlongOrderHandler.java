@@ -17,12 +17,13 @@ import org.jspecify.annotations.Nullable;
 final class ProlongOrderHandler {
   private final ShardState state;
   private final SelectionCheck selectionCheck;
-  private final OrderTransitions transfers;
+  private final OrderTransitions transitions;
 
-  ProlongOrderHandler(ShardState state, SelectionCheck selectionCheck, OrderTransitions transfers) {
+  ProlongOrderHandler(
+      ShardState state, SelectionCheck selectionCheck, OrderTransitions transitions) {
     this.state = state;
     this.selectionCheck = selectionCheck;
-    this.transfers = transfers;
+    this.transitions = transitions;
   }
 
   @Nullable Outcome check(ProlongOrder command, OrderView order) {
@@ -31,16 +32,16 @@ final class ProlongOrderHandler {
           order.state().isBooked() ? Rejection.ORDER_STEP_NOT_POSSIBLE : Rejection.ORDER_ENDED;
       return new Refused(why, order.state().name());
     }
-    if (order.marks().prolonged()) {
+    if (order.annotations().prolonged()) {
       return command.payByLogMillis() == order.payByLogMillis()
-          ? OpenOrderHandler.opened(order)
+          ? OpenOrderHandler.openedOutcome(order)
           : new Refused(Rejection.ORDER_PROLONGED, order.reference());
     }
     if (command.payByLogMillis() <= order.payByLogMillis()) {
       return new Refused(Rejection.MALFORMED_COMMAND, "payByLogMillis");
     }
     for (int number : order.events()) {
-      EventState event = selectionCheck.event(number);
+      EventState event = selectionCheck.checkedEvent(number);
       if (event.isFenced()) {
         return new Refused(Rejection.EVENT_FENCED, event.key());
       }
@@ -51,21 +52,22 @@ final class ProlongOrderHandler {
     return null;
   }
 
-  Outcome carryOut(ProlongOrder command, OrderView order) {
+  Outcome apply(ProlongOrder command, OrderView order) {
     TokenTable tokens = state.tokens();
     int slot = tokens.slotOf(order.token());
     long deadline = command.payByLogMillis() + Limits.AFTER_ORDER_MILLIS;
-    tokens.prolong(slot, Math.max(tokens.deadline(slot), deadline), tokens.use(slot));
-    OrderView prolonged = order.prolonged(command.payByLogMillis());
-    transfers.put(prolonged);
-    return OpenOrderHandler.opened(prolonged);
+    tokens.prolong(slot, Math.max(tokens.deadline(slot), deadline), tokens.lifecycle(slot));
+    OrderView prolonged = order.prolongedUntil(command.payByLogMillis());
+    transitions.storeAndPublish(prolonged);
+    return OpenOrderHandler.openedOutcome(prolonged);
   }
 
   @Nullable Outcome check(ExtendReservation command, OrderView order) {
     if (!order.awaitsPayment()) {
       return new Refused(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name());
     }
-    long deadline = Math.max(command.originalWallMillis(), order.marks().extendedUntilWallMillis());
+    long deadline =
+        Math.max(command.originalWallMillis(), order.annotations().extendedUntilWallMillis());
     if (command.untilWallMillis() == deadline) {
       return new OrderConfirmed(order.reference(), 0);
     }
@@ -77,8 +79,8 @@ final class ProlongOrderHandler {
         : new Refused(Rejection.ORDER_ENDED, OrderState.EXPIRED.name());
   }
 
-  Outcome carryOut(ExtendReservation command, OrderView order) {
-    transfers.put(order.extended(command.untilWallMillis(), state.wallMillis()));
+  Outcome apply(ExtendReservation command, OrderView order) {
+    transitions.storeAndPublish(order.reservedUntil(command.untilWallMillis(), state.wallMillis()));
     return new OrderConfirmed(order.reference(), 0);
   }
 }

@@ -28,7 +28,7 @@ record PurchaseScope(boolean general, boolean everyChannel, List<String> channel
         : new PurchaseScope(access.includesGeneral(), false, access.channels());
   }
 
-  boolean admits(EventState event, int object) {
+  boolean includes(EventState event, int object) {
     int channel = event.objects().channel(object);
     return channel == 0
         ? general
@@ -40,8 +40,8 @@ record PurchaseScope(boolean general, boolean everyChannel, List<String> channel
    * caller's channels, then the general one if allowed. With access to every channel, the general
    * one comes first, then the others in their own order.
    */
-  int[] places(EventState event, AreaState area) {
-    int[] places = new int[area.places()];
+  int[] allotmentsInOrder(EventState event, AreaState area) {
+    int[] places = new int[area.allotmentCount()];
     int count = 0;
     if (everyChannel) {
       while (count < places.length) {
@@ -51,7 +51,7 @@ record PurchaseScope(boolean general, boolean everyChannel, List<String> channel
     }
     for (String channel : channels) {
       int number = event.channels().numberOf(channel);
-      int place = number < 0 ? -1 : area.placeOf(number);
+      int place = number < 0 ? -1 : area.allotmentOf(number);
       if (place > GENERAL_PLACE && !contains(places, count, place)) {
         places[count++] = place;
       }
@@ -62,22 +62,22 @@ record PurchaseScope(boolean general, boolean everyChannel, List<String> channel
     return Arrays.copyOf(places, count);
   }
 
-  int room(EventState event, AreaState area) {
+  int freeCapacity(EventState event, AreaState area) {
     int room = 0;
-    for (int place : places(event, area)) {
-      room += area.room(place);
+    for (int place : allotmentsInOrder(event, area)) {
+      room += area.freeCapacity(place);
     }
     return room;
   }
 
   /** The part of a quantity that would come from the general allotment. */
-  int ofGeneral(EventState event, AreaState area, int quantity) {
+  int generalQuantity(EventState event, AreaState area, int quantity) {
     int left = quantity;
-    for (int place : places(event, area)) {
+    for (int place : allotmentsInOrder(event, area)) {
       if (place == GENERAL_PLACE) {
-        return Math.clamp(left, 0, area.room(place));
+        return Math.clamp(left, 0, area.freeCapacity(place));
       }
-      left -= area.room(place);
+      left -= area.freeCapacity(place);
     }
     return 0;
   }

@@ -26,25 +26,25 @@ final class ReleaseHandler implements Handler<ReleaseObjects> {
 
   @Override
   public @Nullable Outcome check(ReleaseObjects command) {
-    Refused refused = selectionCheck.shape(command.selections());
+    Refused refused = selectionCheck.checkShape(command.selections());
     if (refused == null && command.token() != 0 && !command.order().isEmpty()) {
       refused = new Refused(Rejection.MALFORMED_COMMAND, "token and order");
     }
     if (refused == null) {
-      refused = selectionCheck.events(command.selections(), null);
+      refused = selectionCheck.checkEvents(command.selections(), null);
     }
     for (int at = 0; refused == null && at < command.selections().size(); at++) {
       Selection selection = command.selections().get(at);
-      EventState event = selectionCheck.event(selection);
+      EventState event = selectionCheck.checkedEvent(selection);
       for (int position = 0; refused == null && position < selection.size(); position++) {
         int object = selection.object(position);
         int quantity = selection.quantity(position);
-        refused = selectionCheck.object(event, object, quantity);
+        refused = selectionCheck.checkObject(event, object, quantity);
         if (refused == null) {
-          refused = owner(event, object, quantity, command);
+          refused = checkOwner(event, object, quantity, command);
         }
         if (refused == null) {
-          refused = inNoOrder(event, object, quantity, command);
+          refused = checkNotInOrder(event, object, quantity, command);
         }
       }
     }
@@ -52,10 +52,10 @@ final class ReleaseHandler implements Handler<ReleaseObjects> {
   }
 
   @Override
-  public Outcome carryOut(ReleaseObjects command) {
+  public Outcome apply(ReleaseObjects command) {
     for (int at = 0; at < command.selections().size(); at++) {
       Selection selection = command.selections().get(at);
-      EventState event = selectionCheck.event(selection);
+      EventState event = selectionCheck.checkedEvent(selection);
       for (int position = 0; position < selection.size(); position++) {
         int object = selection.object(position);
         int quantity = selection.quantity(position);
@@ -65,27 +65,27 @@ final class ReleaseHandler implements Handler<ReleaseObjects> {
         } else if (!command.order().isEmpty()) {
           transfers.releaseBooked(event, object, quantity, command.order());
         } else {
-          transfers.takeAway(event, object, EventView.FREE, Reason.RELEASED);
+          transfers.forceStatus(event, object, EventView.FREE, Reason.RELEASED);
         }
       }
     }
-    return new ObjectsReleased(SelectionCheck.objects(command.selections()));
+    return new ObjectsReleased(SelectionCheck.countObjects(command.selections()));
   }
 
-  private @Nullable Refused inNoOrder(
+  private @Nullable Refused checkNotInOrder(
       EventState event, int object, int quantity, ReleaseObjects command) {
     if (command.token() != 0) {
-      return selectionCheck.notKept(event, object, quantity, command.token());
+      return selectionCheck.checkNotInOpenOrder(event, object, quantity, command.token());
     }
     if (command.order().isEmpty()) {
-      return selectionCheck.inNoOrder(event, object);
+      return selectionCheck.checkNotInOrder(event, object);
     }
-    return selectionCheck.isOfOrder(event, command.order())
+    return selectionCheck.isOrderReference(event, command.order())
         ? new Refused(Rejection.OBJECT_IN_ORDER, SelectionCheck.label(event, object))
         : null;
   }
 
-  private static @Nullable Refused owner(
+  private static @Nullable Refused checkOwner(
       EventState event, int object, int quantity, ReleaseObjects command) {
     boolean area = event.objects().isArea(object);
     Rejection rejection = null;

@@ -49,8 +49,8 @@ final class ResaleFollowUp {
   private final WaitingListAllocator allocator;
   private final CorrectionHandler corrections;
   private final OrderTransitions orders;
-  private final TreeMap<Integer, Touched> touched = new TreeMap<>();
-  private final List<Change> made = new ArrayList<>();
+  private final TreeMap<Integer, PendingChanges> touched = new TreeMap<>();
+  private final List<Change> followUps = new ArrayList<>();
   private int read;
 
   ResaleFollowUp(
@@ -69,7 +69,7 @@ final class ResaleFollowUp {
   }
 
   /** The unread changes of one event. */
-  private static final class Touched {
+  private static final class PendingChanges {
     final List<ObjectChanged> changes = new ArrayList<>();
     final TreeSet<Integer> objects = new TreeSet<>();
     final TreeSet<Integer> returned = new TreeSet<>();
@@ -80,40 +80,41 @@ final class ResaleFollowUp {
   void run() {
     List<Change> pending = changes.pending();
     for (; read < pending.size(); read++) {
-      note(pending.get(read));
+      trackChange(pending.get(read));
     }
     if (touched.isEmpty()) {
       return;
     }
     touched.forEach(this::followUp);
     touched.clear();
-    made.addAll(pending.subList(read, pending.size()));
+    followUps.addAll(pending.subList(read, pending.size()));
     read = pending.size();
   }
 
   /** The follow-ups of the request, which is complete now. */
-  List<Change> take() {
+  List<Change> drainChanges() {
     read = 0;
-    if (made.isEmpty()) {
+    if (followUps.isEmpty()) {
       return List.of();
     }
-    List<Change> taken = List.copyOf(made);
-    made.clear();
+    List<Change> taken = List.copyOf(followUps);
+    followUps.clear();
     return taken;
   }
 
-  private void note(Change change) {
+  private void trackChange(Change change) {
     EventState event = state.event(change.event());
     if (event == null) {
       return;
     }
     if (change instanceof OrderChanged changed) {
-      notePayment(event, changed);
+      trackPayment(event, changed);
       if (event.waitingList().size() > 0 && mayFreeTickets(event, changed)) {
-        touched.computeIfAbsent(event.number(), _ -> new Touched()).reallocate = true;
+        touched.computeIfAbsent(event.number(), _ -> new PendingChanges()).reallocate = true;
       }
-    } else if (event.waitingList().size() > 0 || state.orders().returns().has(event.number())) {
-      Touched its = touched.computeIfAbsent(event.number(), _ -> new Touched());
+    } else if (event.waitingList().size() > 0
+        || state.orders().returns().hasOffers(event.number())) {
+      PendingChanges its = touched.computeIfAbsent(event.number(), _ -> new PendingChanges());
       if (change instanceof ObjectChanged object) {
         its.changes.add(object);
         its.objects.add(object.object());
@@ -123,7 +124,8 @@ final class ResaleFollowUp {
         }
       } else if (change instanceof EventChanged fact) {
         its.reallocate |=
-            REALLOCATING.contains(fact.fact()) || (fact.fact() == EventFact.PRICED && hasClaims());
+            REALLOCATING.contains(fact.fact())
+                || (fact.fact() == EventFact.PRICED && supportsClaims());
         for (int object = 0;
             fact.fact() == EventFact.CHART_CHANGED && object < event.objects().size();
             object++) {
@@ -134,36 +136,36 @@ final class ResaleFollowUp {
     }
   }
 
-  private boolean hasClaims() {
-    return VersionedFeature.RETURN_CLAIMS.isIn(state.behaviourVersion());
+  private boolean supportsClaims() {
+    return VersionedFeature.RETURN_CLAIMS.isEnabledAt(state.behaviourVersion());
   }
 
   /** An ended order frees its offer and its tiers; a payment frees the tier of a seller. */
   private boolean mayFreeTickets(EventState event, OrderChanged change) {
-    return hasClaims()
+    return supportsClaims()
         && change.state() != OrderState.OPEN
         && (!change.state().isBooked() || event.prices().hasTiers());
   }
 
   /** A payment changes no object, and is published in only one of the order's events. */
-  private void notePayment(EventState event, OrderChanged change) {
+  private void trackPayment(EventState event, OrderChanged change) {
     ReturnIndex returns = state.orders().returns();
     OrderView order = returns.isEmpty() ? null : state.orders().find(event.group(), change.order());
     for (OrderLine line : order == null ? List.<OrderLine>of() : order.lines()) {
-      if (returns.has(line.event())) {
-        touched.computeIfAbsent(line.event(), _ -> new Touched()).objects.add(line.object());
+      if (returns.hasOffers(line.event())) {
+        touched.computeIfAbsent(line.event(), _ -> new PendingChanges()).objects.add(line.object());
       }
     }
   }
 
-  private void followUp(int number, Touched its) {
+  private void followUp(int number, PendingChanges its) {
     EventState event = state.event(number);
     if (event == null || event.isFenced() || event.isFrozen()) {
       return;
     }
     try {
       for (int object : its.objects) {
-        if (state.orders().returns().of(number, object) != null) {
+        if (state.orders().returns().offersOf(number, object) != null) {
           settleReturns(event, object, its.changes);
         }
       }
@@ -182,14 +184,14 @@ final class ResaleFollowUp {
       return;
     }
     if (change.reason() == Reason.BOOKED) {
-      allocator.announce(event, entry.in(Status.PURCHASED));
+      allocator.storeAndPublish(event, entry.withStatus(Status.PURCHASED));
     } else if (!allocator.holdsAny(event, entry.token())) {
       // Nobody loses their turn to an offer that they were not told of, or that staff took away.
       boolean waits =
           entry.status() == Status.ALLOCATED || change.reason() == Reason.STATUS_CHANGED;
-      allocator.announce(
+      allocator.storeAndPublish(
           event,
-          entry.in(
+          entry.withStatus(
               waits
                   ? Status.WAITING
                   : change.reason() == Reason.EXPIRED ? Status.EXPIRED : Status.DECLINED));
@@ -202,62 +204,64 @@ final class ResaleFollowUp {
    */
   private void settleReturns(EventState event, int object, List<ObjectChanged> objectChanges) {
     Map<String, Integer> claimed = new TreeMap<>();
-    for (Offer offer : booked(event, object)) {
+    for (Offer offer : claimedOffers(event, object)) {
       String buyer = offer.ticket().buyerOrder();
-      OrderView open = openBuyer(event, offer);
+      OrderView open = openClaimingOrder(event, offer);
       if (claimed.merge(buyer, 1, Integer::sum)
           > (open == null
               ? event.bookedBy(object, buyer)
               : open.quantityOf(event.number(), object))) {
         claimed.merge(buyer, -1, Integer::sum);
-        assign(event, offer, "");
+        assignClaim(event, offer, "");
       }
     }
     for (ObjectChanged change : objectChanges) {
       if (change.object() == object && change.reason() == Reason.BOOKED) {
-        int most =
+        int max =
             Math.min(
                 change.quantity(),
                 event.bookedBy(object, change.order()) - claimed.getOrDefault(change.order(), 0));
-        for (Offer offer : withoutPlace(event, object).stream().limit(most).toList()) {
+        for (Offer offer : offersWithoutPlace(event, object).stream().limit(max).toList()) {
           claimed.merge(change.order(), 1, Integer::sum);
-          assign(event, offer, change.order());
+          assignClaim(event, offer, change.order());
         }
       }
     }
-    withoutPlace(event, object).forEach(offer -> resell(event, offer));
-    for (Offer offer : booked(event, object)) {
+    offersWithoutPlace(event, object).forEach(offer -> resell(event, offer));
+    for (Offer offer : claimedOffers(event, object)) {
       OrderView buyer = state.orders().find(event.group(), offer.ticket().buyerOrder());
-      if (buyer == null || (openBuyer(event, offer) == null && !buyer.awaitsPayment())) {
+      if (buyer == null || (openClaimingOrder(event, offer) == null && !buyer.awaitsPayment())) {
         resell(event, offer);
       }
     }
   }
 
-  private @Nullable OrderView openBuyer(EventState event, Offer offer) {
+  private @Nullable OrderView openClaimingOrder(EventState event, Offer offer) {
     OrderView buyer =
-        hasClaims() ? state.orders().find(event.group(), offer.ticket().buyerOrder()) : null;
+        supportsClaims() ? state.orders().find(event.group(), offer.ticket().buyerOrder()) : null;
     return buyer != null && buyer.state() == OrderState.OPEN ? buyer : null;
   }
 
-  private List<Offer> booked(EventState event, int object) {
-    ReturnIndex.Offers offers = state.orders().returns().of(event.number(), object);
+  private List<Offer> claimedOffers(EventState event, int object) {
+    ReturnIndex.Offers offers = state.orders().returns().offersOf(event.number(), object);
     return offers == null ? List.of() : List.copyOf(offers.booked());
   }
 
   /** The oldest offers, as many as there are more of them than unbooked places. */
-  private List<Offer> withoutPlace(EventState event, int object) {
-    ReturnIndex.Offers offers = state.orders().returns().of(event.number(), object);
+  private List<Offer> offersWithoutPlace(EventState event, int object) {
+    ReturnIndex.Offers offers = state.orders().returns().offersOf(event.number(), object);
     int status = event.objects().status(object);
     int places =
         event.objects().isArea(object)
             ? event.area(object).generalUnbooked()
-            : !event.objects().isGone(object)
+            : !event.objects().isRemoved(object)
                     && (status == EventView.FREE || status == EventView.HELD)
                 ? 1
                 : 0;
     long claimed =
-        booked(event, object).stream().filter(offer -> openBuyer(event, offer) != null).count();
+        claimedOffers(event, object).stream()
+            .filter(offer -> openClaimingOrder(event, offer) != null)
+            .count();
     return offers == null
         ? List.of()
         : offers.unbooked().stream()
@@ -265,39 +269,44 @@ final class ResaleFollowUp {
             .toList();
   }
 
-  private void assign(EventState event, Offer offer, String buyerOrder) {
-    assign(state.orders(), event.group(), offer, buyerOrder);
+  private void assignClaim(EventState event, Offer offer, String buyerOrder) {
+    assignClaim(state.orders(), event.group(), offer, buyerOrder);
   }
 
   /** Notes which order claims an offered ticket; none if the reference is empty. */
-  static void assign(OrderTable orders, String group, Offer offer, String buyerOrder) {
+  static void assignClaim(OrderTable orders, String group, Offer offer, String buyerOrder) {
     orders.put(
-        replace(
+        replaceTicketChange(
             Objects.requireNonNull(orders.find(group, offer.order())),
             offer,
-            offer.ticket().bookedBy(buyerOrder)));
+            offer.ticket().withBuyerOrder(buyerOrder)));
   }
 
   private void resell(EventState event, Offer offer) {
-    OrderView seller = seller(event, offer);
-    TicketChange resold = offer.ticket().resold(seller.corrections().count(), state.wallMillis());
-    OrderView after = replace(corrections.without(resold, seller), offer, resold);
-    if (hasClaims() && !after.state().isBooked()) {
+    OrderView seller = sellerOrder(event, offer);
+    TicketChange resold = offer.ticket().asResold(seller.corrections().count(), state.wallMillis());
+    OrderView after =
+        replaceTicketChange(corrections.withoutResoldTicket(resold, seller), offer, resold);
+    if (supportsClaims() && !after.state().isBooked()) {
       after =
-          replace(
+          replaceTicketChange(
               after,
               offer,
-              resold.then(TicketAction.END_BY_RESALE, resold.corrections(), resold.wallMillis()));
+              resold.followedBy(
+                  TicketAction.END_BY_RESALE, resold.corrections(), resold.wallMillis()));
     }
-    orders.put(after, TicketAction.RESELL);
+    orders.storeAndPublish(after, TicketAction.RESELL);
   }
 
-  private OrderView seller(EventState event, Offer offer) {
+  private OrderView sellerOrder(EventState event, Offer offer) {
     return Objects.requireNonNull(state.orders().find(event.group(), offer.order()));
   }
 
-  private static OrderView replace(OrderView order, Offer offer, TicketChange next) {
-    return order.with(
-        order.marks().with(order.marks().tickets().without(offer.ticket()).with(next)));
+  private static OrderView replaceTicketChange(OrderView order, Offer offer, TicketChange next) {
+    return order.withAnnotations(
+        order
+            .annotations()
+            .withTickets(
+                order.annotations().tickets().withoutChange(offer.ticket()).withChange(next)));
   }
 }

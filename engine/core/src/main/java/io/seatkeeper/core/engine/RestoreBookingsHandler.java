@@ -68,7 +68,7 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
 
   @Override
   public @Nullable Outcome check(RestoreBookings command) {
-    Refused refused = selectionCheck.behaviour(VersionedFeature.RESTORING);
+    Refused refused = selectionCheck.checkFeature(VersionedFeature.RESTORING);
     if (refused != null) {
       return refused;
     }
@@ -76,37 +76,39 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
       return new Refused(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.RESTORED_PER_COMMAND));
     }
     Plan plan = new Plan();
-    refused = selectionCheck.isThere(command.event());
-    refused = refused == null ? fill(plan, command) : refused;
-    refused = refused == null ? places(plan, selectionCheck.event(command.event())) : refused;
-    refused = refused == null ? room(plan) : refused;
+    refused = selectionCheck.checkPresent(command.event());
+    refused = refused == null ? buildPlan(plan, command) : refused;
+    refused =
+        refused == null ? checkPlaces(plan, selectionCheck.checkedEvent(command.event())) : refused;
+    refused = refused == null ? checkCapacity(plan) : refused;
     if (refused != null) {
       return refused;
     }
-    boolean same = plan.quantities.keySet().stream().allMatch(claim -> delta(plan, claim) == 0);
+    boolean same =
+        plan.quantities.keySet().stream().allMatch(claim -> quantityDelta(plan, claim) == 0);
     return same && plan.orders.isEmpty() ? new StatusChanged(0) : null;
   }
 
-  private @Nullable Refused fill(Plan plan, RestoreBookings command) {
-    EventState home = selectionCheck.event(command.event());
+  private @Nullable Refused buildPlan(Plan plan, RestoreBookings command) {
+    EventState home = selectionCheck.checkedEvent(command.event());
     for (RestoredOrder restored : command.orders()) {
-      OrderView order = decode(restored);
+      OrderView order = decodeOrder(restored);
       if (order == null
-          || !isOf(home, order)
+          || !isRestorableIn(home, order)
           || plan.buyers.put(order.reference(), order.buyer()) != null) {
         return new Refused(Rejection.MALFORMED_COMMAND, "order");
       }
-      Refused refused = add(plan, order, restored.replacesWallMillis());
+      Refused refused = planOrder(plan, order, restored.replacesWallMillis());
       if (refused != null) {
         return refused;
       }
     }
     for (RestoredBooking booking : command.bookings()) {
       String reference = booking.reference();
-      if (!isReference(reference) || booking.quantity() < 0) {
+      if (!isValidReference(reference) || booking.quantity() < 0) {
         return new Refused(Rejection.MALFORMED_COMMAND, "booking");
       }
-      if (plan.buyers.containsKey(reference) || selectionCheck.isOfOrder(home, reference)) {
+      if (plan.buyers.containsKey(reference) || selectionCheck.isOrderReference(home, reference)) {
         return new Refused(Rejection.ORDER_EXISTS, reference);
       }
       plan.quantities.put(
@@ -116,30 +118,30 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
   }
 
   /** Null when it is not a valid order. Its deadline was in another log's time, and is over. */
-  private @Nullable OrderView decode(RestoredOrder restored) {
+  private @Nullable OrderView decodeOrder(RestoredOrder restored) {
     try {
       OrderView order = OrderCodec.decode(restored.order());
       OrderInvariants.checkAmounts(order);
-      return order.payableUntil(state.logMillis());
+      return order.withDeadline(state.logMillis());
     } catch (UnreadableException | InvariantBrokenException _) {
       return null;
     }
   }
 
-  private static boolean isOf(EventState home, OrderView order) {
+  private static boolean isRestorableIn(EventState home, OrderView order) {
     return order.state().isPastCheckout()
-        && isReference(order.reference())
+        && isValidReference(order.reference())
         && order.group().equals(home.group())
         && order.workspace().equals(home.origin().workspace());
   }
 
-  private static boolean isReference(String text) {
+  private static boolean isValidReference(String text) {
     return !text.isEmpty() && text.length() <= Limits.ORDER_CHARACTERS;
   }
 
-  private @Nullable Refused add(Plan plan, OrderView order, long replacesWallMillis) {
+  private @Nullable Refused planOrder(Plan plan, OrderView order, long replacesWallMillis) {
     OrderView before = state.orders().find(order.group(), order.reference());
-    if (before != null && before.payableUntil(order.payByLogMillis()).equals(order)) {
+    if (before != null && before.withDeadline(order.payByLogMillis()).equals(order)) {
       return null;
     }
     boolean expected =
@@ -149,7 +151,7 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
     if (!expected) {
       return new Refused(Rejection.ORDER_CORRECTED, order.reference());
     }
-    Refused refused = events(order);
+    Refused refused = checkEvents(order);
     if (refused != null) {
       return refused;
     }
@@ -161,20 +163,20 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
       return new Refused(Rejection.TOO_MUCH_STATE, "orders");
     }
     plan.orders.add(order);
-    for (Claim claim : before == null ? List.<Claim>of() : claims(before)) {
+    for (Claim claim : before == null ? List.<Claim>of() : claimsOf(before)) {
       plan.quantities.put(claim, 0);
     }
-    for (Claim claim : claims(order)) {
-      int offered = order.marks().tickets().offeredOf(claim.event, claim.object);
+    for (Claim claim : claimsOf(order)) {
+      int offered = order.annotations().tickets().offeredCount(claim.event, claim.object);
       plan.quantities.put(claim, order.quantityOf(claim.event, claim.object) - offered);
     }
     return null;
   }
 
   /** An order may outlive some of its events, but not all. */
-  private @Nullable Refused events(OrderView order) {
+  private @Nullable Refused checkEvents(OrderView order) {
     for (int event : order.events()) {
-      Refused archived = ArchiveHandler.refusalFor(state.archives().withEvent(event));
+      Refused archived = ArchiveHandler.rejectionFor(state.archives().findByEvent(event));
       if (archived != null) {
         return archived;
       }
@@ -192,19 +194,19 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
   /** No receipt is withdrawn, and none gets a number that is or will be another's. */
   private boolean keepsReceipts(Plan plan, @Nullable OrderView before, OrderView order) {
     if (before != null && before.receipt() > 0) {
-      return receipt(before).equals(receipt(order));
+      return receiptKey(before).equals(receiptKey(order));
     }
     return order.receipt() == 0
-        || (order.marks().receiptSeries() != state.receiptSeries()
+        || (order.annotations().receiptSeries() != state.receiptSeries()
             && (state.event(order.event()) == null || !state.orders().receipts().isUsed(order))
-            && plan.receipts.add(receipt(order)));
+            && plan.receipts.add(receiptKey(order)));
   }
 
-  private static String receipt(OrderView order) {
-    return order.event() + "/" + order.marks().receiptSeries() + "/" + order.receipt();
+  private static String receiptKey(OrderView order) {
+    return order.event() + "/" + order.annotations().receiptSeries() + "/" + order.receipt();
   }
 
-  private List<Claim> claims(OrderView order) {
+  private List<Claim> claimsOf(OrderView order) {
     List<Claim> claims = new ArrayList<>();
     for (OrderLine line : order.lines()) {
       if (order.state().isBooked() && state.event(line.event()) != null) {
@@ -214,13 +216,13 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
     return claims;
   }
 
-  private @Nullable Refused places(Plan plan, EventState home) {
+  private @Nullable Refused checkPlaces(Plan plan, EventState home) {
     for (Map.Entry<Claim, Integer> wanted : plan.quantities.entrySet()) {
       Claim claim = wanted.getKey();
       EventState event = state.event(claim.event);
       if (event == null) {
         return state.hasEvent(claim.event)
-            ? selectionCheck.isThere(claim.event)
+            ? selectionCheck.checkPresent(claim.event)
             : new Refused(Rejection.EVENT_UNKNOWN, Integer.toString(claim.event));
       }
       if (!event.group().equals(home.group())) {
@@ -229,7 +231,8 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
       if (event.isFenced()) {
         return new Refused(Rejection.EVENT_FENCED, event.key());
       }
-      Refused refused = selectionCheck.object(event, claim.object, Math.max(1, wanted.getValue()));
+      Refused refused =
+          selectionCheck.checkObject(event, claim.object, Math.max(1, wanted.getValue()));
       if (refused != null) {
         return refused;
       }
@@ -237,18 +240,19 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
     return null;
   }
 
-  private @Nullable Refused room(Plan plan) {
+  private @Nullable Refused checkCapacity(Plan plan) {
     Map<Claim, Long> needed = new TreeMap<>(Claim.byPlace());
     for (Claim claim : plan.quantities.keySet()) {
-      needed.merge(new Claim(claim.event, claim.object, ""), (long) delta(plan, claim), Long::sum);
+      needed.merge(
+          new Claim(claim.event, claim.object, ""), (long) quantityDelta(plan, claim), Long::sum);
     }
     for (Map.Entry<Claim, Long> place : needed.entrySet()) {
-      EventState event = selectionCheck.event(place.getKey().event);
+      EventState event = selectionCheck.checkedEvent(place.getKey().event);
       int object = place.getKey().object;
       boolean area = event.objects().isArea(object);
       int room =
           area
-              ? PurchaseScope.EVERY.room(event, event.area(object))
+              ? PurchaseScope.EVERY.freeCapacity(event, event.area(object))
               : event.objects().status(object) == EventView.FREE ? 1 : 0;
       if (place.getValue() > room) {
         return new Refused(
@@ -260,32 +264,32 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
   }
 
   /** The target quantity minus the booked quantity; negative for a release. */
-  private int delta(Plan plan, Claim claim) {
-    EventState event = selectionCheck.event(claim.event);
+  private int quantityDelta(Plan plan, Claim claim) {
+    EventState event = selectionCheck.checkedEvent(claim.event);
     int booked = event.bookedBy(claim.object, claim.reference);
     return plan.quantities.getOrDefault(claim, 0) - booked;
   }
 
   @Override
-  public Outcome carryOut(RestoreBookings command) {
+  public Outcome apply(RestoreBookings command) {
     Plan plan = new Plan();
-    if (fill(plan, command) != null) {
+    if (buildPlan(plan, command) != null) {
       throw new IllegalStateException("the command was not checked");
     }
     int changed = 0;
     for (Claim claim : plan.quantities.keySet()) {
-      int delta = delta(plan, claim);
+      int delta = quantityDelta(plan, claim);
       if (delta < 0) {
         transfers.releaseBooked(
-            selectionCheck.event(claim.event), claim.object, -delta, claim.reference);
+            selectionCheck.checkedEvent(claim.event), claim.object, -delta, claim.reference);
         changed++;
       }
     }
     for (Claim claim : plan.quantities.keySet()) {
-      int delta = delta(plan, claim);
+      int delta = quantityDelta(plan, claim);
       if (delta > 0) {
         transfers.bookFree(
-            selectionCheck.event(claim.event),
+            selectionCheck.checkedEvent(claim.event),
             claim.object,
             delta,
             PurchaseScope.EVERY,
@@ -294,7 +298,7 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
         changed++;
       }
     }
-    plan.orders.forEach(orders::put);
+    plan.orders.forEach(orders::storeAndPublish);
     return new StatusChanged(changed);
   }
 }

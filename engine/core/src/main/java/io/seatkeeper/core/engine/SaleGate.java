@@ -27,15 +27,15 @@ final class SaleGate {
     this.state = state;
   }
 
-  @Nullable Refused open(List<Selection> selections, SelectionCheck checked, Caller caller) {
+  @Nullable Refused checkOnSale(List<Selection> selections, SelectionCheck checked, Caller caller) {
     Refused refused = null;
     for (int at = 0; refused == null && at < selections.size(); at++) {
-      refused = open(checked.event(selections.get(at)), caller);
+      refused = checkOnSale(checked.checkedEvent(selections.get(at)), caller);
     }
     return refused;
   }
 
-  @Nullable Refused open(EventState event, Caller caller) {
+  @Nullable Refused checkOnSale(EventState event, Caller caller) {
     if (!(caller instanceof Caller.Buyer buyer)) {
       return event.sale().stopped() ? new Refused(Rejection.SALE_STOPPED, event.key()) : null;
     }
@@ -43,7 +43,7 @@ final class SaleGate {
         switch (event.sale().state()) {
           case ON_SALE -> null;
           case DRAFT -> Rejection.NOT_ON_SALE_YET;
-          case SCHEDULED -> presale(event, buyer);
+          case SCHEDULED -> checkPresale(event, buyer);
           case PAUSED -> Rejection.SALE_PAUSED;
           case CLOSED -> Rejection.SALE_CLOSED;
         };
@@ -56,21 +56,21 @@ final class SaleGate {
    *
    * @param token the hold token; 0 for none
    */
-  @Nullable Refused lets(EventState event, Caller caller, long token) {
+  @Nullable Refused checkAdmitted(EventState event, Caller caller, long token) {
     WaitingRoomState room = event.room();
     if (room == null
-        || !room.plan().on()
+        || !room.settings().on()
         || !(caller instanceof Caller.Buyer buyer)
-        || room.entryOf(token) != null
-        || hasCode(event, buyer)) {
+        || room.admissionOf(token) != null
+        || hasPresaleCode(event, buyer)) {
       return null;
     }
     return new Refused(Rejection.ROOM_FIRST, event.key());
   }
 
-  private boolean hasCode(EventState event, Caller.Buyer buyer) {
+  private boolean hasPresaleCode(EventState event, Caller.Buyer buyer) {
     for (PresaleWindow window : event.sale().schedule().presales()) {
-      if (isOpen(window) && window.codeHash().equals(buyer.codeHash())) {
+      if (isWindowOpen(window) && window.codeHash().equals(buyer.codeHash())) {
         return true;
       }
     }
@@ -78,7 +78,7 @@ final class SaleGate {
   }
 
   /** The objects that a caller may take, given that the event is on sale to that caller. */
-  PurchaseScope reach(EventState event, ChannelAccess access) {
+  PurchaseScope scope(EventState event, ChannelAccess access) {
     if (!(access.caller() instanceof Caller.Buyer buyer)) {
       return PurchaseScope.of(access);
     }
@@ -89,7 +89,7 @@ final class SaleGate {
     boolean general = onSale && access.includesGeneral();
     List<String> channels = onSale ? new ArrayList<>(access.channels()) : new ArrayList<>();
     for (PresaleWindow window : event.sale().schedule().presales()) {
-      if (isOpen(window) && window.codeHash().equals(buyer.codeHash())) {
+      if (isWindowOpen(window) && window.codeHash().equals(buyer.codeHash())) {
         general |= window.channel().isEmpty();
         channels.add(window.channel());
       }
@@ -97,10 +97,10 @@ final class SaleGate {
     return new PurchaseScope(general, onSale && access.everyChannel(), channels);
   }
 
-  private @Nullable Rejection presale(EventState event, Caller.Buyer buyer) {
+  private @Nullable Rejection checkPresale(EventState event, Caller.Buyer buyer) {
     boolean running = false;
     for (PresaleWindow window : event.sale().schedule().presales()) {
-      if (isOpen(window)) {
+      if (isWindowOpen(window)) {
         if (window.codeHash().equals(buyer.codeHash())) {
           return null;
         }
@@ -110,7 +110,7 @@ final class SaleGate {
     return running ? Rejection.PRESALE_CODE_NEEDED : Rejection.NOT_ON_SALE_YET;
   }
 
-  private boolean isOpen(PresaleWindow window) {
+  private boolean isWindowOpen(PresaleWindow window) {
     return window.fromWallMillis() <= state.wallMillis()
         && state.wallMillis() < window.untilWallMillis();
   }

@@ -40,14 +40,14 @@ final class SaleSettingsHandler {
     public @Nullable Outcome check(SetPrices command) {
       Refused refused =
           command.prices().hasTiers()
-              ? selectionCheck.behaviour(VersionedFeature.PRICE_TIERS)
+              ? selectionCheck.checkFeature(VersionedFeature.PRICE_TIERS)
               : null;
-      refused = refused == null ? event(command.event()) : refused;
+      refused = refused == null ? checkEvent(command.event()) : refused;
       if (refused != null) {
         return refused;
       }
-      EventState event = selectionCheck.event(command.event());
-      String fault = PriceCheck.fault(command.prices(), event.venue());
+      EventState event = selectionCheck.checkedEvent(command.event());
+      String fault = PriceCheck.findError(command.prices(), event.venue());
       if (fault != null) {
         return new Refused(Rejection.PRICES_NOT_POSSIBLE, fault);
       }
@@ -55,10 +55,10 @@ final class SaleSettingsHandler {
     }
 
     @Override
-    public Outcome carryOut(SetPrices command) {
-      EventState event = selectionCheck.event(command.event());
+    public Outcome apply(SetPrices command) {
+      EventState event = selectionCheck.checkedEvent(command.event());
       event.setPrices(command.prices());
-      changes.event(event, EventFact.PRICED, event.key());
+      changes.addEventChange(event, EventFact.PRICED, event.key());
       return new PricesSet(event.number());
     }
   }
@@ -67,57 +67,57 @@ final class SaleSettingsHandler {
   final class Schedule implements Handler<ScheduleSale> {
     @Override
     public @Nullable Outcome check(ScheduleSale command) {
-      Refused refused = event(command.event());
+      Refused refused = checkEvent(command.event());
       if (refused != null) {
         return refused;
       }
-      String fault = ScheduleCheck.fault(command.schedule());
+      String fault = ScheduleCheck.findError(command.schedule());
       if (fault != null) {
         return new Refused(Rejection.SCHEDULE_NOT_POSSIBLE, fault);
       }
-      EventSale sale = selectionCheck.event(command.event()).sale();
+      EventSale sale = selectionCheck.checkedEvent(command.event()).sale();
       boolean tooLate = sale.opened() && command.schedule().onSaleWallMillis() > state.wallMillis();
       if (sale.state() == SaleState.CLOSED || tooLate) {
         return new Refused(Rejection.SALE_STEP_NOT_POSSIBLE, sale.state().name());
       }
-      EventSale scheduled = sale.announced(command.schedule());
+      EventSale scheduled = sale.withSchedule(command.schedule());
       return scheduled.equals(sale) ? new SaleScheduled(command.event(), sale.state()) : null;
     }
 
     @Override
-    public Outcome carryOut(ScheduleSale command) {
-      EventState event = selectionCheck.event(command.event());
-      change(event, event.sale().announced(command.schedule()));
+    public Outcome apply(ScheduleSale command) {
+      EventState event = selectionCheck.checkedEvent(command.event());
+      updateSale(event, event.sale().withSchedule(command.schedule()));
       return new SaleScheduled(command.event(), event.sale().state());
     }
   }
 
   /** Takes an event's sale from one state to the next. */
-  final class Turn implements Handler<SetSaleState> {
+  final class Transition implements Handler<SetSaleState> {
     @Override
     public @Nullable Outcome check(SetSaleState command) {
-      Refused refused = event(command.event());
+      Refused refused = checkEvent(command.event());
       if (refused != null) {
         return refused;
       }
-      EventSale sale = selectionCheck.event(command.event()).sale();
+      EventSale sale = selectionCheck.checkedEvent(command.event()).sale();
       if (sale.state() == command.state()) {
         return sale.stopped() ? null : new SaleStateSet(command.event(), sale.state());
       }
-      return follows(sale, command.state())
+      return isAllowed(sale, command.state())
           ? null
           : new Refused(Rejection.SALE_STEP_NOT_POSSIBLE, sale.state().name());
     }
 
     @Override
-    public Outcome carryOut(SetSaleState command) {
-      EventState event = selectionCheck.event(command.event());
+    public Outcome apply(SetSaleState command) {
+      EventState event = selectionCheck.checkedEvent(command.event());
       boolean takenBack = command.state() == SaleState.DRAFT;
-      change(event, takenBack ? EventSale.DRAFT : event.sale().in(command.state()));
+      updateSale(event, takenBack ? EventSale.DRAFT : event.sale().withState(command.state()));
       return new SaleStateSet(command.event(), command.state());
     }
 
-    private static boolean follows(EventSale from, SaleState to) {
+    private static boolean isAllowed(EventSale from, SaleState to) {
       SaleState now = from.state();
       return switch (to) {
         case DRAFT -> now == SaleState.SCHEDULED;
@@ -133,27 +133,27 @@ final class SaleSettingsHandler {
   final class Stop implements Handler<StopSale> {
     @Override
     public @Nullable Outcome check(StopSale command) {
-      Refused refused = selectionCheck.behaviour(VersionedFeature.STOPPING);
+      Refused refused = selectionCheck.checkFeature(VersionedFeature.STOPPING);
       if (refused == null) {
-        refused = selectionCheck.event(command.event(), null);
+        refused = selectionCheck.checkEvent(command.event(), null);
       }
       if (refused != null) {
         return refused;
       }
-      EventSale sale = selectionCheck.event(command.event()).sale();
+      EventSale sale = selectionCheck.checkedEvent(command.event()).sale();
       return sale.stopped() ? new SaleStateSet(command.event(), sale.state()) : null;
     }
 
     @Override
-    public Outcome carryOut(StopSale command) {
-      EventState event = selectionCheck.event(command.event());
-      change(event, event.sale().stop());
+    public Outcome apply(StopSale command) {
+      EventState event = selectionCheck.checkedEvent(command.event());
+      updateSale(event, event.sale().stop());
       return new SaleStateSet(command.event(), event.sale().state());
     }
   }
 
   /** Opens the sales whose announced time has come, and closes draws that end before. */
-  void openWhatIsDue() {
+  void openDueSales() {
     while (state.events().hasOpenings()
         && state.events().nextOpeningWallMillis() <= state.wallMillis()) {
       EventState event = state.events().nextToOpen();
@@ -161,21 +161,21 @@ final class SaleSettingsHandler {
       if (room != null && event.drawClosesAtWallMillis() <= state.wallMillis()) {
         draws.close(event, room);
       } else {
-        state.events().setSale(event, event.sale().in(SaleState.ON_SALE));
-        changes.event(event, EventFact.SALE_OPENED, event.key());
+        state.events().setSale(event, event.sale().withState(SaleState.ON_SALE));
+        changes.addEventChange(event, EventFact.SALE_OPENED, event.key());
       }
     }
   }
 
-  private void change(EventState event, EventSale sale) {
+  private void updateSale(EventState event, EventSale sale) {
     state.events().setSale(event, sale);
     String detail = sale.stopped() ? "STOPPED" : sale.state().name();
-    changes.event(event, EventFact.SALE_CHANGED, detail);
-    draws.followSale(event);
+    changes.addEventChange(event, EventFact.SALE_CHANGED, detail);
+    draws.onSaleChanged(event);
   }
 
-  private @Nullable Refused event(int number) {
-    Refused refused = selectionCheck.behaviour(VersionedFeature.SELLING);
-    return refused == null ? selectionCheck.event(number, null) : refused;
+  private @Nullable Refused checkEvent(int number) {
+    Refused refused = selectionCheck.checkFeature(VersionedFeature.SELLING);
+    return refused == null ? selectionCheck.checkEvent(number, null) : refused;
   }
 }

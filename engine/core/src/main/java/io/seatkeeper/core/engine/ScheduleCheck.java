@@ -14,7 +14,7 @@ final class ScheduleCheck {
   private ScheduleCheck() {}
 
   /** Describes the first error in a schedule; null if it is valid. */
-  static @Nullable String fault(SaleSchedule schedule) {
+  static @Nullable String findError(SaleSchedule schedule) {
     if (schedule.onSaleWallMillis() < 0) {
       return "a time before 1970";
     }

@@ -68,7 +68,7 @@ public final class SeatEngine {
   public static final int OLDEST_BEHAVIOUR = 1;
 
   /** The newest behaviour version this build knows. */
-  public static final int NEWEST_BEHAVIOUR = VersionedFeature.newest();
+  public static final int NEWEST_BEHAVIOUR = VersionedFeature.newestVersion();
 
   private final ShardState state;
   private final ChangeLog changes = new ChangeLog();
@@ -77,7 +77,7 @@ public final class SeatEngine {
   private final DeadlineExpiry expiry;
   private final HoldHandler hold;
   private final BestAvailableHandler holdBestAvailable;
-  private final TakenSeatPrecheck taken;
+  private final TakenSeatPrecheck takenPrecheck;
   private final BookingHandler book;
   private final ReleaseHandler release;
   private final StatusHandler changeStatus;
@@ -91,13 +91,13 @@ public final class SeatEngine {
   private final EventCreationHandler.Update updateEvent;
   private final DeletionHandler deletions;
   private final DeletionHandler.Delete deleteEvent;
-  private final DeletionHandler.BringBack bringEventBack;
-  private final DeletionHandler.Forget forgetEvent;
+  private final DeletionHandler.Restore restoreEvent;
+  private final DeletionHandler.Purge purgeEvent;
   private final ChartChangeHandler changeChart;
   private final SaleSettingsHandler sales;
   private final SaleSettingsHandler.Price setPrices;
   private final SaleSettingsHandler.Schedule scheduleSale;
-  private final SaleSettingsHandler.Turn setSaleState;
+  private final SaleSettingsHandler.Transition setSaleState;
   private final SaleSettingsHandler.Stop stopSale;
   private final OrderHandler order;
   private final WaitingRoomHandler room;
@@ -105,7 +105,7 @@ public final class SeatEngine {
   private final ResaleFollowUp followUp;
   private final WorkspaceHandler createWorkspace;
   private final ApiKeyHandler keys;
-  private final DocumentHandler papers;
+  private final DocumentHandler documents;
   private final ChartHandler.Store storeChart;
   private final ChartHandler.Copy copyChart;
   private final ChartHandler.Remove removeChart;
@@ -136,7 +136,7 @@ public final class SeatEngine {
     expiry = new DeadlineExpiry(state, transfers, orderTransfers);
     hold = new HoldHandler(selectionCheck, leaseCheck, saleGate, transfers);
     holdBestAvailable = new BestAvailableHandler(selectionCheck, leaseCheck, saleGate, hold);
-    taken = new TakenSeatPrecheck(state, hold, holdBestAvailable);
+    takenPrecheck = new TakenSeatPrecheck(state, hold, holdBestAvailable);
     book = new BookingHandler(selectionCheck, leaseCheck, saleGate, state.tokens(), transfers);
     release = new ReleaseHandler(selectionCheck, state.tokens(), transfers);
     changeStatus = new StatusHandler(selectionCheck, transfers);
@@ -151,14 +151,14 @@ public final class SeatEngine {
     updateEvent = events.new Update();
     deletions = new DeletionHandler(state, changes, selectionCheck);
     deleteEvent = deletions.new Delete();
-    bringEventBack = deletions.new BringBack();
-    forgetEvent = deletions.new Forget();
+    restoreEvent = deletions.new Restore();
+    purgeEvent = deletions.new Purge();
     changeChart = new ChartChangeHandler(state, changes, selectionCheck);
     WaitingRoomDraws draws = new WaitingRoomDraws(state, changes);
     sales = new SaleSettingsHandler(state, changes, selectionCheck, draws);
     setPrices = sales.new Price();
     scheduleSale = sales.new Schedule();
-    setSaleState = sales.new Turn();
+    setSaleState = sales.new Transition();
     stopSale = sales.new Stop();
     CorrectionHandler corrections =
         new CorrectionHandler(state, selectionCheck, saleGate, orderTransfers);
@@ -178,7 +178,7 @@ public final class SeatEngine {
     room = new WaitingRoomHandler(state, changes, selectionCheck, draws, admissions);
     createWorkspace = new WorkspaceHandler(state.catalogue());
     keys = new ApiKeyHandler(state, selectionCheck);
-    papers = new DocumentHandler(state, selectionCheck);
+    documents = new DocumentHandler(state, selectionCheck);
     storeChart = charts.new Store();
     copyChart = charts.new Copy();
     removeChart = charts.new Remove();
@@ -195,7 +195,7 @@ public final class SeatEngine {
    * @throws StateDivergedException when the restored state has another hash than the copied one, or
    *     a behaviour version this build does not know
    */
-  public static SeatEngine fromImage(ShardStateSnapshot image) {
+  public static SeatEngine fromSnapshot(ShardStateSnapshot image) {
     if (image.behaviourVersion() < OLDEST_BEHAVIOUR
         || image.behaviourVersion() > NEWEST_BEHAVIOUR) {
       throw new UpgradeNeededException(
@@ -233,26 +233,26 @@ public final class SeatEngine {
   public ApplyResult apply(long index, long logMillis, long wallMillis, Request request) {
     state.advance(index, logMillis, wallMillis);
     expiry.run();
-    deletions.forgetWhatIsDue();
-    sales.openWhatIsDue();
+    deletions.purgeDueEvents();
+    sales.openDueSales();
     followUp.run();
-    changes.askedBy(request.by());
+    changes.setCaller(request.by());
     RequestKey key = request.key();
-    int known = key == null ? -1 : state.requests().find(key);
+    int known = key == null ? -1 : state.outcomeCache().find(key);
     Outcome outcome;
     boolean repeated = false;
     if (key == null || known < 0) {
       outcome = dispatch(request.command(), key);
-    } else if (state.requests().hasDigestOf(known, key)) {
-      outcome = state.requests().outcome(known);
+    } else if (state.outcomeCache().hasDigestOf(known, key)) {
+      outcome = state.outcomeCache().outcome(known);
       repeated = true;
     } else {
       outcome = new Refused(Rejection.REQUEST_KEY_REUSED, "");
     }
-    changes.askedBy("");
+    changes.setCaller("");
     followUp.run();
-    pastHashes.remember(state.position(), state.stateHash());
-    return new ApplyResult(outcome, repeated, changes.take(), followUp.take());
+    pastHashes.add(state.position(), state.stateHash());
+    return new ApplyResult(outcome, repeated, changes.drain(), followUp.drainChanges());
   }
 
   /**
@@ -262,8 +262,8 @@ public final class SeatEngine {
    * @param logMillis the shard's elapsed time now
    * @return null if it would succeed, be rejected for another reason, or depend on the log
    */
-  public @Nullable Refused whyTaken(long logMillis, Request request) {
-    return taken.why(logMillis, request);
+  public @Nullable Refused precheckTaken(long logMillis, Request request) {
+    return takenPrecheck.findRejection(logMillis, request);
   }
 
   /**
@@ -271,7 +271,7 @@ public final class SeatEngine {
    *
    * @return null if it would succeed, or for any other command
    */
-  public @Nullable Refused whyRefused(Command command) {
+  public @Nullable Refused precheckRejection(Command command) {
     Outcome early =
         switch (command) {
           case UpdateEvent updated -> updateEvent.check(updated);
@@ -279,7 +279,7 @@ public final class SeatEngine {
           case ScheduleSale scheduled -> scheduleSale.check(scheduled);
           case ChangeChart changed -> changeChart.check(changed);
           case DeleteEvent deleted -> deleteEvent.check(deleted);
-          case BringEventBack wanted -> bringEventBack.check(wanted);
+          case BringEventBack wanted -> restoreEvent.check(wanted);
           default -> null;
         };
     return early instanceof Refused refused ? refused : null;
@@ -290,12 +290,12 @@ public final class SeatEngine {
    * on every replica that applied the same index.
    */
   public @Nullable PlacementGroupContent groupContent(String ofGroup, long epoch) {
-    return state.moves().content(ofGroup, epoch);
+    return state.moves().exportContent(ofGroup, epoch);
   }
 
   /** The events with orders that were purged while the latest request was applied. */
-  public List<DeletedEvent> leftBehind() {
-    return deletions.left();
+  public List<DeletedEvent> purgedEvents() {
+    return deletions.purgedEvents();
   }
 
   /**
@@ -303,12 +303,12 @@ public final class SeatEngine {
    * another reason, or is already done. Changes nothing.
    */
   public @Nullable ArchiveContent archiveContent(ArchiveCommand.Drop command) {
-    return archives.content(command);
+    return archives.contentToArchive(command);
   }
 
   /** The content that was archived last; null if there is none, or it was taken already. */
   public @Nullable ArchiveContent takeArchived() {
-    return archives.takeDropped();
+    return archives.takeArchived();
   }
 
   /** The state, for reading. Of archives it has only the summaries. */
@@ -343,44 +343,45 @@ public final class SeatEngine {
 
   private Outcome dispatch(Command command, @Nullable RequestKey key) {
     return switch (command) {
-      case HoldObjects held -> run(hold, held, key);
-      case HoldBestAvailable best -> run(holdBestAvailable, best, key);
-      case BookObjects booked -> run(book, booked, key);
-      case ReleaseObjects released -> run(release, released, key);
-      case ChangeObjectStatus changed -> run(changeStatus, changed, key);
-      case ChangePlaces changed -> run(changePlaces, changed, key);
-      case Command.RestoreBookings restored -> run(restoreBookings, restored, key);
-      case EndToken ended -> run(endToken, ended, key);
-      case ExtendToken extended -> run(extendToken, extended, key);
-      case Command.SetTokenDeadline set -> run(setTokenDeadline, set, key);
-      case OrderCommand step -> run(order, step, key);
-      case WaitingListCommand about -> run(waitingList, about, key);
-      case RoomCommand about -> run(room, about, key);
-      case SetPrices priced -> run(setPrices, priced, key);
-      case ScheduleSale scheduled -> run(scheduleSale, scheduled, key);
-      case SetSaleState turned -> run(setSaleState, turned, key);
-      case StopSale stopped -> run(stopSale, stopped, key);
-      case UpdateObjects updated -> run(updateObjects, updated, key);
-      case CreateEvent created -> run(createEvent, created, key);
-      case UpdateEvent updated -> run(updateEvent, updated, key);
-      case DeleteEvent deleted -> run(deleteEvent, deleted, key);
-      case BringEventBack wanted -> run(bringEventBack, wanted, key);
-      case ForgetEvent forgotten -> run(forgetEvent, forgotten, key);
-      case ChangeChart changed -> run(changeChart, changed, key);
-      case CreateWorkspace created -> run(createWorkspace, created, key);
-      case KeyCommand changed -> run(keys, changed, key);
-      case PaperCommand written -> run(papers, written, key);
-      case StoreChartChunk stored -> run(storeChart, stored, key);
-      case CopyChartChunk copied -> run(copyChart, copied, key);
-      case RemoveChartVersion removed -> run(removeChart, removed, key);
-      case ArchiveCommand archived -> run(archives, archived, key);
-      case PlacementCommand placed -> run(placement, placed, key);
-      case GroupCommand moved -> run(group, moved, key);
-      case ShardCommand own -> run(shard, own, key);
+      case HoldObjects held -> checkAndApply(hold, held, key);
+      case HoldBestAvailable best -> checkAndApply(holdBestAvailable, best, key);
+      case BookObjects booked -> checkAndApply(book, booked, key);
+      case ReleaseObjects released -> checkAndApply(release, released, key);
+      case ChangeObjectStatus changed -> checkAndApply(changeStatus, changed, key);
+      case ChangePlaces changed -> checkAndApply(changePlaces, changed, key);
+      case Command.RestoreBookings restored -> checkAndApply(restoreBookings, restored, key);
+      case EndToken ended -> checkAndApply(endToken, ended, key);
+      case ExtendToken extended -> checkAndApply(extendToken, extended, key);
+      case Command.SetTokenDeadline set -> checkAndApply(setTokenDeadline, set, key);
+      case OrderCommand step -> checkAndApply(order, step, key);
+      case WaitingListCommand about -> checkAndApply(waitingList, about, key);
+      case RoomCommand about -> checkAndApply(room, about, key);
+      case SetPrices priced -> checkAndApply(setPrices, priced, key);
+      case ScheduleSale scheduled -> checkAndApply(scheduleSale, scheduled, key);
+      case SetSaleState turned -> checkAndApply(setSaleState, turned, key);
+      case StopSale stopped -> checkAndApply(stopSale, stopped, key);
+      case UpdateObjects updated -> checkAndApply(updateObjects, updated, key);
+      case CreateEvent created -> checkAndApply(createEvent, created, key);
+      case UpdateEvent updated -> checkAndApply(updateEvent, updated, key);
+      case DeleteEvent deleted -> checkAndApply(deleteEvent, deleted, key);
+      case BringEventBack wanted -> checkAndApply(restoreEvent, wanted, key);
+      case ForgetEvent forgotten -> checkAndApply(purgeEvent, forgotten, key);
+      case ChangeChart changed -> checkAndApply(changeChart, changed, key);
+      case CreateWorkspace created -> checkAndApply(createWorkspace, created, key);
+      case KeyCommand changed -> checkAndApply(keys, changed, key);
+      case PaperCommand written -> checkAndApply(documents, written, key);
+      case StoreChartChunk stored -> checkAndApply(storeChart, stored, key);
+      case CopyChartChunk copied -> checkAndApply(copyChart, copied, key);
+      case RemoveChartVersion removed -> checkAndApply(removeChart, removed, key);
+      case ArchiveCommand archived -> checkAndApply(archives, archived, key);
+      case PlacementCommand placed -> checkAndApply(placement, placed, key);
+      case GroupCommand moved -> checkAndApply(group, moved, key);
+      case ShardCommand own -> checkAndApply(shard, own, key);
     };
   }
 
-  private <C extends Command> Outcome run(Handler<C> handler, C command, @Nullable RequestKey key) {
+  private <C extends Command> Outcome checkAndApply(
+      Handler<C> handler, C command, @Nullable RequestKey key) {
     Outcome outcome;
     String about = "";
     try {
@@ -388,25 +389,25 @@ public final class SeatEngine {
       if (early != null) {
         return early;
       }
-      if (key != null && state.requests().firmSize() >= state.requestCapacity()) {
+      if (key != null && state.outcomeCache().pinnedCount() >= state.requestCapacity()) {
         return new Refused(Rejection.REQUEST_LOG_FULL, "");
       }
-      if (key != null && VersionedFeature.MOVING.isIn(state.behaviourVersion())) {
-        about = requestGroups.of(command);
+      if (key != null && VersionedFeature.MOVING.isEnabledAt(state.behaviourVersion())) {
+        about = requestGroups.groupOf(command);
       }
-      outcome = handler.carryOut(command);
+      outcome = handler.apply(command);
     } catch (StateDivergedException stop) {
       throw stop;
     } catch (RuntimeException broken) {
       return fence.fence(command, broken);
     }
     if (key != null) {
-      boolean light =
-          VersionedFeature.FORGETTING.isIn(state.behaviourVersion())
-              && EvictableRequests.isLight(command);
-      OutcomeCache requests = state.requests();
-      requests.makeRoom(state.requestCapacity());
-      requests.remember(new CachedOutcome(key, state.logMillis(), about, light, outcome));
+      boolean evictable =
+          VersionedFeature.CACHE_EVICTION.isEnabledAt(state.behaviourVersion())
+              && EvictableRequests.isEvictable(command);
+      OutcomeCache requests = state.outcomeCache();
+      requests.evictToFit(state.requestCapacity());
+      requests.put(new CachedOutcome(key, state.logMillis(), about, evictable, outcome));
     }
     return outcome;
   }

@@ -19,18 +19,18 @@ final class SelectionCheck {
     this.state = state;
   }
 
-  @Nullable Refused behaviour(VersionedFeature needed) {
-    return behaviour(state, needed);
+  @Nullable Refused checkFeature(VersionedFeature needed) {
+    return checkFeature(state, needed);
   }
 
-  static @Nullable Refused behaviour(ShardState state, VersionedFeature needed) {
-    return needed.isIn(state.behaviourVersion())
+  static @Nullable Refused checkFeature(ShardState state, VersionedFeature needed) {
+    return needed.isEnabledAt(state.behaviourVersion())
         ? null
-        : new Refused(Rejection.BEHAVIOUR_TOO_OLD, Integer.toString(needed.since()));
+        : new Refused(Rejection.BEHAVIOUR_TOO_OLD, Integer.toString(needed.sinceVersion()));
   }
 
   /** Checks the number of selected objects, and that their quantities are positive. */
-  @Nullable Refused shape(List<Selection> selections) {
+  @Nullable Refused checkShape(List<Selection> selections) {
     int objects = 0;
     for (int at = 0; at < selections.size(); at++) {
       objects += selections.get(at).size();
@@ -59,22 +59,22 @@ final class SelectionCheck {
    *
    * @param workspace the token's, or null when no token is concerned
    */
-  @Nullable Refused events(List<Selection> selections, @Nullable String workspace) {
+  @Nullable Refused checkEvents(List<Selection> selections, @Nullable String workspace) {
     String group = "";
     for (int at = 0; at < selections.size(); at++) {
       Selection selection = selections.get(at);
-      Refused refused = event(selection.event(), workspace);
+      Refused refused = checkEvent(selection.event(), workspace);
       if (refused != null) {
         return refused;
       }
-      EventState event = event(selection);
+      EventState event = checkedEvent(selection);
       if (at == 0) {
         group = event.group();
       } else if (!event.group().equals(group)) {
         return new Refused(Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key());
       }
       for (int position = 0; position < selection.size(); position++) {
-        if (isNamedBefore(selections, at, position)) {
+        if (isDuplicate(selections, at, position)) {
           return new Refused(
               Rejection.OBJECT_REPEATED, label(selection.event(), selection.object(position)));
         }
@@ -84,12 +84,12 @@ final class SelectionCheck {
   }
 
   /** The event exists, is neither frozen nor fenced, and belongs to a workspace (if given). */
-  @Nullable Refused event(int number, @Nullable String workspace) {
-    Refused refused = isHere(number);
+  @Nullable Refused checkEvent(int number, @Nullable String workspace) {
+    Refused refused = checkActive(number);
     if (refused != null) {
       return refused;
     }
-    EventState event = event(number);
+    EventState event = checkedEvent(number);
     if (event.isFenced()) {
       return new Refused(Rejection.EVENT_FENCED, event.key());
     }
@@ -100,21 +100,21 @@ final class SelectionCheck {
   }
 
   /** The event exists, is not deleted, and its placement group does not move. */
-  @Nullable Refused isHere(int number) {
+  @Nullable Refused checkActive(int number) {
     EventState event = state.event(number);
     return event != null && event.isDeleted()
         ? new Refused(Rejection.EVENT_UNKNOWN, Integer.toString(number))
-        : isThere(number);
+        : checkPresent(number);
   }
 
   /** The event exists, deleted or not, and its placement group does not move. */
-  @Nullable Refused isThere(int number) {
+  @Nullable Refused checkPresent(int number) {
     EventState event = state.event(number);
     if (event == null && state.hasEvent(number)) {
-      return ArchiveHandler.refusalFor(state.archives().withEvent(number));
+      return ArchiveHandler.rejectionFor(state.archives().findByEvent(number));
     }
     if (event == null) {
-      String movedWith = state.groups().movedWith(number);
+      String movedWith = state.groups().groupOfMovedEvent(number);
       return movedWith == null
           ? new Refused(Rejection.EVENT_UNKNOWN, Integer.toString(number))
           : new Refused(Rejection.GROUP_MOVED, movedWith);
@@ -123,21 +123,21 @@ final class SelectionCheck {
   }
 
   /** A placement group neither moves nor has moved, and is not archived. */
-  @Nullable Refused isHere(String group) {
+  @Nullable Refused checkActive(String group) {
     return switch (state.groups().group(group).state()) {
-      case ACTIVE -> ArchiveHandler.refusalFor(state.archives().group(group));
+      case ACTIVE -> ArchiveHandler.rejectionFor(state.archives().group(group));
       case FROZEN -> new Refused(Rejection.GROUP_FROZEN, group);
       case MOVED -> new Refused(Rejection.GROUP_MOVED, group);
     };
   }
 
-  /** The event of a selection that passed {@link #events}. */
-  EventState event(Selection selection) {
-    return event(selection.event());
+  /** The event of a selection that passed {@link #checkEvents}. */
+  EventState checkedEvent(Selection selection) {
+    return checkedEvent(selection.event());
   }
 
-  /** The event with a number that passed {@link #event(int, String)}. */
-  EventState event(int number) {
+  /** The event with a number that passed {@link #checkEvent(int, String)}. */
+  EventState checkedEvent(int number) {
     EventState event = state.event(number);
     if (event == null) {
       throw new IllegalStateException("the event was not checked");
@@ -145,8 +145,8 @@ final class SelectionCheck {
     return event;
   }
 
-  @Nullable Refused object(EventState event, int object, int quantity) {
-    if (!isKnown(event, object)) {
+  @Nullable Refused checkObject(EventState event, int object, int quantity) {
+    if (!isKnownObject(event, object)) {
       return new Refused(Rejection.OBJECT_UNKNOWN, Integer.toString(object));
     }
     if (quantity != 1 && !event.objects().isArea(object)) {
@@ -156,7 +156,7 @@ final class SelectionCheck {
   }
 
   /** The object is for sale and not blocked. */
-  @Nullable Refused onSale(EventState event, int object) {
+  @Nullable Refused checkForSale(EventState event, int object) {
     if (!event.objects().isForSale(object)) {
       return new Refused(Rejection.OBJECT_NOT_FOR_SALE, label(event, object));
     }
@@ -167,17 +167,18 @@ final class SelectionCheck {
   }
 
   /** Nobody has the object, and the caller may take it; an area has room for the quantity. */
-  @Nullable Refused takeable(EventState event, int object, int quantity, PurchaseScope reach) {
-    Refused refused = onSale(event, object);
+  @Nullable Refused checkAvailable(
+      EventState event, int object, int quantity, PurchaseScope scope) {
+    Refused refused = checkForSale(event, object);
     if (refused != null) {
       return refused;
     }
     if (event.objects().isArea(object)) {
-      return reach.room(event, event.area(object)) < quantity
+      return scope.freeCapacity(event, event.area(object)) < quantity
           ? new Refused(Rejection.AREA_FULL, label(event, object))
           : null;
     }
-    if (!reach.admits(event, object)) {
+    if (!scope.includes(event, object)) {
       return new Refused(Rejection.CHANNEL_NOT_ALLOWED, label(event, object));
     }
     return event.objects().status(object) == EventView.FREE
@@ -186,15 +187,15 @@ final class SelectionCheck {
   }
 
   /** The places can be booked without a checkout, which would pay for an offered ticket. */
-  @Nullable Refused bookable(EventState event, int object, int quantity, PurchaseScope reach) {
-    Refused refused = takeable(event, object, quantity, reach);
+  @Nullable Refused checkBookable(EventState event, int object, int quantity, PurchaseScope scope) {
+    Refused refused = checkAvailable(event, object, quantity, scope);
     return refused != null
         ? refused
-        : leavesReturns(
+        : checkReturnsCovered(
             event,
             object,
             event.objects().isArea(object)
-                ? reach.ofGeneral(event, event.area(object), quantity)
+                ? scope.generalQuantity(event, event.area(object), quantity)
                 : 1);
   }
 
@@ -202,12 +203,14 @@ final class SelectionCheck {
    * Checks that every offered ticket keeps its place if a quantity is taken; in an area, from its
    * general allotment.
    */
-  @Nullable Refused leavesReturns(EventState event, int object, int taken) {
+  @Nullable Refused checkReturnsCovered(EventState event, int object, int taken) {
     int offered =
-        VersionedFeature.RETURN_CLAIMS.isIn(state.behaviourVersion())
-            ? event.view().returns(object, false).size()
+        VersionedFeature.RETURN_CLAIMS.isEnabledAt(state.behaviourVersion())
+            ? event.view().returnOffers(object, false).size()
             : 0;
-    return offered > 0 && taken > 0 && WaitingListAllocator.room(event, object) - taken < offered
+    return offered > 0
+            && taken > 0
+            && WaitingListAllocator.freeQuantity(event, object) - taken < offered
         ? new Refused(Rejection.PLACE_OFFERED, label(event, object))
         : null;
   }
@@ -217,25 +220,26 @@ final class SelectionCheck {
   }
 
   /** Checks that a seat, table or booth belongs to no order. */
-  @Nullable Refused inNoOrder(EventState event, int object) {
+  @Nullable Refused checkNotInOrder(EventState event, int object) {
     boolean kept =
         switch (event.objects().status(object)) {
           case EventView.HELD ->
-              state.orders().keptOf(event.tokenOf(object), event.number(), object) > 0;
-          case EventView.BOOKED -> isOfOrder(event, event.orderOf(object));
+              state.orders().quantityInOpenOrders(event.tokenOf(object), event.number(), object)
+                  > 0;
+          case EventView.BOOKED -> isOrderReference(event, event.orderOf(object));
           default -> false;
         };
     return kept ? new Refused(Rejection.OBJECT_IN_ORDER, label(event, object)) : null;
   }
 
   /** Whether a reference is that of an order that was opened. */
-  boolean isOfOrder(EventState event, String order) {
+  boolean isOrderReference(EventState event, String order) {
     return state.orders().find(event.group(), order) != null;
   }
 
   /** Checks that a token holds at least this quantity outside its open orders. */
-  @Nullable Refused notKept(EventState event, int object, int quantity, long token) {
-    int kept = state.orders().keptOf(token, event.number(), object);
+  @Nullable Refused checkNotInOpenOrder(EventState event, int object, int quantity, long token) {
+    int kept = state.orders().quantityInOpenOrders(token, event.number(), object);
     if (kept == 0) {
       return null;
     }
@@ -245,8 +249,8 @@ final class SelectionCheck {
         : null;
   }
 
-  static boolean isKnown(EventState event, int object) {
-    return object >= 0 && object < event.objects().size() && !event.objects().isGone(object);
+  static boolean isKnownObject(EventState event, int object) {
+    return object >= 0 && object < event.objects().size() && !event.objects().isRemoved(object);
   }
 
   static String label(EventState event, int object) {
@@ -254,22 +258,24 @@ final class SelectionCheck {
   }
 
   /** The total quantity selected in one event; a whole table counts its chairs. */
-  long peopleIn(List<Selection> selections, EventState event) {
-    long people = 0;
+  long quantityIn(List<Selection> selections, EventState event) {
+    long quantity = 0;
     for (int at = 0; at < selections.size(); at++) {
       Selection selection = selections.get(at);
       if (selection.event() == event.number()) {
         for (int position = 0; position < selection.size(); position++) {
           int object = selection.object(position);
-          people +=
-              event.objects().isArea(object) ? selection.quantity(position) : event.people(object);
+          quantity +=
+              event.objects().isArea(object)
+                  ? selection.quantity(position)
+                  : event.quantityFor(object);
         }
       }
     }
-    return people;
+    return quantity;
   }
 
-  static int objects(List<Selection> selections) {
+  static int countObjects(List<Selection> selections) {
     int objects = 0;
     for (int at = 0; at < selections.size(); at++) {
       objects += selections.get(at).size();
@@ -277,7 +283,7 @@ final class SelectionCheck {
     return objects;
   }
 
-  private static boolean isNamedBefore(List<Selection> selections, int last, int position) {
+  private static boolean isDuplicate(List<Selection> selections, int last, int position) {
     int event = selections.get(last).event();
     int object = selections.get(last).object(position);
     for (int at = 0; at <= last; at++) {
@@ -297,7 +303,7 @@ final class SelectionCheck {
   /** A place's label, or its number where there is none. */
   String label(int number, int object) {
     EventState event = state.event(number);
-    return event != null && isKnown(event, object)
+    return event != null && isKnownObject(event, object)
         ? label(event, object)
         : Integer.toString(object);
   }

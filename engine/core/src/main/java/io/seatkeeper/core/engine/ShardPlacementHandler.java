@@ -29,37 +29,38 @@ final class ShardPlacementHandler implements Handler<PlacementCommand> {
   @Override
   public @Nullable Outcome check(PlacementCommand command) {
     return switch (command) {
-      case PlaceGroup place -> place(place);
-      case BeginMove begin -> begin(begin);
-      case FinishMove finish -> finish(finish);
-      case AbandonMove abandon -> abandon(abandon);
+      case PlaceGroup place -> checkPlace(place);
+      case BeginMove begin -> checkBeginMove(begin);
+      case FinishMove finish -> checkFinishMove(finish);
+      case AbandonMove abandon -> checkAbandonMove(abandon);
     };
   }
 
   @Override
-  public Outcome carryOut(PlacementCommand command) {
+  public Outcome apply(PlacementCommand command) {
     return switch (command) {
       case PlaceGroup place -> {
         placements.place(place.group(), place.shard());
         yield new GroupPlaced(place.group(), place.shard(), 1);
       }
       case BeginMove begin -> {
-        long epoch = placements.begin(begin.group(), begin.toShard());
-        yield new MoveBegun(begin.group(), placed(begin.group()).shard(), begin.toShard(), epoch);
+        long epoch = placements.beginMove(begin.group(), begin.toShard());
+        yield new MoveBegun(
+            begin.group(), placementOf(begin.group()).shard(), begin.toShard(), epoch);
       }
       case FinishMove finish -> {
-        placements.finish(finish.group());
-        yield new MoveFinished(finish.group(), placed(finish.group()).shard(), finish.epoch());
+        placements.finishMove(finish.group());
+        yield new MoveFinished(finish.group(), placementOf(finish.group()).shard(), finish.epoch());
       }
       case AbandonMove abandon -> {
-        placements.abandon(abandon.group());
+        placements.abandonMove(abandon.group());
         yield new MoveAbandoned(abandon.group(), abandon.epoch());
       }
     };
   }
 
-  private @Nullable Outcome place(PlaceGroup command) {
-    Refused refused = names(command.group(), command.shard());
+  private @Nullable Outcome checkPlace(PlaceGroup command) {
+    Refused refused = checkNames(command.group(), command.shard());
     if (refused != null) {
       return refused;
     }
@@ -72,8 +73,8 @@ final class ShardPlacementHandler implements Handler<PlacementCommand> {
         : null;
   }
 
-  private @Nullable Outcome begin(BeginMove command) {
-    Refused refused = names(command.group(), command.toShard());
+  private @Nullable Outcome checkBeginMove(BeginMove command) {
+    Refused refused = checkNames(command.group(), command.toShard());
     if (refused != null) {
       return refused;
     }
@@ -93,7 +94,7 @@ final class ShardPlacementHandler implements Handler<PlacementCommand> {
         : null;
   }
 
-  private @Nullable Outcome finish(FinishMove command) {
+  private @Nullable Outcome checkFinishMove(FinishMove command) {
     ShardPlacementView placed = placements.placement(command.group());
     if (placed == null) {
       return new Refused(Rejection.GROUP_UNKNOWN, command.group());
@@ -106,7 +107,7 @@ final class ShardPlacementHandler implements Handler<PlacementCommand> {
         : new Refused(Rejection.EPOCH_STALE, command.group());
   }
 
-  private @Nullable Outcome abandon(AbandonMove command) {
+  private @Nullable Outcome checkAbandonMove(AbandonMove command) {
     ShardPlacementView placed = placements.placement(command.group());
     if (placed == null) {
       return new Refused(Rejection.GROUP_UNKNOWN, command.group());
@@ -123,12 +124,12 @@ final class ShardPlacementHandler implements Handler<PlacementCommand> {
         : new Refused(Rejection.EPOCH_STALE, command.group());
   }
 
-  private ShardPlacementView placed(String group) {
+  private ShardPlacementView placementOf(String group) {
     return Objects.requireNonNull(placements.placement(group));
   }
 
-  private static @Nullable Refused names(String group, String shard) {
-    Refused refused = PlacementGroupNameCheck.group(group);
-    return refused == null ? PlacementGroupNameCheck.shard(shard) : refused;
+  private static @Nullable Refused checkNames(String group, String shard) {
+    Refused refused = PlacementGroupNameCheck.checkGroup(group);
+    return refused == null ? PlacementGroupNameCheck.checkShard(shard) : refused;
   }
 }

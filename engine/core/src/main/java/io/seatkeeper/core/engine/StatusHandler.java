@@ -26,48 +26,48 @@ final class StatusHandler implements Handler<ChangeObjectStatus> {
   @Override
   public @Nullable Outcome check(ChangeObjectStatus command) {
     String status = command.status();
-    Refused refused = selectionCheck.shape(command.selections());
+    Refused refused = selectionCheck.checkShape(command.selections());
     if (refused == null && !isSettable(status)) {
       refused = new Refused(Rejection.STATUS_NOT_SETTABLE, status);
     }
     if (refused == null) {
-      refused = selectionCheck.events(command.selections(), null);
+      refused = selectionCheck.checkEvents(command.selections(), null);
     }
     int changing = 0;
     for (int at = 0; refused == null && at < command.selections().size(); at++) {
       Selection selection = command.selections().get(at);
-      EventState event = selectionCheck.event(selection);
+      EventState event = selectionCheck.checkedEvent(selection);
       for (int position = 0; refused == null && position < selection.size(); position++) {
         int object = selection.object(position);
-        refused = object(event, object, selection.quantity(position), command);
-        if (refused == null && !has(event, object, status)) {
+        refused = checkObject(event, object, selection.quantity(position), command);
+        if (refused == null && !hasStatus(event, object, status)) {
           changing++;
-          refused = selectionCheck.inNoOrder(event, object);
+          refused = selectionCheck.checkNotInOrder(event, object);
           refused =
               refused == null && !status.equals("free")
-                  ? selectionCheck.leavesReturns(event, object, 1)
+                  ? selectionCheck.checkReturnsCovered(event, object, 1)
                   : refused;
         }
       }
     }
     for (int at = 0; refused == null && at < command.selections().size(); at++) {
-      EventState event = selectionCheck.event(command.selections().get(at));
-      refused = room(event, status);
+      EventState event = selectionCheck.checkedEvent(command.selections().get(at));
+      refused = checkStatusLimit(event, status);
     }
     return refused == null && changing == 0 ? new StatusChanged(0) : refused;
   }
 
   @Override
-  public Outcome carryOut(ChangeObjectStatus command) {
+  public Outcome apply(ChangeObjectStatus command) {
     int changed = 0;
     for (int at = 0; at < command.selections().size(); at++) {
       Selection selection = command.selections().get(at);
-      EventState event = selectionCheck.event(selection);
+      EventState event = selectionCheck.checkedEvent(selection);
       for (int position = 0; position < selection.size(); position++) {
         int object = selection.object(position);
-        if (!has(event, object, command.status())) {
-          int code = event.statuses().numberFor(command.status());
-          transfers.takeAway(event, object, code, Reason.STATUS_CHANGED);
+        if (!hasStatus(event, object, command.status())) {
+          int code = event.statuses().intern(command.status());
+          transfers.forceStatus(event, object, code, Reason.STATUS_CHANGED);
           changed++;
         }
       }
@@ -75,9 +75,9 @@ final class StatusHandler implements Handler<ChangeObjectStatus> {
     return new StatusChanged(changed);
   }
 
-  private @Nullable Refused object(
+  private @Nullable Refused checkObject(
       EventState event, int object, int quantity, ChangeObjectStatus command) {
-    Refused refused = selectionCheck.object(event, object, quantity);
+    Refused refused = selectionCheck.checkObject(event, object, quantity);
     if (refused != null) {
       return refused;
     }
@@ -98,12 +98,12 @@ final class StatusHandler implements Handler<ChangeObjectStatus> {
     return !status.equals("held") && !status.equals("booked") && CUSTOM.matcher(status).matches();
   }
 
-  private static boolean has(EventState event, int object, String status) {
+  private static boolean hasStatus(EventState event, int object, String status) {
     return event.statuses().name(event.objects().status(object)).equals(status);
   }
 
-  private static @Nullable Refused room(EventState event, String status) {
-    boolean full = event.statuses().size() > EventState.HIGHEST_STATUS;
+  private static @Nullable Refused checkStatusLimit(EventState event, String status) {
+    boolean full = event.statuses().size() > EventState.MAX_STATUS;
     return full && event.statuses().numberOf(status) < 0
         ? new Refused(Rejection.EVENT_NAMES_USED_UP, "custom statuses")
         : null;

@@ -26,21 +26,22 @@ final class TakenSeatPrecheck {
     this.holdBestAvailable = holdBestAvailable;
   }
 
-  @Nullable Refused why(long logMillis, Request request) {
-    boolean isRepeated = request.key() != null && state.requests().find(request.key()) >= 0;
+  @Nullable Refused findRejection(long logMillis, Request request) {
+    boolean isRepeated = request.key() != null && state.outcomeCache().find(request.key()) >= 0;
     if (isRepeated || state.view().nextDeadlineLogMillis() <= logMillis) {
       return null;
     }
     try {
       Outcome early =
           switch (request.command()) {
-            case HoldObjects held when isLasting(held.lease(), held.access(), logMillis) ->
+            case HoldObjects held when isTimeIndependent(held.lease(), held.access(), logMillis) ->
                 hold.check(held);
-            case HoldBestAvailable best when isLasting(best.lease(), best.access(), logMillis) ->
+            case HoldBestAvailable best
+                when isTimeIndependent(best.lease(), best.access(), logMillis) ->
                 holdBestAvailable.check(best);
             default -> null;
           };
-      return early instanceof Refused refused && refused.rejection().meansTaken() ? refused : null;
+      return early instanceof Refused refused && refused.rejection().isSeatTaken() ? refused : null;
     } catch (RuntimeException _) {
       // The log meets it again, and fences the event.
       return null;
@@ -48,7 +49,7 @@ final class TakenSeatPrecheck {
   }
 
   /** Whether time cannot affect the request: its token is alive, and it has no presale code. */
-  private static boolean isLasting(TokenLease lease, ChannelAccess access, long logMillis) {
+  private static boolean isTimeIndependent(TokenLease lease, ChannelAccess access, long logMillis) {
     boolean hasCode = access.caller() instanceof Caller.Buyer buyer && !buyer.codeHash().isEmpty();
     return lease.deadlineLogMillis() > logMillis && !hasCode;
   }

@@ -48,11 +48,11 @@ final class TicketHandler {
     this.allocator = allocator;
   }
 
-  static @Nullable Refused shape(ChangeTicket command) {
+  static @Nullable Refused checkShape(ChangeTicket command) {
     if (!command.action().isCommand()) {
       return new Refused(Rejection.MALFORMED_COMMAND, "action");
     }
-    if (command.ordinal() < 0 || command.ordinal() > TicketHistory.HIGHEST_ORDINAL) {
+    if (command.ordinal() < 0 || command.ordinal() > TicketHistory.MAX_ORDINAL) {
       return new Refused(Rejection.MALFORMED_COMMAND, "ordinal");
     }
     return (command.action() == TicketAction.TRANSFER) == (command.transfer() == 0)
@@ -61,11 +61,11 @@ final class TicketHandler {
   }
 
   @Nullable Outcome check(ChangeTicket command, OrderView order) {
-    Refused refused = selectionCheck.event(command.event(), null);
+    Refused refused = selectionCheck.checkEvent(command.event(), null);
     if (refused != null) {
       return refused;
     }
-    TicketHistory history = order.marks().tickets();
+    TicketHistory history = order.annotations().tickets();
     TicketChange offer = history.offerOf(command.event(), command.object(), command.ordinal());
     Outcome unchanged = new Outcome.OrderConfirmed(order.reference(), 0);
     if (command.action() == TicketAction.TRANSFER
@@ -78,28 +78,28 @@ final class TicketHandler {
     if (command.corrections() != order.corrections().count()) {
       return new Refused(Rejection.ORDER_CORRECTED, order.reference());
     }
-    EventState event = selectionCheck.event(command.event());
-    if (withdraws(command)) {
-      return offer == null ? unchanged : canWithdraw(command, offer, event);
+    EventState event = selectionCheck.checkedEvent(command.event());
+    if (isWithdrawal(command)) {
+      return offer == null ? unchanged : checkWithdrawal(command, offer, event);
     }
     if (offer != null) {
       return command.action() == TicketAction.OFFER_RETURN
           ? unchanged
           : new Refused(Rejection.RETURN_PENDING, order.reference());
     }
-    refused = isCurrent(command, order);
-    return refused == null ? hasRoom(command, order, event) : refused;
+    refused = checkTicketCurrent(command, order);
+    return refused == null ? checkLimits(command, order, event) : refused;
   }
 
   /** The caller has worked out the ordinal from the corrections, but may have missed a transfer. */
-  private @Nullable Refused isCurrent(ChangeTicket command, OrderView order) {
-    TicketHistory history = order.marks().tickets();
+  private @Nullable Refused checkTicketCurrent(ChangeTicket command, OrderView order) {
+    TicketHistory history = order.annotations().tickets();
     boolean transferred =
         history.transfers().stream()
             .anyMatch(
                 each ->
                     each.corrections() == command.corrections()
-                        && each.isOf(command.event(), command.object(), command.ordinal()));
+                        && each.isForTicket(command.event(), command.object(), command.ordinal()));
     if (transferred
         || (command.action() == TicketAction.OFFER_RETURN
             && history.isTransferOrdinal(command.ordinal()))) {
@@ -118,9 +118,9 @@ final class TicketHandler {
             Rejection.NOT_BOOKED_BY_ORDER, selectionCheck.label(command.event(), command.object()));
   }
 
-  private static @Nullable Refused hasRoom(
+  private static @Nullable Refused checkLimits(
       ChangeTicket command, OrderView order, EventState event) {
-    TicketHistory history = order.marks().tickets();
+    TicketHistory history = order.annotations().tickets();
     if (command.action() == TicketAction.TRANSFER) {
       return history.transfers().size() < Limits.TRANSFERS
           ? null
@@ -132,30 +132,31 @@ final class TicketHandler {
           Rejection.RETURN_NOT_POSSIBLE, SelectionCheck.label(event, command.object()));
     }
     // Each resale is a correction with a refund of its own.
-    return order.corrections().count() + history.offered().size() < Limits.LEDGER_ENTRIES
+    return order.corrections().count() + history.offeredTickets().size() < Limits.LEDGER_ENTRIES
         ? null
         : new Refused(Rejection.TOO_MUCH_STATE, "corrections of an order");
   }
 
-  private static boolean withdraws(ChangeTicket command) {
+  private static boolean isWithdrawal(ChangeTicket command) {
     return command.action() == TicketAction.WITHDRAW_RETURN
         || command.action() == TicketAction.EXPIRE_RETURN;
   }
 
   /** An expiry overrides a claim if the area has another place. */
-  private @Nullable Refused canWithdraw(
+  private @Nullable Refused checkWithdrawal(
       ChangeTicket command, TicketChange offer, EventState event) {
     int object = offer.object();
     boolean possible =
         (offer.buyerOrder().isEmpty() || command.action() == TicketAction.EXPIRE_RETURN)
-            && (WaitingListAllocator.room(event, object) > 0 || holder(event, object) != 0);
+            && (WaitingListAllocator.freeQuantity(event, object) > 0
+                || findRevocableToken(event, object) != 0);
     return possible
         ? null
         : new Refused(Rejection.RETURN_RESERVED, SelectionCheck.label(event, object));
   }
 
   /** The token from which a seller can have a place back: the list's, an offer's or a basket's. */
-  private long holder(EventState event, int object) {
+  private long findRevocableToken(EventState event, int object) {
     WaitingList list = event.waitingList();
     return LongStream.concat(
             LongStream.of(list.header().holdToken()),
@@ -163,13 +164,13 @@ final class TicketHandler {
         .filter(
             token ->
                 allocator.isRevocable(token)
-                    && WaitingListAllocator.heldBy(event, object, token) > 0)
+                    && WaitingListAllocator.quantityHeldBy(event, object, token) > 0)
         .findFirst()
-        .orElseGet(() -> basket(event, object));
+        .orElseGet(() -> findBasketToken(event, object));
   }
 
-  private long basket(EventState event, int object) {
-    if (!VersionedFeature.RETURN_CLAIMS.isIn(state.behaviourVersion())) {
+  private long findBasketToken(EventState event, int object) {
+    if (!VersionedFeature.RETURN_CLAIMS.isEnabledAt(state.behaviourVersion())) {
       return 0;
     }
     LongStream tokens =
@@ -181,34 +182,35 @@ final class TicketHandler {
     return tokens.filter(allocator::isRevocable).findFirst().orElse(0);
   }
 
-  Outcome carryOut(ChangeTicket command, OrderView order) {
-    EventState event = selectionCheck.event(command.event());
-    TicketHistory history = order.marks().tickets();
+  Outcome apply(ChangeTicket command, OrderView order) {
+    EventState event = selectionCheck.checkedEvent(command.event());
+    TicketHistory history = order.annotations().tickets();
     int objects = 0;
-    if (withdraws(command)) {
-      objects = makeRoom(event, command.object()) + 1;
+    if (isWithdrawal(command)) {
+      objects = reclaimPlace(event, command.object()) + 1;
       transfers.bookFree(event, command.object(), 1, GENERAL, order.reference(), order.buyer());
       TicketChange offer =
           Objects.requireNonNull(
               history.offerOf(command.event(), command.object(), command.ordinal()));
-      history = history.without(offer);
+      history = history.withoutChange(offer);
       if (command.action() == TicketAction.EXPIRE_RETURN) {
         history =
-            history.with(offer.then(command.action(), command.corrections(), state.wallMillis()));
+            history.withChange(
+                offer.followedBy(command.action(), command.corrections(), state.wallMillis()));
       }
     } else {
       if (command.action() == TicketAction.OFFER_RETURN) {
         transfers.releaseBooked(event, command.object(), 1, order.reference());
         objects = 1;
-        for (TicketChange expired : history.of(TicketAction.EXPIRE_RETURN)) {
+        for (TicketChange expired : history.changesOf(TicketAction.EXPIRE_RETURN)) {
           history =
-              expired.isOf(command.event(), command.object(), command.ordinal())
-                  ? history.without(expired)
+              expired.isForTicket(command.event(), command.object(), command.ordinal())
+                  ? history.withoutChange(expired)
                   : history;
         }
       }
       history =
-          history.with(
+          history.withChange(
               new TicketChange(
                   command.action(),
                   command.event(),
@@ -220,19 +222,20 @@ final class TicketHandler {
                   command.transfer(),
                   ""));
     }
-    orders.put(order.with(order.marks().with(history)), command.action());
+    orders.storeAndPublish(
+        order.withAnnotations(order.annotations().withTickets(history)), command.action());
     return new Outcome.OrderConfirmed(order.reference(), objects);
   }
 
   /** Returns how many objects were released. A party that loses its offer keeps its position. */
-  private int makeRoom(EventState event, int object) {
-    if (WaitingListAllocator.room(event, object) > 0) {
+  private int reclaimPlace(EventState event, int object) {
+    if (WaitingListAllocator.freeQuantity(event, object) > 0) {
       return 0;
     }
-    long token = holder(event, object);
+    long token = findRevocableToken(event, object);
     WaitingListEntry entry = event.waitingList().offerOf(token);
     if (entry != null) {
-      return allocator.end(event, entry, Status.WAITING);
+      return allocator.endOffer(event, entry, Status.WAITING);
     }
     allocator.release(event, object, 1, token);
     return 1;

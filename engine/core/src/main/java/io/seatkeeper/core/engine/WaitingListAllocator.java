@@ -58,9 +58,9 @@ final class WaitingListAllocator {
                     || demand.categories().contains(categories.get(category).key()))
         .anyMatch(
             category -> {
-              int unsold = budget.unsold(category);
+              int unsold = budget.sellableUnsold(category);
               return places
-                  .of(category, demand.quantity() <= unsold ? TierBudget.UNLIMITED : unsold)
+                  .inCategory(category, demand.quantity() <= unsold ? TierBudget.UNLIMITED : unsold)
                   .fits(demand);
             });
   }
@@ -68,7 +68,7 @@ final class WaitingListAllocator {
   /** Whether none of an offer's places is blocked, off sale or without a ticket. */
   boolean isOnSale(EventState event, long token) {
     TierBudget budget = new TierBudget(state.view(), event.view(), 0);
-    return heldBy(event, token).keySet().stream()
+    return quantityHeldBy(event, token).keySet().stream()
         .allMatch(
             object ->
                 event.objects().isForSale(object)
@@ -77,22 +77,22 @@ final class WaitingListAllocator {
   }
 
   /** Stores an entry's new status, and publishes it. */
-  void announce(EventState event, WaitingListEntry entry) {
+  void storeAndPublish(EventState event, WaitingListEntry entry) {
     event.waitingList().put(entry);
-    changes.event(event, EventFact.WAITING_LIST_ENTRY, entry.detail());
+    changes.addEventChange(event, EventFact.WAITING_LIST_ENTRY, entry.changeDetail());
   }
 
   /** Moves an entry to a status without an offer, and returns how many objects that released. */
-  int end(EventState event, WaitingListEntry entry, Status next) {
-    Map<Integer, Integer> held = heldBy(event, entry.token());
+  int endOffer(EventState event, WaitingListEntry entry, Status next) {
+    Map<Integer, Integer> held = quantityHeldBy(event, entry.token());
     held.forEach((object, quantity) -> release(event, object, quantity, entry.token()));
-    announce(event, entry.in(next));
+    storeAndPublish(event, entry.withStatus(next));
     return held.size();
   }
 
   /** Whether the list may take a token's places away: none of them is being paid for. */
   boolean isRevocable(long token) {
-    return token != 0 && state.orders().openOf(token).isEmpty();
+    return token != 0 && state.orders().openOrdersOf(token).isEmpty();
   }
 
   /**
@@ -102,40 +102,40 @@ final class WaitingListAllocator {
    */
   void allocate(EventState event, Collection<Integer> returned) {
     WaitingList list = event.waitingList();
-    forgetUnusableToken(event);
+    dropUnusableToken(event);
     SaleState sale = event.sale().state();
     boolean closed =
         list.header().mode() == Mode.CLOSED || sale == SaleState.CLOSED || event.isDeleted();
     if (closed) {
       list.offers().stream()
           .filter(entry -> isRevocable(entry.token()))
-          .forEach(entry -> end(event, entry, Status.WAITING));
+          .forEach(entry -> endOffer(event, entry, Status.WAITING));
     } else if (list.header().mode() == Mode.OPEN && sale == SaleState.ON_SALE) {
-      offer(event);
+      makeOffers(event);
     }
     int[] wanted =
         event.venue().categories().stream()
             .mapToInt(category -> closed ? 0 : list.ticketsWanted(category.key()))
             .toArray();
     setAside(event, returned, wanted);
-    forgetUnusableToken(event);
+    dropUnusableToken(event);
   }
 
   /** A token that holds nothing stays behind when its event moves, so it is not used again. */
-  private void forgetUnusableToken(EventState event) {
+  private void dropUnusableToken(EventState event) {
     WaitingList list = event.waitingList();
     long token = list.header().holdToken();
     if (!isRevocable(token) || !holdsAny(event, token)) {
-      list.setHeader(list.header().holdingWith(0));
+      list.setHeader(list.header().withHoldToken(0));
     }
   }
 
   boolean holdsAny(EventState event, long token) {
     int slot = tokens.slotOf(token);
-    return slot != TokenTable.UNKNOWN && tokens.peopleIn(slot, event.number()) > 0;
+    return slot != TokenTable.UNKNOWN && tokens.quantityIn(slot, event.number()) > 0;
   }
 
-  private void offer(EventState event) {
+  private void makeOffers(EventState event) {
     TierBudget budget = new TierBudget(state.view(), event.view(), 0);
     Map<Integer, AvailablePlaces> unlimited = new TreeMap<>();
     boolean offered = true;
@@ -158,17 +158,17 @@ final class WaitingListAllocator {
       boolean anyPlaces) {
     WaitingList list = event.waitingList();
     List<Category> categories = event.venue().categories();
-    Turn next = null;
+    Candidate next = null;
     for (int category = 0; category < categories.size(); category++) {
-      List<WaitingListEntry> line = list.firstInLine(categories.get(category).key());
+      List<WaitingListEntry> line = list.queueHeads(categories.get(category).key());
       if (line.isEmpty()) {
         continue;
       }
-      int unsold = budget.unsold(category);
+      int unsold = budget.sellableUnsold(category);
       Function<Integer, AvailablePlaces> find =
           each ->
-              new OfferablePlaces(event, heldBy(event, list.header().holdToken()), budget)
-                  .of(each, anyPlaces ? TierBudget.UNLIMITED : unsold);
+              new OfferablePlaces(event, quantityHeldBy(event, list.header().holdToken()), budget)
+                  .inCategory(each, anyPlaces ? TierBudget.UNLIMITED : unsold);
       AvailablePlaces places =
           unsold == TierBudget.UNLIMITED
               ? unlimited.computeIfAbsent(category, find)
@@ -181,22 +181,22 @@ final class WaitingListAllocator {
       if (match != null
           && (next == null
               || WaitingListEntry.compareTurns(match.entry(), next.match.entry()) < 0)) {
-        next = new Turn(match, places, line);
+        next = new Candidate(match, places, line);
       }
     }
     if (next != null) {
       WaitingListEntry served = next.match.entry();
       next.line
           .subList(0, next.line.indexOf(served))
-          .forEach(earlier -> list.put(earlier.passedOnce()));
-      hold(event, served, next.places.take(next.match), budget);
+          .forEach(earlier -> list.put(earlier.withOneMoreSkip()));
+      holdForEntry(event, served, next.places.take(next.match), budget);
     }
     return next != null;
   }
 
-  private record Turn(Match match, AvailablePlaces places, List<WaitingListEntry> line) {}
+  private record Candidate(Match match, AvailablePlaces places, List<WaitingListEntry> line) {}
 
-  private void hold(
+  private void holdForEntry(
       EventState event, WaitingListEntry entry, List<Group> groups, TierBudget budget) {
     long setAside = event.waitingList().header().holdToken();
     long token = issueToken(event);
@@ -204,12 +204,13 @@ final class WaitingListAllocator {
       int quantity = group.area() ? group.size() : 1;
       for (int spot = group.spot(); spot < group.spot() + group.size() / quantity; spot++) {
         int object = event.venue().objectAt(spot);
-        release(event, object, Math.min(quantity, heldBy(event, object, setAside)), setAside);
+        release(
+            event, object, Math.min(quantity, quantityHeldBy(event, object, setAside)), setAside);
         transfers.hold(event, object, quantity, GENERAL, tokens.slotOf(token));
         budget.promise(object, quantity);
       }
     }
-    announce(event, entry.allocated(token));
+    storeAndPublish(event, entry.withOffer(token));
   }
 
   /**
@@ -219,32 +220,32 @@ final class WaitingListAllocator {
    */
   private void setAside(EventState event, Collection<Integer> returned, int[] wanted) {
     WaitingList list = event.waitingList();
-    heldBy(event, list.header().holdToken())
+    quantityHeldBy(event, list.header().holdToken())
         .forEach(
             (object, held) ->
                 release(
                     event,
                     object,
-                    held - claim(event, object, held, wanted),
+                    held - consumeDemand(event, object, held, wanted),
                     list.header().holdToken()));
     for (int object : returned) {
-      int quantity = claim(event, object, room(event, object), wanted);
+      int quantity = consumeDemand(event, object, freeQuantity(event, object), wanted);
       if (quantity > 0) {
         if (list.header().holdToken() == 0) {
           long token = issueToken(event);
-          list.setHeader(list.header().holdingWith(token));
+          list.setHeader(list.header().withHoldToken(token));
         }
         transfers.hold(event, object, quantity, GENERAL, tokens.slotOf(list.header().holdToken()));
       }
     }
   }
 
-  private int claim(EventState event, int object, int most, int[] wanted) {
+  private int consumeDemand(EventState event, int object, int max, int[] wanted) {
     if (!OfferablePlaces.isEligible(event, object)) {
       return 0;
     }
     int category = event.venue().object(object).category();
-    int quantity = Math.min(most, wanted[category]);
+    int quantity = Math.min(max, wanted[category]);
     wanted[category] -= quantity;
     return quantity;
   }
@@ -254,26 +255,26 @@ final class WaitingListAllocator {
     WaitingList list = event.waitingList();
     long token;
     do {
-      list.setHeader(list.header().issuedToken());
+      list.setHeader(list.header().afterTokenIssued());
       token = list.header().latestToken(event.number(), state.wallMillis());
     } while (tokens.slotOf(token) != TokenTable.UNKNOWN);
-    tokens.learn(
+    tokens.register(
         token,
         event.origin().workspace(),
         TokenLease.UNNAMED + Long.toHexString(token),
-        state.logMillis() + Limits.LONGEST_HOLD_MILLIS);
+        state.logMillis() + Limits.MAX_HOLD_MILLIS);
     return token;
   }
 
   /** The available places of an object; of an area, those in its general allotment. */
-  static int room(EventState event, int object) {
+  static int freeQuantity(EventState event, int object) {
     if (event.objects().isArea(object)) {
-      return GENERAL.room(event, event.area(object));
+      return GENERAL.freeCapacity(event, event.area(object));
     }
     return event.objects().status(object) == EventView.FREE ? 1 : 0;
   }
 
-  static int heldBy(EventState event, int object, long token) {
+  static int quantityHeldBy(EventState event, int object, long token) {
     if (event.objects().isArea(object)) {
       return event.area(object).heldBy(token);
     }
@@ -281,12 +282,14 @@ final class WaitingListAllocator {
   }
 
   /** A token's quantities by object, in the order in which it took them. */
-  private Map<Integer, Integer> heldBy(EventState event, long token) {
+  private Map<Integer, Integer> quantityHeldBy(EventState event, long token) {
     Map<Integer, Integer> held = new LinkedHashMap<>();
     int slot = tokens.slotOf(token);
-    for (int at = 0; slot != TokenTable.UNKNOWN && at < tokens.holdings(slot); at++) {
-      if (tokens.event(slot, at) == event.number()) {
-        held.put(tokens.object(slot, at), heldBy(event, tokens.object(slot, at), token));
+    for (int at = 0; slot != TokenTable.UNKNOWN && at < tokens.holdingCount(slot); at++) {
+      if (tokens.holdingEvent(slot, at) == event.number()) {
+        held.put(
+            tokens.holdingObject(slot, at),
+            quantityHeldBy(event, tokens.holdingObject(slot, at), token));
       }
     }
     return held;

@@ -54,22 +54,22 @@ final class WaitingListHandler implements Handler<WaitingListCommand> {
   @Override
   public @Nullable Outcome check(WaitingListCommand command) {
     Refused refused =
-        selectionCheck.behaviour(
+        selectionCheck.checkFeature(
             command instanceof SuspendOffer || command instanceof HideTicketTypes
                 ? VersionedFeature.RETURN_CLAIMS
                 : VersionedFeature.RESALE);
-    refused = refused == null ? selectionCheck.event(command.event(), null) : refused;
+    refused = refused == null ? selectionCheck.checkEvent(command.event(), null) : refused;
     if (refused != null) {
       return refused;
     }
-    EventState event = selectionCheck.event(command.event());
+    EventState event = selectionCheck.checkedEvent(command.event());
     WaitingList list = event.waitingList();
     return switch (command) {
       case SetWaitingList set -> list.header().mode() == set.mode() ? UNCHANGED : null;
       case JoinWaitingList join -> check(join, event);
       case LeaveWaitingList leave -> {
         WaitingListEntry entry = list.entry(leave.entry());
-        yield entry == null || !entry.status().isActive() ? UNCHANGED : noOpenOrder(entry);
+        yield entry == null || !entry.status().isActive() ? UNCHANGED : checkNoOpenOrder(entry);
       }
       case StartOffer start -> check(start, event);
       case SuspendOffer(_, long token) -> {
@@ -77,7 +77,7 @@ final class WaitingListHandler implements Handler<WaitingListCommand> {
         yield entry == null
                 || (entry.status() == Status.ALLOCATED && allocator.isOnSale(event, token))
             ? UNCHANGED
-            : noOpenOrder(entry);
+            : checkNoOpenOrder(entry);
       }
       case HideTicketTypes(_, List<String> types) ->
           types.size() > Limits.TICKET_TYPES
@@ -128,26 +128,26 @@ final class WaitingListHandler implements Handler<WaitingListCommand> {
     }
     long now = state.logMillis();
     return command.deadlineLogMillis() <= now
-            || command.deadlineLogMillis() > now + Limits.LONGEST_HOLD_MILLIS
+            || command.deadlineLogMillis() > now + Limits.MAX_HOLD_MILLIS
         ? new Refused(Rejection.MALFORMED_COMMAND, "deadlineLogMillis")
-        : noOpenOrder(entry);
+        : checkNoOpenOrder(entry);
   }
 
-  private @Nullable Refused noOpenOrder(WaitingListEntry entry) {
-    List<OrderView> open = state.orders().openOf(entry.token());
+  private @Nullable Refused checkNoOpenOrder(WaitingListEntry entry) {
+    List<OrderView> open = state.orders().openOrdersOf(entry.token());
     return open.isEmpty()
         ? null
         : new Refused(Rejection.ORDER_STILL_OPEN, open.getFirst().reference());
   }
 
   @Override
-  public Outcome carryOut(WaitingListCommand command) {
-    EventState event = selectionCheck.event(command.event());
+  public Outcome apply(WaitingListCommand command) {
+    EventState event = selectionCheck.checkedEvent(command.event());
     WaitingList list = event.waitingList();
     return switch (command) {
       case SetWaitingList(_, Mode mode) -> {
-        list.setHeader(list.header().in(mode));
-        changes.event(event, EventFact.WAITING_LIST_CHANGED, mode.name());
+        list.setHeader(list.header().withMode(mode));
+        changes.addEventChange(event, EventFact.WAITING_LIST_CHANGED, mode.name());
         yield UNCHANGED;
       }
       case JoinWaitingList join -> {
@@ -157,45 +157,47 @@ final class WaitingListHandler implements Handler<WaitingListCommand> {
       case LeaveWaitingList(_, long id) -> {
         WaitingListEntry entry = Objects.requireNonNull(list.entry(id));
         yield new Outcome.StatusChanged(
-            allocator.end(event, entry, entry.status().hasOffer() ? Status.DECLINED : Status.LEFT));
+            allocator.endOffer(
+                event, entry, entry.status().hasOffer() ? Status.DECLINED : Status.LEFT));
       }
       case HideTicketTypes(_, List<String> types) -> {
-        list.setHeader(list.header().hiding(types));
-        changes.event(event, EventFact.WAITING_LIST_CHANGED, list.header().mode().name());
+        list.setHeader(list.header().withHiddenTypes(types));
+        changes.addEventChange(event, EventFact.WAITING_LIST_CHANGED, list.header().mode().name());
         yield UNCHANGED;
       }
       case SuspendOffer(_, long token) ->
-          suspend(event, Objects.requireNonNull(list.offerOf(token)));
+          suspendOffer(event, Objects.requireNonNull(list.offerOf(token)));
       case StartOffer(_, _, long token, long deadline) -> {
         state.tokens().reschedule(state.tokens().slotOf(token), deadline);
-        allocator.announce(event, Objects.requireNonNull(list.offerOf(token)).in(Status.OFFERED));
+        allocator.storeAndPublish(
+            event, Objects.requireNonNull(list.offerOf(token)).withStatus(Status.OFFERED));
         yield new Outcome.TokenExtended(token, deadline);
       }
     };
   }
 
-  private Outcome suspend(EventState event, WaitingListEntry entry) {
+  private Outcome suspendOffer(EventState event, WaitingListEntry entry) {
     if (!allocator.isOnSale(event, entry.token())) {
-      return new Outcome.StatusChanged(allocator.end(event, entry, Status.WAITING));
+      return new Outcome.StatusChanged(allocator.endOffer(event, entry, Status.WAITING));
     }
-    long deadline = state.logMillis() + Limits.LONGEST_HOLD_MILLIS;
+    long deadline = state.logMillis() + Limits.MAX_HOLD_MILLIS;
     state.tokens().reschedule(state.tokens().slotOf(entry.token()), deadline);
-    allocator.announce(event, entry.in(Status.ALLOCATED));
+    allocator.storeAndPublish(event, entry.withStatus(Status.ALLOCATED));
     return new Outcome.TokenExtended(entry.token(), deadline);
   }
 
   private void join(JoinWaitingList command, EventState event) {
     WaitingList list = event.waitingList();
     WaitingRoomState room = event.room();
-    list.setHeader(list.header().joined(room == null ? 0 : room.people()));
+    list.setHeader(list.header().afterJoin(room == null ? 0 : room.joinedCount()));
     long sequence = list.header().joins();
-    long position = admissions.positionInLine(command.slip(), command.proof(), room);
+    long position = admissions.positionInQueue(command.slip(), command.proof(), room);
     boolean keepsPosition =
         position >= 0
             && position < list.header().roomPeople()
-            && list.useSlip(ByteBuffer.wrap(command.slip().toArray()).getLong());
+            && list.useQueueEntry(ByteBuffer.wrap(command.slip().toArray()).getLong());
     long rank = keepsPosition ? position : WaitingListEntry.AFTER_ROOM + sequence;
-    allocator.announce(
+    allocator.storeAndPublish(
         event,
         new WaitingListEntry(
             command.entry(), sequence, rank, command.demand(), Status.WAITING, 0, 0));

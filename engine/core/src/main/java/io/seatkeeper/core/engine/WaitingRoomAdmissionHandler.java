@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Admits visitors from waiting rooms, and extends their time. */
 final class WaitingRoomAdmissionHandler {
   /** The position of an entry that is not in the queue. */
-  private static final long NOWHERE = -1;
+  private static final long NOT_IN_QUEUE = -1;
 
   private static final Caller.Buyer EVERYBODY = new Caller.Buyer("");
 
@@ -46,8 +46,8 @@ final class WaitingRoomAdmissionHandler {
   /** The workspace that a command must be of; null for any. */
   @Nullable String workspaceOf(RoomCommand command) {
     return switch (command) {
-      case Enter enter -> leaseCheck.workspace(enter.lease());
-      case LetIn guest -> leaseCheck.workspace(guest.lease());
+      case Enter enter -> leaseCheck.workspaceOf(enter.lease());
+      case LetIn guest -> leaseCheck.workspaceOf(guest.lease());
       default -> null;
     };
   }
@@ -57,170 +57,176 @@ final class WaitingRoomAdmissionHandler {
     if (command.slip().length() != QueueDrawHasher.BYTES) {
       return new Refused(Rejection.MALFORMED_COMMAND, "slip");
     }
-    if (room == null || !room.plan().on()) {
-      return WaitingRoomHandler.notOpen(event);
+    if (room == null || !room.settings().on()) {
+      return WaitingRoomHandler.rejectNotOpen(event);
     }
-    AdmittedVisitor known = room.entryOf(command.slip());
+    AdmittedVisitor known = room.admissionOf(command.slip());
     if (known != null && known.deadlineLogMillis() > state.logMillis()) {
-      return entered(event, known);
+      return admittedOutcome(event, known);
     }
     if (known != null
         && (hasOneTurn(command.lease()) || !hasJoinedAgain(command.proof(), known, room))) {
       return new Refused(Rejection.SLIP_USED, event.key());
     }
-    Refused refused = saleGate.open(event, EVERYBODY);
+    Refused refused = saleGate.checkOnSale(event, EVERYBODY);
     if (refused == null) {
-      refused = called(command, event, room);
+      refused = checkCalled(command, event, room);
     }
     if (refused == null) {
-      refused = lease(command.lease(), event, room);
+      refused = checkLease(command.lease(), event, room);
     }
-    return refused == null && room.entries().size() - room.guests() >= room.admitted()
+    return refused == null && room.admissions().size() - room.guests() >= room.admissionLimit()
         ? new Refused(Rejection.ROOM_FULL, event.key())
         : refused;
   }
 
-  Outcome carryOut(Enter command, EventState event) {
+  Outcome apply(Enter command, EventState event) {
     WaitingRoomState room = Objects.requireNonNull(event.room());
-    long position = position(command.slip(), command.proof(), room);
+    long position = verifiedPosition(command.slip(), command.proof(), room);
     TokenLease lease = command.lease();
     AdmittedVisitor entry =
         new AdmittedVisitor(
-            command.slip(), command.proof(), position, lease.token(), deadline(lease, room));
-    return add(entry, lease, event, room);
+            command.slip(),
+            command.proof(),
+            position,
+            lease.token(),
+            admissionDeadline(lease, room));
+    return admit(entry, lease, event, room);
   }
 
   /** Registers the token at once, so that extensions reach visitors who hold nothing yet. */
-  private Outcome add(
+  private Outcome admit(
       AdmittedVisitor entry, TokenLease lease, EventState event, WaitingRoomState room) {
     room.add(entry);
-    if (isFair()) {
-      leaseCheck.learn(lease);
+    if (supportsFairWaiting()) {
+      leaseCheck.register(lease);
     }
-    return entered(event, entry);
+    return admittedOutcome(event, entry);
   }
 
   @Nullable Outcome check(LetIn command, EventState event) {
     WaitingRoomState room = event.room();
-    if (room == null || !room.plan().on()) {
-      return WaitingRoomHandler.notOpen(event);
+    if (room == null || !room.settings().on()) {
+      return WaitingRoomHandler.rejectNotOpen(event);
     }
-    AdmittedVisitor known = room.entryOf(command.lease().token());
-    return known == null ? lease(command.lease(), event, room) : entered(event, known);
+    AdmittedVisitor known = room.admissionOf(command.lease().token());
+    return known == null ? checkLease(command.lease(), event, room) : admittedOutcome(event, known);
   }
 
-  Outcome carryOut(LetIn command, EventState event) {
+  Outcome apply(LetIn command, EventState event) {
     WaitingRoomState room = Objects.requireNonNull(event.room());
     TokenLease lease = command.lease();
-    return add(AdmittedVisitor.guest(lease.token(), deadline(lease, room)), lease, event, room);
+    return admit(
+        AdmittedVisitor.guest(lease.token(), admissionDeadline(lease, room)), lease, event, room);
   }
 
   @Nullable Outcome check(AddTime command, EventState event) {
-    if (command.millis() < 1 || command.millis() > Limits.LONGEST_HOLD_MILLIS) {
+    if (command.millis() < 1 || command.millis() > Limits.MAX_HOLD_MILLIS) {
       return new Refused(Rejection.MALFORMED_COMMAND, "millis");
     }
     WaitingRoomState room = event.room();
-    return room == null || !room.plan().on() ? WaitingRoomHandler.notOpen(event) : null;
+    return room == null || !room.settings().on() ? WaitingRoomHandler.rejectNotOpen(event) : null;
   }
 
-  Outcome carryOut(AddTime command, EventState event) {
+  Outcome apply(AddTime command, EventState event) {
     WaitingRoomState room = Objects.requireNonNull(event.room());
     TokenTable tokens = state.tokens();
-    for (int number = 0; number < room.entries().size(); number++) {
-      AdmittedVisitor entry = room.entries().get(number);
+    for (int number = 0; number < room.admissions().size(); number++) {
+      AdmittedVisitor entry = room.admissions().get(number);
       if (entry.deadlineLogMillis() > state.logMillis()) {
-        room.setDeadline(number, later(entry.deadlineLogMillis(), command, event));
+        room.setDeadline(number, extendedDeadline(entry.deadlineLogMillis(), command, event));
       }
       int slot = tokens.slotOf(entry.token());
       if (slot != TokenTable.UNKNOWN && !tokens.isEnded(slot)) {
-        tokens.prolong(slot, later(tokens.deadline(slot), command, event), tokens.use(slot));
+        tokens.prolong(
+            slot, extendedDeadline(tokens.deadline(slot), command, event), tokens.lifecycle(slot));
       }
     }
     return new Outcome.RoomSet(event.number());
   }
 
   /** Capped at the event's maximum lease, and never earlier than before. */
-  private long later(long deadline, AddTime command, EventState event) {
+  private long extendedDeadline(long deadline, AddTime command, EventState event) {
     long latest = state.logMillis() + event.settings().maxHoldMillis();
     return deadline >= latest ? deadline : Math.min(deadline + command.millis(), latest);
   }
 
-  private boolean isFair() {
-    return VersionedFeature.FAIR_WAITING.isIn(state.behaviourVersion());
+  private boolean supportsFairWaiting() {
+    return VersionedFeature.FAIR_WAITING.isEnabledAt(state.behaviourVersion());
   }
 
   private boolean hasOneTurn(TokenLease lease) {
-    return isFair() && lease.namesBuyer();
+    return supportsFairWaiting() && lease.hasNamedBuyer();
   }
 
   /** A visitor who rejoins after being admitted queues behind the draw, like any late arrival. */
   private static boolean hasJoinedAgain(
       MerkleProof proof, AdmittedVisitor known, WaitingRoomState room) {
-    return proof.batch() > known.proof().batch() && proof.batch() >= room.draw().batches();
+    return proof.batch() > known.proof().batch() && proof.batch() >= room.latestDraw().batches();
   }
 
   /** Checks that the entry is in the queue, and that its position has been called. */
-  private @Nullable Refused called(Enter command, EventState event, WaitingRoomState room) {
-    Refused notYet = new Refused(Rejection.NOT_YOUR_TURN, Long.toString(room.called()));
+  private @Nullable Refused checkCalled(Enter command, EventState event, WaitingRoomState room) {
+    Refused notYet = new Refused(Rejection.NOT_YOUR_TURN, Long.toString(room.calledCount()));
     if (!room.view().isDrawn()) {
       return notYet;
     }
-    long position = position(command.slip(), command.proof(), room);
-    if (position == NOWHERE) {
+    long position = verifiedPosition(command.slip(), command.proof(), room);
+    if (position == NOT_IN_QUEUE) {
       return new Refused(Rejection.SLIP_UNKNOWN, event.key());
     }
-    return position < room.called() ? null : notYet;
+    return position < room.calledCount() ? null : notYet;
   }
 
-  private @Nullable Refused lease(TokenLease lease, EventState event, WaitingRoomState room) {
-    Refused refused = LeaseCheck.shape(lease);
-    if (refused == null && room.entryOf(lease.token()) != null) {
+  private @Nullable Refused checkLease(TokenLease lease, EventState event, WaitingRoomState room) {
+    Refused refused = LeaseCheck.checkShape(lease);
+    if (refused == null && room.admissionOf(lease.token()) != null) {
       refused = new Refused(Rejection.MALFORMED_COMMAND, "token");
     }
     if (refused == null) {
-      refused = leaseCheck.alive(lease);
+      refused = leaseCheck.checkAlive(lease);
     }
-    if (refused == null && isFair()) {
-      refused = leaseCheck.room(lease);
+    if (refused == null && supportsFairWaiting()) {
+      refused = leaseCheck.checkTokenCapacity(lease);
     }
-    return refused == null && room.entries().size() >= Limits.ROOM_ENTRIES
+    return refused == null && room.admissions().size() >= Limits.ROOM_ENTRIES
         ? new Refused(Rejection.TOO_MUCH_STATE, "people from the waiting room of " + event.key())
         : refused;
   }
 
   /** The position of a visitor who is still queueing; negative for anybody else. */
-  long positionInLine(Bytes slip, MerkleProof proof, @Nullable WaitingRoomState room) {
+  long positionInQueue(Bytes slip, MerkleProof proof, @Nullable WaitingRoomState room) {
     return room == null
             || slip.length() != QueueDrawHasher.BYTES
             || !room.view().isDrawn()
-            || room.entryOf(slip) != null
-        ? NOWHERE
-        : position(slip, proof, room);
+            || room.admissionOf(slip) != null
+        ? NOT_IN_QUEUE
+        : verifiedPosition(slip, proof, room);
   }
 
-  private long position(Bytes entry, MerkleProof proof, WaitingRoomState room) {
+  private long verifiedPosition(Bytes entry, MerkleProof proof, WaitingRoomState room) {
     if (proof.batch() < 0 || proof.batch() >= room.batches().size()) {
-      return NOWHERE;
+      return NOT_IN_QUEUE;
     }
     var batch = room.batches().get(proof.batch());
     byte[] slip = entry.toArray();
-    byte[] root = hashes.root(slip, proof.leaf(), batch.people(), proof.path().toArray());
+    byte[] root = hashes.rootFromProof(slip, proof.leaf(), batch.people(), proof.path().toArray());
     if (root == null || !Arrays.equals(root, batch.root().toArray())) {
-      return NOWHERE;
+      return NOT_IN_QUEUE;
     }
     QueueDraw draw = room.view().drawOf(proof.batch());
     if (draw == null) {
-      return room.peopleBefore(proof.batch()) + proof.leaf();
+      return room.joinedBefore(proof.batch()) + proof.leaf();
     }
     byte[] seed = DrawSeedChain.seed(draw.milestones().toArray());
-    return room.peopleBefore(draw.firstBatch()) + hashes.position(seed, slip, draw.people());
+    return room.joinedBefore(draw.firstBatch()) + hashes.drawPosition(seed, slip, draw.people());
   }
 
-  private long deadline(TokenLease lease, WaitingRoomState room) {
-    return Math.min(lease.deadlineLogMillis(), state.logMillis() + room.plan().insideMillis());
+  private long admissionDeadline(TokenLease lease, WaitingRoomState room) {
+    return Math.min(lease.deadlineLogMillis(), state.logMillis() + room.settings().insideMillis());
   }
 
-  private static Outcome entered(EventState event, AdmittedVisitor entry) {
+  private static Outcome admittedOutcome(EventState event, AdmittedVisitor entry) {
     return new Entered(event.number(), entry.token(), entry.deadlineLogMillis());
   }
 }

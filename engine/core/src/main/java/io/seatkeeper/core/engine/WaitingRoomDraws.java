@@ -34,16 +34,16 @@ final class WaitingRoomDraws {
    * Closes the draw once the sale has opened, for whatever reason. If the sale is postponed after a
    * draw, opens another for the visitors who join from now on.
    */
-  void followSale(EventState event) {
+  void onSaleChanged(EventState event) {
     WaitingRoomState room = event.room();
-    if (room == null || !room.plan().on()) {
+    if (room == null || !room.settings().on()) {
       return;
     }
-    if (!room.draw().closed() && event.sale().opened()) {
+    if (!room.latestDraw().closed() && event.sale().opened()) {
       close(event, room);
-    } else if (room.draw().closed() && isPostponed(event, room)) {
+    } else if (room.latestDraw().closed() && isPostponed(event, room)) {
       // Where nobody has joined since it began, the draw opens again.
-      boolean isEmpty = room.draw().firstBatch() == room.batches().size();
+      boolean isEmpty = room.latestDraw().firstBatch() == room.batches().size();
       int number = room.draws().size() - (isEmpty ? 1 : 0);
       if (number < Limits.ROOM_DRAWS) {
         state.events().setDraw(event, number, QueueDraw.openFrom(room.batches().size()));
@@ -52,9 +52,10 @@ final class WaitingRoomDraws {
   }
 
   private boolean isPostponed(EventState event, WaitingRoomState room) {
-    return VersionedFeature.FAIR_WAITING.isIn(state.behaviourVersion())
+    return VersionedFeature.FAIR_WAITING.isEnabledAt(state.behaviourVersion())
         && event.sale().state() == SaleState.SCHEDULED
-        && event.sale().opensAtWallMillis() - room.plan().drawBeforeMillis() > state.wallMillis();
+        && event.sale().opensAtWallMillis() - room.settings().drawBeforeMillis()
+            > state.wallMillis();
   }
 
   /** Returns a rejection, the outcome for an already recorded seed, or null for a new one. */
@@ -66,37 +67,39 @@ final class WaitingRoomDraws {
       return new Refused(Rejection.MALFORMED_COMMAND, "beaconValue");
     }
     WaitingRoomState room = event.room();
-    int number = room == null ? -1 : numberOf(command.line(), room);
+    int number = room == null ? -1 : findDrawByHash(command.line(), room);
     Refused differs = new Refused(Rejection.SEED_DIFFERS, event.key());
     if (room == null || number < 0) {
       return differs;
     }
     QueueDraw draw = room.draws().get(number);
     if (draw.milestones().length() > 0) {
-      return draw.equals(draw.seeded(command.beaconValue(), command.milestones()))
+      return draw.equals(draw.withSeed(command.beaconValue(), command.milestones()))
           ? new SeedRecorded(event.number())
           : differs;
     }
     // An organiser may abandon an unresponsive beacon, which the draw records permanently.
     boolean named = !draw.beacon().isEmpty();
     boolean fits =
-        command.beaconValue().length() > 0 ? named : !named || room.plan().beacon().isEmpty();
+        command.beaconValue().length() > 0 ? named : !named || room.settings().beacon().isEmpty();
     return fits ? null : differs;
   }
 
-  Outcome carryOut(RecordSeed command, EventState event) {
+  Outcome apply(RecordSeed command, EventState event) {
     WaitingRoomState room = Objects.requireNonNull(event.room());
-    int number = numberOf(command.line(), room);
+    int number = findDrawByHash(command.line(), room);
     QueueDraw draw = room.draws().get(number);
-    state.events().setDraw(event, number, draw.seeded(command.beaconValue(), command.milestones()));
+    state
+        .events()
+        .setDraw(event, number, draw.withSeed(command.beaconValue(), command.milestones()));
     return new SeedRecorded(event.number());
   }
 
   /** The first draw that closed with a hash; -1 for none. */
-  private static int numberOf(Bytes line, WaitingRoomState room) {
+  private static int findDrawByHash(Bytes queueHash, WaitingRoomState room) {
     for (int number = 0; number < room.draws().size(); number++) {
       QueueDraw draw = room.draws().get(number);
-      if (draw.closed() && draw.line().equals(line)) {
+      if (draw.closed() && draw.queueHash().equals(queueHash)) {
         return number;
       }
     }
@@ -104,21 +107,25 @@ final class WaitingRoomDraws {
   }
 
   void close(EventState event, WaitingRoomState room) {
-    byte[] line = hashes.line(event.key(), room.plan().puzzle().toArray());
+    byte[] queueHash = hashes.line(event.key(), room.settings().puzzle().toArray());
     for (JoinBatch batch : room.batches()) {
-      line = hashes.line(line, batch.root().toArray(), batch.people());
+      queueHash = hashes.line(queueHash, batch.root().toArray(), batch.people());
     }
-    int first = room.draw().firstBatch();
+    int first = room.latestDraw().firstBatch();
     int batches = room.batches().size();
-    long people = first == batches ? 0 : room.people() - room.peopleBefore(first);
+    long people = first == batches ? 0 : room.joinedCount() - room.joinedBefore(first);
     long now =
-        VersionedFeature.FAIR_WAITING.isIn(state.behaviourVersion()) ? state.wallMillis() : 0;
+        VersionedFeature.FAIR_WAITING.isEnabledAt(state.behaviourVersion())
+            ? state.wallMillis()
+            : 0;
     state
         .events()
         .setDraw(
             event,
             room.draws().size() - 1,
-            room.draw().closedWith(batches, people, Bytes.copyOf(line), now, room.plan().beacon()));
-    changes.event(event, EventFact.DRAW_CLOSED, event.key());
+            room.latestDraw()
+                .closedWith(
+                    batches, people, Bytes.copyOf(queueHash), now, room.settings().beacon()));
+    changes.addEventChange(event, EventFact.DRAW_CLOSED, event.key());
   }
 }

@@ -34,48 +34,48 @@ final class WaitingRoomHandler implements Handler<RoomCommand> {
   private final ChangeLog changes;
   private final SelectionCheck selectionCheck;
   private final WaitingRoomDraws draws;
-  private final WaitingRoomAdmissionHandler entries;
+  private final WaitingRoomAdmissionHandler admissions;
 
   WaitingRoomHandler(
       ShardState state,
       ChangeLog changes,
       SelectionCheck selectionCheck,
       WaitingRoomDraws draws,
-      WaitingRoomAdmissionHandler entries) {
+      WaitingRoomAdmissionHandler admissions) {
     this.state = state;
     this.changes = changes;
     this.selectionCheck = selectionCheck;
     this.draws = draws;
-    this.entries = entries;
+    this.admissions = admissions;
   }
 
   @Override
   public @Nullable Outcome check(RoomCommand command) {
-    Refused refused = selectionCheck.behaviour(VersionedFeature.WAITING);
-    if (refused == null && isFair(command)) {
-      refused = selectionCheck.behaviour(VersionedFeature.FAIR_WAITING);
+    Refused refused = selectionCheck.checkFeature(VersionedFeature.WAITING_ROOMS);
+    if (refused == null && needsFairWaiting(command)) {
+      refused = selectionCheck.checkFeature(VersionedFeature.FAIR_WAITING);
     }
     if (refused == null) {
-      refused = selectionCheck.event(command.event(), entries.workspaceOf(command));
+      refused = selectionCheck.checkEvent(command.event(), admissions.workspaceOf(command));
     }
     if (refused != null) {
       return refused;
     }
-    EventState event = selectionCheck.event(command.event());
+    EventState event = selectionCheck.checkedEvent(command.event());
     return switch (command) {
       case SetRoom set -> check(set, event);
       case SetDoor set -> check(set, event);
       case LogSlips log -> check(log, event);
       case RecordSeed seed -> draws.check(seed, event);
       case MoveDoor move -> check(move, event);
-      case Enter enter -> entries.check(enter, event);
-      case LetIn guest -> entries.check(guest, event);
-      case AddTime more -> entries.check(more, event);
+      case Enter enter -> admissions.check(enter, event);
+      case LetIn guest -> admissions.check(guest, event);
+      case AddTime more -> admissions.check(more, event);
       case CallMore more -> check(more, event);
     };
   }
 
-  private static boolean isFair(RoomCommand command) {
+  private static boolean needsFairWaiting(RoomCommand command) {
     return switch (command) {
       case SetRoom set -> !set.plan().beacon().isEmpty();
       case RecordSeed seed -> seed.beaconValue().length() > 0;
@@ -85,89 +85,96 @@ final class WaitingRoomHandler implements Handler<RoomCommand> {
   }
 
   @Override
-  public Outcome carryOut(RoomCommand command) {
-    EventState event = selectionCheck.event(command.event());
+  public Outcome apply(RoomCommand command) {
+    EventState event = selectionCheck.checkedEvent(command.event());
     return switch (command) {
-      case SetRoom set -> carryOut(set, event);
+      case SetRoom set -> applySettings(set, event);
       case SetDoor set -> {
-        roomOf(event).setRule(set.rule());
-        changes.event(event, EventFact.ROOM_CHANGED, set.rule().paused() ? "PAUSED" : "MOVING");
+        roomOf(event).setPolicy(set.rule());
+        changes.addEventChange(
+            event, EventFact.ROOM_CHANGED, set.rule().paused() ? "PAUSED" : "MOVING");
         yield new RoomSet(event.number());
       }
       case LogSlips log -> {
         WaitingRoomState room = roomOf(event);
-        long before = room.people();
+        long before = room.joinedCount();
         room.add(new JoinBatch(log.root(), log.people()));
         yield new SlipsLogged(
-            event.number(), room.batches().size() - 1, before, room.draw().closed());
+            event.number(), room.batches().size() - 1, before, room.latestDraw().closed());
       }
-      case RecordSeed seed -> draws.carryOut(seed, event);
+      case RecordSeed seed -> draws.apply(seed, event);
       case MoveDoor move -> {
         WaitingRoomState room = roomOf(event);
-        room.moveDoor(
-            Math.max(room.called(), move.called()), Math.max(room.admitted(), move.admitted()));
-        yield moved(event, room);
+        room.advanceAdmission(
+            Math.max(room.calledCount(), move.called()),
+            Math.max(room.admissionLimit(), move.admitted()));
+        yield progressOutcome(event, room);
       }
-      case Enter enter -> entries.carryOut(enter, event);
-      case LetIn guest -> entries.carryOut(guest, event);
-      case AddTime more -> entries.carryOut(more, event);
+      case Enter enter -> admissions.apply(enter, event);
+      case LetIn guest -> admissions.apply(guest, event);
+      case AddTime more -> admissions.apply(more, event);
       case CallMore more -> {
         WaitingRoomState room = roomOf(event);
-        long added = Math.min(more.people(), room.people() - room.called());
-        room.moveDoor(room.called() + added, Math.max(room.admitted(), room.admitted() + added));
-        yield moved(event, room);
+        long added = Math.min(more.people(), room.joinedCount() - room.calledCount());
+        room.advanceAdmission(
+            room.calledCount() + added,
+            Math.max(room.admissionLimit(), room.admissionLimit() + added));
+        yield progressOutcome(event, room);
       }
     };
   }
 
   private @Nullable Outcome check(SetRoom command, EventState event) {
     WaitingRoomState room = event.room();
-    WaitingRoomSettings before = room == null ? WaitingRoomSettings.NONE : room.plan();
-    WaitingRoomSettings plan = command.plan();
-    String fault = fault(plan);
-    boolean drawnFrom = room != null && room.people() > 0;
+    WaitingRoomSettings before = room == null ? WaitingRoomSettings.NONE : room.settings();
+    WaitingRoomSettings settings = command.plan();
+    String fault = findSettingsError(settings);
+    boolean drawnFrom = room != null && room.joinedCount() > 0;
     if (fault == null
         && drawnFrom
-        && !(plan.puzzle().equals(before.puzzle()) && plan.chainSteps() == before.chainSteps())) {
+        && !(settings.puzzle().equals(before.puzzle())
+            && settings.chainSteps() == before.chainSteps())) {
       fault = "another puzzle or seed while people are in line";
     }
     if (fault != null) {
       return new Refused(Rejection.ROOM_NOT_POSSIBLE, fault);
     }
-    return plan.equals(before) ? new RoomSet(event.number()) : null;
+    return settings.equals(before) ? new RoomSet(event.number()) : null;
   }
 
-  private static @Nullable String fault(WaitingRoomSettings plan) {
-    if (plan.equals(WaitingRoomSettings.NONE)) {
+  private static @Nullable String findSettingsError(WaitingRoomSettings settings) {
+    if (settings.equals(WaitingRoomSettings.NONE)) {
       return null;
     }
-    if (plan.opensBeforeMillis() < 0 || plan.opensBeforeMillis() > Limits.ROOM_OPEN_MILLIS) {
+    if (settings.opensBeforeMillis() < 0
+        || settings.opensBeforeMillis() > Limits.ROOM_OPEN_MILLIS) {
       return "an opening after the sale's, or more than 30 days before it";
     }
-    if (plan.drawBeforeMillis() < 0 || plan.drawBeforeMillis() > plan.opensBeforeMillis()) {
+    if (settings.drawBeforeMillis() < 0
+        || settings.drawBeforeMillis() > settings.opensBeforeMillis()) {
       return "a draw that closes after the sale's opening, or before anybody can join";
     }
-    if (plan.insideMillis() < Limits.SHORTEST_HOLD_MILLIS
-        || plan.insideMillis() > Limits.LONGEST_HOLD_MILLIS) {
+    if (settings.insideMillis() < Limits.MIN_HOLD_MILLIS
+        || settings.insideMillis() > Limits.MAX_HOLD_MILLIS) {
       return "a time to choose places of less than a second or more than 30 days";
     }
-    if (plan.puzzle().length() != QueueDrawHasher.SECRET_BYTES
-        || plan.puzzleBits() < 0
-        || plan.puzzleBits() > Limits.PUZZLE_BITS) {
+    if (settings.puzzle().length() != QueueDrawHasher.SECRET_BYTES
+        || settings.puzzleBits() < 0
+        || settings.puzzleBits() > Limits.PUZZLE_BITS) {
       return "a puzzle of another length";
     }
-    if (plan.beacon().length() > Limits.BEACON_BYTES) {
+    if (settings.beacon().length() > Limits.BEACON_BYTES) {
       return "a beacon with too long a name";
     }
-    return plan.chainSteps() < 0 || plan.chainSteps() > Limits.CHAIN_STEPS
+    return settings.chainSteps() < 0 || settings.chainSteps() > Limits.CHAIN_STEPS
         ? "a seed that takes too long"
         : null;
   }
 
-  private Outcome carryOut(SetRoom command, EventState event) {
+  private Outcome applySettings(SetRoom command, EventState event) {
     state.events().setRoom(event, command.plan());
-    changes.event(event, EventFact.ROOM_CHANGED, command.plan().on() ? "ON" : "OFF");
-    draws.followSale(event);
+    changes.addEventChange(event, EventFact.ROOM_CHANGED, command.plan().on() ? "ON" : "OFF");
+    draws.onSaleChanged(event);
     return new RoomSet(event.number());
   }
 
@@ -177,23 +184,23 @@ final class WaitingRoomHandler implements Handler<RoomCommand> {
     }
     WaitingRoomState room = event.room();
     if (room == null) {
-      return notOpen(event);
+      return rejectNotOpen(event);
     }
-    return command.rule().equals(room.rule()) ? new RoomSet(event.number()) : null;
+    return command.rule().equals(room.policy()) ? new RoomSet(event.number()) : null;
   }
 
   private @Nullable Outcome check(LogSlips command, EventState event) {
     if (command.root().length() != QueueDrawHasher.BYTES) {
       return new Refused(Rejection.MALFORMED_COMMAND, "root");
     }
-    if (command.people() < 1 || command.people() > Limits.SLIPS_PER_BATCH) {
+    if (command.people() < 1 || command.people() > Limits.JOINS_PER_BATCH) {
       return new Refused(Rejection.MALFORMED_COMMAND, "people");
     }
     WaitingRoomState room = event.room();
     if (room == null || !isOpen(event, room)) {
-      return notOpen(event);
+      return rejectNotOpen(event);
     }
-    return room.batches().size() >= Limits.SLIP_BATCHES
+    return room.batches().size() >= Limits.JOIN_BATCHES
         ? new Refused(Rejection.TOO_MUCH_STATE, "people in line")
         : null;
   }
@@ -202,25 +209,26 @@ final class WaitingRoomHandler implements Handler<RoomCommand> {
   private boolean isOpen(EventState event, WaitingRoomState room) {
     SaleState sale = event.sale().state();
     long opensAt = event.sale().opensAtWallMillis();
-    return room.plan().on()
+    return room.settings().on()
         && sale != SaleState.DRAFT
         && sale != SaleState.CLOSED
         && (opensAt == Long.MAX_VALUE
-            || state.wallMillis() >= opensAt - room.plan().opensBeforeMillis());
+            || state.wallMillis() >= opensAt - room.settings().opensBeforeMillis());
   }
 
   /** Admission does not advance while it is paused or the event is not on sale. */
   private static @Nullable Outcome check(MoveDoor command, EventState event) {
     WaitingRoomState room = event.room();
     if (room == null) {
-      return notOpen(event);
+      return rejectNotOpen(event);
     }
     boolean opens =
         room.view().isDrawn()
-            && !room.rule().paused()
+            && !room.policy().paused()
             && event.sale().state() == SaleState.ON_SALE
-            && (command.called() > room.called() || command.admitted() > room.admitted());
-    return opens ? null : moved(event, room);
+            && (command.called() > room.calledCount()
+                || command.admitted() > room.admissionLimit());
+    return opens ? null : progressOutcome(event, room);
   }
 
   private static @Nullable Outcome check(CallMore command, EventState event) {
@@ -228,22 +236,22 @@ final class WaitingRoomHandler implements Handler<RoomCommand> {
       return new Refused(Rejection.MALFORMED_COMMAND, "people");
     }
     WaitingRoomState room = event.room();
-    if (room == null || !room.plan().on()) {
-      return notOpen(event);
+    if (room == null || !room.settings().on()) {
+      return rejectNotOpen(event);
     }
     if (!room.view().isDrawn() || event.sale().state() != SaleState.ON_SALE) {
       return new Refused(
           Rejection.ROOM_NOT_POSSIBLE,
           "people who are called before the draw, or while nothing is on sale");
     }
-    return room.called() < room.people() ? null : moved(event, room);
+    return room.calledCount() < room.joinedCount() ? null : progressOutcome(event, room);
   }
 
-  private static Outcome moved(EventState event, WaitingRoomState room) {
-    return new DoorMoved(event.number(), room.called(), room.admitted());
+  private static Outcome progressOutcome(EventState event, WaitingRoomState room) {
+    return new DoorMoved(event.number(), room.calledCount(), room.admissionLimit());
   }
 
-  static Refused notOpen(EventState event) {
+  static Refused rejectNotOpen(EventState event) {
     return new Refused(Rejection.ROOM_NOT_OPEN, event.key());
   }
 

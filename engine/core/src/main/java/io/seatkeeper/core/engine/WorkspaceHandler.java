@@ -47,7 +47,7 @@ final class WorkspaceHandler implements Handler<CreateWorkspace> {
   }
 
   @Override
-  public Outcome carryOut(CreateWorkspace command) {
+  public Outcome apply(CreateWorkspace command) {
     catalogue.addWorkspace(
         new WorkspaceView(
             command.workspace(),

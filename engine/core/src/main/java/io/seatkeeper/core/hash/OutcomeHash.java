@@ -61,7 +61,7 @@ public final class OutcomeHash {
 
   public static long of(Outcome outcome) {
     return switch (outcome) {
-      case ObjectsHeld held -> held(held);
+      case ObjectsHeld held -> hashHeld(held);
       case ObjectsBooked booked -> hash(1, StateHash.of(booked.order()), booked.objects());
       case ObjectsReleased released -> hash(2, released.objects(), 0);
       case StatusChanged changed -> hash(3, changed.objects(), 0);
@@ -78,22 +78,27 @@ public final class OutcomeHash {
       case BehaviourSwitched switched -> hash(14, switched.version(), 0);
       case ShardConfigured() -> hash(15, 0, 0);
       case EventsNumbered numbered -> hash(18, numbered.firstEvent(), numbered.lastEvent());
-      case GroupPlaced placed -> group(19, placed.group(), placed.shard(), placed.epoch());
+      case GroupPlaced placed ->
+          hashGroupOutcome(19, placed.group(), placed.shard(), placed.epoch());
       case MoveBegun begun ->
           StateHash.fold(
-              group(20, begun.group(), begun.fromShard(), begun.epoch()),
+              hashGroupOutcome(20, begun.group(), begun.fromShard(), begun.epoch()),
               StateHash.of(begun.toShard()));
-      case MoveFinished finished -> group(21, finished.group(), finished.shard(), finished.epoch());
-      case MoveAbandoned abandoned -> group(22, abandoned.group(), "", abandoned.epoch());
-      case GroupFrozen frozen -> group(23, frozen.group(), "", frozen.epoch());
-      case GroupUnfrozen unfrozen -> group(24, unfrozen.group(), "", unfrozen.epoch());
-      case GroupChunkStored stored -> group(25, stored.group(), "", stored.chunk());
-      case GroupActivated activated -> group(26, activated.group(), "", activated.epoch());
-      case GroupForgotten forgotten -> group(27, forgotten.group(), "", forgotten.epoch());
+      case MoveFinished finished ->
+          hashGroupOutcome(21, finished.group(), finished.shard(), finished.epoch());
+      case MoveAbandoned abandoned ->
+          hashGroupOutcome(22, abandoned.group(), "", abandoned.epoch());
+      case GroupFrozen frozen -> hashGroupOutcome(23, frozen.group(), "", frozen.epoch());
+      case GroupUnfrozen unfrozen -> hashGroupOutcome(24, unfrozen.group(), "", unfrozen.epoch());
+      case GroupChunkStored stored -> hashGroupOutcome(25, stored.group(), "", stored.chunk());
+      case GroupActivated activated ->
+          hashGroupOutcome(26, activated.group(), "", activated.epoch());
+      case GroupForgotten forgotten ->
+          hashGroupOutcome(27, forgotten.group(), "", forgotten.epoch());
       case TokenExtended extended -> hash(28, extended.token(), extended.deadlineLogMillis());
       case PricesSet set -> hash(29, set.event(), 0);
-      case SaleScheduled scheduled -> hash(30, scheduled.event(), number(scheduled.state()));
-      case SaleStateSet set -> hash(31, set.event(), number(set.state()));
+      case SaleScheduled scheduled -> hash(30, scheduled.event(), stateNumber(scheduled.state()));
+      case SaleStateSet set -> hash(31, set.event(), stateNumber(set.state()));
       case OrderOpened opened ->
           StateHash.fold(
               hash(32, StateHash.of(opened.order()), opened.payByLogMillis()),
@@ -104,19 +109,19 @@ public final class OutcomeHash {
       case OrderCancelled cancelled ->
           StateHash.fold(
               hash(35, StateHash.of(cancelled.order()), cancelled.objects()),
-              number(cancelled.state()));
+              stateNumber(cancelled.state()));
       case OrderVoided voided -> hash(36, StateHash.of(voided.order()), voided.objects());
       case PaymentRecorded recorded ->
-          hash(37, StateHash.of(recorded.order()), number(recorded.state()));
+          hash(37, StateHash.of(recorded.order()), stateNumber(recorded.state()));
       case RefundRecorded recorded -> hash(38, StateHash.of(recorded.order()), 0);
       case OrderCorrected corrected ->
           StateHash.fold(
               StateHash.fold(
                   hash(70, StateHash.of(corrected.order()), corrected.objects()),
-                  16 * corrected.total() + number(corrected.state())),
+                  16 * corrected.total() + stateNumber(corrected.state())),
               corrected.refundDue() - corrected.owed());
       case RefundFailureRecorded recorded ->
-          hash(71, StateHash.of(recorded.order()), number(recorded.state()));
+          hash(71, StateHash.of(recorded.order()), stateNumber(recorded.state()));
       case KeyAdded added -> hash(39, StateHash.of(added.name()), 0);
       case PaperStored stored -> hash(50, StateHash.of(stored.name()), stored.revision());
       case PaperRemoved removed -> hash(51, StateHash.of(removed.name()), 0);
@@ -141,11 +146,11 @@ public final class OutcomeHash {
     };
   }
 
-  private static long group(int kind, String group, String shard, long number) {
+  private static long hashGroupOutcome(int kind, String group, String shard, long number) {
     return hash(kind, StateHash.fold(StateHash.of(group), StateHash.of(shard)), number);
   }
 
-  private static long held(ObjectsHeld held) {
+  private static long hashHeld(ObjectsHeld held) {
     long hash = hash(17, held.token(), held.deadlineLogMillis());
     for (Selection selection : held.selections()) {
       hash = StateHash.fold(hash, selection.event());
@@ -161,7 +166,7 @@ public final class OutcomeHash {
     return StateHash.mix(StateHash.fold(StateHash.fold(kind, first), second));
   }
 
-  public static int number(SaleState state) {
+  public static int stateNumber(SaleState state) {
     return switch (state) {
       case DRAFT -> 0;
       case SCHEDULED -> 1;
@@ -171,7 +176,7 @@ public final class OutcomeHash {
     };
   }
 
-  public static int number(OrderState state) {
+  public static int stateNumber(OrderState state) {
     return switch (state) {
       case OPEN -> 0;
       case CONFIRMED -> 1;

@@ -6,28 +6,28 @@ package io.seatkeeper.core.hash;
  */
 public final class RecentStateHashes {
   /** The maximum age of a checkpoint's position, in commands. */
-  public static final int REACH = 1 << 16;
+  public static final int CAPACITY = 1 << 16;
 
-  /** Grows on demand up to {@link #REACH}, as many engines apply only a few commands. */
+  /** Grows on demand up to {@link #CAPACITY}, as many engines apply only a few commands. */
   private long[] hashes = new long[1 << 8];
 
   private long first = Long.MAX_VALUE;
   private long last;
 
-  public void remember(long position, long hash) {
+  public void add(long position, long hash) {
     first = Math.min(first, position);
     last = position;
-    if (last - first >= hashes.length && hashes.length < REACH) {
+    if (last - first >= hashes.length && hashes.length < CAPACITY) {
       grow();
     }
     hashes[slot(position)] = hash;
   }
 
-  public boolean knows(long position) {
-    return position >= first && position <= last && position > last - REACH;
+  public boolean contains(long position) {
+    return position >= first && position <= last && position > last - CAPACITY;
   }
 
-  public long at(long position) {
+  public long hashAt(long position) {
     return hashes[slot(position)];
   }
 

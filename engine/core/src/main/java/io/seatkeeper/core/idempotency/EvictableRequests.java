@@ -19,7 +19,7 @@ import io.seatkeeper.core.command.OrderCommand;
 public final class EvictableRequests {
   private EvictableRequests() {}
 
-  public static boolean isLight(Command command) {
+  public static boolean isEvictable(Command command) {
     return switch (command) {
       case HoldObjects _,
           HoldBestAvailable _,

@@ -43,7 +43,7 @@ public final class ChangeJournal<K> {
   }
 
   /** The changes after a cursor; null stands for a reader that has none yet. */
-  public Changes<K> after(@Nullable Cursor cursor) {
+  public Changes<K> changesAfter(@Nullable Cursor cursor) {
     Cursor next = new Cursor(origin, sequence);
     if (cursor == null
         || !cursor.origin.equals(origin)

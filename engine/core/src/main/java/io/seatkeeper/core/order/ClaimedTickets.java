@@ -23,8 +23,8 @@ public final class ClaimedTickets {
     this.lines = lines;
   }
 
-  public int of(int event, String ticketType) {
-    return counts.of(event, ticketType);
+  public int count(int event, String ticketType) {
+    return counts.count(event, ticketType);
   }
 
   /** Adds a seller's offered ticket, or removes it. */
@@ -53,8 +53,8 @@ public final class ClaimedTickets {
     claims.counted.clear();
     List<OrderLine> ordered = lines.apply(group, reference);
     for (TicketChange ticket : claims.all) {
-      if (claims.counted.stream().filter(ticket::isIn).count()
-          < ordered.stream().filter(ticket::isIn).mapToInt(OrderLine::quantity).sum()) {
+      if (claims.counted.stream().filter(ticket::matchesLine).count()
+          < ordered.stream().filter(ticket::matchesLine).mapToInt(OrderLine::quantity).sum()) {
         claims.counted.add(
             new OrderLine(ticket.event(), ticket.object(), 1, ticket.ticketType(), 0, 0));
       }

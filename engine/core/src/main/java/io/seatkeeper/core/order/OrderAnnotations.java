@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param code its promo code; empty for none
  * @param codeEvent the event of that code; 0 for none
- * @param saved the code's discount including fees, in minor units
+ * @param discount the code's discount including fees, in minor units
  * @param prolonged whether its payment deadline was extended
  * @param receipt the number of its receipt, counted in the first of its events; 0 for none
  * @param receiptSeries the series of that number; 0 unless it was issued after a restore
@@ -20,7 +20,7 @@ import java.util.List;
 public record OrderAnnotations(
     String code,
     int codeEvent,
-    long saved,
+    long discount,
     boolean prolonged,
     int receipt,
     int receiptSeries,
@@ -44,21 +44,21 @@ public record OrderAnnotations(
     return equals(NONE);
   }
 
-  public OrderAnnotations withNote(ShopNote said) {
+  public OrderAnnotations withNote(ShopNote newNote) {
     return new OrderAnnotations(
         code,
         codeEvent,
-        saved,
+        discount,
         prolonged,
         receipt,
         receiptSeries,
         failedRefunds,
-        said,
+        newNote,
         extendedUntilWallMillis,
         tickets);
   }
 
-  public OrderAnnotations withSaved(long now) {
+  public OrderAnnotations withDiscount(long now) {
     return new OrderAnnotations(
         code,
         codeEvent,
@@ -72,11 +72,11 @@ public record OrderAnnotations(
         tickets);
   }
 
-  public OrderAnnotations withMoreTime() {
+  public OrderAnnotations withProlonged() {
     return new OrderAnnotations(
         code,
         codeEvent,
-        saved,
+        discount,
         true,
         receipt,
         receiptSeries,
@@ -90,7 +90,7 @@ public record OrderAnnotations(
     return new OrderAnnotations(
         code,
         codeEvent,
-        saved,
+        discount,
         prolonged,
         number,
         series,
@@ -106,7 +106,7 @@ public record OrderAnnotations(
     return new OrderAnnotations(
         code,
         codeEvent,
-        saved,
+        discount,
         prolonged,
         receipt,
         receiptSeries,
@@ -120,7 +120,7 @@ public record OrderAnnotations(
     return new OrderAnnotations(
         code,
         codeEvent,
-        saved,
+        discount,
         prolonged,
         receipt,
         receiptSeries,
@@ -130,11 +130,11 @@ public record OrderAnnotations(
         tickets);
   }
 
-  public OrderAnnotations with(TicketHistory history) {
+  public OrderAnnotations withTickets(TicketHistory history) {
     return new OrderAnnotations(
         code,
         codeEvent,
-        saved,
+        discount,
         prolonged,
         receipt,
         receiptSeries,

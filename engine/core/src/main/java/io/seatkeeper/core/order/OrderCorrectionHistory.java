@@ -11,7 +11,7 @@ import java.util.List;
  * @param firstEvent the first of its events when it was paid, to which its fee belongs
  * @param charged the amount of its own payment, captured or not, in minor units
  * @param returned returned lines, at the prices paid
- * @param keptAtEnd the amount retained when its last places were returned
+ * @param retainedAtEnd the amount retained when its last places were returned
  * @param payments additional payments that count towards its total
  */
 public record OrderCorrectionHistory(
@@ -20,7 +20,7 @@ public record OrderCorrectionHistory(
     long charged,
     List<OrderLine> returned,
     List<Adjustment> adjustments,
-    long keptAtEnd,
+    long retainedAtEnd,
     List<FurtherPayment> payments) {
   public static final OrderCorrectionHistory NONE =
       new OrderCorrectionHistory(0, 0, 0, List.of(), List.of(), 0, List.of());
@@ -45,60 +45,60 @@ public record OrderCorrectionHistory(
     return equals(NONE);
   }
 
-  public OrderCorrectionHistory charging(long amount) {
+  public OrderCorrectionHistory withCharge(long amount) {
     return new OrderCorrectionHistory(
-        count, firstEvent, amount, returned, adjustments, keptAtEnd, payments);
+        count, firstEvent, amount, returned, adjustments, retainedAtEnd, payments);
   }
 
-  public OrderCorrectionHistory with(FurtherPayment payment) {
+  public OrderCorrectionHistory withPayment(FurtherPayment payment) {
     List<FurtherPayment> more = new ArrayList<>(payments);
     more.add(payment);
     return new OrderCorrectionHistory(
-        count, firstEvent, charged, returned, adjustments, keptAtEnd, more);
+        count, firstEvent, charged, returned, adjustments, retainedAtEnd, more);
   }
 
   /** Adds a correction that returned lines and retained part of their price. */
-  public OrderCorrectionHistory with(List<OrderLine> lines, long kept) {
+  public OrderCorrectionHistory withCorrection(List<OrderLine> lines, long kept) {
     List<OrderLine> back = new ArrayList<>(returned);
     back.addAll(lines);
     OrderCorrectionHistory more =
         new OrderCorrectionHistory(
-            count + 1, firstEvent, charged, back, adjustments, keptAtEnd, payments);
+            count + 1, firstEvent, charged, back, adjustments, retainedAtEnd, payments);
     long left = kept;
     for (OrderLine line : lines) {
       long ofLine = Math.min(left, line.amount());
-      more = more.with(line.event(), ofLine);
+      more = more.withCorrection(line.event(), ofLine);
       left -= ofLine;
     }
     return more;
   }
 
-  public OrderCorrectionHistory with(int event, long amount) {
+  public OrderCorrectionHistory withCorrection(int event, long amount) {
     if (amount == 0) {
       return this;
     }
     List<Adjustment> more = new ArrayList<>(adjustments);
     more.add(new Adjustment(event, amount));
     return new OrderCorrectionHistory(
-        count, firstEvent, charged, returned, more, keptAtEnd, payments);
+        count, firstEvent, charged, returned, more, retainedAtEnd, payments);
   }
 
   /** Adds the correction that returned the last places. */
-  public OrderCorrectionHistory atEnd(long kept) {
+  public OrderCorrectionHistory withFinalReturn(long kept) {
     return new OrderCorrectionHistory(
         count + 1, firstEvent, charged, returned, adjustments, kept, payments);
   }
 
   /** The sum of goodwill refunds. */
-  public long allowance() {
+  public long goodwillTotal() {
     return adjustments.stream().mapToLong(each -> Math.max(0, -each.amount())).sum();
   }
 
-  public long adjusted() {
+  public long adjustmentTotal() {
     return adjustments.stream().mapToLong(Adjustment::amount).sum();
   }
 
-  public long adjustedIn(int event) {
+  public long adjustmentIn(int event) {
     return adjustments.stream()
         .filter(each -> each.event() == event)
         .mapToLong(Adjustment::amount)
@@ -106,7 +106,7 @@ public record OrderCorrectionHistory(
   }
 
   /** The amount retained in an event from returns that left the order other places. */
-  public long keptIn(int event) {
+  public long retainedIn(int event) {
     return adjustments.stream()
         .filter(each -> each.event() == event && each.amount() > 0)
         .mapToLong(Adjustment::amount)

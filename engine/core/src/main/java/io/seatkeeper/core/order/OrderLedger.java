@@ -33,7 +33,7 @@ public record OrderLedger(
     return secondPayments.isEmpty() && refunds.isEmpty() && corrections.isNone();
   }
 
-  public long returnedOf(String payment) {
+  public long refundedOf(String payment) {
     long returned = 0;
     for (Refund refund : refunds) {
       returned += refund.payment().equals(payment) ? refund.amount() : 0;
@@ -42,14 +42,14 @@ public record OrderLedger(
   }
 
   public OrderLedger with(String secondPayment) {
-    return new OrderLedger(with(secondPayments, secondPayment), refunds, corrections);
+    return new OrderLedger(append(secondPayments, secondPayment), refunds, corrections);
   }
 
   public OrderLedger with(Refund refund) {
-    return new OrderLedger(secondPayments, with(refunds, refund), corrections);
+    return new OrderLedger(secondPayments, append(refunds, refund), corrections);
   }
 
-  public OrderLedger without(String failed) {
+  public OrderLedger withoutRefund(String failed) {
     List<Refund> left = refunds.stream().filter(each -> !each.refund().equals(failed)).toList();
     return new OrderLedger(secondPayments, left, corrections);
   }
@@ -58,7 +58,7 @@ public record OrderLedger(
     return new OrderLedger(secondPayments, refunds, newCorrections);
   }
 
-  private static <T> List<T> with(List<T> list, T last) {
+  private static <T> List<T> append(List<T> list, T last) {
     List<T> longer = new ArrayList<>(list);
     longer.add(last);
     return longer;

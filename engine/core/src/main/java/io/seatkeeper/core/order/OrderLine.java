@@ -21,17 +21,17 @@ public record OrderLine(
     this(event, object, quantity, ticketType, price, fee, "");
   }
 
-  public OrderLine of(int tickets) {
+  public OrderLine withQuantity(int tickets) {
     return new OrderLine(event, object, tickets, ticketType, price, fee, typeName);
   }
 
   /** Adds the tickets to some lines, as part of the last one if that has equal tickets. */
   public void appendTo(List<OrderLine> lines) {
     int before =
-        !lines.isEmpty() && lines.getLast().of(quantity).equals(this)
+        !lines.isEmpty() && lines.getLast().withQuantity(quantity).equals(this)
             ? lines.removeLast().quantity
             : 0;
-    lines.add(of(before + quantity));
+    lines.add(withQuantity(before + quantity));
   }
 
   public long amount() {
@@ -39,7 +39,7 @@ public record OrderLine(
   }
 
   /** The same tickets without a price. */
-  public OrderLine unpaid() {
+  public OrderLine withoutPrice() {
     return new OrderLine(event, object, quantity, ticketType, 0, 0, typeName);
   }
 

@@ -31,7 +31,7 @@ public final class ReturnIndex {
    * @param booked those that an open or unpaid order has claimed
    */
   public record Offers(NavigableSet<Offer> unbooked, NavigableSet<Offer> booked) {
-    private NavigableSet<Offer> of(TicketChange ticket) {
+    private NavigableSet<Offer> setFor(TicketChange ticket) {
       return ticket.buyerOrder().isEmpty() ? unbooked : booked;
     }
   }
@@ -40,18 +40,18 @@ public final class ReturnIndex {
     return events.isEmpty();
   }
 
-  public boolean has(int event) {
+  public boolean hasOffers(int event) {
     return !isEmpty() && events.containsKey(event);
   }
 
   /** Null if no ticket for the object is offered. */
-  public @Nullable Offers of(int event, int object) {
+  public @Nullable Offers offersOf(int event, int object) {
     TreeMap<Integer, Offers> objects = events.get(event);
     return objects == null ? null : objects.get(object);
   }
 
   /** All offered tickets of an event, by object. */
-  public List<Offer> of(int event) {
+  public List<Offer> offersOf(int event) {
     TreeMap<Integer, Offers> objects = events.get(event);
     return objects == null
         ? List.of()
@@ -64,12 +64,12 @@ public final class ReturnIndex {
   }
 
   /** The tickets that a buyer offers, in no particular order. Callers must not modify the list. */
-  public List<TicketChange> ofSeller(String buyer) {
+  public List<TicketChange> offeredBy(String buyer) {
     return sellers.getOrDefault(buyer, List.of());
   }
 
   public void add(String order, String buyer, TicketHistory history) {
-    for (TicketChange ticket : history.offered()) {
+    for (TicketChange ticket : history.offeredTickets()) {
       sellers.computeIfAbsent(buyer, _ -> new ArrayList<>()).add(ticket);
       events
           .computeIfAbsent(ticket.event(), _ -> new TreeMap<>())
@@ -78,18 +78,18 @@ public final class ReturnIndex {
               _ ->
                   new Offers(
                       new TreeSet<>(Offer.oldestFirst()), new TreeSet<>(Offer.oldestFirst())))
-          .of(ticket)
+          .setFor(ticket)
           .add(new Offer(order, ticket));
     }
   }
 
   public void remove(String order, String buyer, TicketHistory history) {
-    for (TicketChange ticket : history.offered()) {
+    for (TicketChange ticket : history.offeredTickets()) {
       sellers.computeIfPresent(buyer, (_, own) -> own.remove(ticket) && own.isEmpty() ? null : own);
       TreeMap<Integer, Offers> objects = events.get(ticket.event());
       Offers offers = objects == null ? null : objects.get(ticket.object());
       if (objects != null && offers != null) {
-        offers.of(ticket).remove(new Offer(order, ticket));
+        offers.setFor(ticket).remove(new Offer(order, ticket));
         if (offers.unbooked.isEmpty() && offers.booked.isEmpty()) {
           objects.remove(ticket.object());
         }

@@ -22,18 +22,18 @@ public record TicketChange(
     long transfer,
     String buyerOrder) {
   /** Whether it is about the ticket with this name. */
-  public boolean isOf(int otherEvent, int otherObject, int otherOrdinal) {
+  public boolean isForTicket(int otherEvent, int otherObject, int otherOrdinal) {
     return event == otherEvent && object == otherObject && ordinal == otherOrdinal;
   }
 
   /** An offered ticket whose place another order has booked; none if the reference is empty. */
-  public TicketChange bookedBy(String order) {
+  public TicketChange withBuyerOrder(String order) {
     return new TicketChange(
         action, event, object, ordinal, ticketType, corrections, wallMillis, transfer, order);
   }
 
   /** The same change after a restore has given its event another number. */
-  public TicketChange in(int otherEvent) {
+  public TicketChange withEvent(int otherEvent) {
     return new TicketChange(
         action,
         otherEvent,
@@ -47,18 +47,18 @@ public record TicketChange(
   }
 
   /** An offered ticket once its place is paid for. */
-  public TicketChange resold(int correctionsNow, long nowWallMillis) {
-    return then(TicketAction.RESELL, correctionsNow, nowWallMillis);
+  public TicketChange asResold(int correctionsNow, long nowWallMillis) {
+    return followedBy(TicketAction.RESELL, correctionsNow, nowWallMillis);
   }
 
   /** A later change of the same ticket. */
-  public TicketChange then(TicketAction next, int correctionsNow, long nowWallMillis) {
+  public TicketChange followedBy(TicketAction next, int correctionsNow, long nowWallMillis) {
     return new TicketChange(
         next, event, object, ordinal, ticketType, correctionsNow, nowWallMillis, 0, "");
   }
 
   /** Whether a line has tickets like this one. */
-  public boolean isIn(OrderLine line) {
+  public boolean matchesLine(OrderLine line) {
     return line.event() == event && line.object() == object && line.ticketType().equals(ticketType);
   }
 }

@@ -8,7 +8,7 @@ import org.agrona.collections.Int2ObjectHashMap;
 public final class TicketCounts {
   private final Int2ObjectHashMap<TreeMap<String, Integer>> events = new Int2ObjectHashMap<>();
 
-  public int of(int event, String ticketType) {
+  public int count(int event, String ticketType) {
     TreeMap<String, Integer> types = events.get(event);
     return types == null ? 0 : types.getOrDefault(ticketType, 0);
   }

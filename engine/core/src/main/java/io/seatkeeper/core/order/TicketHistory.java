@@ -12,33 +12,33 @@ public record TicketHistory(List<TicketChange> changes) {
   public static final TicketHistory NONE = new TicketHistory(List.of());
 
   /** The ordinal that an order's first transfer gives its ticket. Later transfers count down. */
-  public static final int HIGHEST_ORDINAL = 0xFFFF;
+  public static final int MAX_ORDINAL = 0xFFFF;
 
   public TicketHistory {
     changes = List.copyOf(changes);
   }
 
-  public List<TicketChange> of(TicketAction action) {
+  public List<TicketChange> changesOf(TicketAction action) {
     return changes.isEmpty()
         ? changes
         : changes.stream().filter(change -> change.action() == action).toList();
   }
 
   /** The tickets offered for return. They count only while the order is booked. */
-  public List<TicketChange> offered() {
-    return of(TicketAction.OFFER_RETURN);
+  public List<TicketChange> offeredTickets() {
+    return changesOf(TicketAction.OFFER_RETURN);
   }
 
   /** The offer of a ticket; null if it is not offered. */
   public @Nullable TicketChange offerOf(int event, int object, int ordinal) {
-    return offered().stream()
-        .filter(each -> each.isOf(event, object, ordinal))
+    return offeredTickets().stream()
+        .filter(each -> each.isForTicket(event, object, ordinal))
         .findFirst()
         .orElse(null);
   }
 
   public List<TicketChange> transfers() {
-    return of(TicketAction.TRANSFER);
+    return changesOf(TicketAction.TRANSFER);
   }
 
   /** The ordinal that a transfer gave its ticket; -1 if there was no such transfer. */
@@ -46,7 +46,7 @@ public record TicketHistory(List<TicketChange> changes) {
     List<TicketChange> transfers = transfers();
     for (int at = 0; at < transfers.size(); at++) {
       if (transfers.get(at).transfer() == transfer) {
-        return HIGHEST_ORDINAL - at;
+        return MAX_ORDINAL - at;
       }
     }
     return -1;
@@ -54,19 +54,19 @@ public record TicketHistory(List<TicketChange> changes) {
 
   /** Whether a transfer has issued this ordinal. */
   public boolean isTransferOrdinal(int ordinal) {
-    return ordinal > HIGHEST_ORDINAL - transfers().size();
+    return ordinal > MAX_ORDINAL - transfers().size();
   }
 
   /** The lines without the offered tickets, whose places the order no longer occupies. */
   public List<OrderLine> withoutOffered(List<OrderLine> lines) {
     List<OrderLine> left = changes.isEmpty() ? lines : new ArrayList<>(lines);
-    for (TicketChange ticket : offered()) {
+    for (TicketChange ticket : offeredTickets()) {
       for (int at = 0; at < left.size(); at++) {
         OrderLine line = left.get(at);
-        if (ticket.isIn(line)) {
+        if (ticket.matchesLine(line)) {
           left.remove(at);
           if (line.quantity() > 1) {
-            left.add(at, line.of(line.quantity() - 1));
+            left.add(at, line.withQuantity(line.quantity() - 1));
           }
           break;
         }
@@ -76,14 +76,16 @@ public record TicketHistory(List<TicketChange> changes) {
   }
 
   /** The number of offered tickets for an object. */
-  public int offeredOf(int event, int object) {
+  public int offeredCount(int event, int object) {
     return (int)
-        offered().stream().filter(each -> each.event() == event && each.object() == object).count();
+        offeredTickets().stream()
+            .filter(each -> each.event() == event && each.object() == object)
+            .count();
   }
 
   /** The history with the lines by which tickets are numbered, unless it has them. */
-  public TicketHistory numbering(List<OrderLine> lines, int corrections) {
-    return !of(TicketAction.NUMBER).isEmpty()
+  public TicketHistory withNumbering(List<OrderLine> lines, int corrections) {
+    return !changesOf(TicketAction.NUMBER).isEmpty()
         ? this
         : new TicketHistory(
             Stream.concat(
@@ -106,23 +108,23 @@ public record TicketHistory(List<TicketChange> changes) {
 
   /** Those lines, without prices; none while the order's own lines number its tickets. */
   public List<OrderLine> numberedLines() {
-    return of(TicketAction.NUMBER).stream()
+    return changesOf(TicketAction.NUMBER).stream()
         .map(
             line ->
                 new OrderLine(line.event(), line.object(), line.ordinal(), line.ticketType(), 0, 0))
         .toList();
   }
 
-  public TicketHistory with(TicketChange change) {
+  public TicketHistory withChange(TicketChange change) {
     return new TicketHistory(Stream.concat(changes.stream(), Stream.of(change)).toList());
   }
 
-  public TicketHistory without(TicketChange change) {
+  public TicketHistory withoutChange(TicketChange change) {
     return new TicketHistory(changes.stream().filter(each -> !each.equals(change)).toList());
   }
 
   /** Folds the history into its order's term of the state hash; an empty one changes nothing. */
-  public long fold(long before) {
+  public long foldIntoHash(long before) {
     long term = before;
     for (TicketChange change : changes) {
       term = StateHash.fold(StateHash.fold(~term, change.action().number()), change.event());

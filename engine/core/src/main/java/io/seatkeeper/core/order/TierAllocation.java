@@ -22,7 +22,7 @@ public final class TierAllocation {
    *
    * @param status {@link TierStatus#SOLD_OUT} also if fewer tickets are left than it wants
    */
-  public record Unavailable(String ticketType, TierStatus status) {}
+  public record UnavailableType(String ticketType, TierStatus status) {}
 
   /**
    * @param prices the prices of an event
@@ -41,7 +41,7 @@ public final class TierAllocation {
     }
     for (OrderItem item : requested) {
       if (item.ticketType().isEmpty() && prices.apply(item.event()).hasTiers()) {
-        fill(item);
+        fillTiers(item);
       } else {
         items.add(item);
       }
@@ -54,27 +54,27 @@ public final class TierAllocation {
   }
 
   /** Takes what is left of the first type, then of each tier that follows it. */
-  private void fill(OrderItem item) {
+  private void fillTiers(OrderItem item) {
     Prices list = prices.apply(item.event());
     TicketType type = list.ticketTypes().getFirst();
     int missing = item.quantity();
-    for (TicketType next = next(list, type); next != null; next = next(list, type)) {
-      int left = TierStatus.remaining(type.tier(), withOrder(item.event(), type.key()));
+    for (TicketType next = nextTier(list, type); next != null; next = nextTier(list, type)) {
+      int left = TierStatus.remaining(type.tier(), countIncludingOrder(item.event(), type.key()));
       boolean ended = status(item.event(), type) == TierStatus.ENDED;
-      missing -= take(item, type, ended ? 0 : Math.min(missing, left));
+      missing -= allocate(item, type, ended ? 0 : Math.min(missing, left));
       type = next;
     }
-    take(item, type, missing);
+    allocate(item, type, missing);
   }
 
-  private static @Nullable TicketType next(Prices list, TicketType before) {
+  private static @Nullable TicketType nextTier(Prices list, TicketType before) {
     return list.ticketTypes().stream()
         .filter(type -> type.tier().after().equals(before.key()))
         .findFirst()
         .orElse(null);
   }
 
-  private int take(OrderItem item, TicketType type, int tickets) {
+  private int allocate(OrderItem item, TicketType type, int tickets) {
     if (tickets > 0) {
       items.add(new OrderItem(item.event(), item.object(), tickets, type.key()));
       wanted.add(item.event(), type.key(), tickets);
@@ -83,7 +83,7 @@ public final class TierAllocation {
   }
 
   /** The first ticket type that is not available in the quantity wanted; null if all are. */
-  public @Nullable Unavailable unavailable() {
+  public @Nullable UnavailableType findUnavailable() {
     for (OrderItem item : items) {
       TicketType type = prices.apply(item.event()).ticketType(item.ticketType());
       if (type == null) {
@@ -91,11 +91,11 @@ public final class TierAllocation {
       }
       TierStatus status = status(item.event(), type);
       if (status != TierStatus.ON_SALE) {
-        return new Unavailable(type.key(), status);
+        return new UnavailableType(type.key(), status);
       }
       int left = TierStatus.remaining(type.tier(), ordered.applyAsInt(item.event(), type.key()));
-      if (wanted.of(item.event(), type.key()) > left) {
-        return new Unavailable(type.key(), TierStatus.SOLD_OUT);
+      if (wanted.count(item.event(), type.key()) > left) {
+        return new UnavailableType(type.key(), TierStatus.SOLD_OUT);
       }
     }
     return null;
@@ -106,11 +106,14 @@ public final class TierAllocation {
     return TierStatus.of(
         type,
         prices.apply(event),
-        key -> key.equals(type.key()) ? ordered.applyAsInt(event, key) : withOrder(event, key),
+        key ->
+            key.equals(type.key())
+                ? ordered.applyAsInt(event, key)
+                : countIncludingOrder(event, key),
         wallMillis);
   }
 
-  private int withOrder(int event, String ticketType) {
-    return ordered.applyAsInt(event, ticketType) + wanted.of(event, ticketType);
+  private int countIncludingOrder(int event, String ticketType) {
+    return ordered.applyAsInt(event, ticketType) + wanted.count(event, ticketType);
   }
 }

@@ -440,7 +440,7 @@ public enum Rejection {
   }
 
   /** Whether the requested places are taken. */
-  public boolean meansTaken() {
+  public boolean isSeatTaken() {
     return this == OBJECT_NOT_FREE || this == AREA_FULL || this == NO_BEST_AVAILABLE;
   }
 

@@ -68,9 +68,9 @@ public final class CheckoutPricer {
 
   /** Prices items that the command's token holds; null if they can be ordered. */
   public @Nullable Refused price(List<OrderItem> items) {
-    Refused refused = priceWith(items, List.of());
-    if (!VersionedFeature.RETURN_CLAIMS.isIn(view.behaviourVersion())
-        || (refused != null && !isOfTiers(refused))) {
+    Refused refused = priceWithReturns(items, List.of());
+    if (!VersionedFeature.RETURN_CLAIMS.isEnabledAt(view.behaviourVersion())
+        || (refused != null && !isTierRejection(refused))) {
       return refused;
     }
     WaitingListEntry entry = event(command.event()).waitingList().offerOf(command.token());
@@ -78,7 +78,7 @@ public final class CheckoutPricer {
         entry != null
             && items.stream().mapToInt(OrderItem::quantity).sum() <= entry.demand().quantity();
     claims = returnsFor(items, false);
-    Offer underpaid = refused == null ? underpaid(List.of()) : null;
+    Offer underpaid = refused == null ? findUnderpaidClaim(List.of()) : null;
     if (isComplimentary()) {
       return underpaid == null
           ? null
@@ -91,7 +91,7 @@ public final class CheckoutPricer {
     }
     if (refused == null
         && underpaid == null
-        && ((claims.isEmpty() && ofOffer) || takesPromised() == null)) {
+        && ((claims.isEmpty() && ofOffer) || checkPromisedTickets() == null)) {
       return null;
     }
     List<Offer> needed = claims;
@@ -114,9 +114,9 @@ public final class CheckoutPricer {
     claims = needed;
     for (Offer offer : candidates.reversed()) {
       List<Offer> fewer = returned.stream().filter(each -> !each.equals(offer)).toList();
-      if (priceWith(without(items, fewer), fewer) == null
-          && underpaid(fewer) == null
-          && takesPromised() == null) {
+      if (priceWithReturns(withoutReturned(items, fewer), fewer) == null
+          && findUnderpaidClaim(fewer) == null
+          && checkPromisedTickets() == null) {
         returned = fewer;
       }
     }
@@ -124,7 +124,7 @@ public final class CheckoutPricer {
     return atSellersPrices(items, returned);
   }
 
-  private static boolean isOfTiers(Refused refused) {
+  private static boolean isTierRejection(Refused refused) {
     return refused.rejection() == Rejection.TICKET_TYPE_SOLD_OUT
         || refused.rejection() == Rejection.TICKET_TYPE_NOT_ON_SALE;
   }
@@ -134,18 +134,18 @@ public final class CheckoutPricer {
   }
 
   private @Nullable Refused atSellersPrices(List<OrderItem> items, List<Offer> returned) {
-    Refused refused = priceWith(without(items, returned), returned);
-    return refused != null || ofOffer ? refused : takesPromised();
+    Refused refused = priceWithReturns(withoutReturned(items, returned), returned);
+    return refused != null || ofOffer ? refused : checkPromisedTickets();
   }
 
-  private List<OrderItem> without(List<OrderItem> items, List<Offer> returned) {
+  private List<OrderItem> withoutReturned(List<OrderItem> items, List<Offer> returned) {
     List<OrderItem> others = new ArrayList<>(items);
-    returned.forEach(offer -> removeOne(others, offer.ticket()));
+    returned.forEach(offer -> removeTicket(others, offer.ticket()));
     return others;
   }
 
   /** Removes a ticket of the place: one of the seller's type, or else the cheapest. */
-  private void removeOne(List<OrderItem> items, TicketChange ticket) {
+  private void removeTicket(List<OrderItem> items, TicketChange ticket) {
     int at =
         IntStream.range(0, items.size())
             .filter(
@@ -172,12 +172,12 @@ public final class CheckoutPricer {
     return price == null ? 0 : price.amount();
   }
 
-  private @Nullable Refused priceWith(List<OrderItem> items, List<Offer> returned) {
+  private @Nullable Refused priceWithReturns(List<OrderItem> items, List<Offer> returned) {
     List<OrderItem> typed = items;
     if (!isComplimentary() && hasTiers(items)) {
       TierAllocation tiers =
           new TierAllocation(items, event -> event(event).prices(), ordered, view.wallMillis());
-      TierAllocation.Unavailable unavailable = tiers.unavailable();
+      TierAllocation.UnavailableType unavailable = tiers.findUnavailable();
       if (unavailable != null) {
         return new Refused(
             unavailable.status() == TierStatus.SOLD_OUT
@@ -192,11 +192,13 @@ public final class CheckoutPricer {
     }
     OrderPricer pricer =
         new OrderPricer(view, command.code(), command.event(), command.withoutFees());
-    Refused refused = pricer.add(typed);
+    Refused refused = pricer.addItems(typed);
     tiered = hasTiers(items) ? List.copyOf(pricer.quote().lines()) : List.of();
     for (Offer offer : returned) {
       refused =
-          refused == null ? pricer.addReturned(soldLine(offer), seller(offer).currency()) : refused;
+          refused == null
+              ? pricer.addReturned(soldLine(offer), sellerOrder(offer).currency())
+              : refused;
     }
     quote = pricer.quote();
     return refused;
@@ -219,7 +221,7 @@ public final class CheckoutPricer {
   private List<Offer> returnsFor(List<OrderItem> items, boolean beforeUnsold) {
     List<Offer> taken = new ArrayList<>();
     for (OrderItem item : items) {
-      Collection<Offer> offers = event(item.event()).returns(item.object(), false);
+      Collection<Offer> offers = event(item.event()).returnOffers(item.object(), false);
       if (!offers.isEmpty() && !taken.contains(offers.iterator().next())) {
         int quantity =
             items.stream()
@@ -227,21 +229,23 @@ public final class CheckoutPricer {
                 .mapToInt(OrderItem::quantity)
                 .sum();
         offers.stream()
-            .limit(Math.min(quantity, claimable(item, offers.size(), beforeUnsold)))
+            .limit(Math.min(quantity, claimableCount(item, offers.size(), beforeUnsold)))
             .forEach(taken::add);
       }
     }
     return taken;
   }
 
-  private int claimable(OrderItem item, int offers, boolean beforeUnsold) {
+  private int claimableCount(OrderItem item, int offers, boolean beforeUnsold) {
     EventView event = event(item.event());
     if (event.venue().areaOf(item.object()) < 0) {
       return 1;
     }
-    int unpromised = new TierBudget(view, event, command.token()).returned(item.object());
+    int unpromised = new TierBudget(view, event, command.token()).availableReturns(item.object());
     int wanted =
-        !beforeUnsold ? unpromised - event.freeToAll(item.object()) : ofOffer ? offers : unpromised;
+        !beforeUnsold
+            ? unpromised - event.freeToPublic(item.object())
+            : ofOffer ? offers : unpromised;
     return Math.clamp(wanted, 0, event.heldInGeneral(item.object(), command.token()));
   }
 
@@ -250,18 +254,18 @@ public final class CheckoutPricer {
    *
    * @param returned the tickets that the quote has at their sellers' prices
    */
-  private @Nullable Offer underpaid(List<Offer> returned) {
+  private @Nullable Offer findUnderpaidClaim(List<Offer> returned) {
     if (claims.isEmpty()) {
       return null;
     }
     List<OrderLine> refunded =
         Stream.concat(claims.stream(), returned.stream())
             .distinct()
-            .map(offer -> soldLine(offer).of(1))
+            .map(offer -> soldLine(offer).withQuantity(1))
             .toList();
     for (int at = 0; at < claims.size(); at++) {
       OrderLine sold = refunded.get(at);
-      if (countAtLeast(sold, quote.lines()) < countAtLeast(sold, refunded)) {
+      if (countCostingAtLeast(sold, quote.lines()) < countCostingAtLeast(sold, refunded)) {
         return claims.get(at);
       }
     }
@@ -269,23 +273,23 @@ public final class CheckoutPricer {
   }
 
   /** The number of tickets for the same place that cost at least as much as one. */
-  private int countAtLeast(OrderLine ticket, List<OrderLine> lines) {
+  private int countCostingAtLeast(OrderLine ticket, List<OrderLine> lines) {
     return lines.stream()
         .filter(
             line ->
                 line.event() == ticket.event()
                     && line.object() == ticket.object()
-                    && charged(line) >= charged(ticket))
+                    && chargedPrice(line) >= chargedPrice(ticket))
         .mapToInt(OrderLine::quantity)
         .sum();
   }
 
   /** Staff who waive fees have asked to bear them. */
-  private long charged(OrderLine line) {
+  private long chargedPrice(OrderLine line) {
     return line.price() + (command.withoutFees() || line.price() == 0 ? 0 : line.fee());
   }
 
-  private @Nullable Refused takesPromised() {
+  private @Nullable Refused checkPromisedTickets() {
     if (tiered.isEmpty()) {
       return null;
     }
@@ -295,13 +299,13 @@ public final class CheckoutPricer {
   }
 
   private OrderLine soldLine(Offer offer) {
-    return seller(offer).lines().stream()
-        .filter(offer.ticket()::isIn)
+    return sellerOrder(offer).lines().stream()
+        .filter(offer.ticket()::matchesLine)
         .max(Comparator.comparingLong(OrderLine::price))
         .orElseThrow();
   }
 
-  private OrderView seller(Offer offer) {
+  private OrderView sellerOrder(Offer offer) {
     return Objects.requireNonNull(view.order(offer.ticket().event(), offer.order()));
   }
 

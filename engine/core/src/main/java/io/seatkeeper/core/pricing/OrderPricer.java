@@ -41,14 +41,15 @@ public final class OrderPricer {
     this.view = view;
     this.code = code;
     this.codeEvent = codeEvent;
-    this.feesOnFreeTickets = !VersionedFeature.FREE_TICKETS.isIn(view.behaviourVersion());
+    this.feesOnFreeTickets = !VersionedFeature.FREE_TICKETS.isEnabledAt(view.behaviourVersion());
   }
 
   /** Adds items whose events and objects were checked. */
-  public @Nullable Refused add(List<OrderItem> items) {
+  public @Nullable Refused addItems(List<OrderItem> items) {
     for (OrderItem item : items) {
       EventView event = Objects.requireNonNull(view.event(item.event()));
-      Refused refused = event.prices().isFree() ? free(event, item) : priced(event, item);
+      Refused refused =
+          event.prices().isFree() ? addFreeItem(event, item) : addPricedItem(event, item);
       if (refused != null) {
         return refused;
       }
@@ -87,15 +88,15 @@ public final class OrderPricer {
     return new Quote(currency, lines, orderFee, total + orderFee, saved);
   }
 
-  private @Nullable Refused free(EventView event, OrderItem item) {
+  private @Nullable Refused addFreeItem(EventView event, OrderItem item) {
     if (!item.ticketType().isEmpty()) {
-      return notOffered(event, item);
+      return rejectNotOffered(event, item);
     }
-    add(item, "", 0, 0);
+    addLine(item, "", 0, 0);
     return null;
   }
 
-  private @Nullable Refused priced(EventView event, OrderItem item) {
+  private @Nullable Refused addPricedItem(EventView event, OrderItem item) {
     Prices prices = event.prices();
     if (!currency.isEmpty() && !currency.equals(prices.currency())) {
       return new Refused(Rejection.CURRENCIES_DIFFER, event.key());
@@ -105,12 +106,13 @@ public final class OrderPricer {
         item.ticketType().isEmpty() ? prices.ticketTypes().getFirst().key() : item.ticketType();
     Price price = listPrice(event, item.object(), type);
     if (price == null) {
-      return notOffered(event, item);
+      return rejectNotOffered(event, item);
     }
     currency = prices.currency();
-    long amount = item.event() == codeEvent ? code.reduced(price.amount(), type) : price.amount();
+    long amount =
+        item.event() == codeEvent ? code.discountedPrice(price.amount(), type) : price.amount();
     orderFee = Math.max(orderFee, hasFees(amount) ? prices.feePerOrder() : 0);
-    add(item, type, amount, hasFees(amount) ? prices.feePerTicket() : 0);
+    addLine(item, type, amount, hasFees(amount) ? prices.feePerTicket() : 0);
 
     boolean fees = hasFees(price.amount());
     orderFeeWithoutCode = Math.max(orderFeeWithoutCode, fees ? prices.feePerOrder() : 0);
@@ -122,7 +124,7 @@ public final class OrderPricer {
     return !withoutFees && (price > 0 || feesOnFreeTickets);
   }
 
-  private void add(OrderItem item, String type, long price, long fee) {
+  private void addLine(OrderItem item, String type, long price, long fee) {
     OrderLine line =
         new OrderLine(
             item.event(),
@@ -145,12 +147,12 @@ public final class OrderPricer {
   /** The name that an order keeps of a ticket type. */
   public static String typeName(ShardView view, int event, String key) {
     Prices.TicketType type = Objects.requireNonNull(view.event(event)).prices().ticketType(key);
-    return type == null || !VersionedFeature.PRICE_TIERS.isIn(view.behaviourVersion())
+    return type == null || !VersionedFeature.PRICE_TIERS.isEnabledAt(view.behaviourVersion())
         ? ""
         : type.name();
   }
 
-  private static Refused notOffered(EventView event, OrderItem item) {
+  private static Refused rejectNotOffered(EventView event, OrderItem item) {
     return new Refused(
         Rejection.TICKET_TYPE_NOT_OFFERED, event.venue().object(item.object()).label());
   }

@@ -5,7 +5,8 @@ import io.seatkeeper.core.order.OrderLine;
 import java.util.List;
 
 /** An order's price, and the amount that its code saves. */
-public record Quote(String currency, List<OrderLine> lines, long orderFee, long total, long saved) {
+public record Quote(
+    String currency, List<OrderLine> lines, long orderFee, long total, long discount) {
   public static final Quote NOTHING = new Quote("", List.of(), 0, 0, 0);
 
   /**
@@ -13,7 +14,7 @@ public record Quote(String currency, List<OrderLine> lines, long orderFee, long 
    *
    * @param split whether such an item may have been split over several tiers
    */
-  public static boolean isOf(List<OrderLine> lines, List<OrderItem> items, boolean split) {
+  public static boolean matchesItems(List<OrderLine> lines, List<OrderItem> items, boolean split) {
     int at = 0;
     for (OrderItem item : items) {
       int missing = item.quantity();

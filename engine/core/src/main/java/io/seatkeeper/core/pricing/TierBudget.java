@@ -47,16 +47,17 @@ public final class TierBudget {
   }
 
   /** The number of a category's unsold places that can still get a ticket. */
-  public int unsold(int category) {
-    int onSale = onSale(category);
+  public int sellableUnsold(int category) {
+    int onSale = ticketsOnSale(category);
     return onSale == UNLIMITED ? UNLIMITED : Math.max(0, onSale - promisedIn(category));
   }
 
   /**
    * An object's offered tickets that are neither claimed nor promised. They need no room in a tier.
    */
-  public int returned(int object) {
-    return Math.max(0, event.returns(object, false).size() - promised().getOrDefault(object, 0));
+  public int availableReturns(int object) {
+    return Math.max(
+        0, event.returnOffers(object, false).size() - promisedByObject().getOrDefault(object, 0));
   }
 
   /**
@@ -64,15 +65,15 @@ public final class TierBudget {
    */
   public boolean isOverdrawn(int object) {
     int category = event.venue().object(object).category();
-    if (onSale(category) == UNLIMITED
-        || promised().getOrDefault(object, 0) <= event.returns(object, false).size()) {
+    if (ticketsOnSale(category) == UNLIMITED
+        || promisedByObject().getOrDefault(object, 0) <= event.returnOffers(object, false).size()) {
       return false;
     }
-    List<TicketType> own = types(category);
+    List<TicketType> own = typesOnSale(category);
     return own.isEmpty()
         || promisedByCategory().keySet().stream()
-            .map(this::types)
-            .anyMatch(pool -> pool.containsAll(own) && spare(pool) < 0);
+            .map(this::typesOnSale)
+            .anyMatch(pool -> pool.containsAll(own) && spareTickets(pool) < 0);
   }
 
   /**
@@ -87,10 +88,10 @@ public final class TierBudget {
       EventView event = Objects.requireNonNull(view.event(line.event()));
       if (event.prices().hasTiers()
           && event.waitingList().header().joins() > 0
-          && added.of(line.event(), line.ticketType()) > 0
+          && added.count(line.event(), line.ticketType()) > 0
           && exhausted
               .computeIfAbsent(
-                  line.event(), _ -> new TierBudget(view, event, ownToken).exhaustedBy(added))
+                  line.event(), _ -> new TierBudget(view, event, ownToken).typesExhaustedBy(added))
               .contains(line.ticketType())) {
         return new Refused(Rejection.TICKET_TYPE_SOLD_OUT, line.ticketType());
       }
@@ -99,26 +100,27 @@ public final class TierBudget {
   }
 
   /** The types of the categories whose offers would lack tickets, alone or together. */
-  private List<String> exhaustedBy(TicketCounts added) {
+  private List<String> typesExhaustedBy(TicketCounts added) {
     List<List<TicketType>> pools =
-        new ArrayList<>(promisedByCategory().keySet().stream().map(this::types).toList());
+        new ArrayList<>(promisedByCategory().keySet().stream().map(this::typesOnSale).toList());
     pools.add(pools.stream().flatMap(List::stream).distinct().toList());
     return pools.stream()
         .filter(
             pool ->
-                pool.stream().mapToInt(type -> added.of(event.event(), type.key())).sum()
-                    > spare(pool))
+                pool.stream().mapToInt(type -> added.count(event.event(), type.key())).sum()
+                    > spareTickets(pool))
         .flatMap(List::stream)
         .map(TicketType::key)
         .toList();
   }
 
   /** The tickets of some types, less the places of offers that can have no other type. */
-  private long spare(List<TicketType> pool) {
-    return remaining(pool) - promisedWith(types -> !types.isEmpty() && pool.containsAll(types));
+  private long spareTickets(List<TicketType> pool) {
+    return remainingTickets(pool)
+        - promisedWith(types -> !types.isEmpty() && pool.containsAll(types));
   }
 
-  private long remaining(List<TicketType> types) {
+  private long remainingTickets(List<TicketType> types) {
     return types.stream()
         .mapToLong(type -> TierStatus.remaining(type.tier(), event.ticketsOrdered(type.key())))
         .sum();
@@ -132,16 +134,16 @@ public final class TierBudget {
     }
   }
 
-  private int onSale(int category) {
+  private int ticketsOnSale(int category) {
     if (!event.prices().hasTiers()
-        || !VersionedFeature.RETURN_CLAIMS.isIn(view.behaviourVersion())) {
+        || !VersionedFeature.RETURN_CLAIMS.isEnabledAt(view.behaviourVersion())) {
       return UNLIMITED;
     }
-    return (int) Math.min(UNLIMITED, remaining(types(category)));
+    return (int) Math.min(UNLIMITED, remainingTickets(typesOnSale(category)));
   }
 
   /** The types on sale to everybody, with the tiers that open as those sell out. */
-  private List<TicketType> types(int category) {
+  private List<TicketType> typesOnSale(int category) {
     Prices prices = event.prices();
     String key = event.venue().categories().get(category).key();
     List<TicketType> types = new ArrayList<>();
@@ -166,13 +168,13 @@ public final class TierBudget {
 
   /** The unsold places of offers in all categories that share a ticket type with this one. */
   private int promisedIn(int category) {
-    List<TicketType> own = types(category);
+    List<TicketType> own = typesOnSale(category);
     return promisedWith(types -> !Collections.disjoint(own, types));
   }
 
   private int promisedWith(Predicate<List<TicketType>> matches) {
     return promisedByCategory().entrySet().stream()
-        .filter(each -> matches.test(types(each.getKey())))
+        .filter(each -> matches.test(typesOnSale(each.getKey())))
         .mapToInt(Map.Entry::getValue)
         .sum();
   }
@@ -180,10 +182,10 @@ public final class TierBudget {
   /** The unsold places of offers. */
   private Map<Integer, Integer> promisedByCategory() {
     if (byCategory.isEmpty()) {
-      promised()
+      promisedByObject()
           .forEach(
               (object, places) -> {
-                int unsold = places - event.returns(object, false).size();
+                int unsold = places - event.returnOffers(object, false).size();
                 if (unsold > 0) {
                   byCategory.merge(event.venue().object(object).category(), unsold, Integer::sum);
                 }
@@ -195,7 +197,7 @@ public final class TierBudget {
   /**
    * The places of offers by object. An offer with an open order is counted by its tiers instead.
    */
-  private Map<Integer, Integer> promised() {
+  private Map<Integer, Integer> promisedByObject() {
     if (promised == null) {
       promised = new TreeMap<>();
       for (WaitingListEntry entry : event.waitingList().offers()) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PlacementGroupExport {
   /** The size of every chunk but the last: below 512 KiB with its envelope. */
-  public static final int PIECE_BYTES = 500_000;
+  public static final int CHUNK_BYTES = 500_000;
 
   private final PlacementGroupContent content;
 
@@ -54,11 +54,11 @@ public final class PlacementGroupExport {
   }
 
   /** The bytes in chunks for {@code ActivateGroupChunk}, in order. */
-  public List<Bytes> pieces() {
+  public List<Bytes> chunks() {
     byte[] bytes = bytes();
     List<Bytes> pieces = new ArrayList<>();
-    for (int from = 0; from < bytes.length; from += PIECE_BYTES) {
-      int to = Math.min(from + PIECE_BYTES, bytes.length);
+    for (int from = 0; from < bytes.length; from += CHUNK_BYTES) {
+      int to = Math.min(from + CHUNK_BYTES, bytes.length);
       pieces.add(Bytes.copyOf(Arrays.copyOfRange(bytes, from, to)));
     }
     return pieces;

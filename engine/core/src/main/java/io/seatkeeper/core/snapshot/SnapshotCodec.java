@@ -19,7 +19,7 @@ import java.lang.ref.Reference;
  * header with the state hash to a trailer with the number of parts.
  */
 public final class SnapshotCodec {
-  public static final int LARGEST_FRAME_BYTES = SnapshotFraming.LARGEST_BYTES;
+  public static final int MAX_FRAME_BYTES = SnapshotFraming.MAX_BYTES;
 
   private SnapshotCodec() {}
 
@@ -30,7 +30,7 @@ public final class SnapshotCodec {
 
   /** One part of a purged event, as the snapshot of a shard of its own. */
   public static Snapshot of(DeletedEvent event, int part) {
-    return new Snapshot(event.part(part));
+    return new Snapshot(event.partSnapshot(part));
   }
 
   /**
@@ -44,7 +44,7 @@ public final class SnapshotCodec {
   public static SeatEngine restore(FrameSource source) throws IOException {
     SnapshotReader reader = new SnapshotReader(source, SeatEngine.NEWEST_BEHAVIOUR);
     try {
-      return SeatEngine.fromImage(reader.read());
+      return SeatEngine.fromSnapshot(reader.read());
     } catch (UnreadableException e) {
       throw e;
     } catch (StateDivergedException e) {

@@ -31,10 +31,10 @@ public record ArchiveContent(
   public boolean matchesHash() {
     long sum = 0;
     for (int at = 0; at < events.size(); at++) {
-      sum += events.get(at).detached(charts.get(at)).terms();
+      sum += events.get(at).toDetachedState(charts.get(at)).sumHashTerms();
     }
     sum += orders.stream().mapToLong(OrderHashTerms::order).sum();
-    sum += documents.stream().mapToLong(StateHashTerms::paper).sum();
+    sum += documents.stream().mapToLong(StateHashTerms::document).sum();
     return sum == archive.contentHash();
   }
 }

@@ -29,8 +29,8 @@ final class ArchiveLookup {
   }
 
   @Nullable EventView event(int number) {
-    ArchivedGroup group = state.archives().withEvent(number);
-    return group == null ? null : view(group, group.event(number));
+    ArchivedGroup group = state.archives().findByEvent(number);
+    return group == null ? null : eventView(group, group.event(number));
   }
 
   @Nullable EventView eventByKey(String key) {
@@ -40,7 +40,7 @@ final class ArchiveLookup {
     }
     for (Event event : group.events()) {
       if (event.key().equals(key)) {
-        return view(group, event);
+        return eventView(group, event);
       }
     }
     return null;
@@ -51,18 +51,18 @@ final class ArchiveLookup {
   }
 
   /** A superset of the archived events whose keys have a prefix. */
-  Stream<EventView> eventsNear(String prefix) {
+  Stream<EventView> candidatesForPrefix(String prefix) {
     return state.archives().groupsWithPrefix(EventOrigin.groupOf(prefix)).stream()
         .flatMap(this::events);
   }
 
   private Stream<EventView> events(ArchivedGroup group) {
-    return group.events().stream().map(event -> view(group, event));
+    return group.events().stream().map(event -> eventView(group, event));
   }
 
-  private EventView view(ArchivedGroup group, Event event) {
+  private EventView eventView(ArchivedGroup group, Event event) {
     StoredChart chart =
-        state.catalogue().kept(event.workspace(), event.chart(), event.chartVersion());
+        state.catalogue().storedChart(event.workspace(), event.chart(), event.chartVersion());
     return new ArchivedEventView(group, event, Objects.requireNonNull(chart), this::source);
   }
 
@@ -75,19 +75,19 @@ final class ArchiveLookup {
   }
 
   List<OrderView> ordersOfEvent(int event) {
-    return orders(state.archives().withEvent(event)).stream()
-        .filter(order -> order.isIn(event))
+    return orders(state.archives().findByEvent(event)).stream()
+        .filter(order -> order.hasEvent(event))
         .toList();
   }
 
   List<OrderView> ordersOfBasket(String basket) {
-    return state.archives().withBasket(basket).stream()
+    return state.archives().findByBasket(basket).stream()
         .flatMap(group -> orders(group).stream())
-        .filter(order -> order.marks().note().basket().equals(basket))
+        .filter(order -> order.annotations().note().basket().equals(basket))
         .toList();
   }
 
-  EventRevenueView money(int event) {
+  EventRevenueView revenue(int event) {
     EventRevenueView money = EventRevenueView.NONE;
     for (OrderView order : ordersOfEvent(event)) {
       money = money.plus(order, event);
@@ -98,10 +98,10 @@ final class ArchiveLookup {
   @Nullable StoredDocument document(String workspace, String name) {
     ArchivedDocuments archive =
         state.archives().documents(workspace, ArchiveDocuments.subjectOf(name));
-    String folder = ArchiveDocuments.folderOf(name);
-    return archive == null || archive.documentsIn(folder) == 0
+    String prefix = ArchiveDocuments.prefixOf(name);
+    return archive == null || archive.documentsIn(prefix) == 0
         ? null
-        : source().documents(archive, folder).stream()
+        : source().documents(archive, prefix).stream()
             .filter(document -> document.name().equals(name))
             .findFirst()
             .orElse(null);
@@ -109,10 +109,10 @@ final class ArchiveLookup {
 
   List<StoredDocument> documents(String workspace, String beginning) {
     List<StoredDocument> found = new ArrayList<>();
-    for (ArchivedDocuments archive : state.archives().withDocuments(workspace, beginning)) {
-      for (ArchivedDocuments.Folder folder : archive.folders()) {
-        if (folder.name().startsWith(beginning) || beginning.startsWith(folder.name())) {
-          source().documents(archive, folder.name()).stream()
+    for (ArchivedDocuments archive : state.archives().findByDocumentPrefix(workspace, beginning)) {
+      for (ArchivedDocuments.Prefix prefix : archive.prefixes()) {
+        if (prefix.name().startsWith(beginning) || beginning.startsWith(prefix.name())) {
+          source().documents(archive, prefix.name()).stream()
               .filter(document -> document.name().startsWith(beginning))
               .forEach(found::add);
         }

@@ -24,5 +24,5 @@ public interface ArchiveSource {
   List<OrderView> orders(ArchivedGroup group);
 
   /** An archive's documents under one prefix, by name. */
-  List<StoredDocument> documents(ArchivedDocuments archive, String folder);
+  List<StoredDocument> documents(ArchivedDocuments archive, String prefix);
 }

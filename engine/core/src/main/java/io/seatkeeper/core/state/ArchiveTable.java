@@ -24,7 +24,7 @@ public final class ArchiveTable {
   private final TreeMap<String, TreeMap<String, ArchivedDocuments>> documents = new TreeMap<>();
 
   /** The number of archives per prefix, so that listing other prefixes skips the archives. */
-  private final TreeMap<String, Integer> archivesByFolder = new TreeMap<>();
+  private final TreeMap<String, Integer> archivesByPrefix = new TreeMap<>();
 
   private int size;
   private long orders;
@@ -37,7 +37,7 @@ public final class ArchiveTable {
     return groups.get(group);
   }
 
-  public @Nullable ArchivedGroup withEvent(int number) {
+  public @Nullable ArchivedGroup findByEvent(int number) {
     return groupByEvent.get(number);
   }
 
@@ -46,7 +46,7 @@ public final class ArchiveTable {
     return ofWorkspace == null ? null : ofWorkspace.get(subject);
   }
 
-  public @Nullable Archive named(String name) {
+  public @Nullable Archive findByName(String name) {
     String[] words = name.split("/", -1);
     Archive found =
         switch (words.length) {
@@ -67,28 +67,28 @@ public final class ArchiveTable {
   }
 
   /** The archives that may have orders of a basket. */
-  List<ArchivedGroup> withBasket(String basket) {
+  List<ArchivedGroup> findByBasket(String basket) {
     List<ArchivedGroup> found = groupsByBasket.get(ArchivedGroup.basketHash(basket));
     return found == null ? List.of() : found;
   }
 
   /** The archives that may have documents whose names begin with a text. */
-  List<ArchivedDocuments> withDocuments(String workspace, String beginning) {
-    String folder = ArchiveDocuments.folderOf(beginning);
+  List<ArchivedDocuments> findByDocumentPrefix(String workspace, String beginning) {
+    String prefix = ArchiveDocuments.prefixOf(beginning);
     TreeMap<String, ArchivedDocuments> ofWorkspace = documents.get(workspace);
-    if (ofWorkspace == null || (!folder.isEmpty() && !archivesByFolder.containsKey(folder))) {
+    if (ofWorkspace == null || (!prefix.isEmpty() && !archivesByPrefix.containsKey(prefix))) {
       return List.of();
     }
-    if (folder.isEmpty()) {
+    if (prefix.isEmpty()) {
       return List.copyOf(ofWorkspace.values());
     }
     String subject = ArchiveDocuments.subjectOf(beginning);
-    boolean whole = beginning.length() > folder.length() + subject.length();
+    boolean whole = beginning.length() > prefix.length() + subject.length();
     // A final dot may be the first half of the part mark.
     String first = whole || !subject.endsWith(".") ? subject : subject.replaceFirst(".$", "");
     String last = whole ? subject : subject + Character.MAX_VALUE;
     return ofWorkspace.subMap(first, true, last, true).values().stream()
-        .filter(archive -> archive.documentsIn(folder) > 0)
+        .filter(archive -> archive.documentsIn(prefix) > 0)
         .toList();
   }
 
@@ -99,12 +99,12 @@ public final class ArchiveTable {
     return all;
   }
 
-  ShardView.Archived totals() {
-    return new ShardView.Archived(size, groupByEvent.size(), orders);
+  ShardView.ArchiveTotals totals() {
+    return new ShardView.ArchiveTotals(size, groupByEvent.size(), orders);
   }
 
   void add(Archive archive) {
-    hash.add(term(archive));
+    hash.add(hashTerm(archive));
     size++;
     switch (archive) {
       case ArchivedGroup group -> {
@@ -123,13 +123,13 @@ public final class ArchiveTable {
         documents
             .computeIfAbsent(stored.workspace(), _ -> new TreeMap<>())
             .put(stored.subject(), stored);
-        stored.folders().forEach(folder -> archivesByFolder.merge(folder.name(), 1, Integer::sum));
+        stored.prefixes().forEach(prefix -> archivesByPrefix.merge(prefix.name(), 1, Integer::sum));
       }
     }
   }
 
   void remove(Archive archive) {
-    hash.remove(term(archive));
+    hash.remove(hashTerm(archive));
     size--;
     switch (archive) {
       case ArchivedGroup group -> {
@@ -146,19 +146,19 @@ public final class ArchiveTable {
       }
       case ArchivedDocuments stored -> {
         Objects.requireNonNull(documents.get(stored.workspace())).remove(stored.subject());
-        for (ArchivedDocuments.Folder folder : stored.folders()) {
-          archivesByFolder.computeIfPresent(
-              folder.name(), (_, count) -> count == 1 ? null : count - 1);
+        for (ArchivedDocuments.Prefix prefix : stored.prefixes()) {
+          archivesByPrefix.computeIfPresent(
+              prefix.name(), (_, count) -> count == 1 ? null : count - 1);
         }
       }
     }
   }
 
-  long terms() {
-    return all().stream().mapToLong(ArchiveTable::term).sum();
+  long sumHashTerms() {
+    return all().stream().mapToLong(ArchiveTable::hashTerm).sum();
   }
 
-  private static long term(Archive archive) {
+  private static long hashTerm(Archive archive) {
     long term = StateHash.fold(ARCHIVE, StateHash.of(archive.name()));
     term = StateHash.fold(term, archive.contentHash());
     switch (archive) {
@@ -178,9 +178,9 @@ public final class ArchiveTable {
       }
       case ArchivedDocuments stored -> {
         term = StateHash.fold(term, stored.highestRevision());
-        for (ArchivedDocuments.Folder folder : stored.folders()) {
-          term = StateHash.fold(term, StateHash.of(folder.name()));
-          term = StateHash.fold(term, folder.documents());
+        for (ArchivedDocuments.Prefix prefix : stored.prefixes()) {
+          term = StateHash.fold(term, StateHash.of(prefix.name()));
+          term = StateHash.fold(term, prefix.documents());
         }
       }
     }

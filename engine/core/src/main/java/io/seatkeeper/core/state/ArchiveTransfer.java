@@ -18,7 +18,7 @@ public final class ArchiveTransfer {
   }
 
   /** A copy of a group; null if it has no events, or if time or a buyer may still change it. */
-  public @Nullable ArchiveContent ofGroup(String group) {
+  public @Nullable ArchiveContent copyGroup(String group) {
     List<EventState> events = state.moves().events(group);
     List<OrderView> orders = state.orders().ofGroup(group);
     if (events.isEmpty()
@@ -30,14 +30,14 @@ public final class ArchiveTransfer {
     ArchivedGroup archive =
         new ArchivedGroup(
             group,
-            ordersHash + events.stream().mapToLong(EventState::terms).sum(),
+            ordersHash + events.stream().mapToLong(EventState::sumHashTerms).sum(),
             ordersHash,
             orders.size(),
             orders.stream().mapToLong(OrderView::openedWallMillis).min().orElse(0),
             orders.stream().mapToLong(OrderView::changedWallMillis).max().orElse(0),
             events.stream().map(ArchiveTransfer::summary).toList(),
             orders.stream()
-                .map(order -> order.marks().note().basket())
+                .map(order -> order.annotations().note().basket())
                 .filter(basket -> !basket.isEmpty())
                 .map(ArchivedGroup::basketHash)
                 .distinct()
@@ -71,14 +71,14 @@ public final class ArchiveTransfer {
   }
 
   /** A copy of a subject's documents; null if it has none. */
-  public @Nullable ArchiveContent ofDocuments(ArchiveDocuments wanted) {
+  public @Nullable ArchiveContent copyDocuments(ArchiveDocuments wanted) {
     List<StoredDocument> documents = new ArrayList<>();
-    List<ArchivedDocuments.Folder> folders = new ArrayList<>();
-    for (String folder : new TreeSet<>(wanted.folders())) {
+    List<ArchivedDocuments.Prefix> prefixes = new ArrayList<>();
+    for (String prefix : new TreeSet<>(wanted.folders())) {
       List<StoredDocument> found =
-          state.view().withParts(wanted.workspace(), folder + wanted.subject());
+          state.view().documentWithParts(wanted.workspace(), prefix + wanted.subject());
       if (documents.addAll(found)) {
-        folders.add(new ArchivedDocuments.Folder(folder, found.size()));
+        prefixes.add(new ArchivedDocuments.Prefix(prefix, found.size()));
       }
     }
     if (documents.isEmpty()) {
@@ -88,9 +88,9 @@ public final class ArchiveTransfer {
         new ArchivedDocuments(
             wanted.workspace(),
             wanted.subject(),
-            documents.stream().mapToLong(state.papers()::termOf).sum(),
+            documents.stream().mapToLong(state.documents()::hashTermOf).sum(),
             documents.stream().mapToLong(StoredDocument::revision).max().orElseThrow(),
-            folders);
+            prefixes);
     return new ArchiveContent(archive, List.of(), List.of(), List.of(), documents);
   }
 
@@ -100,8 +100,8 @@ public final class ArchiveTransfer {
       state.moves().events(group.group()).forEach(state.events()::unload);
       state.orders().unloadGroup(group.group());
     }
-    content.documents().forEach(each -> state.papers().remove(each.workspace(), each.name()));
-    restore(content.archive());
+    content.documents().forEach(each -> state.documents().remove(each.workspace(), each.name()));
+    addSummary(content.archive());
   }
 
   /** Replaces an archive by its content. */
@@ -109,14 +109,14 @@ public final class ArchiveTransfer {
     state.archives().remove(content.archive());
     content.events().forEach(state.events()::load);
     content.orders().forEach(state.orders()::load);
-    content.documents().forEach(state.papers()::put);
+    content.documents().forEach(state.documents()::put);
   }
 
   /** Adds an archive whose content is not in memory. */
-  void restore(Archive archive) {
+  void addSummary(Archive archive) {
     state.archives().add(archive);
     if (archive instanceof ArchivedDocuments documents) {
-      state.papers().seeRevision(documents.highestRevision());
+      state.documents().observeRevision(documents.highestRevision());
     }
   }
 }

@@ -6,18 +6,18 @@ import java.util.List;
 /**
  * The archived documents of one subject.
  *
- * @param folders the prefixes that have documents, by name
+ * @param prefixes the prefixes that have documents, by name
  */
 public record ArchivedDocuments(
-    String workspace, String subject, long contentHash, long highestRevision, List<Folder> folders)
+    String workspace, String subject, long contentHash, long highestRevision, List<Prefix> prefixes)
     implements Archive {
   public ArchivedDocuments {
     workspace = workspace.intern();
-    folders = List.copyOf(folders);
+    prefixes = List.copyOf(prefixes);
   }
 
-  public record Folder(String name, int documents) {
-    public Folder {
+  public record Prefix(String name, int documents) {
+    public Prefix {
       name = name.intern();
     }
   }
@@ -27,9 +27,9 @@ public record ArchivedDocuments(
     return ArchiveCommand.nameOfDocuments(workspace, subject);
   }
 
-  public int documentsIn(String folder) {
-    for (Folder each : folders) {
-      if (each.name.equals(folder)) {
+  public int documentsIn(String prefix) {
+    for (Prefix each : prefixes) {
+      if (each.name.equals(prefix)) {
         return each.documents;
       }
     }

@@ -120,7 +120,7 @@ final class ArchivedEventView implements EventView {
   }
 
   @Override
-  public List<ReturnIndex.Offer> returns() {
+  public List<ReturnIndex.Offer> returnOffers() {
     return List.of();
   }
 
@@ -145,8 +145,8 @@ final class ArchivedEventView implements EventView {
   }
 
   @Override
-  public long freeToAll() {
-    return content().freeToAll();
+  public long freeToPublic() {
+    return content().freeToPublic();
   }
 
   @Override
@@ -160,8 +160,8 @@ final class ArchivedEventView implements EventView {
   }
 
   @Override
-  public int statusCodes() {
-    return content().statusCodes();
+  public int statusCodeCount() {
+    return content().statusCodeCount();
   }
 
   @Override
@@ -230,16 +230,16 @@ final class ArchivedEventView implements EventView {
   }
 
   @Override
-  public int peopleOf(String buyer) {
-    return content().peopleOf(buyer);
+  public int quantityOf(String buyer) {
+    return content().quantityOf(buyer);
   }
 
   @Override
   public List<PromoCodeUsage> codesUsed() {
     if (codesUsed == null) {
       PromoCodeUsageTable codes = new PromoCodeUsageTable();
-      source.get().orders(group).forEach(codes::enter);
-      codesUsed = codes.of(summary.number());
+      source.get().orders(group).forEach(codes::addOrder);
+      codesUsed = codes.usageIn(summary.number());
     }
     return codesUsed;
   }
@@ -252,6 +252,6 @@ final class ArchivedEventView implements EventView {
         tickets.add(OrderTable.tieredLines(order));
       }
     }
-    return tickets.of(summary.number(), ticketType);
+    return tickets.count(summary.number(), ticketType);
   }
 }

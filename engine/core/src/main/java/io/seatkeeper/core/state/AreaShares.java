@@ -22,7 +22,7 @@ final class AreaShares {
   }
 
   interface OwnerHash {
-    long of(long owner, int buyer);
+    long hashOf(long owner, int buyer);
   }
 
   /** One owner's quantity in one allotment; the buyer is 0 for holds. */
@@ -48,14 +48,14 @@ final class AreaShares {
 
   int quantity(long owner) {
     int quantity = 0;
-    for (Share share : of(owner)) {
+    for (Share share : sharesOf(owner)) {
       quantity += share.quantity;
     }
     return quantity;
   }
 
   /** The shares of one owner, in no particular order. */
-  List<Share> of(long owner) {
+  List<Share> sharesOf(long owner) {
     List<Share> shares = byOwner.get(owner);
     return shares == null ? List.of() : shares;
   }
@@ -71,11 +71,11 @@ final class AreaShares {
       share = new Share(channel, buyer);
       shares.add(share);
     }
-    set(owner, share, share.quantity + quantity);
+    setQuantity(owner, share, share.quantity + quantity);
   }
 
   void remove(long owner, Share share, int quantity) {
-    set(owner, share, share.quantity - quantity);
+    setQuantity(owner, share, share.quantity - quantity);
     if (share.quantity == 0) {
       List<Share> shares = byOwner.get(owner);
       shares.remove(share);
@@ -85,18 +85,18 @@ final class AreaShares {
     }
   }
 
-  long terms() {
+  long sumHashTerms() {
     long[] sum = new long[1];
     forEach(
         (owner, shares) -> {
           for (Share share : shares) {
-            sum[0] += term(owner, share);
+            sum[0] += hashTerm(owner, share);
           }
         });
     return sum[0];
   }
 
-  StandingAreaSnapshot.Shares image() {
+  StandingAreaSnapshot.Shares snapshot() {
     int[] size = new int[1];
     forEach((owner, shares) -> size[0] += shares.size());
     StandingAreaSnapshot.Shares image = StandingAreaSnapshot.Shares.ofSize(size[0]);
@@ -116,10 +116,10 @@ final class AreaShares {
     }
   }
 
-  private void set(long owner, Share share, int quantity) {
-    long before = term(owner, share);
+  private void setQuantity(long owner, Share share, int quantity) {
+    long before = hashTerm(owner, share);
     share.quantity = quantity;
-    hash.replace(before, term(owner, share));
+    hash.replace(before, hashTerm(owner, share));
   }
 
   private static @Nullable Share find(List<Share> shares, int channel, int buyer) {
@@ -131,8 +131,8 @@ final class AreaShares {
     return null;
   }
 
-  private long term(long owner, Share share) {
-    long owned = ownerHash.of(owner, share.buyer);
+  private long hashTerm(long owner, Share share) {
+    long owned = ownerHash.hashOf(owner, share.buyer);
     return EventHashTerms.share(salt, object, share.channel, owned, share.quantity);
   }
 }

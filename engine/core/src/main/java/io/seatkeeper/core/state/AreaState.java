@@ -67,12 +67,12 @@ public final class AreaState {
   }
 
   /** The number of allotments, including the general one. */
-  public int places() {
+  public int allotmentCount() {
     return channels.length;
   }
 
   /** The place of a channel's allotment; -1 when the area has none for it. */
-  public int placeOf(int channel) {
+  public int allotmentOf(int channel) {
     for (int place = 0; place < channels.length; place++) {
       if (channels[place] == channel) {
         return place;
@@ -81,12 +81,12 @@ public final class AreaState {
     return -1;
   }
 
-  public int room(int place) {
+  public int freeCapacity(int place) {
     return capacities[place] - held[place] - booked[place];
   }
 
   /** The quantity held or booked in an allotment. */
-  public int taken(int place) {
+  public int takenQuantity(int place) {
     return held[place] + booked[place];
   }
 
@@ -111,7 +111,7 @@ public final class AreaState {
   }
 
   int heldInGeneral(long token) {
-    return holds.of(token).stream()
+    return holds.sharesOf(token).stream()
         .filter(share -> share.channel == GENERAL)
         .mapToInt(Share::quantity)
         .sum();
@@ -122,7 +122,8 @@ public final class AreaState {
   }
 
   public boolean hasGeneralBooking(String order) {
-    return bookings.of(orders.numberOf(order)).stream().anyMatch(share -> share.channel == GENERAL);
+    return bookings.sharesOf(orders.numberOf(order)).stream()
+        .anyMatch(share -> share.channel == GENERAL);
   }
 
   /** The capacity of the general allotment that is available or held. */
@@ -131,20 +132,20 @@ public final class AreaState {
   }
 
   void hold(int place, long token, int quantity) {
-    change(place, quantity, 0);
+    adjustCounts(place, quantity, 0);
     holds.add(token, channels[place], 0, quantity);
   }
 
   void book(int place, int order, int buyer, int quantity) {
-    change(place, 0, quantity);
+    adjustCounts(place, 0, quantity);
     bookings.add(order, channels[place], buyer, quantity);
   }
 
   void releaseHeld(long token, int quantity) {
     for (int left = quantity; left > 0; ) {
-      Share share = first(holds.of(token));
+      Share share = firstShare(holds.sharesOf(token));
       int taken = Math.min(left, share.quantity());
-      change(placeOf(share.channel), -taken, 0);
+      adjustCounts(allotmentOf(share.channel), -taken, 0);
       holds.remove(token, share, taken);
       left -= taken;
     }
@@ -152,9 +153,9 @@ public final class AreaState {
 
   void bookHeld(long token, int order, int buyer, int quantity) {
     for (int left = quantity; left > 0; ) {
-      Share share = first(holds.of(token));
+      Share share = firstShare(holds.sharesOf(token));
       int taken = Math.min(left, share.quantity());
-      change(placeOf(share.channel), -taken, taken);
+      adjustCounts(allotmentOf(share.channel), -taken, taken);
       holds.remove(token, share, taken);
       bookings.add(order, share.channel, buyer, taken);
       left -= taken;
@@ -164,9 +165,9 @@ public final class AreaState {
   /** Releases an order's booking, and subtracts it from its buyers' counts. */
   void releaseBooked(int order, int quantity) {
     for (int left = quantity; left > 0; ) {
-      Share share = first(bookings.of(order));
+      Share share = firstShare(bookings.sharesOf(order));
       int taken = Math.min(left, share.quantity());
-      change(placeOf(share.channel), 0, -taken);
+      adjustCounts(allotmentOf(share.channel), 0, -taken);
       bookings.remove(order, share, taken);
       buyers.remove(share.buyer, taken);
       left -= taken;
@@ -179,7 +180,7 @@ public final class AreaState {
     int[] newBooked = new int[newChannels.length];
     hash.remove(allotmentTerms());
     for (int place = 0; place < newChannels.length; place++) {
-      int before = placeOf(newChannels[place]);
+      int before = allotmentOf(newChannels[place]);
       newHeld[place] = before < 0 ? 0 : held[before];
       newBooked[place] = before < 0 ? 0 : booked[before];
     }
@@ -234,18 +235,18 @@ public final class AreaState {
     return views;
   }
 
-  long terms() {
-    return allotmentTerms() + holds.terms() + bookings.terms();
+  long sumHashTerms() {
+    return allotmentTerms() + holds.sumHashTerms() + bookings.sumHashTerms();
   }
 
-  StandingAreaSnapshot image() {
+  StandingAreaSnapshot snapshot() {
     return new StandingAreaSnapshot(
         channels.clone(),
         capacities.clone(),
         held.clone(),
         booked.clone(),
-        holds.image(),
-        bookings.image());
+        holds.snapshot(),
+        bookings.snapshot());
   }
 
   /** Restores a snapshot; orders and buyers must be restored first. */
@@ -287,22 +288,22 @@ public final class AreaState {
   }
 
   /** Whether the allotments' quantities are the sum of their shares. */
-  boolean addsUp() {
+  boolean isConsistent() {
     long[] left = new long[] {held(), booked()};
     holds.forEach((token, shares) -> left[0] -= holds.quantity(token));
     bookings.forEach((order, shares) -> left[1] -= bookings.quantity(order));
     boolean fits = held() == sum(held) && booked() == sum(booked);
     for (int place = 0; place < channels.length; place++) {
-      fits &= held[place] >= 0 && booked[place] >= 0 && room(place) >= 0;
+      fits &= held[place] >= 0 && booked[place] >= 0 && freeCapacity(place) >= 0;
     }
     return fits && left[0] == 0 && left[1] == 0;
   }
 
-  private void change(int place, int moreHeld, int moreBooked) {
+  private void adjustCounts(int place, int moreHeld, int moreBooked) {
     if (place < 0
         || held[place] + moreHeld < 0
         || booked[place] + moreBooked < 0
-        || moreHeld + moreBooked > room(place)) {
+        || moreHeld + moreBooked > freeCapacity(place)) {
       throw new InvariantBrokenException(WITHIN_CAPACITY);
     }
     long before = allotmentTerm(place);
@@ -313,13 +314,13 @@ public final class AreaState {
     hash.replace(before, allotmentTerm(place));
   }
 
-  private Share first(List<Share> shares) {
+  private Share firstShare(List<Share> shares) {
     if (shares.isEmpty()) {
       throw new InvariantBrokenException(OWNERS_KNOWN);
     }
     Share first = shares.getFirst();
     for (Share share : shares) {
-      int byPlace = Integer.compare(placeOf(share.channel), placeOf(first.channel));
+      int byPlace = Integer.compare(allotmentOf(share.channel), allotmentOf(first.channel));
       boolean earlierBuyer =
           byPlace == 0 && buyers.name(share.buyer).compareTo(buyers.name(first.buyer)) < 0;
       if (byPlace < 0 || earlierBuyer) {

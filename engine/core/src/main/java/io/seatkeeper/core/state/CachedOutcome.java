@@ -8,7 +8,8 @@ import io.seatkeeper.core.outcome.Outcome;
  *
  * @param logMillis the time of the request; in exports, its age when the group was frozen
  * @param group the placement group it is about; empty for none
- * @param light whether it may be evicted early, because the state itself rejects or absorbs a retry
+ * @param evictable whether it may be evicted early, because the state itself rejects or absorbs a
+ *     retry
  */
 public record CachedOutcome(
-    RequestKey key, long logMillis, String group, boolean light, Outcome outcome) {}
+    RequestKey key, long logMillis, String group, boolean evictable, Outcome outcome) {}

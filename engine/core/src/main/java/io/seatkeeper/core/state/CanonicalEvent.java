@@ -24,7 +24,7 @@ final class CanonicalEvent {
   }
 
   static EventStateSnapshot of(EventStateSnapshot image) {
-    return new CanonicalEvent(image).image();
+    return new CanonicalEvent(image).snapshot();
   }
 
   /** Names that are in use, by name: their numbers count from 1. */
@@ -54,12 +54,12 @@ final class CanonicalEvent {
     }
 
     /** The new number; 0 for one that no name has, as only a fenced event can mention it. */
-    int of(long oldNumber) {
+    int newNumberOf(long oldNumber) {
       return oldNumber >= 0 && oldNumber < newNumbers.length ? newNumbers[(int) oldNumber] : 0;
     }
   }
 
-  private EventStateSnapshot image() {
+  private EventStateSnapshot snapshot() {
     return new EventStateSnapshot(
         image.number(),
         image.origin(),
@@ -73,47 +73,47 @@ final class CanonicalEvent {
         image.fenced(),
         image.statuses(),
         image.channels(),
-        cells(),
+        renumberCells(),
         orders.names,
         orders.counts,
         buyers.names,
         buyers.counts,
         image.blockReasons(),
         image.extraData(),
-        image.areas().stream().map(this::area).toList(),
+        image.areas().stream().map(this::canonicalArea).toList(),
         image.room(),
         image.deletion(),
         image.waitingList());
   }
 
-  private long[] cells() {
+  private long[] renumberCells() {
     long[] cells = image.cells().clone();
     for (int at = 0; at < cells.length; at += 2) {
       if ((cells[at] & STATUS_MASK) == EventView.BOOKED) {
         long owner = cells[at + 1];
         cells[at + 1] =
-            EventInventoryTable.bookedBy(
-                orders.of(EventInventoryTable.orderOf(owner)),
-                buyers.of(EventInventoryTable.buyerOf(owner)));
+            EventInventoryTable.packOwner(
+                orders.newNumberOf(EventInventoryTable.orderOf(owner)),
+                buyers.newNumberOf(EventInventoryTable.buyerOf(owner)));
       }
     }
     return cells;
   }
 
-  private StandingAreaSnapshot area(StandingAreaSnapshot area) {
+  private StandingAreaSnapshot canonicalArea(StandingAreaSnapshot area) {
     long[] tokens = area.holds().owners();
     long[] orderNumbers = new long[area.bookings().size()];
-    Arrays.setAll(orderNumbers, share -> orders.of(area.bookings().owners()[share]));
+    Arrays.setAll(orderNumbers, share -> orders.newNumberOf(area.bookings().owners()[share]));
     return new StandingAreaSnapshot(
         area.channels(),
         area.capacities(),
         area.held(),
         area.booked(),
-        sorted(area.holds(), tokens),
-        sorted(area.bookings(), orderNumbers));
+        sortShares(area.holds(), tokens),
+        sortShares(area.bookings(), orderNumbers));
   }
 
-  private Shares sorted(Shares shares, long[] owners) {
+  private Shares sortShares(Shares shares, long[] owners) {
     List<Integer> order = new ArrayList<>();
     for (int share = 0; share < shares.size(); share++) {
       order.add(share);
@@ -121,7 +121,7 @@ final class CanonicalEvent {
     order.sort(
         Comparator.<Integer, Long>comparing(share -> owners[share], Long::compareUnsigned)
             .thenComparingInt(share -> shares.channels()[share])
-            .thenComparingInt(share -> buyers.of(shares.buyers()[share])));
+            .thenComparingInt(share -> buyers.newNumberOf(shares.buyers()[share])));
     Shares sorted = Shares.ofSize(shares.size());
     for (int at = 0; at < order.size(); at++) {
       int share = order.get(at);
@@ -129,7 +129,7 @@ final class CanonicalEvent {
           at,
           owners[share],
           shares.channels()[share],
-          buyers.of(shares.buyers()[share]),
+          buyers.newNumberOf(shares.buyers()[share]),
           shares.quantities()[share]);
     }
     return sorted;

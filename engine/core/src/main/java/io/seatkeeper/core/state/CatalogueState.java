@@ -63,19 +63,19 @@ public final class CatalogueState {
     hash.replace(StateHashTerms.workspace(before), StateHashTerms.workspace(workspace));
   }
 
-  /** Like {@link #kept}, with the venue decoded. */
+  /** Like {@link #storedChart}, with the venue decoded. */
   public @Nullable ChartVersion chart(String workspace, String chart, int version) {
-    StoredChart kept = kept(workspace, chart, version);
+    StoredChart kept = storedChart(workspace, chart, version);
     return kept == null ? null : kept.open();
   }
 
   /** A version of a chart, the newest for 0; null if there is none. */
-  public @Nullable StoredChart kept(String workspace, String chart, int version) {
+  public @Nullable StoredChart storedChart(String workspace, String chart, int version) {
     List<StoredChart> versions = versions(workspace, chart);
     if (version == 0) {
       return versions.isEmpty() ? null : versions.getLast();
     }
-    int at = place(versions, version);
+    int at = insertionPoint(versions, version);
     return at < versions.size() && versions.get(at).version() == version ? versions.get(at) : null;
   }
 
@@ -86,7 +86,7 @@ public final class CatalogueState {
   }
 
   /** The index of a version in its list, or its insertion point. */
-  private static int place(List<StoredChart> versions, int version) {
+  private static int insertionPoint(List<StoredChart> versions, int version) {
     int at = versions.size();
     while (at > 0 && versions.get(at - 1).version() >= version) {
       at--;
@@ -106,7 +106,7 @@ public final class CatalogueState {
   public long uploadBytes(long sinceLogMillis) {
     long bytes = 0;
     for (ChunkedUpload upload : uploads.values()) {
-      bytes += upload.touchedLogMillis() >= sinceLogMillis ? upload.bytes() : 0;
+      bytes += upload.touchedLogMillis() >= sinceLogMillis ? upload.byteCount() : 0;
     }
     return bytes;
   }
@@ -114,79 +114,79 @@ public final class CatalogueState {
   /** Bytes of a chunk's upload, if it was active at or after a log time. */
   public long uploadBytes(ChartPiece piece, long sinceLogMillis) {
     ChunkedUpload upload = uploads.get(ChartName.of(piece));
-    return upload == null || upload.touchedLogMillis() < sinceLogMillis ? 0 : upload.bytes();
+    return upload == null || upload.touchedLogMillis() < sinceLogMillis ? 0 : upload.byteCount();
   }
 
   /** Whether a chunk starts an upload, or continues one that was active at or after a log time. */
-  public boolean expects(ChartPiece piece, long sinceLogMillis) {
+  public boolean expectsChunk(ChartPiece piece, long sinceLogMillis) {
     ChunkedUpload upload = uploads.get(ChartName.of(piece));
     return piece.chunk() == 0
         || (upload != null
             && upload.touchedLogMillis() >= sinceLogMillis
-            && upload.continuesWith(piece.upload(), piece.chunk(), piece.chunks()));
+            && upload.expectsChunk(piece.upload(), piece.chunk(), piece.chunks()));
   }
 
-  public boolean has(ChartPiece piece) {
+  public boolean hasChunk(ChartPiece piece) {
     ChunkedUpload upload = uploads.get(ChartName.of(piece));
     return upload != null
-        && upload.has(piece.upload(), piece.chunk(), piece.chunks(), piece.bytes());
+        && upload.hasChunk(piece.upload(), piece.chunk(), piece.chunks(), piece.bytes());
   }
 
   /** Stores a chunk; the first one replaces any earlier upload. */
-  public void addPiece(ChartPiece piece, long logMillis) {
+  public void addChunk(ChartPiece piece, long logMillis) {
     ChartName name = ChartName.of(piece);
     if (piece.chunk() == 0) {
-      drop(name);
+      removeUpload(name);
       ChunkedUpload fresh = new ChunkedUpload(piece.upload(), piece.chunks());
       uploads.put(name, fresh);
-      hash.add(term(name, fresh));
+      hash.add(hashTerm(name, fresh));
     }
     ChunkedUpload upload = uploads.get(name);
     if (upload == null) {
       throw new IllegalArgumentException("no upload of " + name);
     }
-    long before = term(name, upload);
+    long before = hashTerm(name, upload);
     upload.add(piece.bytes(), logMillis);
-    hash.replace(before, term(name, upload));
+    hash.replace(before, hashTerm(name, upload));
   }
 
   /** The bytes of the whole chart, given its last chunk. */
-  public byte[] joinWith(ChartPiece last) {
+  public byte[] assembleUpload(ChartPiece last) {
     ChunkedUpload upload = last.chunk() == 0 ? null : uploads.get(ChartName.of(last));
     return ChunkedUpload.join(upload == null ? List.of() : upload.pieces(), last.bytes());
   }
 
   public static long contentHash(byte[] bytes) {
-    return ChunkedUpload.foldPiece(0, Bytes.copyOf(bytes));
+    return ChunkedUpload.hashChunk(0, Bytes.copyOf(bytes));
   }
 
   /** Adds a chart version, which must not exist yet. */
   public void addChart(StoredChart version) {
     ChartName name = new ChartName(version.workspace(), version.chart(), 0);
     List<StoredChart> versions = charts.computeIfAbsent(name, key -> new ArrayList<>());
-    versions.add(place(versions, version.version()), version);
+    versions.add(insertionPoint(versions, version.version()), version);
     chartVersions++;
-    chartObjects += version.drawing().facts().objects();
-    hash.add(term(version));
+    chartObjects += version.venue().summary().objects();
+    hash.add(hashTerm(version));
   }
 
   /** Removes a version of a chart that has a newer one. */
   public void removeChart(StoredChart version) {
     versions(version.workspace(), version.chart()).remove(version);
     chartVersions--;
-    chartObjects -= version.drawing().facts().objects();
-    hash.remove(term(version));
+    chartObjects -= version.venue().summary().objects();
+    hash.remove(hashTerm(version));
   }
 
   public void dropUpload(ChartPiece piece) {
-    drop(ChartName.of(piece));
+    removeUpload(ChartName.of(piece));
   }
 
   public void dropUploadsUntouchedSince(long logMillis) {
     for (ChartName name : List.copyOf(uploads.keySet())) {
       ChunkedUpload upload = uploads.get(name);
       if (upload != null && upload.touchedLogMillis() < logMillis) {
-        drop(name);
+        removeUpload(name);
       }
     }
   }
@@ -206,11 +206,11 @@ public final class CatalogueState {
     return views;
   }
 
-  long terms() {
+  long sumHashTerms() {
     long[] sum = new long[1];
     workspaces.values().forEach(workspace -> sum[0] += StateHashTerms.workspace(workspace));
-    charts.values().forEach(all -> all.forEach(version -> sum[0] += term(version)));
-    uploads.forEach((name, upload) -> sum[0] += term(name, upload.counted()));
+    charts.values().forEach(all -> all.forEach(version -> sum[0] += hashTerm(version)));
+    uploads.forEach((name, upload) -> sum[0] += hashTerm(name, upload.recomputedCopy()));
     return sum[0];
   }
 
@@ -219,7 +219,7 @@ public final class CatalogueState {
     return charts.values().stream().flatMap(List::stream).toList();
   }
 
-  List<ChartUploadSnapshot> uploadImages() {
+  List<ChartUploadSnapshot> uploadSnapshots() {
     List<ChartUploadSnapshot> images = new ArrayList<>();
     uploads.forEach(
         (name, upload) ->
@@ -237,7 +237,7 @@ public final class CatalogueState {
 
   void restoreUpload(ChartUploadSnapshot image) {
     for (int chunk = 0; chunk < image.pieces().size(); chunk++) {
-      addPiece(
+      addChunk(
           new ChartPiece(
               image.workspace(),
               image.chart(),
@@ -250,19 +250,19 @@ public final class CatalogueState {
     }
   }
 
-  private void drop(ChartName name) {
+  private void removeUpload(ChartName name) {
     ChunkedUpload upload = uploads.remove(name);
     if (upload != null) {
-      hash.remove(term(name, upload));
+      hash.remove(hashTerm(name, upload));
     }
   }
 
-  private static long term(StoredChart version) {
+  private static long hashTerm(StoredChart version) {
     return StateHashTerms.chart(
         version.workspace(), version.chart(), version.version(), version.contentHash());
   }
 
-  private static long term(ChartName name, ChunkedUpload upload) {
+  private static long hashTerm(ChartName name, ChunkedUpload upload) {
     return StateHashTerms.upload(name.workspace(), name.chart(), name.version(), upload);
   }
 }

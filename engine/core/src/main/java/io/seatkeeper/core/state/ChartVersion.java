@@ -7,31 +7,31 @@ import io.seatkeeper.core.chart.Venue;
 /**
  * One version of a chart while it is in use.
  *
- * @param drawn stays decoded while it is referenced
+ * @param indexed stays decoded while it is referenced
  */
-public record ChartVersion(StoredChart kept, IndexedVenue drawn) {
+public record ChartVersion(StoredChart stored, IndexedVenue indexed) {
   public String workspace() {
-    return kept.workspace();
+    return stored.workspace();
   }
 
   public String chart() {
-    return kept.chart();
+    return stored.chart();
   }
 
   /** Counts from 1. */
   public int version() {
-    return kept.version();
+    return stored.version();
   }
 
   public Venue venue() {
-    return drawn.venue();
+    return indexed.venue();
   }
 
   public BestAvailableSeatIndex seatIndex() {
-    return drawn.seatIndex();
+    return indexed.seatIndex();
   }
 
   public ChartView view() {
-    return new ChartView(workspace(), chart(), version(), kept.drawing().facts(), drawn::venue);
+    return new ChartView(workspace(), chart(), version(), stored.venue().summary(), indexed::venue);
   }
 }

@@ -9,17 +9,21 @@ import org.jspecify.annotations.Nullable;
  * One version of a chart.
  *
  * @param version counts from 1
- * @param facts available without decoding the venue
+ * @param summary available without decoding the venue
  */
 public record ChartView(
-    String workspace, String chart, int version, VenueSummary facts, Supplier<Venue> drawing) {
+    String workspace,
+    String chart,
+    int version,
+    VenueSummary summary,
+    Supplier<Venue> venueLoader) {
   public ChartView(String workspace, String chart, int version, Venue venue) {
     this(workspace, chart, version, VenueSummary.of(venue), () -> venue);
   }
 
   /** May decode the venue: do not call it under a shard's lock or on an event loop. */
   public Venue venue() {
-    return drawing.get();
+    return venueLoader.get();
   }
 
   /** Versions are immutable, so the name identifies one. */

@@ -28,15 +28,15 @@ final class ChunkedUpload {
   void add(Bytes piece, long logMillis) {
     pieces.add(piece);
     bytes += piece.length();
-    contentHash = foldPiece(contentHash, piece);
+    contentHash = hashChunk(contentHash, piece);
     touchedLogMillis = logMillis;
   }
 
-  boolean continuesWith(long upload, int chunk, int ofChunks) {
+  boolean expectsChunk(long upload, int chunk, int ofChunks) {
     return number == upload && chunks == ofChunks && pieces.size() == chunk;
   }
 
-  boolean has(long upload, int chunk, int ofChunks, Bytes piece) {
+  boolean hasChunk(long upload, int chunk, int ofChunks, Bytes piece) {
     return number == upload
         && chunks == ofChunks
         && chunk < pieces.size()
@@ -57,12 +57,12 @@ final class ChunkedUpload {
     return contentHash;
   }
 
-  long bytes() {
+  long byteCount() {
     return bytes;
   }
 
   /** A copy whose size and hash are recomputed. */
-  ChunkedUpload counted() {
+  ChunkedUpload recomputedCopy() {
     ChunkedUpload copy = new ChunkedUpload(number, chunks);
     pieces.forEach(piece -> copy.add(piece, touchedLogMillis));
     return copy;
@@ -80,7 +80,7 @@ final class ChunkedUpload {
     return joined;
   }
 
-  static long foldPiece(long hash, Bytes piece) {
+  static long hashChunk(long hash, Bytes piece) {
     byte[] bytes = piece.toArray();
     long folded = StateHash.fold(hash, bytes.length);
     int at = 0;

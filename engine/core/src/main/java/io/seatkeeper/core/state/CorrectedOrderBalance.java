@@ -24,29 +24,29 @@ final class CorrectedOrderBalance {
   CorrectedOrderBalance(OrderView order) {
     this.order = order;
     this.corrections = order.ledger().corrections();
-    if (order.isTaken()) {
+    if (order.wasCaptured()) {
       payments.add(new FurtherPayment(order.payment(), corrections.charged()));
     }
     payments.addAll(corrections.payments());
     long back = 0;
     long taken = 0;
     for (FurtherPayment payment : payments) {
-      back += order.ledger().returnedOf(payment.payment());
+      back += order.ledger().refundedOf(payment.payment());
       taken += payment.amount();
     }
     this.returned = back;
     this.left = taken - back;
   }
 
-  long due() {
-    return Math.max(0, left - worth());
+  long refundDue() {
+    return Math.max(0, left - entitlement());
   }
 
   /** The refund due on one payment; earlier payments are refunded first. */
-  long dueOf(String payment) {
-    long due = due();
+  long refundDueOf(String payment) {
+    long due = refundDue();
     for (FurtherPayment each : payments) {
-      long share = Math.min(due, each.amount() - order.ledger().returnedOf(each.payment()));
+      long share = Math.min(due, each.amount() - order.ledger().refundedOf(each.payment()));
       if (each.payment().equals(payment)) {
         return share;
       }
@@ -56,33 +56,33 @@ final class CorrectedOrderBalance {
   }
 
   long owed() {
-    return order.isPaid() ? Math.max(0, worth() - left) : 0;
+    return order.isPaid() ? Math.max(0, entitlement() - left) : 0;
   }
 
   /** The amount retained from returned places. */
-  long kept() {
+  long retained() {
     long kept = 0;
     for (int event : order.events()) {
-      kept += in(event).kept();
+      kept += revenueIn(event).retained();
     }
     return kept;
   }
 
   /** The order's share in one event; the shares of all events add up to its totals. */
-  EventRevenueView in(int event) {
-    long worthLeft = Math.min(worth(), left);
-    long out = returned + due();
+  EventRevenueView revenueIn(int event) {
+    long worthLeft = Math.min(entitlement(), left);
+    long out = returned + refundDue();
     long back = returned;
     EventRevenueView money = EventRevenueView.NONE;
     List<Integer> events = order.events();
     for (int each : events) {
       boolean last = each == events.getLast();
-      long stays = Math.min(worthIn(each), worthLeft);
-      long leaves = last ? out : Math.min(out, givenIn(each));
+      long stays = Math.min(entitlementIn(each), worthLeft);
+      long leaves = last ? out : Math.min(out, returnedValueIn(each));
       long gone = Math.min(back, leaves);
       if (each == event) {
-        long kept = Math.min(stays, keptIn(each));
-        long owed = order.state().isBooked() ? worthIn(each) - stays : 0;
+        long kept = Math.min(stays, retainedIn(each));
+        long owed = order.state().isBooked() ? entitlementIn(each) - stays : 0;
         money = new EventRevenueView(0, 0, stays - kept, leaves - gone, gone, kept, owed);
       }
       worthLeft -= stays;
@@ -93,31 +93,31 @@ final class CorrectedOrderBalance {
   }
 
   /** The amount that the organiser may keep: the order's total, or only the retained amounts. */
-  private long worth() {
+  private long entitlement() {
     long worth = 0;
     for (int event : order.events()) {
-      worth += worthIn(event);
+      worth += entitlementIn(event);
     }
     return worth;
   }
 
-  private long worthIn(int event) {
-    return order.state().isBooked() ? order.amountIn(event) : keptIn(event);
+  private long entitlementIn(int event) {
+    return order.state().isBooked() ? order.amountIn(event) : retainedIn(event);
   }
 
-  private long keptIn(int event) {
-    long atEnd = event == corrections.firstEvent() ? corrections.keptAtEnd() : 0;
-    return corrections.keptIn(event) + atEnd;
+  private long retainedIn(int event) {
+    long atEnd = event == corrections.firstEvent() ? corrections.retainedAtEnd() : 0;
+    return corrections.retainedIn(event) + atEnd;
   }
 
   /** The value that the order returned in an event. */
-  private long givenIn(int event) {
-    long given = -corrections.adjustedIn(event);
+  private long returnedValueIn(int event) {
+    long given = -corrections.adjustmentIn(event);
     for (OrderLine line : corrections.returned()) {
       given += line.event() == event ? line.amount() : 0;
     }
     if (order.state() == OrderState.REFUND_DUE || order.state() == OrderState.REFUNDED) {
-      given += order.amountIn(event) - keptIn(event);
+      given += order.amountIn(event) - retainedIn(event);
     }
     return Math.max(0, given);
   }

@@ -30,15 +30,15 @@ final class DeadlineHeap {
     if (slot >= places.length) {
       places = Arrays.copyOf(places, Math.max(2 * places.length, slot + 1));
     }
-    rise(size++, slot);
+    siftUp(size++, slot);
   }
 
   /** Restores the heap order after one slot's deadline has become earlier. */
-  void advanced(int slot) {
-    rise(places[slot], slot);
+  void onDeadlineEarlier(int slot) {
+    siftUp(places[slot], slot);
   }
 
-  private void rise(int from, int slot) {
+  private void siftUp(int from, int slot) {
     int at = from;
     while (at > 0 && isBefore(slot, heap[(at - 1) / 2])) {
       put(at, heap[(at - 1) / 2]);
@@ -51,23 +51,23 @@ final class DeadlineHeap {
   int removeFirst() {
     int first = heap[0];
     size--;
-    sink(0, heap[size]);
+    siftDown(0, heap[size]);
     return first;
   }
 
   /** Restores the heap order after one slot's deadline has become later. */
-  void postponed(int slot) {
-    sink(places[slot], slot);
+  void onDeadlineLater(int slot) {
+    siftDown(places[slot], slot);
   }
 
   /** Restores the heap order after several deadlines have changed. */
-  void reorder() {
+  void heapify() {
     for (int at = size / 2 - 1; at >= 0; at--) {
-      sink(at, heap[at]);
+      siftDown(at, heap[at]);
     }
   }
 
-  private void sink(int from, int slot) {
+  private void siftDown(int from, int slot) {
     int at = from;
     int child = 2 * at + 1;
     while (child < size) {

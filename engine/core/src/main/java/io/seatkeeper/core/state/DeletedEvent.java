@@ -31,7 +31,8 @@ public record DeletedEvent(
   /** Copies an event and its orders; null if it does not exist or has no orders. */
   public static @Nullable DeletedEvent of(ShardState state, int number) {
     EventState event = state.event(number);
-    List<OrderView> orders = event == null ? List.of() : state.orders().of(number, event.group());
+    List<OrderView> orders =
+        event == null ? List.of() : state.orders().ofEvent(number, event.group());
     return event == null || orders.isEmpty()
         ? null
         : new DeletedEvent(
@@ -56,22 +57,22 @@ public record DeletedEvent(
     return event.number();
   }
 
-  public int parts() {
+  public int partCount() {
     return (orders.size() + PART_ORDERS - 1) / PART_ORDERS;
   }
 
   /** A part, with the orders that follow those of the part before it. */
-  public ShardStateSnapshot part(int part) {
+  public ShardStateSnapshot partSnapshot(int part) {
     ShardState alone = new ShardState();
     alone.switchBehaviour(behaviourVersion);
     alone.advance(index, logMillis, wallMillis);
-    alone.catalogue().addChart(chart.kept());
+    alone.catalogue().addChart(chart.stored());
     alone.events().restore(event);
     int from = part * PART_ORDERS;
     for (OrderView order : orders.subList(from, Math.min(from + PART_ORDERS, orders.size()))) {
       // An event with an open order is not deleted: its time was over by then.
       boolean open = order.state() == OrderState.OPEN;
-      alone.orders().put(open ? order.in(OrderState.EXPIRED, wallMillis) : order);
+      alone.orders().put(open ? order.withState(OrderState.EXPIRED, wallMillis) : order);
     }
     return ShardStateSnapshot.of(alone);
   }

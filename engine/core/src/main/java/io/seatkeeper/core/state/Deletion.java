@@ -9,7 +9,7 @@ public record Deletion(long wallMillis, long untilLogMillis) {
   /** The event is not deleted. */
   public static final Deletion NONE = new Deletion(0, 0);
 
-  public Deletion delayed(long millis) {
+  public Deletion delayedBy(long millis) {
     return equals(NONE) ? this : new Deletion(wallMillis, untilLogMillis + millis);
   }
 }

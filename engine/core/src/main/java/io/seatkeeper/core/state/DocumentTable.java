@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
 /** The stored documents of all workspaces. */
 public final class DocumentTable {
   private final StateHash hash;
-  private final TreeMap<DocumentKey, Paper> papers = new TreeMap<>();
+  private final TreeMap<DocumentKey, Entry> documents = new TreeMap<>();
   private final ChangeJournal<DocumentKey> journal = new ChangeJournal<>();
   private long bytes;
   private long highestRevision;
 
   /** A document with its cached hash term, so that its bytes are hashed only once. */
-  private record Paper(StoredDocument view, long term) {
-    static Paper of(StoredDocument view) {
-      return new Paper(view, StateHashTerms.paper(view));
+  private record Entry(StoredDocument view, long term) {
+    static Entry of(StoredDocument view) {
+      return new Entry(view, StateHashTerms.document(view));
     }
   }
 
@@ -28,16 +28,16 @@ public final class DocumentTable {
     this.hash = hash;
   }
 
-  public @Nullable StoredDocument paper(String workspace, String name) {
-    Paper paper = papers.get(new DocumentKey(workspace, name));
-    return paper == null ? null : paper.view;
+  public @Nullable StoredDocument document(String workspace, String name) {
+    Entry entry = documents.get(new DocumentKey(workspace, name));
+    return entry == null ? null : entry.view;
   }
 
   public int size() {
-    return papers.size();
+    return documents.size();
   }
 
-  public long bytes() {
+  public long totalBytes() {
     return bytes;
   }
 
@@ -49,26 +49,26 @@ public final class DocumentTable {
   /** Creates or replaces a document. */
   public void put(StoredDocument view) {
     DocumentKey key = DocumentKey.of(view);
-    Paper paper = Paper.of(view);
-    subtract(papers.put(key, paper));
+    Entry entry = Entry.of(view);
+    subtractFromTotals(documents.put(key, entry));
     journal.add(key);
     bytes += view.bytes().length();
-    hash.add(paper.term);
-    seeRevision(view.revision());
+    hash.add(entry.term);
+    observeRevision(view.revision());
   }
 
-  void seeRevision(long revision) {
+  void observeRevision(long revision) {
     highestRevision = Math.max(highestRevision, revision);
   }
 
   /** A stored document's share of the state hash. */
-  long termOf(StoredDocument document) {
-    return Objects.requireNonNull(papers.get(DocumentKey.of(document))).term;
+  long hashTermOf(StoredDocument document) {
+    return Objects.requireNonNull(documents.get(DocumentKey.of(document))).term;
   }
 
   public void remove(String workspace, String name) {
     DocumentKey key = new DocumentKey(workspace, name);
-    subtract(papers.remove(key));
+    subtractFromTotals(documents.remove(key));
     journal.add(key);
   }
 
@@ -76,19 +76,19 @@ public final class DocumentTable {
     return journal;
   }
 
-  private void subtract(@Nullable Paper paper) {
-    if (paper != null) {
-      bytes -= paper.view.bytes().length();
-      hash.remove(paper.term);
+  private void subtractFromTotals(@Nullable Entry entry) {
+    if (entry != null) {
+      bytes -= entry.view.bytes().length();
+      hash.remove(entry.term);
     }
   }
 
   /** A workspace's documents whose names have a prefix, by name. */
-  List<StoredDocument> papers(String workspace, String beginning) {
+  List<StoredDocument> documents(String workspace, String prefix) {
     List<StoredDocument> found = new ArrayList<>();
-    for (Paper paper : papers.tailMap(new DocumentKey(workspace, beginning)).values()) {
-      StoredDocument view = paper.view;
-      if (!view.workspace().equals(workspace) || !view.name().startsWith(beginning)) {
+    for (Entry entry : documents.tailMap(new DocumentKey(workspace, prefix)).values()) {
+      StoredDocument view = entry.view;
+      if (!view.workspace().equals(workspace) || !view.name().startsWith(prefix)) {
         break;
       }
       found.add(view);
@@ -96,11 +96,13 @@ public final class DocumentTable {
     return found;
   }
 
-  List<StoredDocument> image() {
-    return papers.values().stream().map(Paper::view).toList();
+  List<StoredDocument> snapshot() {
+    return documents.values().stream().map(Entry::view).toList();
   }
 
-  long terms() {
-    return papers.values().stream().mapToLong(paper -> StateHashTerms.paper(paper.view)).sum();
+  long sumHashTerms() {
+    return documents.values().stream()
+        .mapToLong(entry -> StateHashTerms.document(entry.view))
+        .sum();
   }
 }

@@ -51,12 +51,12 @@ final class EventHashTerms {
     return StateHash.mix(StateHash.fold(term, createdMillis));
   }
 
-  static long eventFacts(long salt, String name, EventSettings settings) {
+  static long nameAndSettings(long salt, String name, EventSettings settings) {
     long term = StateHash.fold(salt ^ EVENT_FACTS, StateHash.of(name));
     term = StateHash.fold(term, settings.purchaseLimit());
     term = StateHash.fold(term, settings.objectsPerToken());
     term = StateHash.fold(term, settings.maxHoldMillis());
-    if (!settings.extendsByDefault()) {
+    if (!settings.hasDefaultExtensions()) {
       term = StateHash.fold(term ^ SETTINGS, settings.maxExtensions());
       term = StateHash.fold(term, settings.maxExtendedMillis());
     }
@@ -70,7 +70,7 @@ final class EventHashTerms {
     if (sale.equals(EventSale.OPEN)) {
       return 0;
     }
-    long term = StateHash.fold(salt ^ SALE, OutcomeHash.number(sale.state()));
+    long term = StateHash.fold(salt ^ SALE, OutcomeHash.stateNumber(sale.state()));
     term = StateHash.fold(term, sale.opened() ? 1 : 0);
     term = StateHash.fold(term, sale.schedule().onSaleWallMillis());
     if (!sale.schedule().timeZone().isEmpty()) {
@@ -107,7 +107,7 @@ final class EventHashTerms {
     for (TicketType type : prices.ticketTypes()) {
       term = StateHash.fold(term, StateHash.of(type.key()));
       term = StateHash.fold(term, StateHash.of(type.name()));
-      term = type.tier().isNone() ? term : tier(term, type.tier());
+      term = type.tier().isNone() ? term : foldTier(term, type.tier());
     }
     for (Price price : prices.prices()) {
       term = StateHash.fold(term, StateHash.of(price.category()));
@@ -117,7 +117,7 @@ final class EventHashTerms {
     return StateHash.mix(term);
   }
 
-  private static long tier(long before, Tier tier) {
+  private static long foldTier(long before, Tier tier) {
     long term = StateHash.fold(before ^ TIER, tier.quantity());
     term = StateHash.fold(StateHash.fold(term, tier.fromWallMillis()), tier.untilWallMillis());
     return StateHash.fold(term, StateHash.of(tier.after()));
@@ -147,15 +147,15 @@ final class EventHashTerms {
     return text(salt ^ EXTRA_DATA, object, text);
   }
 
-  static long orders(long salt) {
+  static long ordersSalt(long salt) {
     return StateHash.mix(salt ^ ORDERS);
   }
 
-  static long buyers(long salt) {
+  static long buyersSalt(long salt) {
     return StateHash.mix(salt ^ BUYERS);
   }
 
-  static long name(long salt, long nameHash, int count) {
+  static long countedName(long salt, long nameHash, int count) {
     return count == 0 ? 0 : StateHash.mix(StateHash.fold(salt, nameHash) + count);
   }
 

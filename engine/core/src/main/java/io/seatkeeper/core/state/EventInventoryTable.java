@@ -10,7 +10,7 @@ import java.util.Arrays;
  * that a random access costs one cache miss.
  *
  * <p>An owner is a number: the token of a held object; order and buyer of a booked one (see {@link
- * #bookedBy}); 0 otherwise. Areas have an entry for their flags; their standing places are in
+ * #packOwner}); 0 otherwise. Areas have an entry for their flags; their standing places are in
  * {@link AreaState}. An object removed from the venue keeps the free status permanently, but cannot
  * be taken.
  */
@@ -52,7 +52,7 @@ public final class EventInventoryTable {
     this.openSeats = new long[(venue.spotCount() + 63) >>> 6];
     this.channelled = new long[openSeats.length];
     for (int object = 0; object < size; object++) {
-      write(object, EventStateSnapshot.untouched(venue.object(object)), 0);
+      writeCell(object, EventStateSnapshot.initialProperties(venue.object(object)), 0);
       if (isCounted(object)) {
         statusCounts[EventView.FREE]++;
         counted++;
@@ -64,22 +64,22 @@ public final class EventInventoryTable {
    * Copies the objects to a newer venue that preserves their indexes. Objects that it removes must
    * be in their initial state.
    */
-  EventInventoryTable in(Venue newer) {
+  EventInventoryTable migrateTo(Venue newer) {
     EventInventoryTable renewed = new EventInventoryTable(hash, salt, orders, buyers, newer);
     for (int object = 0; object < size; object++) {
-      if (!isGone(object) && !renewed.isGone(object)) {
-        renewed.take(object, word(object), owner(object));
+      if (!isRemoved(object) && !renewed.isRemoved(object)) {
+        renewed.initCell(object, propertyBits(object), owner(object));
       }
     }
     return renewed;
   }
 
   /** Sets the cell of an object that is in its initial state. */
-  private void take(int object, long word, long owner) {
+  private void initCell(int object, long word, long owner) {
     if (isCounted(object)) {
       statusCounts[status(object)]--;
     }
-    write(object, word, owner);
+    writeCell(object, word, owner);
     setBit(channelled, object, channel(object) != 0);
     if (isCounted(object)) {
       statusCounts[status(object)]++;
@@ -87,7 +87,7 @@ public final class EventInventoryTable {
   }
 
   /** Packs an order number and a buyer number into an owner. */
-  static long bookedBy(int order, int buyer) {
+  static long packOwner(int order, int buyer) {
     return ((long) order << 32) | buyer;
   }
 
@@ -104,43 +104,43 @@ public final class EventInventoryTable {
   }
 
   public int status(int object) {
-    return (int) (word(object) & STATUS_MASK);
+    return (int) (propertyBits(object) & STATUS_MASK);
   }
 
   public boolean isForSale(int object) {
-    return (word(object) & NOT_FOR_SALE) == 0 && !isGone(object);
+    return (propertyBits(object) & NOT_FOR_SALE) == 0 && !isRemoved(object);
   }
 
   public boolean isBlocked(int object) {
-    return (word(object) & BLOCKED) != 0;
+    return (propertyBits(object) & BLOCKED) != 0;
   }
 
   public boolean isArea(int object) {
-    return word(object) >>> KIND_SHIFT == ObjectKind.AREA.number();
+    return propertyBits(object) >>> KIND_SHIFT == ObjectKind.AREA.number();
   }
 
-  public boolean isGone(int object) {
-    return word(object) >>> KIND_SHIFT == EventStateSnapshot.GONE;
+  public boolean isRemoved(int object) {
+    return propertyBits(object) >>> KIND_SHIFT == EventStateSnapshot.REMOVED;
   }
 
   /** Status code, 0x40 when not for sale, 0x80 when blocked. */
   public byte stateByte(int object) {
-    return (byte) (isGone(object) ? NOT_FOR_SALE : word(object));
+    return (byte) (isRemoved(object) ? NOT_FOR_SALE : propertyBits(object));
   }
 
   /** Whether the object is free, for sale and not blocked. */
   public boolean isOpen(int object) {
-    return (word(object) & STATE_MASK) == OPEN && !isGone(object);
+    return (propertyBits(object) & STATE_MASK) == OPEN && !isRemoved(object);
   }
 
   /** The number of the object's channel; 0 for none. */
   public int channel(int object) {
-    return (int) ((word(object) & CHANNEL_MASK) >>> CHANNEL_SHIFT);
+    return (int) ((propertyBits(object) & CHANNEL_MASK) >>> CHANNEL_SHIFT);
   }
 
   /** Whether the object is a table sold whole, which counts its chairs. */
   boolean isTable(int object) {
-    return word(object) >>> KIND_SHIFT == ObjectKind.TABLE.number();
+    return propertyBits(object) >>> KIND_SHIFT == ObjectKind.TABLE.number();
   }
 
   long owner(int object) {
@@ -153,27 +153,27 @@ public final class EventInventoryTable {
   }
 
   /** Bit set of the spots that belong to a channel. Read-only. */
-  public long[] channelled() {
+  public long[] spotsInChannels() {
     return channelled;
   }
 
   /** The number of objects, excluding areas and removed ones. */
-  int counted() {
+  int nonAreaCount() {
     return counted;
   }
 
   /** The number of objects in a status, excluding areas. */
-  public int count(int status) {
+  public int countInStatus(int status) {
     return statusCounts[status];
   }
 
   /** The number of free objects that are blocked or not for sale, excluding areas. */
-  int withdrawnFree() {
+  int freeOffSaleCount() {
     return withdrawnFree;
   }
 
   /** The number of open objects that belong to a channel, excluding areas. */
-  int openOfChannels() {
+  int openInChannelsCount() {
     int open = 0;
     for (int word = 0; word < channelled.length; word++) {
       for (long left = channelled[word]; left != 0; left &= left - 1) {
@@ -185,8 +185,8 @@ public final class EventInventoryTable {
   }
 
   /** Changes an object's status and owner, which must have the expected values. */
-  void move(int object, int statusBefore, long ownerBefore, int status, long owner) {
-    long word = word(object);
+  void changeOwner(int object, int statusBefore, long ownerBefore, int status, long owner) {
+    long word = propertyBits(object);
     if ((word & STATUS_MASK) != statusBefore || owner(object) != ownerBefore) {
       throw new InvariantBrokenException("object has the owner that was recorded");
     }
@@ -195,37 +195,37 @@ public final class EventInventoryTable {
     }
     statusCounts[statusBefore]--;
     statusCounts[status]++;
-    replace(object, (word & ~STATUS_MASK) | status, owner);
+    replaceCell(object, (word & ~STATUS_MASK) | status, owner);
   }
 
   void setForSale(int object, boolean forSale) {
-    long word = word(object);
-    replace(object, forSale ? word & ~NOT_FOR_SALE : word | NOT_FOR_SALE, owner(object));
+    long word = propertyBits(object);
+    replaceCell(object, forSale ? word & ~NOT_FOR_SALE : word | NOT_FOR_SALE, owner(object));
   }
 
   void setBlocked(int object, boolean blocked) {
-    long word = word(object);
-    replace(object, blocked ? word | BLOCKED : word & ~BLOCKED, owner(object));
+    long word = propertyBits(object);
+    replaceCell(object, blocked ? word | BLOCKED : word & ~BLOCKED, owner(object));
   }
 
   void setChannel(int object, int channel) {
-    long word = word(object) & ~CHANNEL_MASK;
-    replace(object, word | ((long) channel << CHANNEL_SHIFT), owner(object));
+    long word = propertyBits(object) & ~CHANNEL_MASK;
+    replaceCell(object, word | ((long) channel << CHANNEL_SHIFT), owner(object));
     setBit(channelled, object, channel != 0);
   }
 
   /** Resets the status, for-sale flag and channel of an unowned object. */
-  void clear(int object) {
+  void resetObject(int object) {
     if (!isArea(object)) {
-      move(object, status(object), 0, EventView.FREE, 0);
+      changeOwner(object, status(object), 0, EventView.FREE, 0);
     }
     setForSale(object, true);
     setChannel(object, 0);
   }
 
   /** The term of an object, from its cell. */
-  long term(int object) {
-    long properties = word(object) & PROPERTIES_MASK;
+  long hashTerm(int object) {
+    long properties = propertyBits(object) & PROPERTIES_MASK;
     long owner = owner(object);
     long ownerHash =
         status(object) == EventView.BOOKED
@@ -252,15 +252,15 @@ public final class EventInventoryTable {
     Arrays.fill(statusCounts, 0);
     for (int object = 0; object < size; object++) {
       long word = restored[2 * object];
-      if (word >>> KIND_SHIFT != word(object) >>> KIND_SHIFT) {
+      if (word >>> KIND_SHIFT != propertyBits(object) >>> KIND_SHIFT) {
         throw new InvariantBrokenException("cells match the venue");
       }
-      write(object, word, restored[2 * object + 1]);
+      writeCell(object, word, restored[2 * object + 1]);
       setBit(channelled, object, channel(object) != 0);
       if (isCounted(object)) {
         statusCounts[status(object)]++;
       }
-      hash.add(term(object));
+      hash.add(hashTerm(object));
     }
   }
 
@@ -269,14 +269,14 @@ public final class EventInventoryTable {
     cells[2 * object + 1] = owner;
   }
 
-  private void replace(int object, long word, long owner) {
-    long before = term(object);
-    write(object, word, owner);
-    hash.replace(before, term(object));
+  private void replaceCell(int object, long word, long owner) {
+    long before = hashTerm(object);
+    writeCell(object, word, owner);
+    hash.replace(before, hashTerm(object));
   }
 
-  private void write(int object, long word, long owner) {
-    withdrawnFree += withdrawn(word) - withdrawn(word(object));
+  private void writeCell(int object, long word, long owner) {
+    withdrawnFree += countIfFreeOffSale(word) - countIfFreeOffSale(propertyBits(object));
     cells[2 * object] = word;
     cells[2 * object + 1] = owner;
     boolean seat = word >>> KIND_SHIFT == ObjectKind.SEAT.number();
@@ -284,14 +284,14 @@ public final class EventInventoryTable {
   }
 
   /** 1 for a free object, other than an area, that is blocked or not for sale; otherwise 0. */
-  private static int withdrawn(long word) {
+  private static int countIfFreeOffSale(long word) {
     boolean free = (word & STATUS_MASK) == EventView.FREE;
     boolean area = word >>> KIND_SHIFT == ObjectKind.AREA.number();
     return free && !area && (word & (NOT_FOR_SALE | BLOCKED)) != 0 ? 1 : 0;
   }
 
   private boolean isCounted(int object) {
-    return !isArea(object) && !isGone(object);
+    return !isArea(object) && !isRemoved(object);
   }
 
   private void setBit(long[] bits, int object, boolean value) {
@@ -302,7 +302,7 @@ public final class EventInventoryTable {
     }
   }
 
-  private long word(int object) {
+  private long propertyBits(int object) {
     return cells[2 * object];
   }
 }

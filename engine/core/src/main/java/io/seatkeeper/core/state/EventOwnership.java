@@ -16,8 +16,8 @@ public final class EventOwnership {
   }
 
   public void hold(int object, long token, String buyer) {
-    event.objects().move(object, EventView.FREE, 0, EventView.HELD, token);
-    buyers.add(buyer, event.people(object));
+    event.objects().changeOwner(object, EventView.FREE, 0, EventView.HELD, token);
+    buyers.add(buyer, event.quantityFor(object));
   }
 
   /** Books a held object, which still counts towards the token's buyer. */
@@ -26,31 +26,33 @@ public final class EventOwnership {
     if (buyerNumber < 0) {
       throw new InvariantBrokenException("buyers count what they have taken");
     }
-    long owner = EventInventoryTable.bookedBy(orders.add(order, event.people(object)), buyerNumber);
-    event.objects().move(object, EventView.HELD, token, EventView.BOOKED, owner);
+    long owner =
+        EventInventoryTable.packOwner(orders.add(order, event.quantityFor(object)), buyerNumber);
+    event.objects().changeOwner(object, EventView.HELD, token, EventView.BOOKED, owner);
   }
 
   public void bookFree(int object, String order, String buyer) {
-    int people = event.people(object);
-    long owner = EventInventoryTable.bookedBy(orders.add(order, people), buyers.add(buyer, people));
-    event.objects().move(object, EventView.FREE, 0, EventView.BOOKED, owner);
+    int quantity = event.quantityFor(object);
+    long owner =
+        EventInventoryTable.packOwner(orders.add(order, quantity), buyers.add(buyer, quantity));
+    event.objects().changeOwner(object, EventView.FREE, 0, EventView.BOOKED, owner);
   }
 
   public void takeFromToken(int object, long token, String buyer, int status) {
-    event.objects().move(object, EventView.HELD, token, status, 0);
-    buyers.remove(buyer, event.people(object));
+    event.objects().changeOwner(object, EventView.HELD, token, status, 0);
+    buyers.remove(buyer, event.quantityFor(object));
   }
 
   public void takeFromOrder(int object, int status) {
     long owner = event.objects().owner(object);
-    event.objects().move(object, EventView.BOOKED, owner, status, 0);
-    orders.remove(EventInventoryTable.orderOf(owner), event.people(object));
-    buyers.remove(EventInventoryTable.buyerOf(owner), event.people(object));
+    event.objects().changeOwner(object, EventView.BOOKED, owner, status, 0);
+    orders.remove(EventInventoryTable.orderOf(owner), event.quantityFor(object));
+    buyers.remove(EventInventoryTable.buyerOf(owner), event.quantityFor(object));
   }
 
   /** Gives an object nobody owns another status. */
   public void setStatus(int object, int status) {
-    event.objects().move(object, event.objects().status(object), 0, status, 0);
+    event.objects().changeOwner(object, event.objects().status(object), 0, status, 0);
   }
 
   public void holdInArea(int object, int place, long token, String buyer, int quantity) {

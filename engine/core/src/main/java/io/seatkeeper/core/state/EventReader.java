@@ -82,13 +82,13 @@ final class EventReader implements EventView {
   }
 
   @Override
-  public List<ReturnIndex.Offer> returns() {
-    return orders.returns().of(event.number());
+  public List<ReturnIndex.Offer> returnOffers() {
+    return orders.returns().offersOf(event.number());
   }
 
   @Override
-  public Collection<ReturnIndex.Offer> returns(int object, boolean claimed) {
-    ReturnIndex.Offers offers = orders.returns().of(event.number(), object);
+  public Collection<ReturnIndex.Offer> returnOffers(int object, boolean claimed) {
+    ReturnIndex.Offers offers = orders.returns().offersOf(event.number(), object);
     return offers == null
         ? List.of()
         : Collections.unmodifiableSet(claimed ? offers.booked() : offers.unbooked());
@@ -123,11 +123,11 @@ final class EventReader implements EventView {
   @Override
   public InventoryCounts counts() {
     EventInventoryTable objects = event.objects();
-    int free = objects.count(FREE);
-    int held = objects.count(HELD);
-    int booked = objects.count(BOOKED);
-    int blocked = objects.withdrawnFree();
-    int other = objects.counted() - free - held - booked;
+    int free = objects.countInStatus(FREE);
+    int held = objects.countInStatus(HELD);
+    int booked = objects.countInStatus(BOOKED);
+    int blocked = objects.freeOffSaleCount();
+    int other = objects.nonAreaCount() - free - held - booked;
     InventoryCounts counts = new InventoryCounts(free - blocked, held, booked, blocked, other);
     AreaState[] areas = event.areas();
     for (int area = 0; area < areas.length; area++) {
@@ -143,14 +143,14 @@ final class EventReader implements EventView {
   }
 
   @Override
-  public long freeToAll() {
+  public long freeToPublic() {
     EventInventoryTable objects = event.objects();
-    int withdrawn = objects.withdrawnFree() + objects.openOfChannels();
-    int free = objects.count(FREE) - withdrawn;
+    int withdrawn = objects.freeOffSaleCount() + objects.openInChannelsCount();
+    int free = objects.countInStatus(FREE) - withdrawn;
     AreaState[] areas = event.areas();
     for (int area = 0; area < areas.length; area++) {
       if (objects.isOpen(venue().objectOfArea(area))) {
-        free += areas[area].room(areas[area].placeOf(AreaState.GENERAL));
+        free += areas[area].freeCapacity(areas[area].allotmentOf(AreaState.GENERAL));
       }
     }
     return free;
@@ -172,7 +172,7 @@ final class EventReader implements EventView {
   }
 
   @Override
-  public int statusCodes() {
+  public int statusCodeCount() {
     return event.statuses().size();
   }
 
@@ -239,8 +239,8 @@ final class EventReader implements EventView {
   }
 
   @Override
-  public int peopleOf(String buyer) {
-    return event.peopleOf(buyer);
+  public int quantityOf(String buyer) {
+    return event.quantityOf(buyer);
   }
 
   @Override
@@ -249,8 +249,8 @@ final class EventReader implements EventView {
   }
 
   @Override
-  public int usesOf(String code) {
-    return orders.usesOf(event.number(), code);
+  public int codeUses(String code) {
+    return orders.codeUses(event.number(), code);
   }
 
   @Override

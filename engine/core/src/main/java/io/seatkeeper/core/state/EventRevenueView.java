@@ -6,7 +6,7 @@ package io.seatkeeper.core.state;
  *
  * @param open of open orders
  * @param authorised of confirmed orders that are not captured yet
- * @param kept retained from returned places
+ * @param retained retained from returned places
  * @param owed still to be paid for corrected orders
  */
 public record EventRevenueView(
@@ -15,7 +15,7 @@ public record EventRevenueView(
     long captured,
     long refundDue,
     long refunded,
-    long kept,
+    long retained,
     long owed) {
   public static final EventRevenueView NONE = new EventRevenueView(0, 0, 0, 0, 0);
 
@@ -40,12 +40,12 @@ public record EventRevenueView(
         captured + sign * other.captured,
         refundDue + sign * other.refundDue,
         refunded + sign * other.refunded,
-        kept + sign * other.kept,
+        retained + sign * other.retained,
         owed + sign * other.owed);
   }
 
   private static EventRevenueView of(OrderView order, int event) {
-    if (order.isCorrected() && order.isTaken()) {
+    if (order.isCorrected() && order.wasCaptured()) {
       return ofCorrected(order, event);
     }
     long amount = order.amountIn(event);
@@ -54,22 +54,22 @@ public record EventRevenueView(
           case OPEN -> new EventRevenueView(amount, 0, 0, 0, 0);
           case CONFIRMED -> new EventRevenueView(0, amount, 0, 0, 0);
           case CAPTURED -> new EventRevenueView(0, 0, amount, 0, 0);
-          case REFUND_DUE -> due(order, event, order.payment());
+          case REFUND_DUE -> refundSplit(order, event, order.payment());
           case REFUNDED -> new EventRevenueView(0, 0, 0, 0, amount);
           case FAILED, EXPIRED, CANCELLED, VOIDED -> NONE;
         };
     for (String payment : order.ledger().secondPayments()) {
-      money = money.plus(due(order, event, payment), 1);
+      money = money.plus(refundSplit(order, event, payment), 1);
     }
     return money;
   }
 
   /** Duplicate payments are attributed to the order's first event. */
   private static EventRevenueView ofCorrected(OrderView order, int event) {
-    EventRevenueView money = new CorrectedOrderBalance(order).in(event);
+    EventRevenueView money = new CorrectedOrderBalance(order).revenueIn(event);
     if (event == order.event()) {
       for (String payment : order.ledger().secondPayments()) {
-        long returned = order.ledger().returnedOf(payment);
+        long returned = order.ledger().refundedOf(payment);
         money = money.plus(new EventRevenueView(0, 0, 0, order.charged() - returned, returned), 1);
       }
     }
@@ -77,8 +77,8 @@ public record EventRevenueView(
   }
 
   /** Splits a payment into its refund due and its refunded amount. */
-  private static EventRevenueView due(OrderView order, int event, String payment) {
-    long returned = shareIn(order, event, order.ledger().returnedOf(payment));
+  private static EventRevenueView refundSplit(OrderView order, int event, String payment) {
+    long returned = shareIn(order, event, order.ledger().refundedOf(payment));
     return new EventRevenueView(0, 0, 0, order.amountIn(event) - returned, returned);
   }
 

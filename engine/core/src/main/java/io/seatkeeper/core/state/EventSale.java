@@ -19,7 +19,7 @@ public record EventSale(SaleState state, boolean opened, SaleSchedule schedule, 
       new EventSale(SaleState.DRAFT, false, SaleSchedule.NONE, false);
 
   /** Sets the state and lifts a stop. Going on sale marks it as opened. */
-  public EventSale in(SaleState newState) {
+  public EventSale withState(SaleState newState) {
     return new EventSale(newState, opened || newState == SaleState.ON_SALE, schedule, false);
   }
 
@@ -30,7 +30,7 @@ public record EventSale(SaleState state, boolean opened, SaleSchedule schedule, 
   }
 
   /** Sets the schedule, which ends a draft. */
-  public EventSale announced(SaleSchedule newSchedule) {
+  public EventSale withSchedule(SaleSchedule newSchedule) {
     SaleState next = stopped ? SaleState.PAUSED : SaleState.SCHEDULED;
     return new EventSale(state == SaleState.DRAFT ? next : state, opened, newSchedule, stopped);
   }

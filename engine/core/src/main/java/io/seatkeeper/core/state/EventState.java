@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventState {
   /** The highest code a custom status may have: with codes from 3, an event may have 60. */
-  public static final int HIGHEST_STATUS = 62;
+  public static final int MAX_STATUS = 62;
 
   /** The maximum number of channels, counting "no channel" as one. */
   public static final int CHANNELS = 1001;
 
-  private static final List<String> GIVEN_STATUSES = List.of("free", "held", "booked");
-  private static final List<String> GIVEN_CHANNELS = List.of("");
+  private static final List<String> BUILT_IN_STATUSES = List.of("free", "held", "booked");
+  private static final List<String> BUILT_IN_CHANNELS = List.of("");
 
   private final StateHash hash;
   private final long salt;
@@ -75,23 +75,26 @@ public final class EventState {
     this.settings = settings;
     this.orders =
         new RefCountedNames(
-            hash, EventHashTerms.orders(salt), "orders count what they have booked");
+            hash, EventHashTerms.ordersSalt(salt), "orders count what they have booked");
     this.buyers =
-        new RefCountedNames(hash, EventHashTerms.buyers(salt), "buyers count what they have taken");
+        new RefCountedNames(
+            hash, EventHashTerms.buyersSalt(salt), "buyers count what they have taken");
     this.ownership = new EventOwnership(this, orders, buyers);
     this.statuses =
         new InternedNames(
-            hash, (code, status) -> EventHashTerms.status(salt, code, status), GIVEN_STATUSES);
+            hash, (code, status) -> EventHashTerms.status(salt, code, status), BUILT_IN_STATUSES);
     this.channels =
         new InternedNames(
-            hash, (code, channel) -> EventHashTerms.channel(salt, code, channel), GIVEN_CHANNELS);
+            hash,
+            (code, channel) -> EventHashTerms.channel(salt, code, channel),
+            BUILT_IN_CHANNELS);
     Venue venue = chart.venue();
     this.objects = new EventInventoryTable(hash, salt, orders, buyers, venue);
     this.areas = new AreaState[venue.areaCount()];
     for (int area = 0; area < areas.length; area++) {
       areas[area] = newArea(venue, area);
     }
-    hash.add(ownTerms());
+    hash.add(ownHashTerms());
   }
 
   private AreaState newArea(Venue venue, int area) {
@@ -126,13 +129,13 @@ public final class EventState {
   void setChart(ChartVersion next) {
     Venue newer = next.venue();
     for (int object = 0; object < objects.size(); object++) {
-      if (newer.object(object).isGone() && !objects.isGone(object)) {
-        objects.clear(object);
+      if (newer.object(object).isRemoved() && !objects.isRemoved(object)) {
+        objects.resetObject(object);
         setBlockReason(object, "");
         setExtraData(object, "");
       }
     }
-    objects = objects.in(newer);
+    objects = objects.migrateTo(newer);
     AreaState[] known = areas;
     areas = Arrays.copyOf(known, newer.areaCount());
     for (int area = 0; area < areas.length; area++) {
@@ -142,9 +145,9 @@ public final class EventState {
         areas[area] = newArea(newer, area);
       }
     }
-    long before = identityTerm();
+    long before = identityHashTerm();
     chart = next;
-    hash.replace(before, identityTerm());
+    hash.replace(before, identityHashTerm());
   }
 
   public String name() {
@@ -178,7 +181,7 @@ public final class EventState {
     return room == null || room.isUnused() ? null : room;
   }
 
-  WaitingRoomState openRoom() {
+  WaitingRoomState getOrCreateRoom() {
     if (room == null) {
       room = new WaitingRoomState(hash, salt);
     }
@@ -248,7 +251,7 @@ public final class EventState {
   }
 
   /** The quantity that an object counts as: the chairs of a whole table, otherwise 1. */
-  public int people(int object) {
+  public int quantityFor(int object) {
     return objects.isTable(object) ? venue().object(object).capacity() : 1;
   }
 
@@ -281,7 +284,7 @@ public final class EventState {
   }
 
   /** A buyer's quantity, held plus booked. */
-  public int peopleOf(String buyer) {
+  public int quantityOf(String buyer) {
     return buyers.count(buyer);
   }
 
@@ -306,11 +309,11 @@ public final class EventState {
     setVersion(version, true);
   }
 
-  public void describe(String newName, EventSettings newSettings) {
-    long before = EventHashTerms.eventFacts(salt, name, settings);
+  public void updateDetails(String newName, EventSettings newSettings) {
+    long before = EventHashTerms.nameAndSettings(salt, name, settings);
     name = newName;
     settings = newSettings;
-    hash.replace(before, EventHashTerms.eventFacts(salt, name, settings));
+    hash.replace(before, EventHashTerms.nameAndSettings(salt, name, settings));
   }
 
   public void setForSale(int object, boolean forSale) {
@@ -322,7 +325,7 @@ public final class EventState {
     hash.replace(
         EventHashTerms.blockReason(salt, object, blockReason(object)),
         EventHashTerms.blockReason(salt, object, reason));
-    put(blockReasons, object, reason);
+    putOrRemove(blockReasons, object, reason);
     objects.setBlocked(object, !reason.isEmpty());
   }
 
@@ -330,11 +333,11 @@ public final class EventState {
     hash.replace(
         EventHashTerms.extraData(salt, object, extraData(object)),
         EventHashTerms.extraData(salt, object, text));
-    put(extraData, object, text);
+    putOrRemove(extraData, object, text);
   }
 
   public void setChannel(int object, String channel) {
-    objects.setChannel(object, channels.numberFor(channel));
+    objects.setChannel(object, channels.intern(channel));
   }
 
   public void setAllotments(int object, int[] channelNumbers, int[] capacities) {
@@ -378,33 +381,33 @@ public final class EventState {
     deletion = newDeletion;
   }
 
-  long terms() {
-    long sum = ownTerms() + orders.terms() + buyers.terms();
-    sum += statuses.terms() + channels.terms();
+  long sumHashTerms() {
+    long sum = ownHashTerms() + orders.sumHashTerms() + buyers.sumHashTerms();
+    sum += statuses.sumHashTerms() + channels.sumHashTerms();
     for (AreaState area : areas) {
-      sum += area.terms();
+      sum += area.sumHashTerms();
     }
     for (int object = 0; object < objects.size(); object++) {
-      sum += objects.term(object);
+      sum += objects.hashTerm(object);
     }
     long[] texts = new long[1];
     blockReasons.forEachInt(
         (object, reason) -> texts[0] += EventHashTerms.blockReason(salt, object, reason));
     extraData.forEachInt(
         (object, text) -> texts[0] += EventHashTerms.extraData(salt, object, text));
-    return sum + texts[0] + waitingList.terms() + (room == null ? 0 : room.terms());
+    return sum + texts[0] + waitingList.sumHashTerms() + (room == null ? 0 : room.sumHashTerms());
   }
 
-  private long ownTerms() {
-    return identityTerm()
-        + EventHashTerms.eventFacts(salt, name, settings)
+  private long ownHashTerms() {
+    return identityHashTerm()
+        + EventHashTerms.nameAndSettings(salt, name, settings)
         + EventHashTerms.sale(salt, sale)
         + EventHashTerms.prices(salt, prices)
         + EventHashTerms.deletion(salt, deletion)
         + EventHashTerms.eventVersion(salt, version, fenced);
   }
 
-  private long identityTerm() {
+  private long identityHashTerm() {
     return EventHashTerms.eventIdentity(
         salt,
         origin.key(),
@@ -414,7 +417,7 @@ public final class EventState {
         origin.createdWallMillis());
   }
 
-  private static void put(Int2ObjectHashMap<String> texts, int object, String text) {
+  private static void putOrRemove(Int2ObjectHashMap<String> texts, int object, String text) {
     if (text.isEmpty()) {
       texts.remove(object);
     } else {

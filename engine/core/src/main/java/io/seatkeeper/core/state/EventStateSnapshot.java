@@ -52,10 +52,10 @@ public record EventStateSnapshot(
   static final int KIND_SHIFT = 24;
 
   /** The kind of a removed object. */
-  static final long GONE = 4;
+  static final long REMOVED = 4;
 
-  public static long untouched(VenueObject drawn) {
-    return (drawn.isGone() ? GONE : drawn.kind().number()) << KIND_SHIFT;
+  public static long initialProperties(VenueObject drawn) {
+    return (drawn.isRemoved() ? REMOVED : drawn.kind().number()) << KIND_SHIFT;
   }
 
   /**
@@ -82,7 +82,7 @@ public record EventStateSnapshot(
   static EventStateSnapshot of(EventState event) {
     List<StandingAreaSnapshot> areas = new ArrayList<>();
     for (AreaState area : event.areas()) {
-      areas.add(area.image());
+      areas.add(area.snapshot());
     }
     WaitingRoomState room = event.room();
     return new EventStateSnapshot(
@@ -106,19 +106,20 @@ public record EventStateSnapshot(
         Texts.of(event.blockReasons()),
         Texts.of(event.extraData()),
         areas,
-        room == null ? WaitingRoomSnapshot.NONE : room.image(),
+        room == null ? WaitingRoomSnapshot.NONE : room.snapshot(),
         event.deletion(),
         event.waitingList().snapshot());
   }
 
   /** Shifts the deadlines of admitted visitors and of the purge. */
-  EventStateSnapshot delayed(long millis) {
+  EventStateSnapshot delayedBy(long millis) {
     return room.entries().isEmpty() && deletion.equals(Deletion.NONE)
         ? this
-        : with(room.delayed(millis), deletion.delayed(millis));
+        : withRoomAndDeletion(room.delayedBy(millis), deletion.delayedBy(millis));
   }
 
-  private EventStateSnapshot with(WaitingRoomSnapshot otherRoom, Deletion otherDeletion) {
+  private EventStateSnapshot withRoomAndDeletion(
+      WaitingRoomSnapshot otherRoom, Deletion otherDeletion) {
     return new EventStateSnapshot(
         number,
         origin,
@@ -147,11 +148,11 @@ public record EventStateSnapshot(
 
   /** A view of the event on its own, without orders. */
   public EventView view(ChartVersion pinned) {
-    return detached(pinned).view();
+    return toDetachedState(pinned).view();
   }
 
   /** The event as part of no shard. */
-  EventState detached(ChartVersion pinned) {
+  EventState toDetachedState(ChartVersion pinned) {
     StateHash hash = new StateHash();
     OrderTable none = new OrderTable(hash, new PlacementGroupMoveTable(hash));
     EventState event = new EventState(hash, none, number, origin, pinned, name, settings);
@@ -179,7 +180,7 @@ public record EventStateSnapshot(
     event.setPrices(prices);
     event.waitingList().restore(waitingList);
     if (!room.equals(WaitingRoomSnapshot.NONE)) {
-      event.openRoom().restore(room);
+      event.getOrCreateRoom().restore(room);
     }
     event.setVersion(version, fenced);
     event.setDeletion(deletion);

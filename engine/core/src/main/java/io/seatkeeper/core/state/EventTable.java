@@ -74,7 +74,7 @@ public final class EventTable {
   }
 
   public void updateDetails(EventState event, String name, EventSettings settings) {
-    event.describe(name, settings);
+    event.updateDetails(name, settings);
     eventJournal.add(event.number());
   }
 
@@ -86,22 +86,22 @@ public final class EventTable {
   }
 
   public void setSale(EventState event, EventSale sale) {
-    saleTimes.change(event, () -> event.setSale(sale));
+    saleTimes.changeAndReschedule(event, () -> event.setSale(sale));
   }
 
   public void setRoom(EventState event, WaitingRoomSettings plan) {
-    saleTimes.change(event, () -> event.openRoom().setPlan(plan));
+    saleTimes.changeAndReschedule(event, () -> event.getOrCreateRoom().setSettings(plan));
   }
 
   /** Replaces a draw of an event's waiting room, or adds one after the last. */
   public void setDraw(EventState event, int number, QueueDraw draw) {
-    saleTimes.change(event, () -> event.openRoom().setDraw(number, draw));
+    saleTimes.changeAndReschedule(event, () -> event.getOrCreateRoom().setDraw(number, draw));
   }
 
   /** A frozen event's timers are suspended. */
   void setFrozen(EventState event, boolean frozen) {
     deletionTimes.remove(event);
-    saleTimes.change(event, () -> event.setFrozen(frozen));
+    saleTimes.changeAndReschedule(event, () -> event.setFrozen(frozen));
     deletionTimes.add(event);
   }
 
@@ -149,7 +149,7 @@ public final class EventTable {
     removeFromIndexes(event);
     events.remove(event);
     eventObjects -= event.objects().size();
-    hash.remove(event.terms());
+    hash.remove(event.sumHashTerms());
   }
 
   /** Restores an event from its snapshot; its chart must exist. */

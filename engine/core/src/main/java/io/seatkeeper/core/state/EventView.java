@@ -52,14 +52,14 @@ public interface EventView {
   WaitingListView waitingList();
 
   /** The tickets that are offered for return, by object; none while it is archived. */
-  List<ReturnIndex.Offer> returns();
+  List<ReturnIndex.Offer> returnOffers();
 
   /**
    * The offered tickets of an object that an unpaid order has claimed, or that none has; oldest
    * first.
    */
-  default Collection<ReturnIndex.Offer> returns(int object, boolean claimed) {
-    return returns().stream()
+  default Collection<ReturnIndex.Offer> returnOffers(int object, boolean claimed) {
+    return returnOffers().stream()
         .filter(
             offer ->
                 offer.ticket().object() == object
@@ -101,16 +101,16 @@ public interface EventView {
   }
 
   /** The number of places on public sale: free, for sale and in no channel. */
-  default long freeToAll() {
+  default long freeToPublic() {
     long free = 0;
     for (int object = 0; object < venue().objectCount(); object++) {
-      free += freeToAll(object);
+      free += freeToPublic(object);
     }
     return free;
   }
 
   /** The number of an object's places on public sale. */
-  default int freeToAll(int object) {
+  default int freeToPublic(int object) {
     if (stateByte(object) != FREE) {
       return 0;
     }
@@ -128,7 +128,7 @@ public interface EventView {
   String statusName(int statusCode);
 
   /** One more than the highest status code in use. */
-  int statusCodes();
+  int statusCodeCount();
 
   /** The status code, with 0x40 set when the object is not for sale and 0x80 when it is blocked. */
   byte stateByte(int object);
@@ -178,7 +178,7 @@ public interface EventView {
   }
 
   /** A buyer's quantity, held plus booked. */
-  int peopleOf(String buyer);
+  int quantityOf(String buyer);
 
   /** The promo codes in use, by name. */
   List<PromoCodeUsage> codesUsed();
@@ -187,7 +187,7 @@ public interface EventView {
   int ticketsOrdered(String ticketType);
 
   /** The number of open, confirmed and paid orders that use a promo code. */
-  default int usesOf(String code) {
+  default int codeUses(String code) {
     for (PromoCodeUsage use : codesUsed()) {
       if (use.code().equals(code)) {
         return use.orders();

@@ -19,17 +19,20 @@ package io.seatkeeper.core.state;
 final class FullStateHash {
   private FullStateHash() {}
 
-  static long of(ShardState state) {
-    long sum = state.clockTerm() + state.boundsTerm();
+  static long compute(ShardState state) {
+    long sum = state.clockHashTerm() + state.settingsHashTerm();
     sum +=
-        state.catalogue().terms()
-            + state.papers().terms()
-            + state.tokens().terms()
-            + state.requests().terms();
-    sum += state.placements().terms() + state.groups().terms() + state.orders().terms();
-    sum += state.archives().terms();
+        state.catalogue().sumHashTerms()
+            + state.documents().sumHashTerms()
+            + state.tokens().sumHashTerms()
+            + state.outcomeCache().sumHashTerms();
+    sum +=
+        state.placements().sumHashTerms()
+            + state.groups().sumHashTerms()
+            + state.orders().sumHashTerms();
+    sum += state.archives().sumHashTerms();
     for (EventState event : state.events().all()) {
-      sum += event.terms();
+      sum += event.sumHashTerms();
     }
     return sum;
   }

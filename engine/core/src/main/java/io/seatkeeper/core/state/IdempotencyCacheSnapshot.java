@@ -22,18 +22,18 @@ public record IdempotencyCacheSnapshot(IdempotencyEntryStore rows)
     return rows.size();
   }
 
-  public int firmSize() {
-    return rows.firmSize();
+  public int pinnedCount() {
+    return rows.pinnedCount();
   }
 
   @Override
   public Iterator<CachedOutcome> iterator() {
-    return new Each();
+    return new EntryIterator();
   }
 
-  private final class Each implements Iterator<CachedOutcome> {
-    private final IdempotencyEntryStore.Walk firm = rows.walk(false);
-    private final IdempotencyEntryStore.Walk light = rows.walk(true);
+  private final class EntryIterator implements Iterator<CachedOutcome> {
+    private final IdempotencyEntryStore.Cursor pinned = rows.cursor(false);
+    private final IdempotencyEntryStore.Cursor evictable = rows.cursor(true);
     private int left = rows.size();
 
     @Override
@@ -46,7 +46,7 @@ public record IdempotencyCacheSnapshot(IdempotencyEntryStore rows)
       if (left == 0) {
         throw new NoSuchElementException();
       }
-      return rows.get(left-- > rows.lightSize() ? firm.next() : light.next());
+      return rows.get(left-- > rows.evictableCount() ? pinned.next() : evictable.next());
     }
   }
 }

@@ -25,7 +25,7 @@ final class IdempotencyEntryChunk {
   private final List<Outcome> others;
   private final List<String> groups;
   private long[] keys;
-  private int[] places;
+  private int[] offsets;
   private PackedNumbers numbers;
   private PackedOutcomes outcomes;
 
@@ -48,13 +48,13 @@ final class IdempotencyEntryChunk {
   private IdempotencyEntryChunk(
       long sinceLogMillis,
       long[] keys,
-      int[] places,
+      int[] offsets,
       PackedNumbers numbers,
       List<Outcome> others,
       List<String> groups) {
     this.sinceLogMillis = sinceLogMillis;
     this.keys = keys;
-    this.places = places;
+    this.offsets = offsets;
     this.numbers = numbers;
     this.others = others;
     this.groups = groups;
@@ -78,7 +78,7 @@ final class IdempotencyEntryChunk {
         new IdempotencyEntryChunk(
             sinceLogMillis,
             keys.clone(),
-            places.clone(),
+            offsets.clone(),
             numbers.copy(),
             new ArrayList<>(others),
             new ArrayList<>(groups));
@@ -92,43 +92,43 @@ final class IdempotencyEntryChunk {
   }
 
   void add(RequestKey key, long logMillis, String group, Outcome outcome) {
-    begin(key.identityHigh(), key.identityLow(), key.digestHigh(), key.digestLow());
+    beginEntry(key.identityHigh(), key.identityLow(), key.digestHigh(), key.digestLow());
     numbers.add(logMillis - sinceLogMillis);
-    numbers.add(numberOf(group));
+    numbers.add(internGroup(group));
     outcomes.add(outcome, logMillis);
-    end();
+    finishEntry();
   }
 
   /** Copies an entry from another chunk without decoding it. */
   void add(IdempotencyEntryChunk other, int at) {
     int from = KEY * at;
-    begin(other.keys[from], other.keys[from + 1], other.keys[from + 2], other.keys[from + 3]);
-    PackedNumbers.Reader read = other.numbers.from(other.places[at]);
-    long logMillis = other.sinceLogMillis + read.number();
+    beginEntry(other.keys[from], other.keys[from + 1], other.keys[from + 2], other.keys[from + 3]);
+    PackedNumbers.Reader read = other.numbers.readerAt(other.offsets[at]);
+    long logMillis = other.sinceLogMillis + read.readNumber();
     numbers.add(logMillis - sinceLogMillis);
-    numbers.add(numberOf(other.groups.get(read.integer())));
-    if (other.outcomes.isPacked(read.at())) {
-      numbers.add(other.numbers, read.at(), other.endOf(at));
+    numbers.add(internGroup(other.groups.get(read.readInt())));
+    if (other.outcomes.isPacked(read.offset())) {
+      numbers.add(other.numbers, read.offset(), other.endOffset(at));
     } else {
-      outcomes.add(other.outcomes.read(read.at(), logMillis), logMillis);
+      outcomes.add(other.outcomes.read(read.offset(), logMillis), logMillis);
     }
-    end();
+    finishEntry();
   }
 
-  private void begin(long identityHigh, long identityLow, long digestHigh, long digestLow) {
-    if (size == places.length) {
+  private void beginEntry(long identityHigh, long identityLow, long digestHigh, long digestLow) {
+    if (size == offsets.length) {
       keys = Arrays.copyOf(keys, 2 * keys.length);
-      places = Arrays.copyOf(places, 2 * places.length);
+      offsets = Arrays.copyOf(offsets, 2 * offsets.length);
     }
     int to = KEY * size;
     keys[to] = identityHigh;
     keys[to + 1] = identityLow;
     keys[to + 2] = digestHigh;
     keys[to + 3] = digestLow;
-    places[size] = numbers.end();
+    offsets[size] = numbers.endOffset();
   }
 
-  private void end() {
+  private void finishEntry() {
     size++;
     if (isFull()) {
       numbers = numbers.copy();
@@ -137,7 +137,7 @@ final class IdempotencyEntryChunk {
     }
   }
 
-  private int numberOf(String group) {
+  private int internGroup(String group) {
     Object2IntHashMap<String> known = groupNumbers;
     if (known == null) {
       throw new IllegalStateException("the chunk is full");
@@ -151,8 +151,8 @@ final class IdempotencyEntryChunk {
     return number;
   }
 
-  private int endOf(int at) {
-    return at + 1 < size ? places[at + 1] : numbers.end();
+  private int endOffset(int at) {
+    return at + 1 < size ? offsets[at + 1] : numbers.endOffset();
   }
 
   long identityHigh(int at) {
@@ -168,7 +168,7 @@ final class IdempotencyEntryChunk {
   }
 
   long logMillis(int at) {
-    return sinceLogMillis + numbers.from(places[at]).number();
+    return sinceLogMillis + numbers.readerAt(offsets[at]).readNumber();
   }
 
   String group(int at) {
@@ -181,21 +181,21 @@ final class IdempotencyEntryChunk {
   }
 
   int groupNumber(int at) {
-    PackedNumbers.Reader read = numbers.from(places[at]);
-    read.number();
-    return read.integer();
+    PackedNumbers.Reader read = numbers.readerAt(offsets[at]);
+    read.readNumber();
+    return read.readInt();
   }
 
-  CachedOutcome get(int at, boolean light) {
-    PackedNumbers.Reader read = numbers.from(places[at]);
-    long logMillis = sinceLogMillis + read.number();
-    String group = groups.get(read.integer());
+  CachedOutcome get(int at, boolean evictable) {
+    PackedNumbers.Reader read = numbers.readerAt(offsets[at]);
+    long logMillis = sinceLogMillis + read.readNumber();
+    String group = groups.get(read.readInt());
     int from = KEY * at;
     return new CachedOutcome(
         new RequestKey(keys[from], keys[from + 1], keys[from + 2], keys[from + 3]),
         logMillis,
         group,
-        light,
-        outcomes.read(read.at(), logMillis));
+        evictable,
+        outcomes.read(read.offset(), logMillis));
   }
 }

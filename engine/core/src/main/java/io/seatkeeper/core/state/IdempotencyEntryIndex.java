@@ -10,14 +10,14 @@ import java.util.Arrays;
 final class IdempotencyEntryIndex {
   private static final int NUMBER = (1 << IdempotencyEntryStore.NUMBER_BITS) - 1;
   private static final int FREE = 0;
-  private static final int FEWEST_SLOTS = 16;
+  private static final int MIN_SLOTS = 16;
   private static final int MAX_SLOTS = 1024;
 
   /** The maximum depth; a bucket at this depth grows instead of splitting. */
   private static final int MAX_BITS = 24;
 
   private final Requests requests;
-  private Bucket[] buckets = {new Bucket(0, FEWEST_SLOTS)};
+  private Bucket[] buckets = {new Bucket(0, MIN_SLOTS)};
 
   /** The global depth: the number of leading hash bits that index {@code buckets}. */
   private int bits;
@@ -42,13 +42,13 @@ final class IdempotencyEntryIndex {
       this.slots = new int[slots];
     }
 
-    private void enter(long hash, int number) {
+    private void insert(long hash, int number) {
       int mask = slots.length - 1;
       int at = (int) hash & mask;
       while (slots[at] != FREE) {
         at = (at + 1) & mask;
       }
-      slots[at] = mark(hash) | number;
+      slots[at] = hashTag(hash) | number;
       used++;
     }
   }
@@ -64,7 +64,7 @@ final class IdempotencyEntryIndex {
     int mask = slots.length - 1;
     for (int at = (int) hash & mask; slots[at] != FREE; at = (at + 1) & mask) {
       int number = slots[at] & NUMBER;
-      if ((slots[at] & ~NUMBER) == mark(hash)
+      if ((slots[at] & ~NUMBER) == hashTag(hash)
           && requests.identityLow(number) == identityLow
           && requests.identityHigh(number) == identityHigh) {
         return number;
@@ -85,7 +85,7 @@ final class IdempotencyEntryIndex {
         bucket = bucket(hash);
       }
     }
-    bucket.enter(hash, number);
+    bucket.insert(hash, number);
   }
 
   /** Removes an entry and closes the gap, so that probe sequences stay unbroken. */
@@ -111,7 +111,7 @@ final class IdempotencyEntryIndex {
 
   void clear() {
     bits = 0;
-    buckets = new Bucket[] {new Bucket(0, FEWEST_SLOTS)};
+    buckets = new Bucket[] {new Bucket(0, MIN_SLOTS)};
   }
 
   private Bucket bucket(long hash) {
@@ -124,7 +124,7 @@ final class IdempotencyEntryIndex {
     bucket.used = 0;
     for (int slot : before) {
       if (slot != FREE) {
-        bucket.enter(hash(slot & NUMBER), slot & NUMBER);
+        bucket.insert(hash(slot & NUMBER), slot & NUMBER);
       }
     }
   }
@@ -145,7 +145,7 @@ final class IdempotencyEntryIndex {
       if (slot != FREE) {
         long hash = hash(slot & NUMBER);
         boolean set = (hash << bucket.bits) < 0;
-        (set ? one : zero).enter(hash, slot & NUMBER);
+        (set ? one : zero).insert(hash, slot & NUMBER);
       }
     }
     int half = 1 << (bits - bucket.bits - 1);
@@ -164,7 +164,7 @@ final class IdempotencyEntryIndex {
   }
 
   /** Five bits of a hash, never all clear, above the number's. */
-  private static int mark(long hash) {
+  private static int hashTag(long hash) {
     return (1 + ((int) (hash >>> 16) & 0xFFFF) % 31) << IdempotencyEntryStore.NUMBER_BITS;
   }
 }

@@ -41,31 +41,31 @@ final class IdempotencyEntrySequence {
   }
 
   /** The number of removed entries between the first and the last. */
-  int emptied() {
+  int removedCount() {
     return emptied;
   }
 
   /** The offset of the oldest entry. */
-  long first() {
+  long firstOffset() {
     return first;
   }
 
   /** The offset after the newest entry. */
-  long end() {
+  long endOffset() {
     return end;
   }
 
   /** The offset of the next entry; {@link #end} if there is none. */
-  long after(long place) {
-    long next = place + 1;
-    while (next < end && isEmpty(next)) {
+  long nextOffset(long offset) {
+    long next = offset + 1;
+    while (next < end && isRemoved(next)) {
       next++;
     }
     return next;
   }
 
-  static int position(long place) {
-    return (int) place & ((1 << POSITION_BITS) - 1);
+  static int position(long offset) {
+    return (int) offset & ((1 << POSITION_BITS) - 1);
   }
 
   IdempotencyEntryChunk chunk(int position) {
@@ -76,13 +76,13 @@ final class IdempotencyEntrySequence {
     return chunk;
   }
 
-  static int in(int position) {
+  static int indexInChunk(int position) {
     return position & IN_CHUNK;
   }
 
-  long logMillis(long place) {
-    int position = position(place);
-    return chunk(position).logMillis(in(position));
+  long logMillis(long offset) {
+    int position = position(offset);
+    return chunk(position).logMillis(indexInChunk(position));
   }
 
   /** An independent copy that shares all full chunks. */
@@ -103,7 +103,7 @@ final class IdempotencyEntrySequence {
   }
 
   /** Reserves the next offset. The caller must add the entry to the returned chunk. */
-  IdempotencyEntryChunk next(long logMillis) {
+  IdempotencyEntryChunk reserveNext(long logMillis) {
     int number = (int) (end >>> CHUNK_BITS);
     if ((end & IN_CHUNK) == 0) {
       if (number - (int) (first >>> CHUNK_BITS) >= chunks.length) {
@@ -126,13 +126,13 @@ final class IdempotencyEntrySequence {
       places = new BitSet(IdempotencyEntryChunk.FULL);
       empty[chunk] = places;
     }
-    places.set(in(position));
+    places.set(indexInChunk(position));
     emptied++;
   }
 
   /** Advances to the next entry, and releases the chunks before it. */
   private void removeFirst() {
-    long next = after(first);
+    long next = nextOffset(first);
     emptied -= (int) (next - first) - 1;
     for (long number = first >>> CHUNK_BITS; number < next >>> CHUNK_BITS; number++) {
       int left = (int) number & (chunks.length - 1);
@@ -142,24 +142,24 @@ final class IdempotencyEntrySequence {
     first = next;
   }
 
-  private boolean isEmpty(long place) {
-    BitSet places = empty[(int) (place >>> CHUNK_BITS) & (chunks.length - 1)];
-    return places != null && places.get(in((int) place));
+  private boolean isRemoved(long offset) {
+    BitSet places = empty[(int) (offset >>> CHUNK_BITS) & (chunks.length - 1)];
+    return places != null && places.get(indexInChunk((int) offset));
   }
 
   /** Visits the positions of a group's entries. */
-  void each(String group, IntConsumer consumer) {
+  void forEachOfGroup(String group, IntConsumer consumer) {
     IdempotencyEntryChunk chunk = null;
     int wanted = IdempotencyEntryChunk.ABSENT;
-    for (long place = first; place < end; place = after(place)) {
-      int position = position(place);
+    for (long offset = first; offset < end; offset = nextOffset(offset)) {
+      int position = position(offset);
       if (chunk != chunk(position)) {
         chunk = chunk(position);
         wanted = chunk.groupNumber(group);
       }
       if (wanted == IdempotencyEntryChunk.ABSENT) {
-        place |= IN_CHUNK;
-      } else if (chunk.groupNumber(in(position)) == wanted) {
+        offset |= IN_CHUNK;
+      } else if (chunk.groupNumber(indexInChunk(position)) == wanted) {
         consumer.accept(position);
       }
     }

@@ -11,11 +11,11 @@ final class IdempotencyEntryStore {
   /** The width of an entry number: the index of its sequence, then its position there. */
   static final int NUMBER_BITS = IdempotencyEntrySequence.POSITION_BITS + 2;
 
-  /** Returned by {@link Walk#next} at the end. */
+  /** Returned by {@link Cursor#next} at the end. */
   static final int NONE = -1;
 
   private static final int POSITION = (1 << IdempotencyEntrySequence.POSITION_BITS) - 1;
-  private static final int LIGHT = 2;
+  private static final int EVICTABLE = 2;
   private static final int ARRIVED = 1;
 
   private final IdempotencyEntrySequence[] rows;
@@ -33,15 +33,15 @@ final class IdempotencyEntryStore {
   }
 
   int size() {
-    return firmSize() + size(LIGHT);
+    return pinnedCount() + size(EVICTABLE);
   }
 
-  int firmSize() {
+  int pinnedCount() {
     return size(0);
   }
 
-  int lightSize() {
-    return size(LIGHT);
+  int evictableCount() {
+    return size(EVICTABLE);
   }
 
   private int size(int kind) {
@@ -49,10 +49,10 @@ final class IdempotencyEntryStore {
   }
 
   /** The number of removed entries that still take memory. */
-  int emptied() {
+  int removedCount() {
     int emptied = 0;
     for (IdempotencyEntrySequence row : rows) {
-      emptied += row.emptied();
+      emptied += row.removedCount();
     }
     return emptied;
   }
@@ -65,33 +65,33 @@ final class IdempotencyEntryStore {
 
   /** Appends a local entry, and returns its number. */
   int add(CachedOutcome request) {
-    int kind = request.light() ? LIGHT : 0;
+    int kind = request.evictable() ? EVICTABLE : 0;
     add(rows[kind], request);
-    return last(kind);
+    return lastNumber(kind);
   }
 
   private static void add(IdempotencyEntrySequence row, CachedOutcome request) {
-    row.next(request.logMillis())
+    row.reserveNext(request.logMillis())
         .add(request.key(), request.logMillis(), request.group(), request.outcome());
   }
 
   /** Copies an entry from another store, and returns its number here. */
   int add(IdempotencyEntryStore others, int number) {
-    int kind = number >>> IdempotencyEntrySequence.POSITION_BITS & LIGHT;
+    int kind = number >>> IdempotencyEntrySequence.POSITION_BITS & EVICTABLE;
     add(rows[kind], others, number);
-    return last(kind);
+    return lastNumber(kind);
   }
 
   private static void add(IdempotencyEntrySequence row, IdempotencyEntryStore others, int number) {
-    row.next(others.logMillis(number))
-        .add(others.chunk(number), IdempotencyEntrySequence.in(number));
+    row.reserveNext(others.logMillis(number))
+        .add(others.chunk(number), IdempotencyEntrySequence.indexInChunk(number));
   }
 
-  private int last(int kind) {
-    return number(kind, rows[kind].end() - 1);
+  private int lastNumber(int kind) {
+    return entryNumber(kind, rows[kind].endOffset() - 1);
   }
 
-  private static int number(int row, long place) {
+  private static int entryNumber(int row, long place) {
     return row << IdempotencyEntrySequence.POSITION_BITS | IdempotencyEntrySequence.position(place);
   }
 
@@ -104,26 +104,26 @@ final class IdempotencyEntryStore {
   }
 
   long logMillis(int number) {
-    return chunk(number).logMillis(IdempotencyEntrySequence.in(number));
+    return chunk(number).logMillis(IdempotencyEntrySequence.indexInChunk(number));
   }
 
   String group(int number) {
-    return chunk(number).group(IdempotencyEntrySequence.in(number));
+    return chunk(number).group(IdempotencyEntrySequence.indexInChunk(number));
   }
 
-  boolean isLight(int number) {
-    return (number >>> IdempotencyEntrySequence.POSITION_BITS & LIGHT) != 0;
+  boolean isEvictable(int number) {
+    return (number >>> IdempotencyEntrySequence.POSITION_BITS & EVICTABLE) != 0;
   }
 
   CachedOutcome get(int number) {
-    return chunk(number).get(IdempotencyEntrySequence.in(number), isLight(number));
+    return chunk(number).get(IdempotencyEntrySequence.indexInChunk(number), isEvictable(number));
   }
 
   /** Visits the numbers of a group's entries. */
-  void each(String group, IntConsumer consumer) {
+  void forEachOfGroup(String group, IntConsumer consumer) {
     for (int row = 0; row < rows.length; row++) {
       int itsRow = row;
-      rows[row].each(
+      rows[row].forEachOfGroup(
           group,
           position -> consumer.accept(itsRow << IdempotencyEntrySequence.POSITION_BITS | position));
     }
@@ -135,64 +135,64 @@ final class IdempotencyEntryStore {
    * @param gone receives the old numbers of earlier arrivals, which are renumbered
    * @param added receives the new numbers of all arrivals
    */
-  void arrive(IdempotencyEntryStore arriving, IntConsumer gone, IntConsumer added) {
-    for (int kind = 0; kind <= LIGHT; kind += LIGHT) {
+  void mergeArrivals(IdempotencyEntryStore arriving, IntConsumer gone, IntConsumer added) {
+    for (int kind = 0; kind <= EVICTABLE; kind += EVICTABLE) {
       IdempotencyEntrySequence earlier = rows[kind | ARRIVED];
-      for (long at = earlier.first(); at < earlier.end(); at = earlier.after(at)) {
-        gone.accept(number(kind | ARRIVED, at));
+      for (long at = earlier.firstOffset(); at < earlier.endOffset(); at = earlier.nextOffset(at)) {
+        gone.accept(entryNumber(kind | ARRIVED, at));
       }
       IdempotencyEntrySequence merged = new IdempotencyEntrySequence();
       IdempotencyEntryStore both = new IdempotencyEntryStore();
       both.rows[kind] = earlier;
       both.rows[kind | ARRIVED] = arriving.rows[kind];
-      Walk walk = both.walk(kind != 0);
-      for (int number = walk.next(); number != NONE; number = walk.next()) {
+      Cursor cursor = both.cursor(kind != 0);
+      for (int number = cursor.next(); number != NONE; number = cursor.next()) {
         add(merged, both, number);
       }
       rows[kind | ARRIVED] = merged;
-      for (long at = merged.first(); at < merged.end(); at++) {
-        added.accept(number(kind | ARRIVED, at));
+      for (long at = merged.firstOffset(); at < merged.endOffset(); at++) {
+        added.accept(entryNumber(kind | ARRIVED, at));
       }
     }
   }
 
   /** Iterates over the entries of one kind, oldest first. */
-  Walk walk(boolean light) {
-    return new Walk(light ? LIGHT : 0);
+  Cursor cursor(boolean evictable) {
+    return new Cursor(evictable ? EVICTABLE : 0);
   }
 
   /**
    * Returns entry numbers in time order. On a tie the latest arrivals come first, so that the order
    * is the same after a snapshot has merged the two sequences.
    */
-  final class Walk {
+  final class Cursor {
     private final int kind;
     private long own;
     private long arrived;
 
-    private Walk(int kind) {
+    private Cursor(int kind) {
       this.kind = kind;
-      this.own = rows[kind].first();
-      this.arrived = rows[kind | ARRIVED].first();
+      this.own = rows[kind].firstOffset();
+      this.arrived = rows[kind | ARRIVED].firstOffset();
     }
 
     /** The next number, or {@link #NONE}. */
     int next() {
       IdempotencyEntrySequence ownRow = rows[kind];
       IdempotencyEntrySequence arrivedRow = rows[kind | ARRIVED];
-      boolean hasOwn = own < ownRow.end();
-      boolean hasArrived = arrived < arrivedRow.end();
+      boolean hasOwn = own < ownRow.endOffset();
+      boolean hasArrived = arrived < arrivedRow.endOffset();
       if (hasArrived && (!hasOwn || arrivedRow.logMillis(arrived) <= ownRow.logMillis(own))) {
         long place = arrived;
-        arrived = arrivedRow.after(place);
-        return number(kind | ARRIVED, place);
+        arrived = arrivedRow.nextOffset(place);
+        return entryNumber(kind | ARRIVED, place);
       }
       if (!hasOwn) {
         return NONE;
       }
       long place = own;
-      own = ownRow.after(place);
-      return number(kind, place);
+      own = ownRow.nextOffset(place);
+      return entryNumber(kind, place);
     }
   }
 }

@@ -36,7 +36,7 @@ public final class InternedNames {
   }
 
   /** The number of a name, assigning the next one if it has none. */
-  public int numberFor(String name) {
+  public int intern(String name) {
     int number = numbers.getValue(name);
     if (number == ABSENT) {
       number = append(name);
@@ -61,11 +61,11 @@ public final class InternedNames {
 
   void restore(List<String> restored) {
     for (String name : restored.subList(given, restored.size())) {
-      numberFor(name);
+      intern(name);
     }
   }
 
-  long terms() {
+  long sumHashTerms() {
     long sum = 0;
     for (int number = given; number < names.size(); number++) {
       sum += term.applyAsLong(number);

@@ -21,7 +21,7 @@ public record InventoryCounts(long free, long held, long booked, long blocked, l
     Venue venue = event.venue();
     InventoryCounts counts = new InventoryCounts(0, 0, 0, 0, 0);
     for (int object = 0; object < venue.objectCount(); object++) {
-      if (venue.object(object).isGone()) {
+      if (venue.object(object).isRemoved()) {
         continue;
       }
       int state = event.stateByte(object);

@@ -16,11 +16,11 @@ public final class OrderAccounting {
   /** Applies a correction that leaves the order some places. */
   public static OrderView applyCorrection(
       OrderView order, List<OrderLine> lines, OrderCorrectionHistory corrections, long wallMillis) {
-    long total = order.orderFee() + corrections.adjusted();
+    long total = order.orderFee() + corrections.adjustmentTotal();
     for (OrderLine line : lines) {
       total += line.amount();
     }
-    return order.with(
+    return order.copyWith(
         order.state(),
         lines,
         total,
@@ -33,7 +33,7 @@ public final class OrderAccounting {
 
   /** Sets the amount of a corrected order's own payment; at 0 it needs none. */
   public static OrderView withCharge(OrderView order, long amount) {
-    return order.with(
+    return order.copyWith(
         order.state(),
         order.lines(),
         order.total(),
@@ -41,13 +41,14 @@ public final class OrderAccounting {
         order.changedWallMillis(),
         amount == 0 ? "" : order.payment(),
         order.refund(),
-        order.ledger().with(order.corrections().charging(amount)));
+        order.ledger().with(order.corrections().withCharge(amount)));
   }
 
   static OrderView returnAll(OrderView order, long retained, long wallMillis) {
     OrderView ended =
-        order.with(ledgerWith(order, correctionsSoFar(order).atEnd(retained)), wallMillis);
-    return ended.in(stateAfterRelease(ended), wallMillis);
+        order.withLedger(
+            ledgerWith(order, correctionsSoFar(order).withFinalReturn(retained)), wallMillis);
+    return ended.withState(stateAfterRelease(ended), wallMillis);
   }
 
   public static OrderState stateAfterRelease(OrderView order) {
@@ -56,7 +57,7 @@ public final class OrderAccounting {
     }
     boolean due =
         !order.isCorrected()
-            || ownRefundDue(order.in(OrderState.REFUND_DUE, order.changedWallMillis())) > 0;
+            || ownRefundDue(order.withState(OrderState.REFUND_DUE, order.changedWallMillis())) > 0;
     return due ? OrderState.REFUND_DUE : OrderState.REFUNDED;
   }
 
@@ -64,35 +65,36 @@ public final class OrderAccounting {
   public static OrderView addPayment(
       OrderView order, String payment, long amount, long wallMillis) {
     var added = new OrderCorrectionHistory.FurtherPayment(payment, amount);
-    return order.with(ledgerWith(order, correctionsSoFar(order).with(added)), wallMillis);
+    return order.withLedger(
+        ledgerWith(order, correctionsSoFar(order).withPayment(added)), wallMillis);
   }
 
   /** Adds a partial refund, or a refund of a payment other than the order's own. */
   public static OrderView addRefund(OrderView order, OrderLedger.Refund refund, long wallMillis) {
-    OrderView noted = order.with(order.ledger().with(refund), wallMillis);
+    OrderView noted = order.withLedger(order.ledger().with(refund), wallMillis);
     boolean settled =
         order.isCorrected() && order.state() == OrderState.REFUND_DUE && ownRefundDue(noted) == 0;
     return settled
-        ? noted.paid(OrderState.REFUNDED, wallMillis, order.payment(), refund.refund())
+        ? noted.withPayment(OrderState.REFUNDED, wallMillis, order.payment(), refund.refund())
         : noted;
   }
 
   /** Records a failed refund, whose amount is due again. */
   public static OrderView failRefund(OrderView order, String failed, long wallMillis) {
-    OrderView marked = order.with(order.marks().withFailedRefund(failed));
+    OrderView marked = order.withAnnotations(order.annotations().withFailedRefund(failed));
     if (order.state() == OrderState.REFUNDED) {
       OrderView due =
           marked
-              .with(ledgerWith(order, order.corrections()).without(failed), wallMillis)
-              .paid(OrderState.REFUND_DUE, wallMillis, order.payment(), "");
+              .withLedger(ledgerWith(order, order.corrections()).withoutRefund(failed), wallMillis)
+              .withPayment(OrderState.REFUND_DUE, wallMillis, order.payment(), "");
       if (ownRefundDue(due) > 0) {
         return due;
       }
     }
     String settledBy = order.refund().equals(failed) ? "" : order.refund();
     return marked
-        .with(order.ledger().without(failed), wallMillis)
-        .paid(order.state(), wallMillis, order.payment(), settledBy);
+        .withLedger(order.ledger().withoutRefund(failed), wallMillis)
+        .withPayment(order.state(), wallMillis, order.payment(), settledBy);
   }
 
   /** The history to which the next correction is added. */
@@ -111,7 +113,7 @@ public final class OrderAccounting {
   /** The refund due, excluding duplicate payments. */
   private static long ownRefundDue(OrderView order) {
     return order.isCorrected()
-        ? new CorrectedOrderBalance(order).due()
-        : order.dueOf(order.payment());
+        ? new CorrectedOrderBalance(order).refundDue()
+        : order.refundDueOf(order.payment());
   }
 }

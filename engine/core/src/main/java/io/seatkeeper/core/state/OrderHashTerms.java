@@ -23,9 +23,9 @@ final class OrderHashTerms {
     term = StateHash.fold(term, StateHash.of(order.reference()));
     term = StateHash.fold(term, order.token());
     term = StateHash.fold(term, StateHash.of(order.buyer()));
-    term = StateHash.fold(term, OutcomeHash.number(order.state()));
+    term = StateHash.fold(term, OutcomeHash.stateNumber(order.state()));
     term = StateHash.fold(term, StateHash.of(order.currency()));
-    term = lines(term, order.lines());
+    term = foldLines(term, order.lines());
     term = StateHash.fold(StateHash.fold(term, order.orderFee()), order.total());
     term = StateHash.fold(term, order.payByLogMillis());
     term = StateHash.fold(term, order.openedWallMillis());
@@ -33,13 +33,14 @@ final class OrderHashTerms {
     term = StateHash.fold(term, StateHash.of(order.idempotencyId()));
     term = StateHash.fold(term, StateHash.of(order.payment()));
     term = StateHash.fold(term, StateHash.of(order.refund()));
-    term = order.ledger().isEmpty() ? term : ledger(term, order.ledger());
-    return StateHash.mix(order.marks().isNone() ? term : marks(term, order.marks()));
+    term = order.ledger().isEmpty() ? term : foldLedger(term, order.ledger());
+    return StateHash.mix(
+        order.annotations().isNone() ? term : foldAnnotations(term, order.annotations()));
   }
 
-  private static long marks(long before, OrderAnnotations marks) {
+  private static long foldAnnotations(long before, OrderAnnotations marks) {
     long term = StateHash.fold(before ^ ORDER_MARKS, StateHash.of(marks.code()));
-    term = StateHash.fold(StateHash.fold(term, marks.codeEvent()), marks.saved());
+    term = StateHash.fold(StateHash.fold(term, marks.codeEvent()), marks.discount());
     term = StateHash.fold(term, 2L * marks.receipt() + (marks.prolonged() ? 1 : 0));
     if (marks.receiptSeries() != 0) {
       term = StateHash.fold(term, StateHashTerms.receiptSeries(marks.receiptSeries()));
@@ -56,10 +57,10 @@ final class OrderHashTerms {
       term = StateHash.fold(term, StateHash.of(note.metadata()));
       term = StateHash.fold(term, StateHash.of(note.basket()));
     }
-    return marks.tickets().fold(term);
+    return marks.tickets().foldIntoHash(term);
   }
 
-  private static long ledger(long before, OrderLedger ledger) {
+  private static long foldLedger(long before, OrderLedger ledger) {
     long term = StateHash.fold(before, ledger.secondPayments().size());
     for (String payment : ledger.secondPayments()) {
       term = StateHash.fold(term, StateHash.of(payment));
@@ -69,13 +70,13 @@ final class OrderHashTerms {
       term = StateHash.fold(term, StateHash.of(refund.payment()));
       term = StateHash.fold(term, refund.amount());
     }
-    return ledger.corrections().isNone() ? term : corrections(term, ledger.corrections());
+    return ledger.corrections().isNone() ? term : foldCorrections(term, ledger.corrections());
   }
 
-  private static long corrections(long before, OrderCorrectionHistory corrections) {
+  private static long foldCorrections(long before, OrderCorrectionHistory corrections) {
     long term = StateHash.fold(before, corrections.count());
     term = StateHash.fold(StateHash.fold(term, corrections.firstEvent()), corrections.charged());
-    term = StateHash.fold(lines(term, corrections.returned()), corrections.keptAtEnd());
+    term = StateHash.fold(foldLines(term, corrections.returned()), corrections.retainedAtEnd());
     for (OrderCorrectionHistory.Adjustment adjustment : corrections.adjustments()) {
       term = StateHash.fold(StateHash.fold(term, adjustment.event()), adjustment.amount());
     }
@@ -86,7 +87,7 @@ final class OrderHashTerms {
     return term;
   }
 
-  private static long lines(long before, List<OrderLine> lines) {
+  private static long foldLines(long before, List<OrderLine> lines) {
     long term = before;
     for (OrderLine line : lines) {
       term = StateHash.fold(term, ((long) line.event() << 32) | line.object());

@@ -34,34 +34,34 @@ public final class OrderInvariants {
       }
     }
     for (OrderView order : state.orders().all()) {
-      opened += state.orders().openOf(order.token()).contains(order) ? 1 : 0;
+      opened += state.orders().openOrdersOf(order.token()).contains(order) ? 1 : 0;
     }
     require(open == opened, "open orders are known to their tokens");
-    checkMarks();
+    checkCodesAndReceipts();
     for (EventState event : state.events().all()) {
       EventRevenueView counted = money.get(event.number());
       EventRevenueView known = counted == null ? EventRevenueView.NONE : counted;
-      require(known.equals(state.orders().money(event.number())), "money is counted");
+      require(known.equals(state.orders().revenue(event.number())), "money is counted");
     }
   }
 
   /** Checks the usage counts of promo codes, and that receipt numbers are unique. */
-  private void checkMarks() {
+  private void checkCodesAndReceipts() {
     PromoCodeUsageTable codes = new PromoCodeUsageTable();
     OrderTable.Receipts receipts = new OrderTable.Receipts();
     for (OrderView order : state.orders().all()) {
-      codes.enter(order);
+      codes.addOrder(order);
       // A purged event's receipt numbers are forgotten, so a restore cannot check against them.
       if (state.event(order.event()) != null) {
         require(!receipts.isUsed(order), "receipts have numbers of their own");
-        receipts.enter(order);
+        receipts.add(order);
         boolean counted = order.receipt() == 0 || state.orders().receipts().isUsed(order);
         require(counted, "receipts are counted");
       }
     }
     for (EventState event : state.events().all()) {
       require(
-          codes.of(event.number()).equals(state.orders().codesUsed(event.number())),
+          codes.usageIn(event.number()).equals(state.orders().codesUsed(event.number())),
           "uses of codes are counted");
     }
   }
@@ -85,7 +85,7 @@ public final class OrderInvariants {
    * @throws InvariantBrokenException when one is broken
    */
   public static void checkAmounts(OrderView order) {
-    long total = order.orderFee() + order.corrections().adjusted();
+    long total = order.orderFee() + order.corrections().adjustmentTotal();
     for (OrderLine line : order.lines()) {
       require(line.quantity() > 0, "lines have tickets");
       total += line.amount();
@@ -114,7 +114,7 @@ public final class OrderInvariants {
               : event.tokenOf(object) == order.token();
       require(held, "an open order's places are held by its token");
     } else if (order.state().isBooked()) {
-      int offered = order.marks().tickets().offeredOf(event.number(), object);
+      int offered = order.annotations().tickets().offeredCount(event.number(), object);
       require(
           event.bookedBy(object, order.reference()) + offered >= quantity,
           "a paid order's places are booked under it");

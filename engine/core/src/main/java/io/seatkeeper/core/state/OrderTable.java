@@ -68,16 +68,16 @@ public final class OrderTable {
   }
 
   /** The open orders of a token, by group; those of frozen groups are not among them. */
-  public List<OrderView> openOf(long token) {
+  public List<OrderView> openOrdersOf(long token) {
     List<OrderView> open = openByToken.get(token);
     return open == null ? List.of() : open;
   }
 
   /** The quantity of an object in a token's open orders. */
-  public int keptOf(long token, int event, int object) {
+  public int quantityInOpenOrders(long token, int event, int object) {
     int kept = 0;
     if (!openByToken.isEmpty()) {
-      for (OrderView order : openOf(token)) {
+      for (OrderView order : openOrdersOf(token)) {
         kept += order.quantityOf(event, object);
       }
     }
@@ -90,7 +90,7 @@ public final class OrderTable {
   }
 
   /** The open order that ends first; there must be one. */
-  public OrderView firstToEnd() {
+  public OrderView nextToExpire() {
     return deadlines.first();
   }
 
@@ -105,9 +105,9 @@ public final class OrderTable {
     if (before == null) {
       size++;
     } else {
-      leave(before);
+      removeFromIndexes(before);
     }
-    enter(order);
+    addToIndexes(order);
   }
 
   ChangeJournal<OrderKey> journal() {
@@ -129,10 +129,10 @@ public final class OrderTable {
   }
 
   /** The orders of an event, by reference. */
-  List<OrderView> of(int event, String group) {
+  List<OrderView> ofEvent(int event, String group) {
     List<OrderView> found = new ArrayList<>();
     for (OrderView order : ofGroup(group)) {
-      if (order.isIn(event)) {
+      if (order.hasEvent(event)) {
         found.add(order);
       }
     }
@@ -144,33 +144,33 @@ public final class OrderTable {
     return List.copyOf(refundsDue);
   }
 
-  public int usesOf(int event, String code) {
+  public int codeUses(int event, String code) {
     return codes.usesOf(event, code);
   }
 
   /** The codes of an event that orders use, by name. */
   List<PromoCodeUsage> codesUsed(int event) {
-    return codes.of(event);
+    return codes.usageIn(event);
   }
 
   /** The tickets of an event and type that count towards its tier. */
   public int ticketsOrdered(int event, String ticketType) {
-    return tickets.of(event, ticketType) - claimed.of(event, ticketType);
+    return tickets.count(event, ticketType) - claimed.count(event, ticketType);
   }
 
   /** The same by the rules of a feature version: earlier ones leave out offered tickets. */
   public int ticketsOrdered(int event, String ticketType, int version) {
-    return tickets.of(event, ticketType)
-        - (VersionedFeature.RETURN_CLAIMS.isIn(version)
-            ? claimed.of(event, ticketType)
-            : offered.of(event, ticketType));
+    return tickets.count(event, ticketType)
+        - (VersionedFeature.RETURN_CLAIMS.isEnabledAt(version)
+            ? claimed.count(event, ticketType)
+            : offered.count(event, ticketType));
   }
 
   private void countOffered(OrderView order, int sign) {
     for (TicketChange ticket :
         tieredLines(order).isEmpty()
             ? List.<TicketChange>of()
-            : order.marks().tickets().offered()) {
+            : order.annotations().tickets().offeredTickets()) {
       offered.add(ticket.event(), ticket.ticketType(), sign);
       claimed.update(order.group(), ticket, sign > 0);
     }
@@ -197,14 +197,14 @@ public final class OrderTable {
     return receipts;
   }
 
-  EventRevenueView money(int event) {
+  EventRevenueView revenue(int event) {
     EventRevenueView known = money.get(event);
     return known == null ? EventRevenueView.NONE : known;
   }
 
-  public boolean has(int event, String group, Predicate<OrderView> kind) {
+  public boolean anyMatch(int event, String group, Predicate<OrderView> kind) {
     for (OrderView order : ofGroup(group)) {
-      if (kind.test(order) && order.isIn(event)) {
+      if (kind.test(order) && order.hasEvent(event)) {
         return true;
       }
     }
@@ -216,23 +216,23 @@ public final class OrderTable {
    *
    * @param left whether an event still exists
    */
-  void forgetEvent(int event, String group, IntPredicate left) {
-    for (OrderView order : of(event, group)) {
+  void purgeEvent(int event, String group, IntPredicate left) {
+    for (OrderView order : ofEvent(event, group)) {
       if (order.events().stream().noneMatch(number -> number != event && left.test(number))) {
         remove(order);
         journal.add(OrderKey.of(order));
       }
     }
     money.remove(event);
-    codes.forgetEvent(event);
-    receipts.forgetEvent(event);
+    codes.purgeEvent(event);
+    receipts.purgeEvent(event);
   }
 
   /** Suspends the deadlines of a group's orders; the group must already be frozen. */
   void freeze(String group) {
     for (OrderView order : ofGroup(group)) {
       if (order.state() == OrderState.OPEN) {
-        close(order);
+        untrackOpen(order);
       }
     }
   }
@@ -241,21 +241,21 @@ public final class OrderTable {
   void unfreeze(String group, long stoodMillis) {
     for (OrderView order : ofGroup(group)) {
       if (order.state() == OrderState.OPEN) {
-        OrderView later = order.payableUntil(order.payByLogMillis() + stoodMillis);
+        OrderView later = order.withDeadline(order.payByLogMillis() + stoodMillis);
         put(later);
       }
     }
   }
 
   /** A group's orders by reference, with deadlines relative to a log time. */
-  List<OrderView> content(String group, long sinceLogMillis) {
+  List<OrderView> exportGroup(String group, long sinceLogMillis) {
     return ofGroup(group).stream()
-        .map(order -> order.payableUntil(order.payByLogMillis() - sinceLogMillis))
+        .map(order -> order.withDeadline(order.payByLogMillis() - sinceLogMillis))
         .toList();
   }
 
   /** Removes a group that has moved away. */
-  void forgetGroup(String group) {
+  void removeGroup(String group) {
     ofGroup(group).forEach(order -> journal.add(OrderKey.of(order)));
     unloadGroup(group);
   }
@@ -267,7 +267,7 @@ public final class OrderTable {
             order -> {
               remove(order);
               order.events().forEach(event -> money.remove(event));
-              receipts.forgetEvent(order.event());
+              receipts.purgeEvent(order.event());
             });
   }
 
@@ -278,7 +278,7 @@ public final class OrderTable {
     return all;
   }
 
-  long terms() {
+  long sumHashTerms() {
     return all().stream().mapToLong(OrderHashTerms::order).sum();
   }
 
@@ -300,57 +300,57 @@ public final class OrderTable {
       }
     }
     size--;
-    leave(order);
+    removeFromIndexes(order);
   }
 
-  private void enter(OrderView order) {
+  private void addToIndexes(OrderView order) {
     long term = OrderHashTerms.order(order);
     hash.add(term);
     addToGroupHash(order, term);
-    String basket = order.marks().note().basket();
+    String basket = order.annotations().note().basket();
     if (!basket.isEmpty()) {
       baskets.computeIfAbsent(basket, _ -> new TreeSet<>(byReference)).add(order);
     }
     for (int event : order.events()) {
-      money.put(event, money(event).plus(order, event));
+      money.put(event, revenue(event).plus(order, event));
     }
-    codes.enter(order);
+    codes.addOrder(order);
     tickets.add(tieredLines(order));
     claimed.recount(order.group(), order.reference());
     if (order.state().isBooked()) {
       countOffered(order, 1);
-      returns.add(order.reference(), order.buyer(), order.marks().tickets());
+      returns.add(order.reference(), order.buyer(), order.annotations().tickets());
     }
-    receipts.enter(order);
+    receipts.add(order);
     if (order.refundDue() > 0) {
       refundsDue.add(order);
     }
     if (order.state() == OrderState.OPEN
         && groups.group(order.group()).state() != GroupState.FROZEN) {
-      open(order);
+      trackOpen(order);
     }
   }
 
-  private void leave(OrderView order) {
+  private void removeFromIndexes(OrderView order) {
     long term = OrderHashTerms.order(order);
     hash.remove(term);
     addToGroupHash(order, -term);
-    String basket = order.marks().note().basket();
+    String basket = order.annotations().note().basket();
     TreeSet<OrderView> ofBasket = basket.isEmpty() ? null : baskets.get(basket);
     if (ofBasket != null && ofBasket.remove(order) && ofBasket.isEmpty()) {
       baskets.remove(basket);
     }
     for (int event : order.events()) {
-      money.put(event, money(event).minus(order, event));
+      money.put(event, revenue(event).minus(order, event));
     }
-    codes.leave(order);
+    codes.removeOrder(order);
     tickets.subtract(tieredLines(order));
     if (order.state().isBooked()) {
       countOffered(order, -1);
-      returns.remove(order.reference(), order.buyer(), order.marks().tickets());
+      returns.remove(order.reference(), order.buyer(), order.annotations().tickets());
     }
     refundsDue.remove(order);
-    close(order);
+    untrackOpen(order);
   }
 
   private void addToGroupHash(OrderView order, long term) {
@@ -360,17 +360,17 @@ public final class OrderTable {
     }
   }
 
-  private void open(OrderView order) {
+  private void trackOpen(OrderView order) {
     deadlines.add(order);
-    List<OrderView> open = new ArrayList<>(openOf(order.token()));
+    List<OrderView> open = new ArrayList<>(openOrdersOf(order.token()));
     open.add(order);
     open.sort(byReference);
     openByToken.put(order.token(), open);
   }
 
-  private void close(OrderView order) {
+  private void untrackOpen(OrderView order) {
     if (deadlines.remove(order)) {
-      List<OrderView> open = new ArrayList<>(openOf(order.token()));
+      List<OrderView> open = new ArrayList<>(openOrdersOf(order.token()));
       open.remove(order);
       if (open.isEmpty()) {
         openByToken.remove(order.token());
@@ -392,30 +392,30 @@ public final class OrderTable {
     Receipts() {}
 
     /** The highest number of a series; 0 when it has none. */
-    public int last(int event, int series) {
+    public int lastNumber(int event, int series) {
       Series found = find(event, series);
       return found == null ? 0 : found.last;
     }
 
     /** Whether any order has the number of this order's receipt. */
     public boolean isUsed(OrderView order) {
-      Series found = find(order.event(), order.marks().receiptSeries());
+      Series found = find(order.event(), order.annotations().receiptSeries());
       return found != null && found.numbers.contains(order.receipt());
     }
 
     /** An order keeps its number for as long as its event exists. */
-    void enter(OrderView order) {
+    void add(OrderView order) {
       if (order.receipt() > 0) {
         Series series =
             events
                 .computeIfAbsent(order.event(), _ -> new Int2ObjectHashMap<>())
-                .computeIfAbsent(order.marks().receiptSeries(), _ -> new Series());
+                .computeIfAbsent(order.annotations().receiptSeries(), _ -> new Series());
         series.numbers.add(order.receipt());
         series.last = Math.max(series.last, order.receipt());
       }
     }
 
-    void forgetEvent(int event) {
+    void purgeEvent(int event) {
       events.remove(event);
     }
 

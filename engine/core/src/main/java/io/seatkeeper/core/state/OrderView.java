@@ -44,7 +44,7 @@ public record OrderView(
     String payment,
     String refund,
     OrderLedger ledger,
-    OrderAnnotations marks) {
+    OrderAnnotations annotations) {
   public OrderView {
     lines = List.copyOf(lines);
   }
@@ -90,17 +90,17 @@ public record OrderView(
 
   /** The number of its receipt in the first of its events; 0 for none. */
   public int receipt() {
-    return marks.receipt();
+    return annotations.receipt();
   }
 
   /** Its promo code; empty for none. */
   public String code() {
-    return marks.code();
+    return annotations.code();
   }
 
   /** The promo code's discount including fees, in minor units. */
-  public long saved() {
-    return marks.saved();
+  public long discount() {
+    return annotations.discount();
   }
 
   /** Whether it counts towards its promo code's usage limit. */
@@ -114,7 +114,7 @@ public record OrderView(
   }
 
   /** Whether it has tickets for an event, or had when it was paid. */
-  public boolean isIn(int event) {
+  public boolean hasEvent(int event) {
     for (OrderLine line : lines) {
       if (line.event() == event) {
         return true;
@@ -151,7 +151,7 @@ public record OrderView(
 
   /** Its share of the total in one event; the order fee belongs to the first. */
   public long amountIn(int event) {
-    long amount = corrections().adjustedIn(event) + (event == event() ? orderFee : 0);
+    long amount = corrections().adjustmentIn(event) + (event == event() ? orderFee : 0);
     for (OrderLine line : lines) {
       amount += line.event() == event ? line.amount() : 0;
     }
@@ -183,15 +183,15 @@ public record OrderView(
   }
 
   /** Whether its own payment was captured, even if it was refunded later. */
-  public boolean isTaken() {
+  public boolean wasCaptured() {
     return state == OrderState.CAPTURED
         || state == OrderState.REFUND_DUE
         || state == OrderState.REFUNDED;
   }
 
   /** The sum of all captured payments before refunds, in minor units. */
-  public long paid() {
-    long paid = charged() * (ledger.secondPayments().size() + (isTaken() ? 1 : 0));
+  public long totalPaid() {
+    long paid = charged() * (ledger.secondPayments().size() + (wasCaptured() ? 1 : 0));
     for (OrderCorrectionHistory.FurtherPayment further : corrections().payments()) {
       paid += further.amount();
     }
@@ -204,8 +204,8 @@ public record OrderView(
   }
 
   /** The amount retained from returned places. */
-  public long kept() {
-    return isCorrected() ? new CorrectedOrderBalance(this).kept() : 0;
+  public long retained() {
+    return isCorrected() ? new CorrectedOrderBalance(this).retained() : 0;
   }
 
   /** Whether a payment, capture or refund is pending. */
@@ -214,7 +214,7 @@ public record OrderView(
   }
 
   /** The amount of a payment other than the order's own; 0 if it is unknown. */
-  public long taken(String further) {
+  public long extraPaymentAmount(String further) {
     for (OrderCorrectionHistory.FurtherPayment each : corrections().payments()) {
       if (each.payment().equals(further)) {
         return each.amount();
@@ -223,25 +223,25 @@ public record OrderView(
     return ledger.secondPayments().contains(further) ? charged() : 0;
   }
 
-  public long dueOf(String ofPayment) {
+  public long refundDueOf(String ofPayment) {
     if (ledger.secondPayments().contains(ofPayment)) {
-      return charged() - ledger.returnedOf(ofPayment);
+      return charged() - ledger.refundedOf(ofPayment);
     }
     if (isCorrected()) {
-      return new CorrectedOrderBalance(this).dueOf(ofPayment);
+      return new CorrectedOrderBalance(this).refundDueOf(ofPayment);
     }
     boolean due = ofPayment.equals(payment) && state == OrderState.REFUND_DUE;
-    return due ? total - ledger.returnedOf(ofPayment) : 0;
+    return due ? total - ledger.refundedOf(ofPayment) : 0;
   }
 
   /** The payments with a refund due, the order's own first. */
-  public List<String> paymentsDue() {
+  public List<String> paymentsToRefund() {
     Stream<String> counted =
         Stream.concat(
             Stream.of(payment),
             corrections().payments().stream().map(OrderCorrectionHistory.FurtherPayment::payment));
     return Stream.concat(counted, ledger.secondPayments().stream())
-        .filter(each -> dueOf(each) > 0)
+        .filter(each -> refundDueOf(each) > 0)
         .toList();
   }
 
@@ -250,7 +250,7 @@ public record OrderView(
     if (ledger.isEmpty()) {
       return state == OrderState.REFUND_DUE ? total : 0;
     }
-    return paymentsDue().stream().mapToLong(this::dueOf).sum();
+    return paymentsToRefund().stream().mapToLong(this::refundDueOf).sum();
   }
 
   /** All refunds, including the one that settled the order. */
@@ -258,7 +258,7 @@ public record OrderView(
     if (state != OrderState.REFUNDED || isCorrected()) {
       return ledger.refunds();
     }
-    long last = total - ledger.returnedOf(payment);
+    long last = total - ledger.refundedOf(payment);
     return ledger.with(new OrderLedger.Refund(refund, payment, last)).refunds();
   }
 
@@ -272,53 +272,54 @@ public record OrderView(
     return state == OrderState.CAPTURED;
   }
 
-  public OrderView in(OrderState newState, long wallMillis) {
-    return paid(newState, wallMillis, payment, refund);
+  public OrderView withState(OrderState newState, long wallMillis) {
+    return withPayment(newState, wallMillis, payment, refund);
   }
 
-  public OrderView paid(OrderState newState, long wallMillis, String newPayment, String newRefund) {
-    return with(newState, payByLogMillis, wallMillis, newPayment, newRefund, ledger);
+  public OrderView withPayment(
+      OrderState newState, long wallMillis, String newPayment, String newRefund) {
+    return copyWith(newState, payByLogMillis, wallMillis, newPayment, newRefund, ledger);
   }
 
-  public OrderView with(OrderLedger newLedger, long wallMillis) {
-    return with(state, payByLogMillis, wallMillis, payment, refund, newLedger);
+  public OrderView withLedger(OrderLedger newLedger, long wallMillis) {
+    return copyWith(state, payByLogMillis, wallMillis, payment, refund, newLedger);
   }
 
-  public OrderView payableUntil(long newPayByLogMillis) {
-    return with(state, newPayByLogMillis, changedWallMillis, payment, refund, ledger);
+  public OrderView withDeadline(long newPayByLogMillis) {
+    return copyWith(state, newPayByLogMillis, changedWallMillis, payment, refund, ledger);
   }
 
   /** Applies the single extension that an open order may get. */
-  public OrderView prolonged(long newPayByLogMillis) {
-    return payableUntil(newPayByLogMillis).with(marks.withMoreTime());
+  public OrderView prolongedUntil(long newPayByLogMillis) {
+    return withDeadline(newPayByLogMillis).withAnnotations(annotations.withProlonged());
   }
 
   /** The reserved order with a later payment deadline. */
-  public OrderView extended(long untilWallMillis, long wallMillis) {
-    return in(state, wallMillis).with(marks.extendedUntil(untilWallMillis));
+  public OrderView reservedUntil(long untilWallMillis, long wallMillis) {
+    return withState(state, wallMillis).withAnnotations(annotations.extendedUntil(untilWallMillis));
   }
 
   public OrderView withReceipt(int series, int number) {
-    return with(marks.withReceipt(series, number));
+    return withAnnotations(annotations.withReceipt(series, number));
   }
 
-  public OrderView saving(long saved) {
-    return with(marks.withSaved(saved));
+  public OrderView withDiscount(long saved) {
+    return withAnnotations(annotations.withDiscount(saved));
   }
 
   /** The order after a correction that returned all its places. */
-  public OrderView givenBack(long kept, long wallMillis) {
+  public OrderView withAllReturned(long kept, long wallMillis) {
     return OrderAccounting.returnAll(this, kept, wallMillis);
   }
 
-  private OrderView with(
+  private OrderView copyWith(
       OrderState newState,
       long newPayByLogMillis,
       long newChangedWallMillis,
       String newPayment,
       String newRefund,
       OrderLedger newLedger) {
-    return with(
+    return copyWith(
         newState,
         lines,
         total,
@@ -329,7 +330,7 @@ public record OrderView(
         newLedger);
   }
 
-  OrderView with(
+  OrderView copyWith(
       OrderState newState,
       List<OrderLine> newLines,
       long newTotal,
@@ -356,10 +357,10 @@ public record OrderView(
         newPayment,
         newRefund,
         newLedger,
-        marks);
+        annotations);
   }
 
-  public OrderView with(OrderAnnotations newMarks) {
+  public OrderView withAnnotations(OrderAnnotations newMarks) {
     return new OrderView(
         workspace,
         group,

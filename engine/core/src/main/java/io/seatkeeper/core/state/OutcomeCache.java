@@ -25,13 +25,13 @@ public final class OutcomeCache {
   /**
    * Bounds the evictions per new outcome, so that no command stalls after the capacity is lowered.
    */
-  public static final int DRIVEN_OUT_AT_ONCE = 16;
+  public static final int MAX_EVICTIONS_PER_PUT = 16;
 
   /**
    * Only this many of the newest evictable outcomes are considered for a group's export. Older ones
    * are unlikely to be retried, and a long sale has too many to send.
    */
-  private static final int TOLD_ELSEWHERE = 500_000;
+  private static final int MAX_EXPORTED_EVICTABLE = 500_000;
 
   private final StateHash hash;
   private final IdempotencyEntryIndex index = new IdempotencyEntryIndex(new Identities());
@@ -49,8 +49,8 @@ public final class OutcomeCache {
   }
 
   /** The number of outcomes that are never evicted before their window ends. */
-  public int firmSize() {
-    return rows.firmSize();
+  public int pinnedCount() {
+    return rows.pinnedCount();
   }
 
   /** The entry number for a request's identity, or -1. */
@@ -60,7 +60,7 @@ public final class OutcomeCache {
 
   /** Whether the request with a number had the same method, path and body. */
   public boolean hasDigestOf(int number, RequestKey key) {
-    return rows.chunk(number).hasDigestOf(IdempotencyEntrySequence.in(number), key);
+    return rows.chunk(number).hasDigestOf(IdempotencyEntrySequence.indexInChunk(number), key);
   }
 
   /** The outcome for an entry number from {@link #find}. */
@@ -68,60 +68,60 @@ public final class OutcomeCache {
     return rows.get(number).outcome();
   }
 
-  /** Evicts outcomes until one more fits, but at most {@link #DRIVEN_OUT_AT_ONCE}. */
-  public void makeRoom(int capacity) {
-    int left = DRIVEN_OUT_AT_ONCE;
-    while (left > 0 && size() >= capacity && rows.lightSize() > 0) {
-      forget(rows.walk(true).next());
+  /** Evicts outcomes until one more fits, but at most {@link #MAX_EVICTIONS_PER_PUT}. */
+  public void evictToFit(int capacity) {
+    int left = MAX_EVICTIONS_PER_PUT;
+    while (left > 0 && size() >= capacity && rows.evictableCount() > 0) {
+      evict(rows.cursor(true).next());
       left--;
     }
   }
 
   /** Caches an outcome; its key must be new. */
-  public void remember(CachedOutcome request) {
+  public void put(CachedOutcome request) {
     index.add(rows.add(request));
-    changeSum(sum + StateHashTerms.request(request));
+    setHashSum(sum + StateHashTerms.cachedOutcome(request));
   }
 
   /** Evicts the outcomes cached at or before a log time. */
-  public void forgetUntil(long lastLogMillis) {
-    forgetUntil(false, lastLogMillis);
-    forgetUntil(true, lastLogMillis);
+  public void evictUntil(long lastLogMillis) {
+    evictUntil(false, lastLogMillis);
+    evictUntil(true, lastLogMillis);
   }
 
-  private void forgetUntil(boolean light, long lastLogMillis) {
-    int oldest = rows.walk(light).next();
+  private void evictUntil(boolean evictable, long lastLogMillis) {
+    int oldest = rows.cursor(evictable).next();
     while (oldest != IdempotencyEntryStore.NONE && rows.logMillis(oldest) <= lastLogMillis) {
-      forget(oldest);
-      oldest = rows.walk(light).next();
+      evict(oldest);
+      oldest = rows.cursor(evictable).next();
     }
   }
 
-  private void forget(int number) {
-    changeSum(sum - StateHashTerms.request(rows.get(number)));
+  private void evict(int number) {
+    setHashSum(sum - StateHashTerms.cachedOutcome(rows.get(number)));
     index.remove(number);
     rows.remove(number);
   }
 
-  private void changeSum(long newSum) {
+  private void setHashSum(long newSum) {
     hash.replace(sum, newSum);
     sum = newSum;
   }
 
-  long terms() {
-    return terms(rows);
+  long sumHashTerms() {
+    return sumHashTerms(rows);
   }
 
-  private static long terms(IdempotencyEntryStore rows) {
+  private static long sumHashTerms(IdempotencyEntryStore rows) {
     long terms = 0;
     for (CachedOutcome request : new IdempotencyCacheSnapshot(rows)) {
-      terms += StateHashTerms.request(request);
+      terms += StateHashTerms.cachedOutcome(request);
     }
     return terms;
   }
 
   /** A cheap copy that shares the immutable chunks. */
-  IdempotencyCacheSnapshot image() {
+  IdempotencyCacheSnapshot snapshot() {
     return new IdempotencyCacheSnapshot(rows.copy());
   }
 
@@ -130,51 +130,53 @@ public final class OutcomeCache {
    *
    * @param sinceLogMillis the time to which all exported times are relative
    */
-  IdempotencyCacheSnapshot about(String group, long sinceLogMillis) {
-    IdempotencyCacheSnapshot about = new IdempotencyCacheSnapshot();
-    addAbout(group, sinceLogMillis, false, about);
-    addAbout(group, sinceLogMillis, true, about);
-    return about;
+  IdempotencyCacheSnapshot exportGroup(String group, long sinceLogMillis) {
+    IdempotencyCacheSnapshot export = new IdempotencyCacheSnapshot();
+    addToExport(group, sinceLogMillis, false, export);
+    addToExport(group, sinceLogMillis, true, export);
+    return export;
   }
 
-  private void addAbout(
-      String group, long sinceLogMillis, boolean light, IdempotencyCacheSnapshot about) {
-    int untold = light ? rows.lightSize() - TOLD_ELSEWHERE : 0;
-    IdempotencyEntryStore.Walk walk = rows.walk(light);
-    for (int number = walk.next(); number != IdempotencyEntryStore.NONE; number = walk.next()) {
+  private void addToExport(
+      String group, long sinceLogMillis, boolean evictable, IdempotencyCacheSnapshot export) {
+    int skipped = evictable ? rows.evictableCount() - MAX_EXPORTED_EVICTABLE : 0;
+    IdempotencyEntryStore.Cursor cursor = rows.cursor(evictable);
+    for (int number = cursor.next(); number != IdempotencyEntryStore.NONE; number = cursor.next()) {
       String other = rows.group(number);
-      if (untold-- <= 0 && (other.isEmpty() || other.equals(group))) {
+      if (skipped-- <= 0 && (other.isEmpty() || other.equals(group))) {
         CachedOutcome request = rows.get(number);
-        about.add(
+        export.add(
             new CachedOutcome(
                 request.key(),
                 sinceLogMillis - request.logMillis(),
                 other,
-                light,
-                postponed(request.outcome(), -sinceLogMillis)));
+                evictable,
+                shiftDeadline(request.outcome(), -sinceLogMillis)));
       }
     }
   }
 
-  void forgetGroup(String group) {
+  void evictGroup(String group) {
     if (group.isEmpty()) {
       return;
     }
     IntArrayList leaving = new IntArrayList();
-    rows.each(group, leaving::addInt);
-    if (leaving.size() + rows.emptied() <= rows.size() - leaving.size()) {
-      leaving.forEachInt(this::forget);
+    rows.forEachOfGroup(group, leaving::addInt);
+    if (leaving.size() + rows.removedCount() <= rows.size() - leaving.size()) {
+      leaving.forEachInt(this::evict);
     } else {
-      keepAllBut(group);
+      rebuildWithout(group);
     }
   }
 
   /** Rebuilds the cache without a group, which is cheaper when most entries leave. */
-  private void keepAllBut(String group) {
+  private void rebuildWithout(String group) {
     IdempotencyEntryStore staying = new IdempotencyEntryStore();
-    for (boolean light : new boolean[] {false, true}) {
-      IdempotencyEntryStore.Walk walk = rows.walk(light);
-      for (int number = walk.next(); number != IdempotencyEntryStore.NONE; number = walk.next()) {
+    for (boolean evictable : new boolean[] {false, true}) {
+      IdempotencyEntryStore.Cursor cursor = rows.cursor(evictable);
+      for (int number = cursor.next();
+          number != IdempotencyEntryStore.NONE;
+          number = cursor.next()) {
         if (!rows.group(number).equals(group)) {
           staying.add(rows, number);
         }
@@ -184,45 +186,45 @@ public final class OutcomeCache {
   }
 
   /** The number of pinned entries that merging an export would add. */
-  public int firmAmong(IdempotencyCacheSnapshot others) {
+  public int countNewPinned(IdempotencyCacheSnapshot others) {
     int more = 0;
     for (CachedOutcome request : others) {
-      int known = request.light() ? IdempotencyEntryStore.NONE : find(request.key());
-      more += !request.light() && (known < 0 || rows.isLight(known)) ? 1 : 0;
+      int known = request.evictable() ? IdempotencyEntryStore.NONE : find(request.key());
+      more += !request.evictable() && (known < 0 || rows.isEvictable(known)) ? 1 : 0;
     }
     return more;
   }
 
   /**
-   * Merges the result of {@link #about}, preserving each entry's age. Of two entries with the same
-   * identity, the later one wins.
+   * Merges the result of {@link #exportGroup}, preserving each entry's age. Of two entries with the
+   * same identity, the later one wins.
    *
    * @param keepOwn whether an outcome of no group never replaces one that is here: it is only a
    *     copy, and a retry on this shard must get this shard's first outcome
    */
   void merge(IdempotencyCacheSnapshot others, long nowLogMillis, boolean keepOwn) {
     IdempotencyCacheSnapshot arriving = new IdempotencyCacheSnapshot();
-    for (CachedOutcome told : others) {
-      long logMillis = nowLogMillis - Math.max(0, told.logMillis());
-      int known = find(told.key());
-      boolean mayReplace = !keepOwn || !told.group().isEmpty();
+    for (CachedOutcome exported : others) {
+      long logMillis = nowLogMillis - Math.max(0, exported.logMillis());
+      int known = find(exported.key());
+      boolean mayReplace = !keepOwn || !exported.group().isEmpty();
       if (known >= 0 && mayReplace && rows.logMillis(known) < logMillis) {
-        forget(known);
+        evict(known);
         known = IdempotencyEntryStore.NONE;
       }
       if (known < 0) {
         arriving.add(
             new CachedOutcome(
-                told.key(),
+                exported.key(),
                 logMillis,
-                told.group(),
-                told.light(),
-                postponed(told.outcome(), nowLogMillis)));
+                exported.group(),
+                exported.evictable(),
+                shiftDeadline(exported.outcome(), nowLogMillis)));
       }
     }
     if (arriving.size() > 0) {
-      rows.arrive(arriving.rows(), index::remove, index::add);
-      changeSum(sum + terms(arriving.rows()));
+      rows.mergeArrivals(arriving.rows(), index::remove, index::add);
+      setHashSum(sum + sumHashTerms(arriving.rows()));
     }
   }
 
@@ -232,18 +234,20 @@ public final class OutcomeCache {
 
   private void restore(IdempotencyEntryStore restored) {
     rows = restored;
-    changeSum(terms(rows));
+    setHashSum(sumHashTerms(rows));
     index.clear();
-    for (boolean light : new boolean[] {false, true}) {
-      IdempotencyEntryStore.Walk walk = rows.walk(light);
-      for (int number = walk.next(); number != IdempotencyEntryStore.NONE; number = walk.next()) {
+    for (boolean evictable : new boolean[] {false, true}) {
+      IdempotencyEntryStore.Cursor cursor = rows.cursor(evictable);
+      for (int number = cursor.next();
+          number != IdempotencyEntryStore.NONE;
+          number = cursor.next()) {
         index.add(number);
       }
     }
   }
 
   /** Translates an outcome's deadline to another shard's log time. */
-  private static Outcome postponed(Outcome outcome, long millis) {
+  private static Outcome shiftDeadline(Outcome outcome, long millis) {
     return switch (outcome) {
       case ObjectsHeld held ->
           new ObjectsHeld(held.token(), held.deadlineLogMillis() + millis, held.selections());
@@ -261,12 +265,12 @@ public final class OutcomeCache {
   private final class Identities implements IdempotencyEntryIndex.Requests {
     @Override
     public long identityHigh(int number) {
-      return rows.chunk(number).identityHigh(IdempotencyEntrySequence.in(number));
+      return rows.chunk(number).identityHigh(IdempotencyEntrySequence.indexInChunk(number));
     }
 
     @Override
     public long identityLow(int number) {
-      return rows.chunk(number).identityLow(IdempotencyEntrySequence.in(number));
+      return rows.chunk(number).identityLow(IdempotencyEntrySequence.indexInChunk(number));
     }
   }
 }

@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /** A compact sequential encoding of numbers and strings; small values take one byte. */
 final class PackedNumbers {
-  private static final int LONGEST_NUMBER = 10;
+  private static final int MAX_VARINT_BYTES = 10;
 
   private byte[] bytes;
   private int end;
@@ -18,39 +18,39 @@ final class PackedNumbers {
     this.end = end;
   }
 
-  int end() {
+  int endOffset() {
     return end;
   }
 
   /** Adds a number; those near zero take the fewest bytes. */
   void add(long number) {
-    addBits((number << 1) ^ (number >> 63));
+    addVarint((number << 1) ^ (number >> 63));
   }
 
   /** Adds a fixed-width number, for uniformly distributed values. */
   void addLong(long number) {
-    makeRoom(Long.BYTES);
+    ensureCapacity(Long.BYTES);
     for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
       bytes[end++] = (byte) (number >>> shift);
     }
   }
 
   void add(String text) {
-    addBits(text.length());
+    addVarint(text.length());
     for (int at = 0; at < text.length(); at++) {
-      addBits(text.charAt(at));
+      addVarint(text.charAt(at));
     }
   }
 
   /** Appends a byte range of another buffer. */
   void add(PackedNumbers others, int from, int to) {
-    makeRoom(to - from);
+    ensureCapacity(to - from);
     System.arraycopy(others.bytes, from, bytes, end, to - from);
     end += to - from;
   }
 
-  private void addBits(long number) {
-    makeRoom(LONGEST_NUMBER);
+  private void addVarint(long number) {
+    ensureCapacity(MAX_VARINT_BYTES);
     long left = number;
     while ((left & ~0x7FL) != 0) {
       bytes[end++] = (byte) (left | 0x80);
@@ -59,7 +59,7 @@ final class PackedNumbers {
     bytes[end++] = (byte) left;
   }
 
-  private void makeRoom(int more) {
+  private void ensureCapacity(int more) {
     if (end + more > bytes.length) {
       bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, end + more));
     }
@@ -70,7 +70,7 @@ final class PackedNumbers {
     return new PackedNumbers(Arrays.copyOf(bytes, end), end);
   }
 
-  Reader from(int place) {
+  Reader readerAt(int place) {
     return new Reader(bytes, place);
   }
 
@@ -84,20 +84,20 @@ final class PackedNumbers {
       this.at = at;
     }
 
-    int at() {
+    int offset() {
       return at;
     }
 
-    long number() {
-      long bits = bits();
+    long readNumber() {
+      long bits = readVarint();
       return (bits >>> 1) ^ -(bits & 1);
     }
 
-    int integer() {
-      return (int) number();
+    int readInt() {
+      return (int) readNumber();
     }
 
-    long longNumber() {
+    long readFixedLong() {
       long number = 0;
       for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
         number |= (bytes[at++] & 0xFFL) << shift;
@@ -105,15 +105,15 @@ final class PackedNumbers {
       return number;
     }
 
-    String text() {
-      char[] text = new char[(int) bits()];
+    String readString() {
+      char[] text = new char[(int) readVarint()];
       for (int character = 0; character < text.length; character++) {
-        text[character] = (char) bits();
+        text[character] = (char) readVarint();
       }
       return new String(text);
     }
 
-    private long bits() {
+    private long readVarint() {
       long bits = 0;
       int shift = 0;
       byte next = bytes[at++];

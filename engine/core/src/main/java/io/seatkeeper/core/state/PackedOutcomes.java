@@ -68,11 +68,11 @@ final class PackedOutcomes {
       case OrderFailed failed -> add(10, failed.order(), 0);
       case OrderCancelled cancelled -> {
         add(11, cancelled.order(), cancelled.objects());
-        numbers.add(OutcomeHash.number(cancelled.state()));
+        numbers.add(OutcomeHash.stateNumber(cancelled.state()));
       }
       case OrderVoided voided -> add(12, voided.order(), voided.objects());
       case PaymentRecorded recorded ->
-          add(13, recorded.order(), OutcomeHash.number(recorded.state()));
+          add(13, recorded.order(), OutcomeHash.stateNumber(recorded.state()));
       case RefundRecorded recorded -> add(14, recorded.order(), 0);
       default -> {
         add(0, others.size());
@@ -111,69 +111,74 @@ final class PackedOutcomes {
   }
 
   boolean isPacked(int place) {
-    return numbers.from(place).number() != 0;
+    return numbers.readerAt(place).readNumber() != 0;
   }
 
   /** Reads the outcome at an offset, given the time with which it was added. */
   Outcome read(int place, long logMillis) {
-    PackedNumbers.Reader from = numbers.from(place);
-    int kind = from.integer();
+    PackedNumbers.Reader from = numbers.readerAt(place);
+    int kind = from.readInt();
     return switch (kind) {
-      case 0 -> others.get(from.integer());
+      case 0 -> others.get(from.readInt());
       case 1 -> {
-        long token = from.longNumber();
-        long deadline = logMillis + from.number();
-        int count = from.integer();
+        long token = from.readFixedLong();
+        long deadline = logMillis + from.readNumber();
+        int count = from.readInt();
         List<Selection> selections = new ArrayList<>(count);
         for (int at = 0; at < count; at++) {
-          selections.add(selection(from));
+          selections.add(readSelection(from));
         }
         yield new ObjectsHeld(token, deadline, selections);
       }
-      case 2 -> new ObjectsBooked(from.text(), from.integer());
-      case 3 -> new ObjectsReleased(from.integer());
-      case 4 -> new StatusChanged(from.integer());
-      case 5 -> new TokenEnded(from.integer());
+      case 2 -> new ObjectsBooked(from.readString(), from.readInt());
+      case 3 -> new ObjectsReleased(from.readInt());
+      case 4 -> new StatusChanged(from.readInt());
+      case 5 -> new TokenEnded(from.readInt());
       case 6 -> {
-        long deadline = logMillis + from.number();
-        yield new TokenExtended(from.longNumber(), deadline);
+        long deadline = logMillis + from.readNumber();
+        yield new TokenExtended(from.readFixedLong(), deadline);
       }
-      case 7 -> new ObjectsUpdated(from.integer(), from.integer());
-      case 8 -> new OrderOpened(from.text(), logMillis + from.number(), from.text(), from.number());
-      case 9 -> new OrderConfirmed(from.text(), from.integer());
-      case 10 -> new OrderFailed(from.text());
+      case 7 -> new ObjectsUpdated(from.readInt(), from.readInt());
+      case 8 ->
+          new OrderOpened(
+              from.readString(),
+              logMillis + from.readNumber(),
+              from.readString(),
+              from.readNumber());
+      case 9 -> new OrderConfirmed(from.readString(), from.readInt());
+      case 10 -> new OrderFailed(from.readString());
       case 11 -> {
-        String order = from.text();
-        int objects = from.integer();
-        yield new OrderCancelled(order, orderState(from.integer()), objects);
+        String order = from.readString();
+        int objects = from.readInt();
+        yield new OrderCancelled(order, orderState(from.readInt()), objects);
       }
-      case 12 -> new OrderVoided(from.text(), from.integer());
-      case 13 -> new PaymentRecorded(from.text(), orderState(from.integer()));
-      case 14 -> new RefundRecorded(from.text());
+      case 12 -> new OrderVoided(from.readString(), from.readInt());
+      case 13 -> new PaymentRecorded(from.readString(), orderState(from.readInt()));
+      case 14 -> new RefundRecorded(from.readString());
       default -> throw new IllegalStateException("no outcome is packed as " + kind);
     };
   }
 
   private static OrderState orderState(int number) {
     for (OrderState state : ORDER_STATES) {
-      if (OutcomeHash.number(state) == number) {
+      if (OutcomeHash.stateNumber(state) == number) {
         return state;
       }
     }
     throw new IllegalStateException("no order's state has the number " + number);
   }
 
-  private static Selection selection(PackedNumbers.Reader from) {
-    int event = from.integer();
-    int size = from.integer();
+  private static Selection readSelection(PackedNumbers.Reader from) {
+    int event = from.readInt();
+    int size = from.readInt();
     boolean single = size >= 0;
     int[] objects = new int[single ? size : ~size];
     int[] quantities = new int[objects.length];
     long before = 0;
     for (int at = 0; at < objects.length; at++) {
-      before += from.number();
+      before += from.readNumber();
       objects[at] = (int) before;
-      quantities[at] = single ? 1 : from.integer();
+      quantities[at] = single ? 1 : from.readInt();
     }
     return Selection.withQuantities(event, objects, quantities);
   }

@@ -12,5 +12,5 @@ public record ParkedToken(
     String workspace,
     String buyer,
     long remainingMillis,
-    TokenLifecycle use,
+    TokenLifecycle lifecycle,
     int[] holdings) {}

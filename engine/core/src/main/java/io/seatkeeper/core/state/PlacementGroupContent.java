@@ -38,19 +38,19 @@ public record PlacementGroupContent(
   }
 
   /** Whether it uses orders, prices, sale states or token extensions. */
-  public boolean sellsWithOrders() {
+  public boolean usesSellingFeature() {
     return !orders.isEmpty()
         || wallMillis != 0
         || events.stream()
             .anyMatch(
                 event ->
                     !event.sale().equals(EventSale.OPEN) || !event.prices().equals(Prices.FREE))
-        || parked.stream().anyMatch(token -> !token.use().equals(TokenLifecycle.NONE))
-        || ended.stream().anyMatch(token -> !token.use().equals(TokenLifecycle.NONE));
+        || parked.stream().anyMatch(token -> !token.lifecycle().equals(TokenLifecycle.NONE))
+        || ended.stream().anyMatch(token -> !token.lifecycle().equals(TokenLifecycle.NONE));
   }
 
-  public boolean hasLightRequests() {
-    return requests.size() > requests.firmSize();
+  public boolean hasEvictableRequests() {
+    return requests.size() > requests.pinnedCount();
   }
 
   /** Whether an event has, or had, a waiting room. */
@@ -59,14 +59,14 @@ public record PlacementGroupContent(
   }
 
   /** Whether a waiting room has a beacon, several draws, or knows when one closed. */
-  public boolean hasDatedDraws() {
-    return events.stream().anyMatch(event -> !event.room().isPlain());
+  public boolean usesFairWaiting() {
+    return events.stream().anyMatch(event -> !event.room().isLegacy());
   }
 
   /** Whether it has a waiting list, or a ticket that was offered for return or transferred. */
   public boolean hasResale() {
     return events.stream().anyMatch(event -> !event.waitingList().equals(WaitingListSnapshot.NONE))
-        || orders.stream().anyMatch(order -> !order.marks().tickets().changes().isEmpty());
+        || orders.stream().anyMatch(order -> !order.annotations().tickets().changes().isEmpty());
   }
 
   public boolean hasDeletedEvents() {
@@ -74,8 +74,8 @@ public record PlacementGroupContent(
   }
 
   /** Whether any order has a promo code, receipt, extension, failed refund or other annotation. */
-  public boolean hasMarks() {
-    return orders.stream().anyMatch(order -> !order.marks().isNone());
+  public boolean hasAnnotations() {
+    return orders.stream().anyMatch(order -> !order.annotations().isNone());
   }
 
   /** Whether any order has duplicate payments, partial refunds or corrections. */

@@ -53,19 +53,19 @@ public record PlacementGroupMoveRecord(
         NONE);
   }
 
-  PlacementGroupMoveRecord moved(int[] events) {
+  PlacementGroupMoveRecord asMoved(int[] events) {
     return new PlacementGroupMoveRecord(
         group, GroupState.MOVED, epoch, moveEpoch, toShard, 0, List.of(), events);
   }
 
   /** Marks the moves up to an epoch as abandoned. */
-  PlacementGroupMoveRecord refusingUntil(long givenUp) {
+  PlacementGroupMoveRecord withAbandonedEpoch(long abandoned) {
     return new PlacementGroupMoveRecord(
-        group, state, epoch, givenUp, toShard, frozenLogMillis, parked, movedEvents);
+        group, state, epoch, abandoned, toShard, frozenLogMillis, parked, movedEvents);
   }
 
   /** Null if the token has no parked holds. */
-  @Nullable ParkedToken parkedOf(long token) {
+  @Nullable ParkedToken findParkedToken(long token) {
     int low = 0;
     int high = parked.size() - 1;
     while (low <= high) {

@@ -25,7 +25,7 @@ public final class PlacementGroupMoveTable {
   }
 
   private record GroupUpload(String group, long epoch, ChunkedUpload pieces) {
-    long term() {
+    long hashTerm() {
       return StateHashTerms.groupUpload(group, epoch, pieces);
     }
   }
@@ -36,7 +36,7 @@ public final class PlacementGroupMoveTable {
     return known == null ? PlacementGroupMoveRecord.active(group, 1, 1) : known;
   }
 
-  public boolean knows(String group) {
+  public boolean contains(String group) {
     return groups.containsKey(group);
   }
 
@@ -45,7 +45,7 @@ public final class PlacementGroupMoveTable {
   }
 
   /** The group with which an event has left; null when it has not. */
-  public @Nullable String movedWith(int event) {
+  public @Nullable String groupOfMovedEvent(int event) {
     return groupOfMovedEvent.get(event);
   }
 
@@ -55,10 +55,10 @@ public final class PlacementGroupMoveTable {
   }
 
   /** The first frozen group, by name, of which a token holds something; null when there is none. */
-  public @Nullable String parkedIn(long token) {
+  public @Nullable String frozenGroupOf(long token) {
     if (parkedTokens > 0) {
       for (String group : frozen) {
-        if (group(group).parkedOf(token) != null) {
+        if (group(group).findParkedToken(token) != null) {
           return group;
         }
       }
@@ -71,7 +71,7 @@ public final class PlacementGroupMoveTable {
     long bytes = 0;
     for (GroupUpload upload : uploads.values()) {
       boolean alive = upload.pieces().touchedLogMillis() >= sinceLogMillis;
-      bytes += alive ? upload.pieces().bytes() : 0;
+      bytes += alive ? upload.pieces().byteCount() : 0;
     }
     return bytes;
   }
@@ -80,43 +80,44 @@ public final class PlacementGroupMoveTable {
   public long uploadBytes(String group, long sinceLogMillis) {
     GroupUpload upload = uploads.get(group);
     boolean alive = upload != null && upload.pieces().touchedLogMillis() >= sinceLogMillis;
-    return upload != null && alive ? upload.pieces().bytes() : 0;
+    return upload != null && alive ? upload.pieces().byteCount() : 0;
   }
 
   /** Whether a chunk starts an upload, or continues one that was active at or after a log time. */
-  public boolean expects(ActivateGroupChunk piece, long sinceLogMillis) {
+  public boolean expectsChunk(ActivateGroupChunk piece, long sinceLogMillis) {
     GroupUpload upload = uploads.get(piece.group());
     return piece.chunk() == 0
         || (upload != null
             && upload.epoch() == piece.epoch()
             && upload.pieces().touchedLogMillis() >= sinceLogMillis
-            && upload.pieces().continuesWith(piece.upload(), piece.chunk(), piece.chunks()));
+            && upload.pieces().expectsChunk(piece.upload(), piece.chunk(), piece.chunks()));
   }
 
-  public boolean has(ActivateGroupChunk piece) {
+  public boolean hasChunk(ActivateGroupChunk piece) {
     GroupUpload upload = uploads.get(piece.group());
     return upload != null
         && upload.epoch() == piece.epoch()
-        && upload.pieces().has(piece.upload(), piece.chunk(), piece.chunks(), piece.bytes());
+        && upload.pieces().hasChunk(piece.upload(), piece.chunk(), piece.chunks(), piece.bytes());
   }
 
   /** Stores a chunk; the first one replaces any earlier upload. */
-  public void addPiece(ActivateGroupChunk piece, long logMillis) {
+  public void addChunk(ActivateGroupChunk piece, long logMillis) {
     if (piece.chunk() == 0) {
       dropUpload(piece.group());
-      add(new GroupUpload(piece.group(), piece.epoch(), upload(piece.upload(), piece.chunks())));
+      addUpload(
+          new GroupUpload(piece.group(), piece.epoch(), newUpload(piece.upload(), piece.chunks())));
     }
     GroupUpload upload = uploads.get(piece.group());
     if (upload == null) {
       throw new IllegalArgumentException("no upload of " + piece.group());
     }
-    long before = upload.term();
+    long before = upload.hashTerm();
     upload.pieces().add(piece.bytes(), logMillis);
-    hash.replace(before, upload.term());
+    hash.replace(before, upload.hashTerm());
   }
 
   /** The bytes of the whole group, given its last chunk. */
-  public byte[] joinWith(ActivateGroupChunk last) {
+  public byte[] assembleUpload(ActivateGroupChunk last) {
     GroupUpload upload = last.chunk() == 0 ? null : uploads.get(last.group());
     return ChunkedUpload.join(upload == null ? List.of() : upload.pieces().pieces(), last.bytes());
   }
@@ -124,7 +125,7 @@ public final class PlacementGroupMoveTable {
   public void dropUpload(String group) {
     GroupUpload upload = uploads.remove(group);
     if (upload != null) {
-      hash.remove(upload.term());
+      hash.remove(upload.hashTerm());
     }
   }
 
@@ -158,11 +159,11 @@ public final class PlacementGroupMoveTable {
   }
 
   /** All records, by group. */
-  List<PlacementGroupMoveRecord> images() {
+  List<PlacementGroupMoveRecord> records() {
     return List.copyOf(groups.values());
   }
 
-  List<PlacementGroupUploadSnapshot> uploadImages() {
+  List<PlacementGroupUploadSnapshot> uploadSnapshots() {
     List<PlacementGroupUploadSnapshot> images = new ArrayList<>();
     for (GroupUpload upload : uploads.values()) {
       images.add(
@@ -178,25 +179,27 @@ public final class PlacementGroupMoveTable {
   }
 
   void restoreUpload(PlacementGroupUploadSnapshot image) {
-    ChunkedUpload pieces = upload(image.upload(), image.chunks());
+    ChunkedUpload pieces = newUpload(image.upload(), image.chunks());
     image.pieces().forEach(piece -> pieces.add(piece, image.touchedLogMillis()));
-    add(new GroupUpload(image.group(), image.epoch(), pieces));
+    addUpload(new GroupUpload(image.group(), image.epoch(), pieces));
   }
 
-  long terms() {
+  long sumHashTerms() {
     long sum = groups.values().stream().mapToLong(StateHashTerms::group).sum();
     for (GroupUpload upload : uploads.values()) {
-      sum += StateHashTerms.groupUpload(upload.group(), upload.epoch(), upload.pieces().counted());
+      sum +=
+          StateHashTerms.groupUpload(
+              upload.group(), upload.epoch(), upload.pieces().recomputedCopy());
     }
     return sum;
   }
 
-  private void add(GroupUpload upload) {
+  private void addUpload(GroupUpload upload) {
     uploads.put(upload.group(), upload);
-    hash.add(upload.term());
+    hash.add(upload.hashTerm());
   }
 
-  private static ChunkedUpload upload(long number, int chunks) {
+  private static ChunkedUpload newUpload(long number, int chunks) {
     return new ChunkedUpload(number, chunks);
   }
 }

@@ -35,7 +35,7 @@ public final class PlacementGroupStateTransfer {
       return;
     }
     events(group).forEach(event -> state.events().setFrozen(event, true));
-    List<ParkedToken> parked = park();
+    List<ParkedToken> parked = parkHolds();
     state
         .groups()
         .put(PlacementGroupMoveRecord.frozen(before, epoch, toShard, state.logMillis(), parked));
@@ -52,25 +52,25 @@ public final class PlacementGroupStateTransfer {
     PlacementGroupMoveRecord frozen = state.groups().group(group);
     long frozenMillis = state.logMillis() - frozen.frozenLogMillis();
     for (EventState event : events(group)) {
-      state.events().setDeletion(event, event.deletion().delayed(frozenMillis));
+      state.events().setDeletion(event, event.deletion().delayedBy(frozenMillis));
       state.events().setFrozen(event, false);
       WaitingRoomState room = event.room();
       if (room != null) {
-        room.delay(frozenMillis);
+        room.delayDeadlines(frozenMillis);
       }
     }
     state.groups().put(PlacementGroupMoveRecord.active(group, frozen.epoch(), epoch));
     state.orders().unfreeze(group, frozenMillis);
-    return give(frozen.parked());
+    return resumeHolds(frozen.parked());
   }
 
   /** Rejects any later freeze or activation with this epoch. */
-  public void refuseMovesUntil(String group, long epoch) {
-    state.groups().put(state.groups().group(group).refusingUntil(epoch));
+  public void rejectMovesUntil(String group, long epoch) {
+    state.groups().put(state.groups().group(group).withAbandonedEpoch(epoch));
   }
 
   /** Everything of a group that is frozen for a move; null when it is not. */
-  public @Nullable PlacementGroupContent content(String group, long epoch) {
+  public @Nullable PlacementGroupContent exportContent(String group, long epoch) {
     PlacementGroupMoveRecord frozen = state.groups().group(group);
     if (frozen.state() != GroupState.FROZEN || frozen.moveEpoch() != epoch) {
       return null;
@@ -79,7 +79,7 @@ public final class PlacementGroupStateTransfer {
     List<EventStateSnapshot> events = new ArrayList<>();
     for (EventState event : leaving) {
       events.add(
-          CanonicalEvent.of(EventStateSnapshot.of(event)).delayed(-frozen.frozenLogMillis()));
+          CanonicalEvent.of(EventStateSnapshot.of(event)).delayedBy(-frozen.frozenLogMillis()));
     }
     return new PlacementGroupContent(
         group,
@@ -87,10 +87,10 @@ public final class PlacementGroupStateTransfer {
         charts(leaving),
         events,
         frozen.parked(),
-        ended(frozen.frozenLogMillis()),
-        state.orders().content(group, frozen.frozenLogMillis()),
+        endedTokens(frozen.frozenLogMillis()),
+        state.orders().exportGroup(group, frozen.frozenLogMillis()),
         state.latestWallMillis(),
-        state.requests().about(group, frozen.frozenLogMillis()));
+        state.outcomeCache().exportGroup(group, frozen.frozenLogMillis()));
   }
 
   /**
@@ -100,36 +100,36 @@ public final class PlacementGroupStateTransfer {
    */
   public long[] activate(PlacementGroupContent content) {
     for (EventStateSnapshot event : content.events()) {
-      state.events().restore(event.delayed(state.logMillis()));
+      state.events().restore(event.delayedBy(state.logMillis()));
     }
     state
         .groups()
         .put(PlacementGroupMoveRecord.active(content.group(), content.epoch(), content.epoch()));
-    state.seeWallMillis(content.wallMillis());
+    state.observeWallMillis(content.wallMillis());
     content
         .orders()
         .forEach(
             order ->
-                state.orders().put(order.payableUntil(state.logMillis() + order.payByLogMillis())));
+                state.orders().put(order.withDeadline(state.logMillis() + order.payByLogMillis())));
     List<ParkedToken> all = new ArrayList<>(content.parked());
     all.addAll(content.ended());
-    long[] tokens = give(all);
+    long[] tokens = resumeHolds(all);
     for (ParkedToken ended : content.ended()) {
       state.tokens().markEnded(state.tokens().slotOf(ended.token()));
     }
-    boolean keepOwn = VersionedFeature.TOKEN_RETRIES.isIn(state.behaviourVersion());
-    state.requests().merge(content.requests(), state.logMillis(), keepOwn);
+    boolean keepOwn = VersionedFeature.TOKEN_RETRIES.isEnabledAt(state.behaviourVersion());
+    state.outcomeCache().merge(content.requests(), state.logMillis(), keepOwn);
     return tokens;
   }
 
   /** Removes a frozen group and remembers which events it had. */
-  public void forget(String group) {
+  public void removeGroup(String group) {
     List<EventState> events = events(group);
     int[] numbers = events.stream().mapToInt(EventState::number).toArray();
     events.forEach(state.events()::remove);
-    state.requests().forgetGroup(group);
-    state.orders().forgetGroup(group);
-    state.groups().put(state.groups().group(group).moved(numbers));
+    state.outcomeCache().evictGroup(group);
+    state.orders().removeGroup(group);
+    state.groups().put(state.groups().group(group).asMoved(numbers));
   }
 
   /**
@@ -139,7 +139,7 @@ public final class PlacementGroupStateTransfer {
    */
   public static void verify(PlacementGroupContent content, List<ChartVersion> charts) {
     ShardState alone = new ShardState();
-    charts.forEach(chart -> alone.catalogue().addChart(chart.kept()));
+    charts.forEach(chart -> alone.catalogue().addChart(chart.stored()));
     content.events().forEach(alone.events()::restore);
     content.orders().forEach(alone.orders()::put);
     alone
@@ -173,21 +173,21 @@ public final class PlacementGroupStateTransfer {
         .toList();
   }
 
-  private List<ParkedToken> park() {
+  private List<ParkedToken> parkHolds() {
     List<ParkedToken> parked = new ArrayList<>();
     TokenTable tokens = state.tokens();
     tokens.forEach(
         slot -> {
           int[] taken = tokens.takeHoldings(slot, this::isFrozen);
           if (taken.length > 0) {
-            parked.add(parked(slot, state.logMillis(), taken));
+            parked.add(toParkedToken(slot, state.logMillis(), taken));
           }
         });
-    sort(parked);
+    sortByToken(parked);
     return parked;
   }
 
-  private static void sort(List<ParkedToken> tokens) {
+  private static void sortByToken(List<ParkedToken> tokens) {
     tokens.sort(Comparator.comparing(ParkedToken::token, Long::compareUnsigned));
   }
 
@@ -196,32 +196,32 @@ public final class PlacementGroupStateTransfer {
     return event != null && event.isFrozen();
   }
 
-  private List<ParkedToken> ended(long sinceLogMillis) {
+  private List<ParkedToken> endedTokens(long sinceLogMillis) {
     List<ParkedToken> ended = new ArrayList<>();
     state
         .tokens()
         .forEach(
             slot -> {
               if (state.tokens().isEnded(slot)) {
-                ended.add(parked(slot, sinceLogMillis, NOTHING));
+                ended.add(toParkedToken(slot, sinceLogMillis, NOTHING));
               }
             });
-    sort(ended);
+    sortByToken(ended);
     return ended;
   }
 
-  private ParkedToken parked(int slot, long sinceLogMillis, int[] holdings) {
+  private ParkedToken toParkedToken(int slot, long sinceLogMillis, int[] holdings) {
     TokenTable tokens = state.tokens();
     return new ParkedToken(
         tokens.token(slot),
         tokens.workspace(slot),
         tokens.buyer(slot),
         tokens.deadline(slot) - sinceLogMillis,
-        tokens.use(slot),
+        tokens.lifecycle(slot),
         holdings);
   }
 
-  private long[] give(List<ParkedToken> parked) {
+  private long[] resumeHolds(List<ParkedToken> parked) {
     TokenTable tokens = state.tokens();
     long[] given = new long[parked.size()];
     int[] slots = new int[parked.size()];
@@ -233,10 +233,10 @@ public final class PlacementGroupStateTransfer {
       int known = tokens.slotOf(token.token());
       slots[at] =
           known == TokenTable.UNKNOWN
-              ? tokens.learn(token.token(), token.workspace(), token.buyer(), deadlines[at])
+              ? tokens.register(token.token(), token.workspace(), token.buyer(), deadlines[at])
               : known;
-      tokens.giveHoldings(slots[at], token.holdings());
-      tokens.merge(slots[at], token.use());
+      tokens.appendHoldings(slots[at], token.holdings());
+      tokens.mergeLifecycle(slots[at], token.lifecycle());
     }
     tokens.prolong(slots, deadlines);
     return given;

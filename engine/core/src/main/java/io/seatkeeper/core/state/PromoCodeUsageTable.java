@@ -18,38 +18,38 @@ final class PromoCodeUsageTable {
   }
 
   /** The codes of an event that orders use, by name. */
-  List<PromoCodeUsage> of(int event) {
+  List<PromoCodeUsage> usageIn(int event) {
     TreeMap<String, PromoCodeUsage> codes = events.get(event);
     return codes == null ? List.of() : List.copyOf(codes.values());
   }
 
-  void enter(OrderView order) {
+  void addOrder(OrderView order) {
     if (order.usesCode()) {
       events
-          .computeIfAbsent(order.marks().codeEvent(), _ -> new TreeMap<>())
+          .computeIfAbsent(order.annotations().codeEvent(), _ -> new TreeMap<>())
           .merge(
               order.code(),
-              new PromoCodeUsage(order.code(), 1, order.saved()),
-              (all, one) -> changed(all, 1, one.saved()));
+              new PromoCodeUsage(order.code(), 1, order.discount()),
+              (all, one) -> adjustUsage(all, 1, one.saved()));
     }
   }
 
-  void leave(OrderView order) {
-    TreeMap<String, PromoCodeUsage> codes = events.get(order.marks().codeEvent());
+  void removeOrder(OrderView order) {
+    TreeMap<String, PromoCodeUsage> codes = events.get(order.annotations().codeEvent());
     if (order.usesCode() && codes != null) {
-      codes.computeIfPresent(order.code(), (_, all) -> changed(all, -1, -order.saved()));
+      codes.computeIfPresent(order.code(), (_, all) -> adjustUsage(all, -1, -order.discount()));
       if (codes.isEmpty()) {
-        events.remove(order.marks().codeEvent());
+        events.remove(order.annotations().codeEvent());
       }
     }
   }
 
   /** Removes the codes of a purged event; orders of other events may still name them. */
-  void forgetEvent(int event) {
+  void purgeEvent(int event) {
     events.remove(event);
   }
 
-  private static @Nullable PromoCodeUsage changed(PromoCodeUsage use, int orders, long saved) {
+  private static @Nullable PromoCodeUsage adjustUsage(PromoCodeUsage use, int orders, long saved) {
     int left = use.orders() + orders;
     return left == 0 ? null : new PromoCodeUsage(use.code(), left, use.saved() + saved);
   }

@@ -49,12 +49,12 @@ final class RefCountedNames {
     int number = numbers.getValue(name);
     if (number == ABSENT) {
       number = freeNumbers.isEmpty() ? end++ : freeNumbers.removeAt(freeNumbers.size() - 1);
-      makeRoomFor(number);
+      ensureCapacity(number);
       names[number] = name;
       nameHashes[number] = StateHash.of(name);
       numbers.put(name, number);
     }
-    set(number, Math.addExact(counts[number], more));
+    setCount(number, Math.addExact(counts[number], more));
     return number;
   }
 
@@ -66,7 +66,7 @@ final class RefCountedNames {
     if (number >= end || counts[number] < fewer) {
       throw new InvariantBrokenException(invariant);
     }
-    set(number, counts[number] - fewer);
+    setCount(number, counts[number] - fewer);
     if (counts[number] == 0) {
       numbers.removeKey(names[number]);
       names[number] = "";
@@ -107,7 +107,7 @@ final class RefCountedNames {
   }
 
   /** One more than the highest number ever given. */
-  int end() {
+  int numberLimit() {
     return end;
   }
 
@@ -124,21 +124,21 @@ final class RefCountedNames {
   /** Restores the results of {@link #copyNames()} and {@link #copyCounts()}. */
   void restore(String[] restoredNames, int[] restoredCounts) {
     for (int number = 1; number < restoredNames.length; number++) {
-      makeRoomFor(number);
+      ensureCapacity(number);
       names[number] = restoredNames[number];
       nameHashes[number] = StateHash.of(restoredNames[number]);
       if (restoredNames[number].isEmpty()) {
         freeNumbers.addInt(number);
       } else {
         numbers.put(restoredNames[number], number);
-        set(number, restoredCounts[number]);
+        setCount(number, restoredCounts[number]);
       }
     }
     end = Math.max(1, restoredNames.length);
   }
 
   /** Whether these are exactly the counts there are. */
-  boolean sameCounts(Object2IntHashMap<String> expected) {
+  boolean hasSameCounts(Object2IntHashMap<String> expected) {
     boolean same = numbers.size() == expected.size();
     for (int number = 1; number < end; number++) {
       same &= names[number].isEmpty() || counts[number] == expected.getValue(names[number]);
@@ -146,23 +146,23 @@ final class RefCountedNames {
     return same;
   }
 
-  long terms() {
+  long sumHashTerms() {
     long sum = 0;
     for (int number = 1; number < end; number++) {
-      sum += EventHashTerms.name(salt, StateHash.of(names[number]), counts[number]);
+      sum += EventHashTerms.countedName(salt, StateHash.of(names[number]), counts[number]);
     }
     return sum;
   }
 
-  private void set(int number, int count) {
+  private void setCount(int number, int count) {
     long nameHash = nameHashes[number];
     hash.replace(
-        EventHashTerms.name(salt, nameHash, counts[number]),
-        EventHashTerms.name(salt, nameHash, count));
+        EventHashTerms.countedName(salt, nameHash, counts[number]),
+        EventHashTerms.countedName(salt, nameHash, count));
     counts[number] = count;
   }
 
-  private void makeRoomFor(int number) {
+  private void ensureCapacity(int number) {
     if (number >= names.length) {
       int before = names.length;
       int length = Math.max(before * 2, number + 1);

@@ -46,9 +46,9 @@ final class SaleAndDrawTimers {
   }
 
   /** Makes a change to an event that may move its times. */
-  void change(EventState event, Runnable made) {
+  void changeAndReschedule(EventState event, Runnable change) {
     remove(event);
-    made.run();
+    change.run();
     add(event);
   }
 }

@@ -15,17 +15,17 @@ import org.jspecify.annotations.Nullable;
 record ShardIndexes(ShardState state, ArchiveLookup archived) implements ShardView.Indexes {
   @Override
   public Changes<OrderKey> changedOrders(@Nullable Cursor after) {
-    return state.orders().journal().after(after);
+    return state.orders().journal().changesAfter(after);
   }
 
   @Override
   public Changes<Integer> changedEvents(@Nullable Cursor after) {
-    return state.events().journal().after(after);
+    return state.events().journal().changesAfter(after);
   }
 
   @Override
   public Changes<DocumentKey> changedDocuments(@Nullable Cursor after) {
-    return state.papers().journal().after(after);
+    return state.documents().journal().changesAfter(after);
   }
 
   @Override
@@ -66,39 +66,40 @@ record ShardIndexes(ShardState state, ArchiveLookup archived) implements ShardVi
 
   @Override
   public List<EventView> eventsWithPrefix(String prefix) {
-    return Stream.concat(state.view().residentEvents().stream(), archived.eventsNear(prefix))
+    return Stream.concat(
+            state.view().residentEvents().stream(), archived.candidatesForPrefix(prefix))
         .filter(event -> event.key().startsWith(prefix))
         .toList();
   }
 
   @Override
   public List<ShardPlacementView> movingPlacements() {
-    return state.placements().moving();
+    return state.placements().movingPlacements();
   }
 
   @Override
   public int placementsOn(String shard) {
-    return state.placements().countOn(shard);
+    return state.placements().countOnShard(shard);
   }
 
   @Override
   public @Nullable StoredDocument residentDocument(String workspace, String name) {
-    return state.papers().paper(workspace, name);
+    return state.documents().document(workspace, name);
   }
 
   @Override
   public List<StoredDocument> residentDocuments(String workspace, String beginning) {
-    return state.papers().papers(workspace, beginning);
+    return state.documents().documents(workspace, beginning);
   }
 
   @Override
   public List<ArchivedDocuments> documentArchives(String workspace, String beginning) {
-    return state.archives().withDocuments(workspace, beginning);
+    return state.archives().findByDocumentPrefix(workspace, beginning);
   }
 
   @Override
   public @Nullable Archive archive(String name) {
-    return state.archives().named(name);
+    return state.archives().findByName(name);
   }
 
   @Override
@@ -110,8 +111,8 @@ record ShardIndexes(ShardState state, ArchiveLookup archived) implements ShardVi
   public Usage usage() {
     return new Usage(
         state.events().objectCount(),
-        state.papers().size(),
-        state.papers().bytes(),
+        state.documents().size(),
+        state.documents().totalBytes(),
         state.catalogue().chartVersionCount(),
         state.catalogue().chartObjectCount(),
         state.catalogue().workspaceCount(),

@@ -38,22 +38,22 @@ public final class ShardPlacementTable {
   }
 
   /** Begins a move and returns its epoch. */
-  public long begin(String group, String toShard) {
-    ShardPlacementSnapshot now = placed(group);
+  public long beginMove(String group, String toShard) {
+    ShardPlacementSnapshot now = requirePlacement(group);
     long epoch = now.lastEpoch() + 1;
     put(new ShardPlacementSnapshot(group, now.shard(), now.epoch(), toShard, epoch));
     return epoch;
   }
 
   /** Ends the move under way: the group is where it was to go. */
-  public void finish(String group) {
-    ShardPlacementSnapshot now = placed(group);
+  public void finishMove(String group) {
+    ShardPlacementSnapshot now = requirePlacement(group);
     put(new ShardPlacementSnapshot(group, now.movingTo(), now.lastEpoch(), "", now.lastEpoch()));
   }
 
   /** Ends the move under way: the group is where it was. */
-  public void abandon(String group) {
-    ShardPlacementSnapshot now = placed(group);
+  public void abandonMove(String group) {
+    ShardPlacementSnapshot now = requirePlacement(group);
     put(new ShardPlacementSnapshot(group, now.shard(), now.epoch(), "", now.lastEpoch()));
   }
 
@@ -62,15 +62,15 @@ public final class ShardPlacementTable {
     return placements.values().stream().map(ShardPlacementSnapshot::view).toList();
   }
 
-  List<ShardPlacementView> moving() {
-    return moving.stream().map(group -> placed(group).view()).toList();
+  List<ShardPlacementView> movingPlacements() {
+    return moving.stream().map(group -> requirePlacement(group).view()).toList();
   }
 
-  int countOn(String shard) {
+  int countOnShard(String shard) {
     return countByShard.getOrDefault(shard, 0);
   }
 
-  List<ShardPlacementSnapshot> image() {
+  List<ShardPlacementSnapshot> snapshot() {
     return List.copyOf(placements.values());
   }
 
@@ -78,11 +78,11 @@ public final class ShardPlacementTable {
     images.forEach(this::put);
   }
 
-  long terms() {
+  long sumHashTerms() {
     return placements.values().stream().mapToLong(StateHashTerms::placement).sum();
   }
 
-  private ShardPlacementSnapshot placed(String group) {
+  private ShardPlacementSnapshot requirePlacement(String group) {
     ShardPlacementSnapshot placement = placements.get(group);
     if (placement == null) {
       throw new IllegalArgumentException("no placement of " + group);

@@ -3,7 +3,6 @@ package io.seatkeeper.core.state;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Archived;
 import io.seatkeeper.core.waitingroom.AdmittedVisitor;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import java.util.ArrayList;
@@ -74,20 +73,20 @@ final class ShardReader implements ShardView {
   }
 
   @Override
-  public @Nullable StoredDocument paper(String workspace, String name) {
-    StoredDocument found = state.papers().paper(workspace, name);
+  public @Nullable StoredDocument document(String workspace, String name) {
+    StoredDocument found = state.documents().document(workspace, name);
     return found == null ? archive.document(workspace, name) : found;
   }
 
   @Override
-  public long paperRevision() {
-    return state.papers().highestRevision();
+  public long documentRevision() {
+    return state.documents().highestRevision();
   }
 
   @Override
-  public List<StoredDocument> papers(String workspace, String beginning) {
-    List<StoredDocument> found = state.papers().papers(workspace, beginning);
-    if (found.addAll(archive.documents(workspace, beginning))) {
+  public List<StoredDocument> documents(String workspace, String prefix) {
+    List<StoredDocument> found = state.documents().documents(workspace, prefix);
+    if (found.addAll(archive.documents(workspace, prefix))) {
       found.sort(Comparator.comparing(StoredDocument::name));
     }
     return found;
@@ -100,7 +99,7 @@ final class ShardReader implements ShardView {
 
   @Override
   public @Nullable ChartView chart(String workspace, String chart, int version) {
-    StoredChart found = state.catalogue().kept(workspace, chart, version);
+    StoredChart found = state.catalogue().storedChart(workspace, chart, version);
     return found == null ? null : found.view();
   }
 
@@ -136,7 +135,7 @@ final class ShardReader implements ShardView {
     List<EventView> views = new ArrayList<>();
     for (EventState event : state.events().all()) {
       WaitingRoomState room = event.room();
-      if (room != null && room.plan().on() && !event.isDeleted()) {
+      if (room != null && room.settings().on() && !event.isDeleted()) {
         views.add(event.view());
       }
     }
@@ -144,30 +143,31 @@ final class ShardReader implements ShardView {
   }
 
   @Override
-  public int choosing(int event) {
+  public int activeBuyers(int event) {
     EventView found = event(event);
     WaitingRoomView room = found == null ? null : found.room();
     int choosing = 0;
     if (found != null && room != null) {
-      for (int entry = 0; entry < room.entries(); entry++) {
-        choosing += isChoosing(found, room.entry(entry)) ? 1 : 0;
+      for (int entry = 0; entry < room.admissionCount(); entry++) {
+        choosing += isActiveBuyer(found, room.admission(entry)) ? 1 : 0;
       }
     }
     return choosing;
   }
 
   /** A token that has held nothing yet may not be registered. */
-  private boolean isChoosing(EventView event, AdmittedVisitor entry) {
+  private boolean isActiveBuyer(EventView event, AdmittedVisitor entry) {
     TokenTable tokens = state.tokens();
     int slot = tokens.slotOf(entry.token());
     return slot == TokenTable.UNKNOWN
         ? entry.deadlineLogMillis() > state.logMillis()
-        : !tokens.isEnded(slot) && tokens.use(slot).orders() == 0 && !hasBooked(event, slot);
+        : !tokens.isEnded(slot) && tokens.lifecycle(slot).orders() == 0 && !hasBooked(event, slot);
   }
 
   /** Whether a shop has booked what a token held. */
   private boolean hasBooked(EventView event, int slot) {
-    return state.tokens().holdings(slot) == 0 && event.peopleOf(state.tokens().buyer(slot)) > 0;
+    return state.tokens().holdingCount(slot) == 0
+        && event.quantityOf(state.tokens().buyer(slot)) > 0;
   }
 
   @Override
@@ -206,15 +206,17 @@ final class ShardReader implements ShardView {
     EventState found = state.event(event);
     OrderView order =
         found == null
-            ? archive.order(state.archives().withEvent(event), reference)
+            ? archive.order(state.archives().findByEvent(event), reference)
             : state.orders().find(found.group(), reference);
-    return order != null && order.isIn(event) ? order : null;
+    return order != null && order.hasEvent(event) ? order : null;
   }
 
   @Override
   public List<OrderView> orders(int event) {
     EventState found = state.event(event);
-    return found == null ? archive.ordersOfEvent(event) : state.orders().of(event, found.group());
+    return found == null
+        ? archive.ordersOfEvent(event)
+        : state.orders().ofEvent(event, found.group());
   }
 
   @Override
@@ -226,12 +228,12 @@ final class ShardReader implements ShardView {
 
   @Override
   public List<OrderView> openOrders(long token) {
-    return List.copyOf(state.orders().openOf(token));
+    return List.copyOf(state.orders().openOrdersOf(token));
   }
 
   @Override
-  public EventRevenueView money(int event) {
-    return state.event(event) == null ? archive.money(event) : state.orders().money(event);
+  public EventRevenueView revenue(int event) {
+    return state.event(event) == null ? archive.revenue(event) : state.orders().revenue(event);
   }
 
   @Override
@@ -240,7 +242,7 @@ final class ShardReader implements ShardView {
   }
 
   @Override
-  public Archived archived() {
+  public ArchiveTotals archiveTotals() {
     return state.archives().totals();
   }
 
@@ -261,7 +263,7 @@ final class ShardReader implements ShardView {
 
   @Override
   public List<PlacementGroupView> groups() {
-    return state.groups().images().stream().map(PlacementGroupMoveRecord::view).toList();
+    return state.groups().records().stream().map(PlacementGroupMoveRecord::view).toList();
   }
 
   @Override
@@ -276,25 +278,25 @@ final class ShardReader implements ShardView {
             tokens.buyer(slot),
             tokens.deadline(slot),
             tokens.isEnded(slot),
-            tokens.use(slot),
-            selections(slot));
+            tokens.lifecycle(slot),
+            heldSelections(slot));
   }
 
   @Override
   public @Nullable Outcome outcomeOf(RequestKey key) {
-    OutcomeCache requests = state.requests();
+    OutcomeCache requests = state.outcomeCache();
     int number = requests.find(key);
     return number < 0 || !requests.hasDigestOf(number, key) ? null : requests.outcome(number);
   }
 
   @Override
   public int requestCount() {
-    return state.requests().size();
+    return state.outcomeCache().size();
   }
 
   @Override
-  public int firmRequestCount() {
-    return state.requests().firmSize();
+  public int pinnedRequestCount() {
+    return state.outcomeCache().pinnedCount();
   }
 
   @Override
@@ -313,37 +315,37 @@ final class ShardReader implements ShardView {
   }
 
   /** A token's holds, with the events in the order of their first hold. */
-  private List<Selection> selections(int slot) {
+  private List<Selection> heldSelections(int slot) {
     TokenTable tokens = state.tokens();
-    int count = tokens.holdings(slot);
+    int count = tokens.holdingCount(slot);
     boolean[] listed = new boolean[count];
     List<Selection> selections = new ArrayList<>();
     for (int first = 0; first < count; first++) {
       if (!listed[first]) {
-        int event = tokens.event(slot, first);
+        int event = tokens.holdingEvent(slot, first);
         int[] positions = new int[count];
         int found = 0;
         for (int position = first; position < count; position++) {
-          if (tokens.event(slot, position) == event) {
+          if (tokens.holdingEvent(slot, position) == event) {
             listed[position] = true;
             positions[found++] = position;
           }
         }
-        selections.add(selection(slot, event, Arrays.copyOf(positions, found)));
+        selections.add(toSelection(slot, event, Arrays.copyOf(positions, found)));
       }
     }
     return selections;
   }
 
-  private Selection selection(int slot, int event, int[] positions) {
+  private Selection toSelection(int slot, int event, int[] positions) {
     TokenTable tokens = state.tokens();
     EventState held = state.event(event);
     int[] objects = new int[positions.length];
     int[] quantities = new int[positions.length];
     for (int at = 0; at < positions.length; at++) {
-      objects[at] = tokens.object(slot, positions[at]);
+      objects[at] = tokens.holdingObject(slot, positions[at]);
       boolean area = held != null && held.objects().isArea(objects[at]);
-      quantities[at] = area ? tokens.people(slot, positions[at]) : 1;
+      quantities[at] = area ? tokens.holdingQuantity(slot, positions[at]) : 1;
     }
     return Selection.withQuantities(event, objects, quantities);
   }

@@ -15,7 +15,7 @@ public final class ShardState {
 
   private final StateHash hash = new StateHash();
   private final CatalogueState catalogue = new CatalogueState(hash);
-  private final DocumentTable papers = new DocumentTable(hash);
+  private final DocumentTable documents = new DocumentTable(hash);
   private final TokenTable tokens = new TokenTable(hash);
   private final OutcomeCache requests = new OutcomeCache(hash);
   private final ShardPlacementTable placements = new ShardPlacementTable(hash);
@@ -39,23 +39,23 @@ public final class ShardState {
   private long clockTermNow;
 
   public ShardState() {
-    clockTermNow = clockTerm();
-    hash.add(clockTermNow + boundsTerm());
+    clockTermNow = clockHashTerm();
+    hash.add(clockTermNow + settingsHashTerm());
   }
 
   public CatalogueState catalogue() {
     return catalogue;
   }
 
-  public DocumentTable papers() {
-    return papers;
+  public DocumentTable documents() {
+    return documents;
   }
 
   public TokenTable tokens() {
     return tokens;
   }
 
-  public OutcomeCache requests() {
+  public OutcomeCache outcomeCache() {
     return requests;
   }
 
@@ -90,11 +90,11 @@ public final class ShardState {
 
   /** Whether the shard has an event, in memory or archived. */
   public boolean hasEvent(int number) {
-    return events.contains(number) || archives.withEvent(number) != null;
+    return events.contains(number) || archives.findByEvent(number) != null;
   }
 
   /** Whether an unused event number is left. */
-  public boolean hasEventNumbers() {
+  public boolean hasFreeEventNumber() {
     return nextFreeEvent() <= lastEvent;
   }
 
@@ -144,9 +144,9 @@ public final class ShardState {
   }
 
   public void startReceiptSeries(int series) {
-    long before = boundsTerm();
+    long before = settingsHashTerm();
     receiptSeries = series;
-    hash.replace(before, boundsTerm());
+    hash.replace(before, settingsHashTerm());
   }
 
   public long stateHash() {
@@ -172,72 +172,72 @@ public final class ShardState {
     index = Math.max(index, newIndex);
     position++;
     logMillis = Math.max(logMillis, newLogMillis);
-    wallMillis = isWallSteady() ? Math.max(wallMillis, newWallMillis) : newWallMillis;
-    long term = clockTerm();
+    wallMillis = isWallMonotonic() ? Math.max(wallMillis, newWallMillis) : newWallMillis;
+    long term = clockHashTerm();
     hash.replace(clockTermNow, term);
     clockTermNow = term;
   }
 
   /** Advances the wall time to another shard's, if that is later. */
-  void seeWallMillis(long elsewhereWallMillis) {
+  void observeWallMillis(long elsewhereWallMillis) {
     wallMillis = Math.max(wallMillis, elsewhereWallMillis);
-    long term = clockTerm();
+    long term = clockHashTerm();
     hash.replace(clockTermNow, term);
     clockTermNow = term;
   }
 
   /** The latest wall time seen; 0 if the behaviour version does not track it. */
   long latestWallMillis() {
-    return isWallSteady() ? wallMillis : 0;
+    return isWallMonotonic() ? wallMillis : 0;
   }
 
   /** Wall time must not fall once sales are scheduled, or an open sale could close again. */
-  private boolean isWallSteady() {
-    return VersionedFeature.SELLING.isIn(behaviourVersion);
+  private boolean isWallMonotonic() {
+    return VersionedFeature.SELLING.isEnabledAt(behaviourVersion);
   }
 
   public void switchBehaviour(int version) {
-    long before = boundsTerm();
+    long before = settingsHashTerm();
     behaviourVersion = version;
-    hash.replace(before, boundsTerm());
+    hash.replace(before, settingsHashTerm());
   }
 
-  public void boundRequests(int capacity, long windowMillis) {
-    long before = boundsTerm();
+  public void setCacheLimits(int capacity, long windowMillis) {
+    long before = settingsHashTerm();
     requestCapacity = capacity;
     requestWindowMillis = windowMillis;
-    hash.replace(before, boundsTerm());
+    hash.replace(before, settingsHashTerm());
   }
 
   /** Sets the numbers of the shard's events. Once it has one, only the last may change. */
-  public void numberEvents(int first, int last) {
-    long before = boundsTerm();
+  public void setEventRange(int first, int last) {
+    long before = settingsHashTerm();
     nextEvent = hasCreatedEvents() ? nextEvent : first;
     firstEvent = first;
     lastEvent = last;
-    hash.replace(before, boundsTerm());
+    hash.replace(before, settingsHashTerm());
   }
 
   /** Creates an event under the next number. */
   public EventState createEvent(
       EventOrigin origin, ChartVersion chart, String name, EventSettings settings) {
-    long before = boundsTerm();
+    long before = settingsHashTerm();
     int number = nextFreeEvent();
     nextEvent = number + 1;
-    hash.replace(before, boundsTerm());
+    hash.replace(before, settingsHashTerm());
     return events.create(number, origin, chart, name, settings);
   }
 
   /** Purges an event, including its holds and orders. */
-  public void forgetEvent(EventState event) {
+  public void purgeEvent(EventState event) {
     events.remove(event);
-    tokens.forgetEvent(event.number());
-    orders.forgetEvent(event.number(), event.group(), events::contains);
+    tokens.purgeEvent(event.number());
+    orders.purgeEvent(event.number(), event.group(), events::contains);
   }
 
   /** The state hash from scratch, for checks; equal to {@link #stateHash()}. */
   public long computeStateHash() {
-    return FullStateHash.of(this);
+    return FullStateHash.compute(this);
   }
 
   /**
@@ -251,7 +251,7 @@ public final class ShardState {
 
   /** Recomputes the state hash after a command failed halfway. */
   public void rehash() {
-    hash.set(FullStateHash.of(this));
+    hash.set(FullStateHash.compute(this));
   }
 
   /** The number that the next event gets, unless it is taken. */
@@ -261,7 +261,7 @@ public final class ShardState {
 
   /** Restores a snapshot's clocks and settings into an empty state. */
   void restoreHead(ShardStateSnapshot image) {
-    hash.remove(clockTerm() + boundsTerm());
+    hash.remove(clockHashTerm() + settingsHashTerm());
     index = image.index();
     position = image.position();
     logMillis = image.logMillis();
@@ -273,24 +273,25 @@ public final class ShardState {
     lastEvent = image.lastEvent();
     nextEvent = image.nextEvent();
     receiptSeries = image.receiptSeries();
-    clockTermNow = clockTerm();
-    hash.add(clockTermNow + boundsTerm());
+    clockTermNow = clockHashTerm();
+    hash.add(clockTermNow + settingsHashTerm());
   }
 
-  long clockTerm() {
+  long clockHashTerm() {
     return StateHashTerms.clocks(index, position, logMillis, wallMillis);
   }
 
-  long boundsTerm() {
-    return StateHashTerms.bounds(behaviourVersion, requestCapacity, requestWindowMillis, nextEvent)
-        + StateHashTerms.numbering(firstEvent, lastEvent)
+  long settingsHashTerm() {
+    return StateHashTerms.shardSettings(
+            behaviourVersion, requestCapacity, requestWindowMillis, nextEvent)
+        + StateHashTerms.eventRange(firstEvent, lastEvent)
         + StateHashTerms.receiptSeries(receiptSeries);
   }
 
   /** The next number that belongs to no local or moved event. */
   private int nextFreeEvent() {
     int number = nextEvent;
-    while (number <= lastEvent && (hasEvent(number) || groups.movedWith(number) != null)) {
+    while (number <= lastEvent && (hasEvent(number) || groups.groupOfMovedEvent(number) != null)) {
       number++;
     }
     return number;

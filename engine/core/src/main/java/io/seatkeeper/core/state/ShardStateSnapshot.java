@@ -17,7 +17,7 @@ import java.util.List;
  * @param nextEvent the number the next event will get
  * @param stateHash what the restored state must hash to
  * @param workspaces by name
- * @param papers by workspace and name
+ * @param documents by workspace and name
  * @param charts by workspace, key and version
  * @param placements by group
  * @param events by number
@@ -40,7 +40,7 @@ public record ShardStateSnapshot(
     int receiptSeries,
     long stateHash,
     List<WorkspaceView> workspaces,
-    List<StoredDocument> papers,
+    List<StoredDocument> documents,
     List<StoredChart> charts,
     List<ChartUploadSnapshot> uploads,
     List<ShardPlacementSnapshot> placements,
@@ -67,16 +67,16 @@ public record ShardStateSnapshot(
         state.receiptSeries(),
         state.stateHash(),
         state.catalogue().workspaces(),
-        state.papers().image(),
+        state.documents().snapshot(),
         state.catalogue().charts(),
-        state.catalogue().uploadImages(),
-        state.placements().image(),
+        state.catalogue().uploadSnapshots(),
+        state.placements().snapshot(),
         state.events().all().stream().map(EventStateSnapshot::of).toList(),
         state.orders().all(),
-        state.groups().images(),
-        state.groups().uploadImages(),
-        state.tokens().image(),
-        state.requests().image(),
+        state.groups().records(),
+        state.groups().uploadSnapshots(),
+        state.tokens().snapshot(),
+        state.outcomeCache().snapshot(),
         state.archives().all());
   }
 
@@ -89,7 +89,7 @@ public record ShardStateSnapshot(
     ShardState state = new ShardState();
     state.restoreHead(this);
     workspaces.forEach(state.catalogue()::addWorkspace);
-    papers.forEach(state.papers()::put);
+    documents.forEach(state.documents()::put);
     charts.forEach(state.catalogue()::addChart);
     uploads.forEach(state.catalogue()::restoreUpload);
     state.placements().restore(placements);
@@ -98,8 +98,8 @@ public record ShardStateSnapshot(
     groups.forEach(state.moves()::restore);
     groupUploads.forEach(state.groups()::restoreUpload);
     state.tokens().restore(tokens);
-    state.requests().restore(requests);
-    archives.forEach(new ArchiveTransfer(state)::restore);
+    state.outcomeCache().restore(requests);
+    archives.forEach(new ArchiveTransfer(state)::addSummary);
     return state;
   }
 }

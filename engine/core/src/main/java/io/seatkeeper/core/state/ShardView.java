@@ -25,21 +25,21 @@ public interface ShardView extends StateMachineProgressView {
   /** All workspaces, by name. */
   List<WorkspaceView> workspaces();
 
-  @Nullable StoredDocument paper(String workspace, String name);
+  @Nullable StoredDocument document(String workspace, String name);
 
   /** A workspace's documents whose names have a prefix, by name. */
-  List<StoredDocument> papers(String workspace, String beginning);
+  List<StoredDocument> documents(String workspace, String prefix);
 
   /** The document with a name, and those that continue it with {@link ArchiveDocuments#PART}. */
-  default List<StoredDocument> withParts(String workspace, String name) {
+  default List<StoredDocument> documentWithParts(String workspace, String name) {
     return Stream.concat(
-            Stream.ofNullable(paper(workspace, name)),
-            papers(workspace, name + ArchiveDocuments.PART).stream())
+            Stream.ofNullable(document(workspace, name)),
+            documents(workspace, name + ArchiveDocuments.PART).stream())
         .toList();
   }
 
   /** An upper bound of all document revisions; cheap enough for polling. */
-  default long paperRevision() {
+  default long documentRevision() {
     return position();
   }
 
@@ -84,7 +84,7 @@ public interface ShardView extends StateMachineProgressView {
    * The number of admitted visitors and guests who have not yet ordered, booked or run out of time.
    * Scans all of the event's admissions.
    */
-  int choosing(int event);
+  int activeBuyers(int event);
 
   /** Events in memory of all workspaces, deleted ones included. */
   int eventCount();
@@ -105,12 +105,12 @@ public interface ShardView extends StateMachineProgressView {
   List<OrderView> openOrders(long token);
 
   /** The offered tickets that end if an order is paid. */
-  default List<ReturnIndex.Offer> claimedBy(OrderView order) {
+  default List<ReturnIndex.Offer> returnsClaimedBy(OrderView order) {
     List<ReturnIndex.Offer> claimed = new ArrayList<>();
     for (OrderLine line : order.lines()) {
       EventView event = event(line.event());
       for (ReturnIndex.Offer offer :
-          event == null ? List.<ReturnIndex.Offer>of() : event.returns(line.object(), true)) {
+          event == null ? List.<ReturnIndex.Offer>of() : event.returnOffers(line.object(), true)) {
         if (offer.ticket().buyerOrder().equals(order.reference()) && !claimed.contains(offer)) {
           claimed.add(offer);
         }
@@ -119,13 +119,13 @@ public interface ShardView extends StateMachineProgressView {
     return claimed;
   }
 
-  EventRevenueView money(int event);
+  EventRevenueView revenue(int event);
 
   /** Orders in memory. */
   int orderCount();
 
-  default Archived archived() {
-    return new Archived(0, 0, 0);
+  default ArchiveTotals archiveTotals() {
+    return new ArchiveTotals(0, 0, 0);
   }
 
   /** A placement group's location, or null. Only the catalogue has placements. */
@@ -149,7 +149,7 @@ public interface ShardView extends StateMachineProgressView {
   int requestCount();
 
   /** The number of cached outcomes that cannot be evicted. At capacity, changes are rejected. */
-  int firmRequestCount();
+  int pinnedRequestCount();
 
   int requestCapacity();
 
@@ -195,10 +195,10 @@ public interface ShardView extends StateMachineProgressView {
     @Nullable StoredDocument residentDocument(String workspace, String name);
 
     /** The documents in memory whose names begin with a text, by name. */
-    List<StoredDocument> residentDocuments(String workspace, String beginning);
+    List<StoredDocument> residentDocuments(String workspace, String prefix);
 
     /** The archives that may have documents whose names begin with a text, by subject. */
-    List<ArchivedDocuments> documentArchives(String workspace, String beginning);
+    List<ArchivedDocuments> documentArchives(String workspace, String prefix);
 
     @Nullable Archive archive(String name);
 
@@ -214,7 +214,7 @@ public interface ShardView extends StateMachineProgressView {
   }
 
   /** The number of a shard's archives, and of the events and orders in them. */
-  record Archived(int archives, int events, long orders) {}
+  record ArchiveTotals(int archives, int events, long orders) {}
 
   /** Identifies an order; references are unique within a placement group. */
   record OrderKey(String group, String reference) {

@@ -31,8 +31,8 @@ final class StateHashTerms {
   private static final long GROUP = 0x64;
   private static final long GROUP_UPLOAD = 0x65;
   private static final long NUMBERING = 0x66;
-  private static final long LIGHT_REQUEST = 0x6C;
-  private static final long PAPER = 0x70;
+  private static final long EVICTABLE_REQUEST = 0x6C;
+  private static final long DOCUMENT = 0x70;
 
   private StateHashTerms() {}
 
@@ -44,7 +44,7 @@ final class StateHashTerms {
         + StateHash.mix(WALL_MILLIS + wallMillis);
   }
 
-  static long bounds(
+  static long shardSettings(
       int behaviourVersion, int requestCapacity, long requestWindowMillis, int nextEvent) {
     long term = StateHash.fold(BOUNDS, behaviourVersion);
     term = StateHash.fold(term, requestCapacity);
@@ -60,10 +60,10 @@ final class StateHashTerms {
     for (byte value : workspace.tokenSecret().toArray()) {
       term = StateHash.fold(term, value);
     }
-    return StateHash.mix(workspace.hasFoundingKeys() ? term : keys(term, workspace.keys()));
+    return StateHash.mix(workspace.hasInitialKeys() ? term : foldKeys(term, workspace.keys()));
   }
 
-  private static long keys(long hash, List<WorkspaceKey> keys) {
+  private static long foldKeys(long hash, List<WorkspaceKey> keys) {
     long term = StateHash.fold(hash, keys.size());
     for (WorkspaceKey key : keys) {
       term = StateHash.fold(term, StateHash.of(key.name()));
@@ -77,12 +77,12 @@ final class StateHashTerms {
     return term;
   }
 
-  static long paper(StoredDocument paper) {
-    long term = StateHash.fold(PAPER, StateHash.of(paper.workspace()));
-    term = StateHash.fold(term, StateHash.of(paper.name()));
-    term = StateHash.fold(term, paper.revision());
-    term = StateHash.fold(term, paper.storedWallMillis());
-    return StateHash.mix(ChunkedUpload.foldPiece(term, paper.bytes()));
+  static long document(StoredDocument document) {
+    long term = StateHash.fold(DOCUMENT, StateHash.of(document.workspace()));
+    term = StateHash.fold(term, StateHash.of(document.name()));
+    term = StateHash.fold(term, document.revision());
+    term = StateHash.fold(term, document.storedWallMillis());
+    return StateHash.mix(ChunkedUpload.hashChunk(term, document.bytes()));
   }
 
   static long chart(String workspace, String chart, int version, long content) {
@@ -94,16 +94,16 @@ final class StateHashTerms {
   /** The term of an incomplete chart upload; the version is 0 unless it is a copy. */
   static long upload(String workspace, String chart, int version, ChunkedUpload upload) {
     long term = StateHash.fold(UPLOAD, StateHash.of(workspace));
-    term = pieces(StateHash.fold(term, StateHash.of(chart)), upload);
+    term = foldChunks(StateHash.fold(term, StateHash.of(chart)), upload);
     return StateHash.mix(version == 0 ? term : StateHash.fold(term, version));
   }
 
   static long groupUpload(String group, long epoch, ChunkedUpload upload) {
     long term = StateHash.fold(GROUP_UPLOAD, StateHash.of(group));
-    return StateHash.mix(pieces(StateHash.fold(term, epoch), upload));
+    return StateHash.mix(foldChunks(StateHash.fold(term, epoch), upload));
   }
 
-  private static long pieces(long hash, ChunkedUpload upload) {
+  private static long foldChunks(long hash, ChunkedUpload upload) {
     long term = StateHash.fold(hash, upload.number);
     term = StateHash.fold(term, upload.chunks);
     term = StateHash.fold(term, upload.pieces().size());
@@ -122,7 +122,7 @@ final class StateHashTerms {
   /** The term of a group's move record, including its parked holds. */
   static long group(PlacementGroupMoveRecord group) {
     long term = StateHash.fold(GROUP, StateHash.of(group.group()));
-    term = StateHash.fold(term, number(group.state()));
+    term = StateHash.fold(term, stateNumber(group.state()));
     term = StateHash.fold(term, group.epoch());
     term = StateHash.fold(term, group.moveEpoch());
     term = StateHash.fold(term, StateHash.of(group.toShard()));
@@ -131,7 +131,7 @@ final class StateHashTerms {
       term = StateHash.fold(term, token.token());
       term = StateHash.fold(term, StateHash.of(token.workspace()));
       term = StateHash.fold(term, StateHash.of(token.buyer()));
-      term = use(StateHash.fold(term, token.remainingMillis()), token.use());
+      term = foldLifecycle(StateHash.fold(term, token.remainingMillis()), token.lifecycle());
       term = StateHash.fold(term, token.holdings().length);
       for (int number : token.holdings()) {
         term = StateHash.fold(term, number);
@@ -143,7 +143,7 @@ final class StateHashTerms {
     return StateHash.mix(term);
   }
 
-  private static int number(GroupState state) {
+  private static int stateNumber(GroupState state) {
     return switch (state) {
       case ACTIVE -> 0;
       case FROZEN -> 1;
@@ -152,7 +152,7 @@ final class StateHashTerms {
   }
 
   /** The term of the range of a shard's event numbers; 0 when it was never set. */
-  static long numbering(int firstEvent, int lastEvent) {
+  static long eventRange(int firstEvent, int lastEvent) {
     boolean given = firstEvent != ShardState.FIRST_EVENT || lastEvent != ShardState.LAST_EVENT;
     return given
         ? StateHash.mix(StateHash.fold(StateHash.fold(NUMBERING, firstEvent), lastEvent))
@@ -164,7 +164,7 @@ final class StateHashTerms {
     return series == 0 ? 0 : StateHash.mix(StateHash.fold(~NUMBERING, series));
   }
 
-  /** The ordered hash of a token, into which {@link #holding} folds what it holds, in order. */
+  /** The ordered hash of a token, into which {@link #foldHolding} folds what it holds, in order. */
   static long token(
       long token,
       long deadline,
@@ -175,10 +175,10 @@ final class StateHashTerms {
     long hash = StateHash.fold(TOKEN, token);
     hash = StateHash.fold(hash, deadline);
     hash = StateHash.fold(hash, ended ? 1 : 0);
-    return use(StateHash.fold(StateHash.fold(hash, workspaceHash), buyerHash), use);
+    return foldLifecycle(StateHash.fold(StateHash.fold(hash, workspaceHash), buyerHash), use);
   }
 
-  private static long use(long hash, TokenLifecycle use) {
+  private static long foldLifecycle(long hash, TokenLifecycle use) {
     if (use.equals(TokenLifecycle.NONE)) {
       return hash;
     }
@@ -186,11 +186,11 @@ final class StateHashTerms {
     return StateHash.fold(StateHash.fold(term, use.extendedMillis()), use.orders());
   }
 
-  static long holding(long hash, int event, int object, int people) {
+  static long foldHolding(long hash, int event, int object, int people) {
     return StateHash.fold(StateHash.fold(hash, ((long) event << 32) | object), people);
   }
 
-  static long request(CachedOutcome request) {
+  static long cachedOutcome(CachedOutcome request) {
     RequestKey key = request.key();
     long term = StateHash.fold(REQUEST, key.identityHigh());
     term = StateHash.fold(term, key.identityLow());
@@ -201,6 +201,6 @@ final class StateHashTerms {
     if (!request.group().isEmpty()) {
       term = StateHash.fold(term, StateHash.of(request.group()));
     }
-    return StateHash.mix(request.light() ? StateHash.fold(term, LIGHT_REQUEST) : term);
+    return StateHash.mix(request.evictable() ? StateHash.fold(term, EVICTABLE_REQUEST) : term);
   }
 }

@@ -26,7 +26,7 @@ final class StateInvariants {
     new OrderInvariants(state).run();
     for (EventState event : state.events().all()) {
       if (!event.isFenced()) {
-        check(event);
+        checkEvent(event);
       }
     }
     TokenTable tokens = state.tokens();
@@ -46,7 +46,7 @@ final class StateInvariants {
   private void checkGroups() {
     int frozen = 0;
     int parked = 0;
-    for (PlacementGroupMoveRecord group : state.groups().images()) {
+    for (PlacementGroupMoveRecord group : state.groups().records()) {
       if (group.state() == GroupState.FROZEN) {
         frozen += state.moves().events(group.group()).size();
         parked += group.parked().size();
@@ -60,7 +60,7 @@ final class StateInvariants {
       }
       for (int event : group.movedEvents()) {
         require(state.event(event) == null, "events that left are not here");
-        require(group.group().equals(state.groups().movedWith(event)), "events that left");
+        require(group.group().equals(state.groups().groupOfMovedEvent(event)), "events that left");
       }
     }
     require(parked == state.groups().parkedTokens(), "parked tokens are counted");
@@ -75,7 +75,7 @@ final class StateInvariants {
   private void checkArchives() {
     for (EventState event : state.events().all()) {
       require(state.archives().group(event.group()) == null, "groups are archived as a whole");
-      require(state.archives().withEvent(event.number()) == null, "archived events are not here");
+      require(state.archives().findByEvent(event.number()) == null, "archived events are not here");
     }
     for (ArchivedGroup group : state.archives().groups()) {
       require(state.orders().ofGroup(group.group()).isEmpty(), "archived orders are not here");
@@ -84,7 +84,8 @@ final class StateInvariants {
           "archived groups do not move");
       for (ArchivedGroup.Event event : group.events()) {
         require(
-            state.catalogue().kept(event.workspace(), event.chart(), event.chartVersion()) != null,
+            state.catalogue().storedChart(event.workspace(), event.chart(), event.chartVersion())
+                != null,
             "events have their chart");
       }
     }
@@ -102,7 +103,7 @@ final class StateInvariants {
     }
     PlacementGroupMoveRecord group = state.groups().group(event.group());
     return (token, number, object, people) -> {
-      ParkedToken parked = group.parkedOf(token);
+      ParkedToken parked = group.findParkedToken(token);
       if (parked == null) {
         throw new InvariantBrokenException("held objects have a token");
       }
@@ -116,21 +117,23 @@ final class StateInvariants {
     };
   }
 
-  private void check(EventState event) {
+  private void checkEvent(EventState event) {
     EventInventoryTable objects = event.objects();
     Holders holders = holdersOf(event);
     Object2IntHashMap<String> orders = new Object2IntHashMap<>(0);
     Object2IntHashMap<String> buyers = new Object2IntHashMap<>(0);
-    int[] statuses = new int[EventView.BOOKED + 1 + EventState.HIGHEST_STATUS];
+    int[] statuses = new int[EventView.BOOKED + 1 + EventState.MAX_STATUS];
     for (int object = 0; object < objects.size(); object++) {
-      if (objects.isGone(object)) {
-        require(objects.term(object) == 0, "nothing becomes of what is gone");
+      if (objects.isRemoved(object)) {
+        require(objects.hashTerm(object) == 0, "nothing becomes of what is gone");
         continue;
       }
       int spot = event.venue().spotOf(object);
       boolean seat = event.venue().object(object).kind() == ObjectKind.SEAT;
-      require(bit(objects.openSeats(), spot) == (seat && objects.isOpen(object)), "open seats");
-      require(bit(objects.channelled(), spot) == (objects.channel(object) != 0), "channels");
+      require(
+          isBitSet(objects.openSeats(), spot) == (seat && objects.isOpen(object)), "open seats");
+      require(
+          isBitSet(objects.spotsInChannels(), spot) == (objects.channel(object) != 0), "channels");
       require(objects.isBlocked(object) != event.blockReason(object).isEmpty(), "block reasons");
       if (objects.isArea(object)) {
         countArea(event, object, holders, orders, buyers);
@@ -139,11 +142,11 @@ final class StateInvariants {
         countObject(event, object, holders, orders, buyers);
       }
     }
-    for (int status = 0; status <= EventState.HIGHEST_STATUS; status++) {
-      require(statuses[status] == objects.count(status), "status counts");
+    for (int status = 0; status <= EventState.MAX_STATUS; status++) {
+      require(statuses[status] == objects.countInStatus(status), "status counts");
     }
-    require(event.orders().sameCounts(orders), "order counts");
-    require(event.buyers().sameCounts(buyers), "buyer counts");
+    require(event.orders().hasSameCounts(orders), "order counts");
+    require(event.buyers().hasSameCounts(buyers), "buyer counts");
   }
 
   private void countObject(
@@ -152,15 +155,15 @@ final class StateInvariants {
       Holders holders,
       Object2IntHashMap<String> orders,
       Object2IntHashMap<String> buyers) {
-    int people = event.people(object);
+    int people = event.quantityFor(object);
     long owner = event.objects().owner(object);
     switch (event.objects().status(object)) {
       case EventView.HELD -> {
-        count(buyers, holders.buyer(owner, event.number(), object, people), people);
+        addCount(buyers, holders.buyer(owner, event.number(), object, people), people);
       }
       case EventView.BOOKED -> {
-        count(orders, event.orders().name(EventInventoryTable.orderOf(owner)), people);
-        count(buyers, event.buyers().name(EventInventoryTable.buyerOf(owner)), people);
+        addCount(orders, event.orders().name(EventInventoryTable.orderOf(owner)), people);
+        addCount(buyers, event.buyers().name(EventInventoryTable.buyerOf(owner)), people);
       }
       default -> require(owner == 0, "only held and booked objects have owners");
     }
@@ -173,14 +176,14 @@ final class StateInvariants {
       Object2IntHashMap<String> orders,
       Object2IntHashMap<String> buyers) {
     AreaState area = event.area(object);
-    require(area.addsUp(), "area shares");
+    require(area.isConsistent(), "area shares");
     area.forEachHold(
         (token, quantity) ->
-            count(buyers, holders.buyer(token, event.number(), object, quantity), quantity));
+            addCount(buyers, holders.buyer(token, event.number(), object, quantity), quantity));
     area.forEachBooking(
         (order, buyer, quantity) -> {
-          count(orders, event.orders().name(order), quantity);
-          count(buyers, event.buyers().name(buyer), quantity);
+          addCount(orders, event.orders().name(order), quantity);
+          addCount(buyers, event.buyers().name(buyer), quantity);
         });
   }
 
@@ -203,13 +206,13 @@ final class StateInvariants {
     }
   }
 
-  private static void count(Object2IntHashMap<String> counts, String name, int people) {
+  private static void addCount(Object2IntHashMap<String> counts, String name, int people) {
     if (!name.isEmpty()) {
       counts.put(name, counts.getValue(name) + people);
     }
   }
 
-  private static boolean bit(long[] bits, int spot) {
+  private static boolean isBitSet(long[] bits, int spot) {
     return (bits[spot >>> 6] >>> spot & 1) != 0;
   }
 

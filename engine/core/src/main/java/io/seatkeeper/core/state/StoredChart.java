@@ -7,12 +7,12 @@ package io.seatkeeper.core.state;
  * @param contentHash the hash of the bytes it was stored from
  */
 public record StoredChart(
-    String workspace, String chart, int version, StoredVenue drawing, long contentHash) {
+    String workspace, String chart, int version, StoredVenue venue, long contentHash) {
   public ChartVersion open() {
-    return new ChartVersion(this, drawing.open());
+    return new ChartVersion(this, venue.open());
   }
 
   public ChartView view() {
-    return new ChartView(workspace, chart, version, drawing.facts(), () -> drawing.open().venue());
+    return new ChartView(workspace, chart, version, venue.summary(), () -> venue.open().venue());
   }
 }

@@ -7,7 +7,7 @@ import io.seatkeeper.core.command.Bytes;
 public interface StoredVenue {
   Bytes bytes();
 
-  VenueSummary facts();
+  VenueSummary summary();
 
   /** The decoded venue, shared while it is referenced and decoded again afterwards. Thread-safe. */
   IndexedVenue open();

@@ -11,7 +11,7 @@ public record TokenLifecycle(int extensions, long extendedMillis, int orders) {
   public static final TokenLifecycle NONE = new TokenLifecycle(0, 0, 0);
 
   /** Merges two shards' records of one token, taking the maximum of each field. */
-  TokenLifecycle merged(TokenLifecycle other) {
+  TokenLifecycle mergedWith(TokenLifecycle other) {
     return new TokenLifecycle(
         Math.max(extensions, other.extensions),
         Math.max(extendedMillis, other.extendedMillis),

@@ -33,7 +33,7 @@ public final class TokenTable {
   private boolean[] ended = new boolean[16];
   private String[] workspaces = new String[16];
   private String[] buyers = new String[16];
-  private TokenLifecycle[] uses = new TokenLifecycle[16];
+  private TokenLifecycle[] lifecycles = new TokenLifecycle[16];
   private long[] ownHashes = new long[16];
   private int[][] holdings = new int[16][];
   private int[] holdingCounts = new int[16];
@@ -44,7 +44,7 @@ public final class TokenTable {
     Arrays.fill(holdings, NOTHING);
     Arrays.fill(workspaces, "");
     Arrays.fill(buyers, "");
-    Arrays.fill(uses, TokenLifecycle.NONE);
+    Arrays.fill(lifecycles, TokenLifecycle.NONE);
   }
 
   /** The slot of a token, or {@link #UNKNOWN}. */
@@ -77,38 +77,38 @@ public final class TokenTable {
     return buyers[slot];
   }
 
-  public TokenLifecycle use(int slot) {
-    return uses[slot];
+  public TokenLifecycle lifecycle(int slot) {
+    return lifecycles[slot];
   }
 
   /** The number of objects that the token holds; an area is one. */
-  public int holdings(int slot) {
+  public int holdingCount(int slot) {
     return holdingCounts[slot];
   }
 
-  public int event(int slot, int position) {
+  public int holdingEvent(int slot, int position) {
     return holdings[slot][HOLDING * position];
   }
 
-  public int object(int slot, int position) {
+  public int holdingObject(int slot, int position) {
     return holdings[slot][HOLDING * position + 1];
   }
 
-  public int people(int slot, int position) {
+  public int holdingQuantity(int slot, int position) {
     return holdings[slot][HOLDING * position + 2];
   }
 
-  public int peopleIn(int slot, int event) {
-    int people = 0;
+  public int quantityIn(int slot, int event) {
+    int quantity = 0;
     int[] held = holdings[slot];
     for (int at = 0; at < HOLDING * holdingCounts[slot]; at += HOLDING) {
-      people += held[at] == event ? held[at + 2] : 0;
+      quantity += held[at] == event ? held[at + 2] : 0;
     }
-    return people;
+    return quantity;
   }
 
   /** The slot of the token whose deadline is the first; {@link #UNKNOWN} when there is none. */
-  public int firstToEnd() {
+  public int nextToExpire() {
     return heap.first();
   }
 
@@ -119,26 +119,26 @@ public final class TokenTable {
   }
 
   /** Registers a token, and returns its slot. */
-  public int learn(long token, String workspace, String buyer, long deadline) {
+  public int register(long token, String workspace, String buyer, long deadline) {
     int slot = freeSlots.isEmpty() ? end++ : freeSlots.removeAt(freeSlots.size() - 1);
-    makeRoomFor(slot);
+    ensureCapacity(slot);
     tokens[slot] = token;
     deadlines[slot] = deadline;
     ended[slot] = false;
     workspaces[slot] = workspace;
     buyers[slot] = buyer;
-    uses[slot] = TokenLifecycle.NONE;
+    lifecycles[slot] = TokenLifecycle.NONE;
     ownHashes[slot] = ownHash(slot);
     holdingCounts[slot] = 0;
     slots.put(token, slot);
     heap.add(slot);
-    terms[slot] = term(slot, ownHashes[slot]);
+    terms[slot] = hashTerm(slot, ownHashes[slot]);
     hash.add(terms[slot]);
     return slot;
   }
 
-  public void hold(int slot, int event, int object, int people) {
-    int at = find(slot, event, object);
+  public void hold(int slot, int event, int object, int quantity) {
+    int at = findHolding(slot, event, object);
     int count = holdingCounts[slot];
     if (at < 0) {
       at = HOLDING * count;
@@ -150,17 +150,17 @@ public final class TokenTable {
       holdings[slot][at + 2] = 0;
       holdingCounts[slot] = count + 1;
     }
-    holdings[slot][at + 2] += people;
+    holdings[slot][at + 2] += quantity;
     rehash(slot);
   }
 
-  public void release(int slot, int event, int object, int people) {
-    int at = find(slot, event, object);
+  public void release(int slot, int event, int object, int quantity) {
+    int at = findHolding(slot, event, object);
     int[] held = holdings[slot];
-    if (at < 0 || held[at + 2] < people) {
+    if (at < 0 || held[at + 2] < quantity) {
       throw new InvariantBrokenException(HOLDINGS_KNOWN);
     }
-    held[at + 2] -= people;
+    held[at + 2] -= quantity;
     if (held[at + 2] == 0) {
       int used = HOLDING * holdingCounts[slot]--;
       System.arraycopy(held, at + HOLDING, held, at, used - at - HOLDING);
@@ -182,21 +182,21 @@ public final class TokenTable {
   }
 
   /** Sets a token's lifecycle and its deadline, which must not be earlier. */
-  public void prolong(int slot, long deadline, TokenLifecycle use) {
+  public void prolong(int slot, long deadline, TokenLifecycle lifecycle) {
     deadlines[slot] = deadline;
-    uses[slot] = use;
+    lifecycles[slot] = lifecycle;
     ownHashes[slot] = ownHash(slot);
-    heap.postponed(slot);
+    heap.onDeadlineLater(slot);
     rehash(slot);
   }
 
   /** Gives a token any other deadline. */
   public void reschedule(int slot, long deadline) {
-    prolong(slot, deadline, uses[slot]);
-    heap.advanced(slot);
+    prolong(slot, deadline, lifecycles[slot]);
+    heap.onDeadlineEarlier(slot);
   }
 
-  public void forgetFirst() {
+  public void removeNextToExpire() {
     int slot = heap.removeFirst();
     hash.remove(terms[slot]);
     slots.remove(tokens[slot]);
@@ -208,7 +208,7 @@ public final class TokenTable {
   }
 
   /** Removes all holdings in a purged event. */
-  public void forgetEvent(int event) {
+  public void purgeEvent(int event) {
     for (int slot = 0; slot < end; slot++) {
       int kept = 0;
       int[] held = holdings[slot];
@@ -259,7 +259,7 @@ public final class TokenTable {
   }
 
   /** Appends the result of {@link #takeHoldings} to a token's holdings. */
-  void giveHoldings(int slot, int[] taken) {
+  void appendHoldings(int slot, int[] taken) {
     int used = HOLDING * holdingCounts[slot];
     holdings[slot] = Arrays.copyOf(holdings[slot], used + taken.length);
     System.arraycopy(taken, 0, holdings[slot], used, taken.length);
@@ -277,11 +277,11 @@ public final class TokenTable {
         rehash(slot);
       }
     }
-    heap.reorder();
+    heap.heapify();
   }
 
-  void merge(int slot, TokenLifecycle use) {
-    uses[slot] = uses[slot].merged(use);
+  void mergeLifecycle(int slot, TokenLifecycle lifecycle) {
+    lifecycles[slot] = lifecycles[slot].mergedWith(lifecycle);
     ownHashes[slot] = ownHash(slot);
     rehash(slot);
   }
@@ -296,18 +296,18 @@ public final class TokenTable {
   }
 
   /** Whether the token holds exactly this quantity of an object. */
-  boolean holds(int slot, int event, int object, int people) {
-    int at = find(slot, event, object);
-    return at >= 0 && holdings[slot][at + 2] == people;
+  boolean holds(int slot, int event, int object, int quantity) {
+    int at = findHolding(slot, event, object);
+    return at >= 0 && holdings[slot][at + 2] == quantity;
   }
 
-  long terms() {
+  long sumHashTerms() {
     long[] sum = new long[1];
-    slots.forEachLong((token, slot) -> sum[0] += term((int) slot, ownHash((int) slot)));
+    slots.forEachLong((token, slot) -> sum[0] += hashTerm((int) slot, ownHash((int) slot)));
     return sum[0];
   }
 
-  HoldTokenTableSnapshot image() {
+  HoldTokenTableSnapshot snapshot() {
     int size = size();
     HoldTokenTableSnapshot image = HoldTokenTableSnapshot.ofSize(size, totalHoldings());
     int at = 0;
@@ -319,7 +319,7 @@ public final class TokenTable {
         image.ended()[at] = ended[slot];
         image.workspaces()[at] = workspaces[slot];
         image.buyers()[at] = buyers[slot];
-        image.uses()[at] = uses[slot];
+        image.uses()[at] = lifecycles[slot];
         image.holdingCounts()[at++] = holdingCounts[slot];
         int length = HOLDING * holdingCounts[slot];
         System.arraycopy(holdings[slot], 0, image.holdings(), holdingAt, length);
@@ -333,7 +333,7 @@ public final class TokenTable {
     int from = 0;
     for (int at = 0; at < image.tokens().length; at++) {
       int slot =
-          learn(
+          register(
               image.tokens()[at],
               image.workspaces()[at],
               image.buyers()[at],
@@ -342,7 +342,7 @@ public final class TokenTable {
       holdings[slot] = Arrays.copyOfRange(image.holdings(), from, from + length);
       holdingCounts[slot] = image.holdingCounts()[at];
       ended[slot] = image.ended()[at];
-      uses[slot] = image.uses()[at];
+      lifecycles[slot] = image.uses()[at];
       ownHashes[slot] = ownHash(slot);
       rehash(slot);
       from += length;
@@ -357,7 +357,7 @@ public final class TokenTable {
     return total;
   }
 
-  private int find(int slot, int event, int object) {
+  private int findHolding(int slot, int event, int object) {
     int[] held = holdings[slot];
     for (int at = 0; at < HOLDING * holdingCounts[slot]; at += HOLDING) {
       if (held[at + 1] == object && held[at] == event) {
@@ -368,16 +368,16 @@ public final class TokenTable {
   }
 
   private void rehash(int slot) {
-    long term = term(slot, ownHashes[slot]);
+    long term = hashTerm(slot, ownHashes[slot]);
     hash.replace(terms[slot], term);
     terms[slot] = term;
   }
 
-  private long term(int slot, long ownHash) {
+  private long hashTerm(int slot, long ownHash) {
     long hash = ownHash;
     int[] held = holdings[slot];
     for (int at = 0; at < HOLDING * holdingCounts[slot]; at += HOLDING) {
-      hash = StateHashTerms.holding(hash, held[at], held[at + 1], held[at + 2]);
+      hash = StateHashTerms.foldHolding(hash, held[at], held[at + 1], held[at + 2]);
     }
     return StateHash.mix(hash);
   }
@@ -390,10 +390,10 @@ public final class TokenTable {
         ended[slot],
         StateHash.of(workspaces[slot]),
         StateHash.of(buyers[slot]),
-        uses[slot]);
+        lifecycles[slot]);
   }
 
-  private void makeRoomFor(int slot) {
+  private void ensureCapacity(int slot) {
     int before = tokens.length;
     if (slot >= before) {
       int length = before * 2;
@@ -405,8 +405,8 @@ public final class TokenTable {
       Arrays.fill(workspaces, before, length, "");
       buyers = Arrays.copyOf(buyers, length);
       Arrays.fill(buyers, before, length, "");
-      uses = Arrays.copyOf(uses, length);
-      Arrays.fill(uses, before, length, TokenLifecycle.NONE);
+      lifecycles = Arrays.copyOf(lifecycles, length);
+      Arrays.fill(lifecycles, before, length, TokenLifecycle.NONE);
       ownHashes = Arrays.copyOf(ownHashes, length);
       holdings = Arrays.copyOf(holdings, length);
       Arrays.fill(holdings, before, length, NOTHING);

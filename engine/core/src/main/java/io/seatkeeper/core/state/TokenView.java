@@ -15,5 +15,5 @@ public record TokenView(
     String buyer,
     long deadlineLogMillis,
     boolean ended,
-    TokenLifecycle use,
+    TokenLifecycle lifecycle,
     List<Selection> selections) {}

@@ -18,65 +18,65 @@ final class WaitingRoomHashTerms {
 
   /** The term of all but the batches and the entries. */
   static long room(long salt, WaitingRoomView room) {
-    WaitingRoomSettings plan = room.plan();
-    QueueDraw draw = room.draw();
+    WaitingRoomSettings plan = room.settings();
+    QueueDraw draw = room.latestDraw();
     long term = StateHash.fold(salt ^ ROOM, plan.on() ? 1 : 0);
     term = StateHash.fold(term, plan.opensBeforeMillis());
     term = StateHash.fold(term, plan.drawBeforeMillis());
     term = StateHash.fold(term, plan.insideMillis());
-    term = StateHash.fold(term, of(plan.puzzle()));
+    term = StateHash.fold(term, hashBytes(plan.puzzle()));
     term = StateHash.fold(term, plan.puzzleBits());
     term = StateHash.fold(term, plan.chainSteps());
-    term = StateHash.fold(term, room.rule().paused() ? 1 : 0);
-    term = StateHash.fold(term, room.rule().perMinute());
-    term = early(term, draw);
-    term = StateHash.fold(term, room.called());
-    term = StateHash.fold(term, room.admitted());
+    term = StateHash.fold(term, room.policy().paused() ? 1 : 0);
+    term = StateHash.fold(term, room.policy().perMinute());
+    term = foldLegacyDraw(term, draw);
+    term = StateHash.fold(term, room.calledCount());
+    term = StateHash.fold(term, room.admissionLimit());
     if (!plan.beacon().isEmpty()) {
       term = StateHash.fold(term, StateHash.of(plan.beacon()));
     }
-    if (room.draws().size() > 1 || !draw.isPlain()) {
+    if (room.draws().size() > 1 || !draw.isLegacy()) {
       for (QueueDraw each : room.draws()) {
-        term = later(early(term, each), each);
+        term = foldDrawExtensions(foldLegacyDraw(term, each), each);
       }
     }
     return StateHash.mix(term);
   }
 
-  private static long early(long before, QueueDraw draw) {
+  private static long foldLegacyDraw(long before, QueueDraw draw) {
     long term = StateHash.fold(before, draw.closed() ? 1 : 0);
     term = StateHash.fold(term, draw.batches());
     term = StateHash.fold(term, draw.people());
-    term = StateHash.fold(term, of(draw.line()));
-    return StateHash.fold(term, of(draw.milestones()));
+    term = StateHash.fold(term, hashBytes(draw.queueHash()));
+    return StateHash.fold(term, hashBytes(draw.milestones()));
   }
 
   /** The fields that draws have since behaviour version 14. */
-  private static long later(long before, QueueDraw draw) {
+  private static long foldDrawExtensions(long before, QueueDraw draw) {
     long term = StateHash.fold(before, draw.firstBatch());
     term = StateHash.fold(term, draw.closedWallMillis());
     term = StateHash.fold(term, StateHash.of(draw.beacon()));
-    return StateHash.fold(term, of(draw.beaconValue()));
+    return StateHash.fold(term, hashBytes(draw.beaconValue()));
   }
 
   static long batch(long salt, int number, JoinBatch batch) {
     long term = StateHash.fold(salt ^ BATCH, number);
-    term = StateHash.fold(term, of(batch.root()));
+    term = StateHash.fold(term, hashBytes(batch.root()));
     return StateHash.mix(StateHash.fold(term, batch.people()));
   }
 
   static long entry(long salt, int number, AdmittedVisitor entry) {
     long term = StateHash.fold(salt ^ ENTRY, number);
-    term = StateHash.fold(term, of(entry.slip()));
+    term = StateHash.fold(term, hashBytes(entry.queueEntry()));
     term = StateHash.fold(term, entry.proof().batch());
     term = StateHash.fold(term, entry.proof().leaf());
-    term = StateHash.fold(term, of(entry.proof().path()));
+    term = StateHash.fold(term, hashBytes(entry.proof().path()));
     term = StateHash.fold(term, entry.position());
     term = StateHash.fold(term, entry.token());
     return StateHash.mix(StateHash.fold(term, entry.deadlineLogMillis()));
   }
 
-  private static long of(Bytes bytes) {
+  private static long hashBytes(Bytes bytes) {
     long hash = StateHash.fold(BYTES, bytes.length());
     for (byte one : bytes.toArray()) {
       hash = StateHash.fold(hash, one);

@@ -17,13 +17,13 @@ final class WaitingRoomReader implements WaitingRoomView {
   }
 
   @Override
-  public WaitingRoomSettings plan() {
-    return room.plan();
+  public WaitingRoomSettings settings() {
+    return room.settings();
   }
 
   @Override
-  public AdmissionPolicy rule() {
-    return room.rule();
+  public AdmissionPolicy policy() {
+    return room.policy();
   }
 
   @Override
@@ -32,22 +32,22 @@ final class WaitingRoomReader implements WaitingRoomView {
   }
 
   @Override
-  public long called() {
-    return room.called();
+  public long calledCount() {
+    return room.calledCount();
   }
 
   @Override
-  public long admitted() {
-    return room.admitted();
+  public long admissionLimit() {
+    return room.admissionLimit();
   }
 
   @Override
-  public long people() {
-    return room.people();
+  public long joinedCount() {
+    return room.joinedCount();
   }
 
   @Override
-  public int batches() {
+  public int batchCount() {
     return room.batches().size();
   }
 
@@ -57,27 +57,27 @@ final class WaitingRoomReader implements WaitingRoomView {
   }
 
   @Override
-  public long peopleBefore(int batch) {
-    return room.peopleBefore(batch);
+  public long joinedBefore(int batch) {
+    return room.joinedBefore(batch);
   }
 
   @Override
-  public int entries() {
-    return room.entries().size();
+  public int admissionCount() {
+    return room.admissions().size();
   }
 
   @Override
-  public AdmittedVisitor entry(int number) {
-    return room.entries().get(number);
+  public AdmittedVisitor admission(int number) {
+    return room.admissions().get(number);
   }
 
   @Override
-  public int guests() {
+  public int guestCount() {
     return room.guests();
   }
 
   @Override
-  public @Nullable AdmittedVisitor entryOf(long token) {
-    return room.entryOf(token);
+  public @Nullable AdmittedVisitor admissionOf(long token) {
+    return room.admissionOf(token);
   }
 }

@@ -20,7 +20,7 @@ public record WaitingRoomSnapshot(
   public static final WaitingRoomSnapshot NONE =
       new WaitingRoomSnapshot(
           WaitingRoomSettings.NONE,
-          AdmissionPolicy.MEASURED,
+          AdmissionPolicy.ADAPTIVE,
           List.of(QueueDraw.OPEN),
           0,
           0,
@@ -34,12 +34,12 @@ public record WaitingRoomSnapshot(
   }
 
   /** Whether it uses nothing that behaviour version 14 added. */
-  boolean isPlain() {
-    return plan.beacon().isEmpty() && draws.stream().allMatch(QueueDraw::isPlain);
+  boolean isLegacy() {
+    return plan.beacon().isEmpty() && draws.stream().allMatch(QueueDraw::isLegacy);
   }
 
   /** Shifts every admission deadline. */
-  WaitingRoomSnapshot delayed(long millis) {
+  WaitingRoomSnapshot delayedBy(long millis) {
     return new WaitingRoomSnapshot(
         plan,
         rule,
@@ -47,6 +47,8 @@ public record WaitingRoomSnapshot(
         called,
         admitted,
         batches,
-        entries.stream().map(entry -> entry.until(entry.deadlineLogMillis() + millis)).toList());
+        entries.stream()
+            .map(entry -> entry.withDeadline(entry.deadlineLogMillis() + millis))
+            .toList());
   }
 }

@@ -25,11 +25,11 @@ public final class WaitingRoomState {
   private final List<JoinBatch> batches = new ArrayList<>();
   private final LongArrayList peopleBefore = new LongArrayList();
   private final List<AdmittedVisitor> entries = new ArrayList<>();
-  private final Object2ObjectHashMap<Bytes, AdmittedVisitor> entryOfSlip =
+  private final Object2ObjectHashMap<Bytes, AdmittedVisitor> byQueueEntry =
       new Object2ObjectHashMap<>();
-  private final Long2ObjectHashMap<AdmittedVisitor> entryOfToken = new Long2ObjectHashMap<>();
-  private WaitingRoomSettings plan = WaitingRoomSettings.NONE;
-  private AdmissionPolicy rule = AdmissionPolicy.MEASURED;
+  private final Long2ObjectHashMap<AdmittedVisitor> byToken = new Long2ObjectHashMap<>();
+  private WaitingRoomSettings settings = WaitingRoomSettings.NONE;
+  private AdmissionPolicy policy = AdmissionPolicy.ADAPTIVE;
   private List<QueueDraw> draws = WaitingRoomSnapshot.NONE.draws();
   private long called;
   private long admitted;
@@ -52,12 +52,12 @@ public final class WaitingRoomState {
     return unused;
   }
 
-  public WaitingRoomSettings plan() {
-    return plan;
+  public WaitingRoomSettings settings() {
+    return settings;
   }
 
-  public AdmissionPolicy rule() {
-    return rule;
+  public AdmissionPolicy policy() {
+    return policy;
   }
 
   public List<QueueDraw> draws() {
@@ -65,19 +65,19 @@ public final class WaitingRoomState {
   }
 
   /** The latest draw. */
-  public QueueDraw draw() {
+  public QueueDraw latestDraw() {
     return draws.getLast();
   }
 
-  public long called() {
+  public long calledCount() {
     return called;
   }
 
-  public long admitted() {
+  public long admissionLimit() {
     return admitted;
   }
 
-  public long people() {
+  public long joinedCount() {
     return people;
   }
 
@@ -85,11 +85,11 @@ public final class WaitingRoomState {
     return batches;
   }
 
-  public long peopleBefore(int batch) {
+  public long joinedBefore(int batch) {
     return peopleBefore.getLong(batch);
   }
 
-  public List<AdmittedVisitor> entries() {
+  public List<AdmittedVisitor> admissions() {
     return entries;
   }
 
@@ -98,21 +98,21 @@ public final class WaitingRoomState {
   }
 
   /** Null if the queue entry was not admitted. */
-  public @Nullable AdmittedVisitor entryOf(Bytes slip) {
-    return entryOfSlip.get(slip);
+  public @Nullable AdmittedVisitor admissionOf(Bytes slip) {
+    return byQueueEntry.get(slip);
   }
 
   /** Null if the hold token was not admitted. */
-  public @Nullable AdmittedVisitor entryOf(long token) {
-    return entryOfToken.get(token);
+  public @Nullable AdmittedVisitor admissionOf(long token) {
+    return byToken.get(token);
   }
 
-  void setPlan(WaitingRoomSettings newPlan) {
-    change(() -> plan = newPlan);
+  void setSettings(WaitingRoomSettings newPlan) {
+    changeAndRehash(() -> settings = newPlan);
   }
 
-  public void setRule(AdmissionPolicy newRule) {
-    change(() -> rule = newRule);
+  public void setPolicy(AdmissionPolicy newRule) {
+    changeAndRehash(() -> policy = newRule);
   }
 
   /** Replaces a draw, or adds one after the last. */
@@ -123,11 +123,11 @@ public final class WaitingRoomState {
     } else {
       changed.set(number, draw);
     }
-    change(() -> draws = List.copyOf(changed));
+    changeAndRehash(() -> draws = List.copyOf(changed));
   }
 
-  public void moveDoor(long newCalled, long newAdmitted) {
-    change(
+  public void advanceAdmission(long newCalled, long newAdmitted) {
+    changeAndRehash(
         () -> {
           called = newCalled;
           admitted = newAdmitted;
@@ -136,20 +136,20 @@ public final class WaitingRoomState {
 
   public void add(JoinBatch batch) {
     hash.add(WaitingRoomHashTerms.batch(salt, batches.size(), batch));
-    enlist(batches, batch);
+    appendAndMarkUsed(batches, batch);
     peopleBefore.addLong(people);
     people += batch.people();
   }
 
   public void add(AdmittedVisitor entry) {
     hash.add(WaitingRoomHashTerms.entry(salt, entries.size(), entry));
-    enlist(entries, entry);
-    index(entry);
+    appendAndMarkUsed(entries, entry);
+    indexAdmission(entry);
     guests += entry.isGuest() ? 1 : 0;
   }
 
   /** Shifts every admission deadline. */
-  void delay(long millis) {
+  void delayDeadlines(long millis) {
     for (int at = 0; at < entries.size(); at++) {
       setDeadline(at, entries.get(at).deadlineLogMillis() + millis);
     }
@@ -157,29 +157,29 @@ public final class WaitingRoomState {
 
   public void setDeadline(int entry, long deadlineLogMillis) {
     AdmittedVisitor before = entries.get(entry);
-    AdmittedVisitor after = before.until(deadlineLogMillis);
+    AdmittedVisitor after = before.withDeadline(deadlineLogMillis);
     hash.replace(
         WaitingRoomHashTerms.entry(salt, entry, before),
         WaitingRoomHashTerms.entry(salt, entry, after));
     entries.set(entry, after);
-    index(after);
+    indexAdmission(after);
   }
 
-  WaitingRoomSnapshot image() {
-    return new WaitingRoomSnapshot(plan, rule, draws, called, admitted, batches, entries);
+  WaitingRoomSnapshot snapshot() {
+    return new WaitingRoomSnapshot(settings, policy, draws, called, admitted, batches, entries);
   }
 
   void restore(WaitingRoomSnapshot image) {
-    setPlan(image.plan());
-    setRule(image.rule());
-    change(() -> draws = image.draws());
-    moveDoor(image.called(), image.admitted());
+    setSettings(image.plan());
+    setPolicy(image.rule());
+    changeAndRehash(() -> draws = image.draws());
+    advanceAdmission(image.called(), image.admitted());
     image.batches().forEach(this::add);
     image.entries().forEach(this::add);
   }
 
-  long terms() {
-    long sum = ownTerm();
+  long sumHashTerms() {
+    long sum = ownHashTerm();
     for (int at = 0; at < batches.size(); at++) {
       sum += WaitingRoomHashTerms.batch(salt, at, batches.get(at));
     }
@@ -189,37 +189,37 @@ public final class WaitingRoomState {
     return sum;
   }
 
-  private void index(AdmittedVisitor entry) {
+  private void indexAdmission(AdmittedVisitor entry) {
     if (!entry.isGuest()) {
-      entryOfSlip.put(entry.slip(), entry);
+      byQueueEntry.put(entry.queueEntry(), entry);
     }
-    entryOfToken.put(entry.token(), entry);
+    byToken.put(entry.token(), entry);
   }
 
   /** The first batch or admission makes even a disabled room used, which adds its hash term. */
-  private <T> void enlist(List<T> list, T one) {
+  private <T> void appendAndMarkUsed(List<T> list, T one) {
     if (unused) {
-      change(() -> list.add(one));
+      changeAndRehash(() -> list.add(one));
     } else {
       list.add(one);
     }
   }
 
-  private void change(Runnable made) {
-    long before = ownTerm();
-    made.run();
+  private void changeAndRehash(Runnable change) {
+    long before = ownHashTerm();
+    change.run();
     unused =
-        plan.equals(WaitingRoomSettings.NONE)
-            && rule.equals(AdmissionPolicy.MEASURED)
+        settings.equals(WaitingRoomSettings.NONE)
+            && policy.equals(AdmissionPolicy.ADAPTIVE)
             && draws.equals(WaitingRoomSnapshot.NONE.draws())
             && called == 0
             && admitted == 0
             && batches.isEmpty()
             && entries.isEmpty();
-    hash.replace(before, ownTerm());
+    hash.replace(before, ownHashTerm());
   }
 
-  private long ownTerm() {
+  private long ownHashTerm() {
     return unused ? 0 : WaitingRoomHashTerms.room(salt, view);
   }
 }

@@ -10,15 +10,15 @@ import org.jspecify.annotations.Nullable;
 
 /** A read-only view of an event's waiting room, under the same rule as {@link ShardView}. */
 public interface WaitingRoomView {
-  WaitingRoomSettings plan();
+  WaitingRoomSettings settings();
 
-  AdmissionPolicy rule();
+  AdmissionPolicy policy();
 
   /** Its draws in their order, at least one; a sale that was postponed after a draw has another. */
   List<QueueDraw> draws();
 
   /** The latest draw. */
-  default QueueDraw draw() {
+  default QueueDraw latestDraw() {
     return draws().getLast();
   }
 
@@ -41,36 +41,36 @@ public interface WaitingRoomView {
    * @param opensAtWallMillis the start of the sale
    */
   default long drawClosesAtWallMillis(long opensAtWallMillis) {
-    return !plan().on() || draw().closed() || opensAtWallMillis == Long.MAX_VALUE
+    return !settings().on() || latestDraw().closed() || opensAtWallMillis == Long.MAX_VALUE
         ? Long.MAX_VALUE
-        : opensAtWallMillis - plan().drawBeforeMillis();
+        : opensAtWallMillis - settings().drawBeforeMillis();
   }
 
   /** All queue positions below this one are called. */
-  long called();
+  long calledCount();
 
   /** The total number of admissions from the queue allowed so far. */
-  long admitted();
+  long admissionLimit();
 
   /** The number of visitors who have joined. */
-  long people();
+  long joinedCount();
 
-  int batches();
+  int batchCount();
 
   JoinBatch batch(int number);
 
   /** The number of visitors who joined before a batch. */
-  long peopleBefore(int batch);
+  long joinedBefore(int batch);
 
   /** The number of admitted visitors, including guests. */
-  int entries();
+  int admissionCount();
 
   /** Visitors are numbered in order of admission. */
-  AdmittedVisitor entry(int number);
+  AdmittedVisitor admission(int number);
 
   /** The number of visitors who bypassed the queue. */
-  int guests();
+  int guestCount();
 
   /** Null if the hold token was not admitted. */
-  @Nullable AdmittedVisitor entryOf(long token);
+  @Nullable AdmittedVisitor admissionOf(long token);
 }

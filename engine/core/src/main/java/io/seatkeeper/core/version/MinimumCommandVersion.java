@@ -153,7 +153,7 @@ public final class MinimumCommandVersion {
   private static int ofSettings(EventSettings settings) {
     return switch (settings) {
       case EventSettings(_, _, _, _, _, boolean refusesLoneSeats) when refusesLoneSeats -> FIFTH;
-      case EventSettings(_, _, _, _, _, _) -> settings.extendsByDefault() ? FIRST : THIRD;
+      case EventSettings(_, _, _, _, _, _) -> settings.hasDefaultExtensions() ? FIRST : THIRD;
     };
   }
 

@@ -16,7 +16,7 @@ public enum VersionedFeature {
   KEYS(4),
 
   /** Charts have displayed labels and companion seats. */
-  DISPLAYING(5),
+  DISPLAYED_LABELS(5),
 
   /** A ticket that costs nothing has no fee. */
   FREE_TICKETS(5),
@@ -25,7 +25,7 @@ public enum VersionedFeature {
    * An event with paid orders can be deleted only if it is declared finished. Orders record
    * duplicate payments and partial refunds.
    */
-  MONEY(5),
+  ORDER_LEDGERS(5),
 
   /** A held object that was blocked or taken off sale cannot be ordered. */
   WITHDRAWING(5),
@@ -34,19 +34,19 @@ public enum VersionedFeature {
   STOPPING(5),
 
   /** A full idempotency cache evicts what it safely can, instead of rejecting new requests. */
-  FORGETTING(6),
+  CACHE_EVICTION(6),
 
   /** Waiting rooms. */
-  WAITING(7),
+  WAITING_ROOMS(7),
 
   /** The catalogue stores documents: draft charts, event details and images. */
-  PAPERS(8),
+  DOCUMENTS(8),
 
   /** Charts have places with a restricted view, and decorations of any shape. */
   RESTRICTED_VIEW(8),
 
   /** An event takes another version of its chart. */
-  RECHARTING(8),
+  CHART_CHANGES(8),
 
   /** A part of a paid order can be changed. */
   CORRECTING(9),
@@ -55,16 +55,16 @@ public enum VersionedFeature {
   ROLES(9),
 
   /** A cluster keeps personal data, in a log of its own. */
-  PEOPLE(9),
+  PERSONAL_DATA(9),
 
   /** Orders have promo codes, payment extensions, numbered receipts and failed refunds. */
-  MARKING(10),
+  ORDER_ANNOTATIONS(10),
 
   /** Changes record the calling API key. */
-  NAMING(10),
+  CALLER_NAMES(10),
 
   /** Deleted events can be restored, and none is deleted while it is selling. */
-  KEEPING(11),
+  SOFT_DELETION(11),
 
   /**
    * The first full payment pays an order, even under another reference than its authorisation's.
@@ -73,16 +73,16 @@ public enum VersionedFeature {
   CAPTURING(12),
 
   /** An order can be without booking fees, as at a counter. */
-  WAIVING(13),
+  FEE_WAIVERS(13),
 
   /** Orders have a shop's reference and metadata, and those of one basket are open at once. */
-  NOTING(13),
+  SHOP_NOTES(13),
 
   /** Several places get different statuses in one command. */
-  STEPPING(13),
+  STATUS_BATCHES(13),
 
   /** A scanner's scans record when each was stored. */
-  DATING_SCANS(13),
+  SCAN_TIMESTAMPS(13),
 
   /**
    * Admissions can be extended, a postponed sale has another draw, a beacon is mixed into seeds,
@@ -151,16 +151,16 @@ public enum VersionedFeature {
     this.since = since;
   }
 
-  public static int newest() {
-    return Stream.of(values()).mapToInt(VersionedFeature::since).max().orElseThrow();
+  public static int newestVersion() {
+    return Stream.of(values()).mapToInt(VersionedFeature::sinceVersion).max().orElseThrow();
   }
 
   /** The first version that has it. */
-  public int since() {
+  public int sinceVersion() {
     return since;
   }
 
-  public boolean isIn(int version) {
+  public boolean isEnabledAt(int version) {
     return version >= since;
   }
 }

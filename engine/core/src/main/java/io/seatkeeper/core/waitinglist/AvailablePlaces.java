@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The first party that fits is served, from the smallest group that is large enough. A party
  * that accepts separate seats otherwise gets the largest groups. Once a party has been passed
- * {@link WaitingListEntry#PATIENCE} times, later ones must leave it the largest group or, if it
+ * {@link WaitingListEntry#MAX_SKIPS} times, later ones must leave it the largest group or, if it
  * accepts separate seats, all of them. Only the first such party with each choice saves places.
  */
 public final class AvailablePlaces {
@@ -46,7 +46,7 @@ public final class AvailablePlaces {
       if (!chosen.isEmpty()) {
         return new Match(entry, chosen);
       }
-      if (entry.passed() >= WaitingListEntry.PATIENCE) {
+      if (entry.passed() >= WaitingListEntry.MAX_SKIPS) {
         if (entry.demand().split() || unsaved.isEmpty()) {
           return null;
         }

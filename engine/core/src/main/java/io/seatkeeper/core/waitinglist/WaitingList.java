@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class WaitingList implements WaitingListView {
   private static final long HEADER = 0x7B;
   private static final long ENTRY = 0x7C;
-  private static final long SLIP = 0x7D;
+  private static final long QUEUE_ENTRY = 0x7D;
 
   /** The index key of entries that accept any category. */
   private static final String ANY = "";
@@ -31,7 +31,7 @@ public final class WaitingList implements WaitingListView {
   private final StateHash hash;
   private final long salt;
   private final TreeMap<Long, WaitingListEntry> entries = new TreeMap<>();
-  private final TreeSet<Long> usedSlips = new TreeSet<>();
+  private final TreeSet<Long> usedQueueEntries = new TreeSet<>();
   private final TreeMap<Long, WaitingListEntry> offers = new TreeMap<>();
   private final TreeMap<String, TreeMap<Integer, NavigableSet<WaitingListEntry>>> queues =
       new TreeMap<>();
@@ -50,7 +50,7 @@ public final class WaitingList implements WaitingListView {
   }
 
   public void setHeader(Header next) {
-    hash.replace(term(header), term(next));
+    hash.replace(hashTerm(header), hashTerm(next));
     header = next;
   }
 
@@ -98,14 +98,14 @@ public final class WaitingList implements WaitingListView {
   }
 
   @Override
-  public List<WaitingListEntry> firstInLine(String category) {
+  public List<WaitingListEntry> queueHeads(String category) {
     TreeMap<Integer, WaitingListEntry> first = new TreeMap<>();
     queuesOf(category)
         .map(NavigableSet::first)
         .forEach(
             entry ->
                 first.merge(
-                    kind(entry), entry, BinaryOperator.minBy(WaitingListEntry::compareTurns)));
+                    demandKey(entry), entry, BinaryOperator.minBy(WaitingListEntry::compareTurns)));
     return first.values().stream().sorted(WaitingListEntry::compareTurns).toList();
   }
 
@@ -116,9 +116,9 @@ public final class WaitingList implements WaitingListView {
   }
 
   /** Marks a waiting room entry as used; false if it was already. */
-  public boolean useSlip(long slip) {
-    boolean unused = usedSlips.add(slip);
-    hash.add(unused ? slipTerm(slip) : 0);
+  public boolean useQueueEntry(long queueEntry) {
+    boolean unused = usedQueueEntries.add(queueEntry);
+    hash.add(unused ? queueEntryHashTerm(queueEntry) : 0);
     return unused;
   }
 
@@ -126,14 +126,14 @@ public final class WaitingList implements WaitingListView {
   public void put(WaitingListEntry entry) {
     WaitingListEntry before = entries.put(entry.id(), entry);
     if (before != null) {
-      hash.remove(term(before));
+      hash.remove(hashTerm(before));
       counts[before.status().number()]--;
       offers.remove(before.token());
       if (before.status() == Status.WAITING) {
         dequeue(before);
       }
     }
-    hash.add(term(entry));
+    hash.add(hashTerm(entry));
     counts[entry.status().number()]++;
     if (entry.status() == Status.WAITING) {
       enqueue(entry);
@@ -145,14 +145,14 @@ public final class WaitingList implements WaitingListView {
   private void enqueue(WaitingListEntry entry) {
     add(blocks, entry.rank() >> BLOCK_BITS, entry);
     for (String category : categories(entry)) {
-      add(queues.computeIfAbsent(category, _ -> new TreeMap<>()), kind(entry), entry);
+      add(queues.computeIfAbsent(category, _ -> new TreeMap<>()), demandKey(entry), entry);
     }
   }
 
   private void dequeue(WaitingListEntry entry) {
     remove(blocks, entry.rank() >> BLOCK_BITS, entry);
     for (String category : categories(entry)) {
-      remove(Objects.requireNonNull(queues.get(category)), kind(entry), entry);
+      remove(Objects.requireNonNull(queues.get(category)), demandKey(entry), entry);
     }
   }
 
@@ -171,28 +171,29 @@ public final class WaitingList implements WaitingListView {
   }
 
   /** Entries of one kind fit the same places, so only the first of them can be next. */
-  private static int kind(WaitingListEntry entry) {
+  private static int demandKey(WaitingListEntry entry) {
     return 2 * entry.demand().quantity() + (entry.demand().split() ? 1 : 0);
   }
 
   @Override
   public WaitingListSnapshot snapshot() {
-    return new WaitingListSnapshot(header, List.copyOf(entries.values()), List.copyOf(usedSlips));
+    return new WaitingListSnapshot(
+        header, List.copyOf(entries.values()), List.copyOf(usedQueueEntries));
   }
 
   public void restore(WaitingListSnapshot snapshot) {
     setHeader(snapshot.header());
     snapshot.entries().forEach(this::put);
-    snapshot.usedSlips().forEach(this::useSlip);
+    snapshot.usedQueueEntries().forEach(this::useQueueEntry);
   }
 
-  public long terms() {
-    return term(header)
-        + entries.values().stream().mapToLong(this::term).sum()
-        + usedSlips.stream().mapToLong(this::slipTerm).sum();
+  public long sumHashTerms() {
+    return hashTerm(header)
+        + entries.values().stream().mapToLong(this::hashTerm).sum()
+        + usedQueueEntries.stream().mapToLong(this::queueEntryHashTerm).sum();
   }
 
-  private long term(Header of) {
+  private long hashTerm(Header of) {
     long term = StateHash.fold(StateHash.fold(salt ^ HEADER, of.mode().number()), of.holdToken());
     term = StateHash.fold(StateHash.fold(term, of.joins()), of.tokens());
     for (String type : of.hiddenTypes()) {
@@ -201,9 +202,9 @@ public final class WaitingList implements WaitingListView {
     return of.equals(Header.NEW) ? 0 : StateHash.mix(StateHash.fold(term, of.roomPeople()));
   }
 
-  private long term(WaitingListEntry entry) {
+  private long hashTerm(WaitingListEntry entry) {
     long term = StateHash.fold(StateHash.fold(salt ^ ENTRY, entry.id()), entry.sequence());
-    term = StateHash.fold(StateHash.fold(term, entry.rank()), kind(entry));
+    term = StateHash.fold(StateHash.fold(term, entry.rank()), demandKey(entry));
     term = StateHash.fold(StateHash.fold(term, entry.status().number()), entry.passed());
     for (String category : entry.demand().categories()) {
       term = StateHash.fold(term, StateHash.of(category));
@@ -211,7 +212,7 @@ public final class WaitingList implements WaitingListView {
     return StateHash.mix(StateHash.fold(term, entry.token()));
   }
 
-  private long slipTerm(long slip) {
-    return StateHash.mix(StateHash.fold(salt ^ SLIP, slip));
+  private long queueEntryHashTerm(long queueEntry) {
+    return StateHash.mix(StateHash.fold(salt ^ QUEUE_ENTRY, queueEntry));
   }
 }

@@ -10,7 +10,7 @@ import java.util.HexFormat;
  * @param sequence counts the joins of the list from 1
  * @param rank lower ranks are served first: the position in the waiting room, or else {@link
  *     #AFTER_ROOM} plus the sequence
- * @param passed how often a later party was served first, up to {@link #PATIENCE}
+ * @param passed how often a later party was served first, up to {@link #MAX_SKIPS}
  * @param token the hold token of its offer; 0 without one
  */
 public record WaitingListEntry(
@@ -19,7 +19,7 @@ public record WaitingListEntry(
   public static final long AFTER_ROOM = 1L << 48;
 
   /** Once this many later parties were served first, places are saved up for a party. */
-  public static final int PATIENCE = 5;
+  public static final int MAX_SKIPS = 5;
 
   public static int compareTurns(WaitingListEntry one, WaitingListEntry other) {
     return one.rank == other.rank
@@ -58,22 +58,22 @@ public record WaitingListEntry(
   }
 
   /** The entry in another status. It keeps its token only while it has an offer. */
-  public WaitingListEntry in(Status next) {
+  public WaitingListEntry withStatus(Status next) {
     return new WaitingListEntry(
         id, sequence, rank, demand, next, passed, next.hasOffer() ? token : 0);
   }
 
-  public WaitingListEntry allocated(long holdToken) {
+  public WaitingListEntry withOffer(long holdToken) {
     return new WaitingListEntry(id, sequence, rank, demand, Status.ALLOCATED, passed, holdToken);
   }
 
-  public WaitingListEntry passedOnce() {
+  public WaitingListEntry withOneMoreSkip() {
     return new WaitingListEntry(
-        id, sequence, rank, demand, status, Math.min(PATIENCE, passed + 1), token);
+        id, sequence, rank, demand, status, Math.min(MAX_SKIPS, passed + 1), token);
   }
 
   /** The detail of the change that announces its status. */
-  public String detail() {
+  public String changeDetail() {
     return HexFormat.of().toHexDigits(id) + " " + status.name();
   }
 }

@@ -8,17 +8,18 @@ import java.util.List;
  * A copy of a waiting list.
  *
  * @param entries by id
- * @param usedSlips the first 8 bytes of each waiting room entry that was used to join, ascending
+ * @param usedQueueEntries the first 8 bytes of each waiting room entry that was used to join,
+ *     ascending
  */
 public record WaitingListSnapshot(
-    Header header, List<WaitingListEntry> entries, List<Long> usedSlips) {
+    Header header, List<WaitingListEntry> entries, List<Long> usedQueueEntries) {
   /** An event that never had one. */
   public static final WaitingListSnapshot NONE =
       new WaitingListSnapshot(Header.NEW, List.of(), List.of());
 
   public WaitingListSnapshot {
     entries = List.copyOf(entries);
-    usedSlips = List.copyOf(usedSlips);
+    usedQueueEntries = List.copyOf(usedQueueEntries);
   }
 
   /**
@@ -44,24 +45,24 @@ public record WaitingListSnapshot(
       hiddenTypes = List.copyOf(hiddenTypes);
     }
 
-    public Header hiding(List<String> types) {
+    public Header withHiddenTypes(List<String> types) {
       return new Header(mode, holdToken, joins, tokens, roomPeople, types);
     }
 
-    public Header in(Mode next) {
+    public Header withMode(Mode next) {
       return new Header(next, holdToken, joins, tokens, roomPeople, hiddenTypes);
     }
 
-    public Header holdingWith(long token) {
+    public Header withHoldToken(long token) {
       return new Header(mode, token, joins, tokens, roomPeople, hiddenTypes);
     }
 
-    public Header joined(long roomPeopleNow) {
+    public Header afterJoin(long roomPeopleNow) {
       return new Header(
           mode, holdToken, joins + 1, tokens, joins == 0 ? roomPeopleNow : roomPeople, hiddenTypes);
     }
 
-    public Header issuedToken() {
+    public Header afterTokenIssued() {
       return new Header(mode, holdToken, joins, tokens + 1, roomPeople, hiddenTypes);
     }
 

@@ -27,7 +27,7 @@ public interface WaitingListView {
    * Of the waiting entries that accept a category, the first for each quantity and choice of
    * adjacency, in turn.
    */
-  List<WaitingListEntry> firstInLine(String category);
+  List<WaitingListEntry> queueHeads(String category);
 
   WaitingListSnapshot snapshot();
 }

@@ -6,14 +6,14 @@ import io.seatkeeper.core.command.RoomCommand.MerkleProof;
 /**
  * A visitor who was admitted from the waiting room.
  *
- * @param slip the hashed queue entry; empty for a guest
+ * @param queueEntry the hashed queue entry; empty for a guest
  * @param proof proves that the entry was in the queue; meaningless for a guest
  * @param position in the queue, from 0; -1 for a guest
  * @param token the admitted hold token
  * @param deadlineLogMillis the end of the admission
  */
 public record AdmittedVisitor(
-    Bytes slip, MerkleProof proof, long position, long token, long deadlineLogMillis) {
+    Bytes queueEntry, MerkleProof proof, long position, long token, long deadlineLogMillis) {
   private static final MerkleProof NO_PROOF = new MerkleProof(-1, -1, Bytes.EMPTY);
 
   /** A visitor who bypassed the queue. */
@@ -22,10 +22,10 @@ public record AdmittedVisitor(
   }
 
   public boolean isGuest() {
-    return slip.length() == 0;
+    return queueEntry.length() == 0;
   }
 
-  public AdmittedVisitor until(long otherLogMillis) {
-    return new AdmittedVisitor(slip, proof, position, token, otherLogMillis);
+  public AdmittedVisitor withDeadline(long otherLogMillis) {
+    return new AdmittedVisitor(queueEntry, proof, position, token, otherLogMillis);
   }
 }

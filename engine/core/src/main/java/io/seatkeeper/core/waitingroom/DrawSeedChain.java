@@ -17,36 +17,38 @@ public final class DrawSeedChain {
   private DrawSeedChain() {}
 
   /** The start of the chain: the queue hash, combined with the beacon's value if there is one. */
-  public static byte[] start(byte[] line, byte[] beaconValue) {
-    return beaconValue.length == 0 ? line.clone() : new QueueDrawHasher().both(line, beaconValue);
+  public static byte[] startHash(byte[] queueHash, byte[] beaconValue) {
+    return beaconValue.length == 0
+        ? queueHash.clone()
+        : new QueueDrawHasher().hashConcatenation(queueHash, beaconValue);
   }
 
   /**
    * Computes all milestones, concatenated.
    *
-   * @param line the {@link #start}
+   * @param queueHash the {@link #startHash}
    * @param steps the total number of hash iterations
    * @param wanted polled at each milestone; false cancels
    * @return null if cancelled
    */
-  public static byte @Nullable [] milestones(byte[] line, long steps, BooleanSupplier wanted) {
+  public static byte @Nullable [] milestones(byte[] queueHash, long steps, BooleanSupplier wanted) {
     QueueDrawHasher hashes = new QueueDrawHasher();
     byte[] milestones = new byte[MILESTONES * QueueDrawHasher.BYTES];
-    byte[] hash = line.clone();
+    byte[] hash = queueHash.clone();
     for (int part = 0; part < MILESTONES; part++) {
       if (!wanted.getAsBoolean()) {
         return null;
       }
-      hashes.repeat(hash, stepsOf(part, steps));
+      hashes.hashRepeatedly(hash, stepsOf(part, steps));
       System.arraycopy(hash, 0, milestones, part * QueueDrawHasher.BYTES, QueueDrawHasher.BYTES);
     }
     return milestones;
   }
 
   /** Whether one part of a chain, counted from 0, leads from the milestone before it to its own. */
-  public static boolean isRight(byte[] line, long steps, byte[] milestones, int part) {
-    byte[] hash = part == 0 ? line.clone() : milestone(milestones, part - 1);
-    new QueueDrawHasher().repeat(hash, stepsOf(part, steps));
+  public static boolean isSegmentValid(byte[] queueHash, long steps, byte[] milestones, int part) {
+    byte[] hash = part == 0 ? queueHash.clone() : milestone(milestones, part - 1);
+    new QueueDrawHasher().hashRepeatedly(hash, stepsOf(part, steps));
     return Arrays.equals(hash, milestone(milestones, part));
   }
 

@@ -12,24 +12,28 @@ public final class MerkleTree {
   private final List<byte[]> levels = new ArrayList<>();
 
   /** Builds the tree of at least one hashed queue entry. */
-  public MerkleTree(QueueDrawHasher hashes, List<byte[]> slips) {
-    byte[] level = new byte[slips.size() * QueueDrawHasher.BYTES];
-    for (int at = 0; at < slips.size(); at++) {
+  public MerkleTree(QueueDrawHasher hashes, List<byte[]> entries) {
+    byte[] level = new byte[entries.size() * QueueDrawHasher.BYTES];
+    for (int at = 0; at < entries.size(); at++) {
       System.arraycopy(
-          hashes.leaf(slips.get(at)), 0, level, at * QueueDrawHasher.BYTES, QueueDrawHasher.BYTES);
+          hashes.hashLeaf(entries.get(at)),
+          0,
+          level,
+          at * QueueDrawHasher.BYTES,
+          QueueDrawHasher.BYTES);
     }
     levels.add(level);
     while (level.length > QueueDrawHasher.BYTES) {
-      level = above(hashes, level);
+      level = parentLevel(hashes, level);
       levels.add(level);
     }
   }
 
-  private static byte[] above(QueueDrawHasher hashes, byte[] level) {
+  private static byte[] parentLevel(QueueDrawHasher hashes, byte[] level) {
     int width = level.length / QueueDrawHasher.BYTES;
     byte[] above = new byte[(width + 1) / 2 * QueueDrawHasher.BYTES];
     for (int at = 0; at + 1 < width; at += 2) {
-      hashes.pair(level, at * QueueDrawHasher.BYTES, above, at / 2 * QueueDrawHasher.BYTES);
+      hashes.hashPair(level, at * QueueDrawHasher.BYTES, above, at / 2 * QueueDrawHasher.BYTES);
     }
     if (width % 2 == 1) {
       int last = (width - 1) * QueueDrawHasher.BYTES;
@@ -43,7 +47,7 @@ public final class MerkleTree {
     return levels.getLast().clone();
   }
 
-  /** The sibling hashes from a leaf to the root, for {@link QueueDrawHasher#root}. */
+  /** The sibling hashes from a leaf to the root, for {@link QueueDrawHasher#rootFromProof}. */
   public byte[] path(int leaf) {
     byte[] path = new byte[(levels.size() - 1) * QueueDrawHasher.BYTES];
     int used = 0;

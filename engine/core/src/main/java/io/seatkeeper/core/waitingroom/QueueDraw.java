@@ -8,7 +8,7 @@ import io.seatkeeper.core.command.Bytes;
  * @param firstBatch visitors of earlier batches queue before the draw
  * @param batches the number of batches when it closed; later ones queue behind it
  * @param people the number of visitors in it
- * @param line the queue hash when it closed; empty until then
+ * @param queueHash the queue hash when it closed; empty until then
  * @param closedWallMillis 0 while it is open, and before behaviour version 14
  * @param beacon the beacon configured when it closed; empty for none
  * @param beaconValue empty until the seed is known, and if the beacon was abandoned
@@ -19,7 +19,7 @@ public record QueueDraw(
     int firstBatch,
     int batches,
     long people,
-    Bytes line,
+    Bytes queueHash,
     long closedWallMillis,
     String beacon,
     Bytes beaconValue,
@@ -39,9 +39,9 @@ public record QueueDraw(
         true, firstBatch, allBatches, itsPeople, hash, wallMillis, named, Bytes.EMPTY, Bytes.EMPTY);
   }
 
-  public QueueDraw seeded(Bytes value, Bytes way) {
+  public QueueDraw withSeed(Bytes value, Bytes way) {
     return new QueueDraw(
-        closed, firstBatch, batches, people, line, closedWallMillis, beacon, value, way);
+        closed, firstBatch, batches, people, queueHash, closedWallMillis, beacon, value, way);
   }
 
   /** Whether everybody in it has a place: the seed is known, or nobody was in it. */
@@ -50,7 +50,7 @@ public record QueueDraw(
   }
 
   /** Whether it uses nothing that behaviour version 14 added. */
-  public boolean isPlain() {
+  public boolean isLegacy() {
     return firstBatch == 0
         && closedWallMillis == 0
         && beacon.isEmpty()

@@ -33,13 +33,13 @@ public final class QueueDrawHasher {
   }
 
   /** Hashes a visitor's secret into a queue entry, which is valid only for this event. */
-  public byte[] slip(String event, byte[] secret) {
-    return text("seatkeeper slip\n", event).digest(secret);
+  public byte[] entryHash(String event, byte[] secret) {
+    return startDigest("seatkeeper slip\n", event).digest(secret);
   }
 
   /** The hash of an empty queue. */
   public byte[] line(String event, byte[] puzzle) {
-    return text("seatkeeper line\n", event).digest(puzzle);
+    return startDigest("seatkeeper line\n", event).digest(puzzle);
   }
 
   /** The queue hash after a batch has joined. */
@@ -50,9 +50,9 @@ public final class QueueDrawHasher {
   }
 
   /** The drawn position of an entry, uniformly distributed from 0 to {@code people - 1}. */
-  public long position(byte[] seed, byte[] slip, long people) {
+  public long drawPosition(byte[] seed, byte[] entry, long people) {
     sha.update(seed);
-    long drawn = ByteBuffer.wrap(sha.digest(slip)).getLong();
+    long drawn = ByteBuffer.wrap(sha.digest(entry)).getLong();
     return Math.unsignedMultiplyHigh(drawn, people);
   }
 
@@ -64,11 +64,11 @@ public final class QueueDrawHasher {
    * @param path the concatenated sibling hashes, from leaf to root
    * @return null if the leaf is out of range, or the path has the wrong length
    */
-  public byte @Nullable [] root(byte[] slip, int leaf, int people, byte[] path) {
+  public byte @Nullable [] rootFromProof(byte[] entry, int leaf, int people, byte[] path) {
     if (leaf < 0 || leaf >= people) {
       return null;
     }
-    byte[] hash = leaf(slip);
+    byte[] hash = hashLeaf(entry);
     int at = leaf;
     int used = 0;
     for (int width = people; width > 1; width = (width + 1) / 2) {
@@ -76,7 +76,7 @@ public final class QueueDrawHasher {
         if (used + BYTES > path.length) {
           return null;
         }
-        pair(hash, path, used, at % 2 == 0);
+        hashPair(hash, path, used, at % 2 == 0);
         used += BYTES;
       }
       at /= 2;
@@ -84,24 +84,24 @@ public final class QueueDrawHasher {
     return used == path.length ? hash : null;
   }
 
-  byte[] both(byte[] first, byte[] second) {
+  byte[] hashConcatenation(byte[] first, byte[] second) {
     sha.update(first);
     return sha.digest(second);
   }
 
-  byte[] leaf(byte[] slip) {
+  byte[] hashLeaf(byte[] entry) {
     sha.update(LEAF);
-    return sha.digest(slip);
+    return sha.digest(entry);
   }
 
   /** Hashes two adjacent nodes into their parent. */
-  void pair(byte[] from, int at, byte[] to, int toAt) {
+  void hashPair(byte[] from, int at, byte[] to, int toAt) {
     sha.update(PAIR);
     sha.update(from, at, 2 * BYTES);
     digest(to, toAt);
   }
 
-  private void pair(byte[] hash, byte[] path, int at, boolean left) {
+  private void hashPair(byte[] hash, byte[] path, int at, boolean left) {
     sha.update(PAIR);
     if (left) {
       sha.update(hash);
@@ -113,7 +113,7 @@ public final class QueueDrawHasher {
     digest(hash, 0);
   }
 
-  void repeat(byte[] hash, long times) {
+  void hashRepeatedly(byte[] hash, long times) {
     for (long time = 0; time < times; time++) {
       sha.update(hash, 0, BYTES);
       digest(hash, 0);
@@ -128,7 +128,7 @@ public final class QueueDrawHasher {
     }
   }
 
-  private MessageDigest text(String what, String event) {
+  private MessageDigest startDigest(String what, String event) {
     sha.update(what.getBytes(UTF_8));
     sha.update(event.getBytes(UTF_8));
     sha.update((byte) '\n');

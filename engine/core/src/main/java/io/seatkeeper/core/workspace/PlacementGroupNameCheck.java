@@ -12,11 +12,11 @@ public final class PlacementGroupNameCheck {
 
   private PlacementGroupNameCheck() {}
 
-  public static @Nullable Refused group(String group) {
+  public static @Nullable Refused checkGroup(String group) {
     return GROUP.matcher(group).matches() ? null : malformed("group");
   }
 
-  public static @Nullable Refused shard(String shard) {
+  public static @Nullable Refused checkShard(String shard) {
     return SHARD.matcher(shard).matches() ? null : malformed("shard");
   }
 

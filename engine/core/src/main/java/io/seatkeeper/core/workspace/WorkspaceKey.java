@@ -18,7 +18,7 @@ public record WorkspaceKey(
     this(name, secret, hash, addedWallMillis, KeyRole.OWNER);
   }
 
-  public boolean isOwners() {
+  public boolean isOwnerKey() {
     return secret && role == KeyRole.OWNER;
   }
 }

@@ -33,31 +33,31 @@ public record WorkspaceView(
         secretKeyHash,
         publicKeyHash,
         tokenSecret,
-        foundingKeys(secretKeyHash, publicKeyHash));
+        initialKeys(secretKeyHash, publicKeyHash));
   }
 
-  private static List<WorkspaceKey> foundingKeys(String secretKeyHash, String publicKeyHash) {
+  private static List<WorkspaceKey> initialKeys(String secretKeyHash, String publicKeyHash) {
     return List.of(
         new WorkspaceKey("secret", true, secretKeyHash, 0),
         new WorkspaceKey("public", false, publicKeyHash, 0));
   }
 
   /** Whether it has exactly its initial keys. */
-  public boolean hasFoundingKeys() {
-    return keys.equals(foundingKeys(secretKeyHash, publicKeyHash));
+  public boolean hasInitialKeys() {
+    return keys.equals(initialKeys(secretKeyHash, publicKeyHash));
   }
 
   public WorkspaceView withKeys(List<WorkspaceKey> others) {
     return new WorkspaceView(workspace, mode, secretKeyHash, publicKeyHash, tokenSecret, others);
   }
 
-  public WorkspaceView with(WorkspaceKey key) {
+  public WorkspaceView withKey(WorkspaceKey key) {
     List<WorkspaceKey> more = new ArrayList<>(keys);
     more.add(key);
     return withKeys(more);
   }
 
-  public WorkspaceView without(String key) {
+  public WorkspaceView withoutKey(String key) {
     return withKeys(keys.stream().filter(each -> !each.name().equals(key)).toList());
   }
 }

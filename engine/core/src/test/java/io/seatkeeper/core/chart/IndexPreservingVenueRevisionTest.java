@@ -34,20 +34,20 @@ class IndexPreservingVenueRevisionTest {
 
   private static Venue venue(List<VenueObject> seats) {
     VenueBuilder venue = empty();
-    venue.run(seats);
+    venue.addRun(seats);
     return venue.build();
   }
 
   private static List<String> labels(Venue venue) {
     return IntStream.range(0, venue.objectCount())
         .mapToObj(
-            index -> (venue.object(index).isGone() ? "no " : "") + venue.object(index).label())
+            index -> (venue.object(index).isRemoved() ? "no " : "") + venue.object(index).label())
         .toList();
   }
 
   private static List<String> drawn(Venue venue) {
     return IntStream.range(0, venue.spotCount())
-        .mapToObj(spot -> venue.drawn(spot).label())
+        .mapToObj(spot -> venue.objectAtSpot(spot).label())
         .toList();
   }
 
@@ -56,10 +56,10 @@ class IndexPreservingVenueRevisionTest {
     Venue drawing = row("A-0", "A-1", "A-3");
 
     Venue drawn =
-        IndexPreservingVenueRevision.drawn(IndexPreservingVenueRevision.of(BEFORE, drawing));
+        IndexPreservingVenueRevision.inChartOrder(IndexPreservingVenueRevision.of(BEFORE, drawing));
 
     assertThat(VenueCodec.encode(drawn)).isEqualTo(VenueCodec.encode(drawing));
-    assertThat(IndexPreservingVenueRevision.drawn(drawing)).isSameAs(drawing);
+    assertThat(IndexPreservingVenueRevision.inChartOrder(drawing)).isSameAs(drawing);
   }
 
   @Test
@@ -70,7 +70,7 @@ class IndexPreservingVenueRevisionTest {
     assertThat(drawn(renewed)).containsExactly("A-0", "A-1", "A-2", "A-3", "A-4");
     assertThat(renewed.runCount()).isEqualTo(1);
     assertThat(renewed.runAt(renewed.spotOf(3))).isEqualTo(renewed.runAt(renewed.spotOf(0)));
-    assertThat(IndexPreservingVenueRevision.continues(BEFORE, renewed)).isTrue();
+    assertThat(IndexPreservingVenueRevision.preservesIndexes(BEFORE, renewed)).isTrue();
   }
 
   @Test
@@ -81,7 +81,7 @@ class IndexPreservingVenueRevisionTest {
     assertThat(renewed.spotOf(1)).isEqualTo(-1);
     assertThat(renewed.indexOf("A-2")).isEqualTo(-1);
     assertThat(renewed.seatCount()).isEqualTo(2);
-    assertThat(IndexPreservingVenueRevision.continues(BEFORE, renewed)).isTrue();
+    assertThat(IndexPreservingVenueRevision.preservesIndexes(BEFORE, renewed)).isTrue();
   }
 
   @Test
@@ -89,7 +89,7 @@ class IndexPreservingVenueRevisionTest {
     Venue renewed = IndexPreservingVenueRevision.of(BEFORE, row("A-1", "B-2", "A-3"));
 
     assertThat(labels(renewed)).containsExactly("A-1", "B-2", "A-3");
-    assertThat(IndexPreservingVenueRevision.continues(BEFORE, renewed)).isTrue();
+    assertThat(IndexPreservingVenueRevision.preservesIndexes(BEFORE, renewed)).isTrue();
   }
 
   @Test
@@ -99,7 +99,7 @@ class IndexPreservingVenueRevisionTest {
     Venue renewed = IndexPreservingVenueRevision.of(BEFORE, swapped);
 
     assertThat(labels(renewed)).containsExactly("A-1", "A-2", "no A-3");
-    assertThat(IndexPreservingVenueRevision.continues(BEFORE, swapped)).isFalse();
+    assertThat(IndexPreservingVenueRevision.preservesIndexes(BEFORE, swapped)).isFalse();
   }
 
   @Test
@@ -118,7 +118,7 @@ class IndexPreservingVenueRevisionTest {
     Venue renewed = IndexPreservingVenueRevision.of(without, row("A-1", "A-2", "A-3"));
 
     assertThat(labels(renewed)).containsExactly("A-1", "A-2", "A-3");
-    assertThat(IndexPreservingVenueRevision.continues(without, renewed)).isTrue();
+    assertThat(IndexPreservingVenueRevision.preservesIndexes(without, renewed)).isTrue();
   }
 
   @Test
@@ -136,15 +136,18 @@ class IndexPreservingVenueRevisionTest {
 
     assertThat(labels(renewed)).containsExactly("no A-1", "no A-2", "no A-3", "A-2");
     assertThat(renewed.outlines()).singleElement().extracting(Outline::object).isEqualTo(3);
-    assertThat(IndexPreservingVenueRevision.continues(BEFORE, renewed)).isTrue();
+    assertThat(IndexPreservingVenueRevision.preservesIndexes(BEFORE, renewed)).isTrue();
   }
 
   @Test
   void shouldTellWhichVenuesDoNotContinueAnother() {
-    assertThat(IndexPreservingVenueRevision.continues(BEFORE, row("A-1", "A-2"))).isFalse();
-    assertThat(IndexPreservingVenueRevision.continues(BEFORE, row("A-2", "A-1", "A-3"))).isFalse();
-    assertThat(IndexPreservingVenueRevision.continues(BEFORE, row("A-1", "A-2", "A-4"))).isFalse();
-    assertThat(IndexPreservingVenueRevision.continues(BEFORE, row("A-1", "A-2", "A-3", "A-4")))
+    assertThat(IndexPreservingVenueRevision.preservesIndexes(BEFORE, row("A-1", "A-2"))).isFalse();
+    assertThat(IndexPreservingVenueRevision.preservesIndexes(BEFORE, row("A-2", "A-1", "A-3")))
+        .isFalse();
+    assertThat(IndexPreservingVenueRevision.preservesIndexes(BEFORE, row("A-1", "A-2", "A-4")))
+        .isFalse();
+    assertThat(
+            IndexPreservingVenueRevision.preservesIndexes(BEFORE, row("A-1", "A-2", "A-3", "A-4")))
         .isTrue();
   }
 
@@ -155,12 +158,15 @@ class IndexPreservingVenueRevisionTest {
     venue.object(new VenueObject("X", ObjectKind.BOOTH, 0, 0, 1, 0, 9, false, 1));
     List<int[]> noRuns = List.of();
 
-    assertThatIllegalArgumentException().isThrownBy(() -> venue.gone(seat("A-2", 1)));
-    assertThatIllegalArgumentException().isThrownBy(() -> venue.arrange(new int[] {0}, noRuns));
-    assertThatIllegalArgumentException().isThrownBy(() -> venue.arrange(new int[] {0, 2}, noRuns));
-    assertThatIllegalArgumentException().isThrownBy(() -> venue.arrange(new int[] {0, 0}, noRuns));
+    assertThatIllegalArgumentException().isThrownBy(() -> venue.addRemoved(seat("A-2", 1)));
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> venue.arrange(new int[] {0, 1}, List.of(new int[] {0, 2})))
+        .isThrownBy(() -> venue.setChartOrder(new int[] {0}, noRuns));
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> venue.setChartOrder(new int[] {0, 2}, noRuns));
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> venue.setChartOrder(new int[] {0, 0}, noRuns));
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> venue.setChartOrder(new int[] {0, 1}, List.of(new int[] {0, 2})))
         .withMessage("only seats have neighbours");
   }
 }

@@ -65,7 +65,7 @@ class CommandCodecTest {
                 (kind, sample) -> {
                   byte[] bytes = CommandCodec.encode(Samples.request(random, sample.apply(random)));
 
-                  assertThat(CommandCodec.holds(bytes))
+                  assertThat(CommandCodec.isHoldRequest(bytes))
                       .as(kind.getSimpleName())
                       .isEqualTo(
                           kind == Command.HoldObjects.class
@@ -75,8 +75,8 @@ class CommandCodecTest {
 
   @Test
   void shouldTakeBytesThatAreNoRequestForNoHold() {
-    assertThat(CommandCodec.holds(new byte[0])).isFalse();
-    assertThat(CommandCodec.holds(new byte[] {1, 10, 100})).isFalse();
+    assertThat(CommandCodec.isHoldRequest(new byte[0])).isFalse();
+    assertThat(CommandCodec.isHoldRequest(new byte[] {1, 10, 100})).isFalse();
   }
 
   @Test

@@ -32,7 +32,7 @@ final class Images {
         image.receiptSeries(),
         stateHash,
         image.workspaces(),
-        image.papers(),
+        image.documents(),
         image.charts(),
         image.uploads(),
         image.placements(),

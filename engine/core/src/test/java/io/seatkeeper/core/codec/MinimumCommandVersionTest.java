@@ -73,7 +73,7 @@ class MinimumCommandVersionTest {
       for (Object value : values) {
         if (nameOf(field.getKey()).equals("ChangeTicketMessage.action")
             && (int) value >= TicketAction.EXPIRE_RETURN.number()) {
-          newest = Math.max(newest, VersionedFeature.RETURN_CLAIMS.since());
+          newest = Math.max(newest, VersionedFeature.RETURN_CLAIMS.sinceVersion());
         }
         newest = value instanceof Message inner ? Math.max(newest, since(inner)) : newest;
       }

@@ -219,7 +219,7 @@ final class RandomSales {
         String label = (char) ('A' + row) + "-" + (seat + 1);
         seats.add(object(label, ObjectKind.SEAT, category, section, 10 * row + seat, 1));
       }
-      venue.run(seats);
+      venue.addRun(seats);
     }
     require(TABLE, venue.object(object("T", ObjectKind.TABLE, category, section, 70, 4)));
     require(BOOTH, venue.object(object("B", ObjectKind.BOOTH, category, section, 80, 1)));

@@ -184,8 +184,7 @@ class SnapshotCodecTest {
   void shouldKeepFramesShort() throws IOException {
     assertThat(longSnapshot())
         .allSatisfy(
-            frame ->
-                assertThat(frame.length).isLessThanOrEqualTo(SnapshotCodec.LARGEST_FRAME_BYTES));
+            frame -> assertThat(frame.length).isLessThanOrEqualTo(SnapshotCodec.MAX_FRAME_BYTES));
   }
 
   @Test
@@ -258,7 +257,7 @@ class SnapshotCodecTest {
 
   static List<byte[]> frames(Snapshot snapshot) throws IOException {
     List<byte[]> frames = new ArrayList<>();
-    snapshot.frames(frames::add);
+    snapshot.writeFrames(frames::add);
     return frames;
   }
 

@@ -126,16 +126,16 @@ class VenueCodecTest {
 
   @Test
   void shouldRefuseABomb() {
-    byte[] zeros = new byte[VenueCodec.LONGEST_BYTES + 1];
+    byte[] zeros = new byte[VenueCodec.MAX_BYTES + 1];
 
     assertThatExceptionOfType(UnreadableException.class)
         .isThrownBy(() -> VenueCodec.decode(packed(zeros, zeros.length)))
-        .withMessageContaining("more than " + VenueCodec.LONGEST_BYTES);
+        .withMessageContaining("more than " + VenueCodec.MAX_BYTES);
     assertThatExceptionOfType(UnreadableException.class)
         .isThrownBy(() -> VenueCodec.decode(packed(zeros, 1000)))
         .withMessageContaining("not 1000 bytes, as announced");
     assertThatExceptionOfType(UnreadableException.class)
-        .isThrownBy(() -> VenueCodec.decode(packed(new byte[10], VenueCodec.LONGEST_BYTES)))
+        .isThrownBy(() -> VenueCodec.decode(packed(new byte[10], VenueCodec.MAX_BYTES)))
         .withMessageContaining("cannot be");
   }
 
@@ -227,7 +227,7 @@ class VenueCodecTest {
         int y = 15 * row;
         run.add(new VenueObject(label, ObjectKind.SEAT, category, section, x, y, x + y, false, 1));
       }
-      venue.run(run);
+      venue.addRun(run);
     }
     return venue.build();
   }
@@ -286,7 +286,7 @@ class VenueCodecTest {
         String text = beginnings.get(random.nextInt(beginnings.size())) + label++;
         seats.add(object(random, text, ObjectKind.SEAT, categories, sections));
       }
-      venue.run(seats);
+      venue.addRun(seats);
       if (random.nextBoolean()) {
         ObjectKind kind = ObjectKind.ofNumber(random.nextInt(4));
         int index = venue.object(object(random, "X" + label++, kind, categories, sections));

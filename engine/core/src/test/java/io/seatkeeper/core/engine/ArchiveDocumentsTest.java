@@ -70,34 +70,34 @@ final class ArchiveDocumentsTest {
       })
   void shouldListTheSameDocumentsForAPrefix(String prefix) {
     archives.store("scan/gala..P1");
-    List<StoredDocument> before = archives.view().papers(WORKSPACE, prefix);
+    List<StoredDocument> before = archives.view().documents(WORKSPACE, prefix);
 
     for (String subject : List.of("gala", "gal", "gala-2", "gala.", "gala.late")) {
       archives.archiveDocuments(subject);
 
-      assertThat(archives.view().papers(WORKSPACE, prefix)).as(subject).isEqualTo(before);
+      assertThat(archives.view().documents(WORKSPACE, prefix)).as(subject).isEqualTo(before);
     }
   }
 
   @Test
   void shouldFindEachDocumentByName() {
-    List<StoredDocument> all = archives.view().papers(WORKSPACE, "");
+    List<StoredDocument> all = archives.view().documents(WORKSPACE, "");
 
     archives.archiveDocuments("gala");
 
     assertThat(all)
         .allSatisfy(
-            each -> assertThat(archives.view().paper(WORKSPACE, each.name())).isEqualTo(each));
-    assertThat(archives.view().paper(WORKSPACE, "scan/gala.P3")).isNull();
-    assertThat(archives.view().paper("other", "scan/gala")).isNull();
+            each -> assertThat(archives.view().document(WORKSPACE, each.name())).isEqualTo(each));
+    assertThat(archives.view().document(WORKSPACE, "scan/gala.P3")).isNull();
+    assertThat(archives.view().document("other", "scan/gala")).isNull();
   }
 
   @Test
   void shouldReadNoFileForAnotherFolder() {
     archives.archiveDocuments("gala");
 
-    assertThat(archives.view().papers(WORKSPACE, "drawing/")).hasSize(1);
-    assertThat(archives.view().paper(WORKSPACE, "shop/gala")).isNull();
+    assertThat(archives.view().documents(WORKSPACE, "drawing/")).hasSize(1);
+    assertThat(archives.view().document(WORKSPACE, "shop/gala")).isNull();
 
     assertThat(archives.loaded).isEmpty();
   }
@@ -114,11 +114,11 @@ final class ArchiveDocumentsTest {
   @Test
   void shouldKeepTheHighestRevisionInASnapshot() {
     archives.store("show/gala");
-    long revision = house.engine.view().paperRevision();
+    long revision = house.engine.view().documentRevision();
 
     archives.archiveDocuments("gala");
 
-    assertThat(house.restored().engine.view().paperRevision()).isEqualTo(revision);
+    assertThat(house.restored().engine.view().documentRevision()).isEqualTo(revision);
   }
 
   @Test

@@ -110,8 +110,8 @@ final class ArchiveFileTest {
 
     archives.unarchive(archive);
 
-    assertThat(ArchiveCodec.chunks(archive, archives.file(archive))).hasSize(4);
-    assertThat(requireNonNull(house.engine.view().paper(WORKSPACE, "show/gala")).bytes())
+    assertThat(ArchiveCodec.toUnarchiveChunks(archive, archives.file(archive))).hasSize(4);
+    assertThat(requireNonNull(house.engine.view().document(WORKSPACE, "show/gala")).bytes())
         .isEqualTo(Bytes.copyOf(picture));
   }
 

@@ -52,7 +52,7 @@ final class ArchiveFixture implements ArchiveDecoder.Storage {
   private long tokens = 100;
 
   ArchiveFixture() {
-    house.done(new SwitchBehaviour(VersionedFeature.ARCHIVE.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.ARCHIVE.sinceVersion()));
   }
 
   @Override
@@ -106,7 +106,7 @@ final class ArchiveFixture implements ArchiveDecoder.Storage {
 
   /** Sends a file as a node does, and returns the outcome of its last chunk. */
   Outcome upload(Archive archive, byte[] file) {
-    List<UnarchiveChunk> chunks = ArchiveCodec.chunks(archive, file);
+    List<UnarchiveChunk> chunks = ArchiveCodec.toUnarchiveChunks(archive, file);
     chunks.subList(0, chunks.size() - 1).forEach(this::apply);
     return apply(chunks.getLast());
   }

@@ -69,7 +69,7 @@ final class ArchiveGroupTest {
     assertThat(view.orderCount()).isZero();
     assertThat(view.indexes().usage().eventObjects())
         .isEqualTo(EngineFixture.house().objectCount());
-    assertThat(view.archived()).isEqualTo(new ShardView.Archived(1, 2, 1));
+    assertThat(view.archiveTotals()).isEqualTo(new ShardView.ArchiveTotals(1, 2, 1));
   }
 
   @Test
@@ -249,7 +249,7 @@ final class ArchiveGroupTest {
   @Test
   void shouldRefuseTheCommandsBeforeVersion19() {
     EngineFixture old = new EngineFixture();
-    old.done(new SwitchBehaviour(VersionedFeature.ARCHIVE.since() - 1));
+    old.done(new SwitchBehaviour(VersionedFeature.ARCHIVE.sinceVersion() - 1));
     old.event("season.first");
     Archive archive = archives.archiveGroup("season");
 

@@ -126,14 +126,14 @@ final class ArchiveViewTest {
             event.version(),
             event.createdWallMillis(),
             event.counts(),
-            event.freeToAll()));
+            event.freeToPublic()));
     all.addAll(
         List.of(
-            event.statusCodes(),
+            event.statusCodeCount(),
             event.hasChannel("club"),
-            event.peopleOf("bea"),
+            event.quantityOf("bea"),
             event.codesUsed(),
-            event.usesOf("friends")));
+            event.codeUses("friends")));
     int area = EngineFixture.AREA;
     all.addAll(
         List.of(
@@ -174,7 +174,7 @@ final class ArchiveViewTest {
 
   @Test
   void shouldShowMoney() {
-    var read = assertUnchanged(view -> view.money(first));
+    var read = assertUnchanged(view -> view.revenue(first));
 
     assertThat(read).isNotEqualTo(EventRevenueView.NONE);
   }
@@ -236,7 +236,7 @@ final class ArchiveViewTest {
     house.done(new SetRoom(first, RoomFixture.PLAN));
     house.done(new LetIn(first, house.lease(1)));
 
-    var read = assertUnchanged(view -> List.of(view.choosing(first)));
+    var read = assertUnchanged(view -> List.of(view.activeBuyers(first)));
 
     assertThat(read).containsExactly(1);
   }

@@ -17,7 +17,8 @@ class AskedByTest {
 
   @Test
   void shouldNameTheKeyInWhatItAskedFor() {
-    ApplyResult applied = house.apply(Request.unkeyed(house.hold(1, event, 2)).by("till 2"));
+    ApplyResult applied =
+        house.apply(Request.unkeyed(house.hold(1, event, 2)).withCaller("till 2"));
     ApplyResult after = house.apply(house.hold(2, event, 3));
 
     assertThat(applied.changes()).extracting(Change::by).containsExactly("till 2");
@@ -29,7 +30,8 @@ class AskedByTest {
     house.done(house.hold(1, event, 2));
     house.now += EngineFixture.HOLD_MILLIS;
 
-    ApplyResult applied = house.apply(Request.unkeyed(house.hold(2, event, 2)).by("till 2"));
+    ApplyResult applied =
+        house.apply(Request.unkeyed(house.hold(2, event, 2)).withCaller("till 2"));
 
     assertThat(applied.changes())
         .map(ObjectChanged.class::cast)

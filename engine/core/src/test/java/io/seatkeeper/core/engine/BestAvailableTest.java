@@ -196,10 +196,10 @@ class BestAvailableTest {
     venue.zone(new Zone("up", "Upstairs"));
     int stalls = venue.section(new Section("stalls", "", ""));
     int balcony = venue.section(new Section("balcony", "up", ""));
-    venue.run(row("A", front, stalls, 100, 10, companions));
-    venue.run(
+    venue.addRun(row("A", front, stalls, 100, 10, companions));
+    venue.addRun(
         row("B", front, stalls, 200, 10, companions.stream().map(seat -> seat - 10).toList()));
-    venue.run(row("C", rear, balcony, 150, 10));
+    venue.addRun(row("C", rear, balcony, 150, 10));
     venue.object(new VenueObject("GA", ObjectKind.AREA, front, stalls, 0, 0, 10, false, 50));
     return venue.build();
   }
@@ -208,7 +208,7 @@ class BestAvailableTest {
     VenueBuilder venue = new VenueBuilder("Long");
     int category = venue.category(new Category("one", "One", "", false));
     int section = venue.section(new Section("", "", ""));
-    venue.run(row("A", category, section, 100, seats));
+    venue.addRun(row("A", category, section, 100, seats));
     return venue.build();
   }
 
@@ -280,7 +280,7 @@ class BestAvailableTest {
     }
 
     @Override
-    public long[] channelled() {
+    public long[] spotsInChannels() {
       return channelled;
     }
 
@@ -290,7 +290,7 @@ class BestAvailableTest {
     }
 
     @Override
-    public boolean areaHasRoom(int object, int people) {
+    public boolean areaHasCapacity(int object, int people) {
       return people <= room;
     }
   }

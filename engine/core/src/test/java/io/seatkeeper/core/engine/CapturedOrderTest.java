@@ -48,7 +48,7 @@ final class CapturedOrderTest {
 
   @Test
   void shouldPayTheOrderOnceWhateverItsReference() {
-    house.done(new SwitchBehaviour(VersionedFeature.CAPTURING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.CAPTURING.sinceVersion()));
 
     house.done(captured("capture-1", 0));
     house.done(captured("capture-1", TOTAL));
@@ -60,7 +60,7 @@ final class CapturedOrderTest {
 
   @Test
   void shouldOweWhatWasTakenAfterTheOrderHadEnded() {
-    house.done(new SwitchBehaviour(VersionedFeature.CAPTURING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.CAPTURING.sinceVersion()));
     house.done(cancel(event, "o1"));
 
     house.done(captured("capture-1", 0));
@@ -70,7 +70,7 @@ final class CapturedOrderTest {
 
   @Test
   void shouldOweItAsBeforeUntilTheWholeClusterIsNewer() {
-    house.done(new SwitchBehaviour(VersionedFeature.KEEPING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.SOFT_DELETION.sinceVersion()));
 
     house.done(captured("capture-1", 0));
 
@@ -80,7 +80,7 @@ final class CapturedOrderTest {
   /** The file says what the first build with behaviour version 12 wrote. */
   @Test
   void shouldWriteTheSameBytesAndHashes() {
-    house.done(new SwitchBehaviour(VersionedFeature.CAPTURING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.CAPTURING.sinceVersion()));
     List<String> written = new ArrayList<>();
     for (Command command : List.of(captured("capture-1", TOTAL), captured("capture-2", 0))) {
       ApplyResult applied = house.apply(command);

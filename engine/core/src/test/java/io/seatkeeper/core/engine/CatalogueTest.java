@@ -147,7 +147,7 @@ class CatalogueTest {
         new VenueObject(
             "S-1", ObjectKind.SEAT, category, section, 0, 0, 0, false, 1, "", false, true));
 
-    assertNeeds(VersionedFeature.RESTRICTED_VIEW.since(), drawn.build());
+    assertNeeds(VersionedFeature.RESTRICTED_VIEW.sinceVersion(), drawn.build());
   }
 
   @Test
@@ -160,11 +160,11 @@ class CatalogueTest {
         List.of(new Outline.Point(0, 0), new Outline.Point(4, 0), new Outline.Point(2, 3));
     drawn.decoration(new Decoration("Stage", 0, 0, 4, 3, "", corners));
 
-    assertNeeds(VersionedFeature.RESTRICTED_VIEW.since(), drawn.build());
+    assertNeeds(VersionedFeature.RESTRICTED_VIEW.sinceVersion(), drawn.build());
   }
 
   private void assertNeedsDisplayingBehaviour(Venue drawn) {
-    assertNeeds(VersionedFeature.DISPLAYING.since(), drawn);
+    assertNeeds(VersionedFeature.DISPLAYED_LABELS.sinceVersion(), drawn);
   }
 
   private void assertNeeds(int behaviour, Venue drawn) {
@@ -223,9 +223,9 @@ class CatalogueTest {
 
   @Test
   void shouldTakeAChartWhosePeopleCanAllBeCountedForOneOrder() {
-    house.storeChart("hall", areas(Limits.CHART_PEOPLE / 2, Limits.CHART_PEOPLE / 2));
+    house.storeChart("hall", areas(Limits.CHART_CAPACITY / 2, Limits.CHART_CAPACITY / 2));
     int event = house.event("huge");
-    int half = Limits.CHART_PEOPLE / 2;
+    int half = Limits.CHART_CAPACITY / 2;
 
     house.done(
         EngineFixture.bookFree(
@@ -233,7 +233,7 @@ class CatalogueTest {
             "bea",
             Selection.withQuantities(event, new int[] {0, 1}, new int[] {half, half})));
 
-    assertThat(house.view(event).peopleOf("bea")).isEqualTo(Limits.CHART_PEOPLE);
+    assertThat(house.view(event).quantityOf("bea")).isEqualTo(Limits.CHART_CAPACITY);
     assertThat(house.view(event).fenced()).isFalse();
   }
 
@@ -243,7 +243,7 @@ class CatalogueTest {
     Venue overflowing = areas(Integer.MAX_VALUE, Integer.MAX_VALUE);
 
     assertThat(house.refused(whole(overflowing), Rejection.CHART_TOO_LARGE)).contains("people");
-    house.refused(whole(areas(Limits.CHART_PEOPLE, 1)), Rejection.CHART_TOO_LARGE);
+    house.refused(whole(areas(Limits.CHART_CAPACITY, 1)), Rejection.CHART_TOO_LARGE);
   }
 
   /** Each category is searched in each section: a drawing of both would fill every replica. */
@@ -273,7 +273,7 @@ class CatalogueTest {
     for (int section = 0; section < Limits.CHART_SECTIONS; section++) {
       venue.section(new Section("s" + section, "", ""));
       int category = section % Limits.CHART_CATEGORIES;
-      venue.run(List.of(EngineFixture.seat("S-" + section, category, section, section)));
+      venue.addRun(List.of(EngineFixture.seat("S-" + section, category, section, section)));
     }
 
     assertThat(house.done(whole(venue.build()))).isEqualTo(new ChartStored("fields", 1));

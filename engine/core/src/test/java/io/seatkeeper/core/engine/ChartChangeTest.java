@@ -42,7 +42,7 @@ class ChartChangeTest {
   private final int event = house.event("season.show");
 
   ChartChangeTest() {
-    house.done(new SwitchBehaviour(VersionedFeature.RECHARTING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.CHART_CHANGES.sinceVersion()));
   }
 
   /** Stores what the API makes of a drawing; the house itself is version 1. */
@@ -171,7 +171,7 @@ class ChartChangeTest {
     draw(new NewerHouse().withArea(12));
     change(3);
     assertThat(house.view(event).allotments(AREA).getFirst().capacity()).isEqualTo(4);
-    assertThat(house.view(event).freeToAll()).isEqualTo(17);
+    assertThat(house.view(event).freeToPublic()).isEqualTo(17);
   }
 
   @Test
@@ -184,7 +184,7 @@ class ChartChangeTest {
     change(2);
 
     assertThat(house.view(event).counts()).isEqualTo(new InventoryCounts(7, 0, 0, 0, 0));
-    assertThat(house.view(event).freeToAll()).isEqualTo(7);
+    assertThat(house.view(event).freeToPublic()).isEqualTo(7);
     assertThat(house.view(event).stateByte(0)).isEqualTo((byte) 0x40);
     assertThat(house.refused(house.hold(1, event, 0), Rejection.OBJECT_UNKNOWN)).isEqualTo("0");
     house.refused(house.holdArea(1, event, 1), Rejection.OBJECT_UNKNOWN);

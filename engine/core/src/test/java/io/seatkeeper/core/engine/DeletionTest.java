@@ -28,7 +28,7 @@ final class DeletionTest {
 
   @BeforeEach
   void upgrade() {
-    house.done(new SwitchBehaviour(VersionedFeature.KEEPING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.SOFT_DELETION.sinceVersion()));
   }
 
   private int sold(String key) {
@@ -139,7 +139,7 @@ final class DeletionTest {
     pass(1000);
 
     assertThat(house.engine.view().event(event)).isNull();
-    assertThat(house.engine.leftBehind())
+    assertThat(house.engine.purgedEvents())
         .singleElement()
         .satisfies(left -> assertThat(left.orders()).hasSize(1));
     house.refused(new BringEventBack(event), Rejection.EVENT_UNKNOWN);
@@ -168,7 +168,7 @@ final class DeletionTest {
 
     assertThat(house.engine.view().eventCount()).isZero();
     assertThat(house.engine.view().orderCount()).isZero();
-    assertThat(house.engine.leftBehind()).hasSize(1);
+    assertThat(house.engine.purgedEvents()).hasSize(1);
   }
 
   @Test

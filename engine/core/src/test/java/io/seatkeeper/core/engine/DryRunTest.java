@@ -29,7 +29,7 @@ final class DryRunTest {
 
   @Test
   void shouldGiveTheRefusalThatTheCommandGets() {
-    house.done(new SwitchBehaviour(VersionedFeature.newest()));
+    house.done(new SwitchBehaviour(VersionedFeature.newestVersion()));
 
     for (Command command :
         List.of(
@@ -39,18 +39,18 @@ final class DryRunTest {
             new ChangeChart(UNKNOWN, 1),
             new DeleteEvent(UNKNOWN, true),
             new BringEventBack(UNKNOWN))) {
-      Refused refused = Objects.requireNonNull(house.engine.whyRefused(command));
+      Refused refused = Objects.requireNonNull(house.engine.precheckRejection(command));
       house.refused(command, refused.rejection());
     }
   }
 
   @Test
   void shouldChangeNothing() {
-    house.done(new SwitchBehaviour(VersionedFeature.newest()));
+    house.done(new SwitchBehaviour(VersionedFeature.newestVersion()));
     long hash = house.engine.view().stateHash();
 
-    assertThat(house.engine.whyRefused(new DeleteEvent(event, true))).isNull();
-    assertThat(house.engine.whyRefused(new Tick())).isNull();
+    assertThat(house.engine.precheckRejection(new DeleteEvent(event, true))).isNull();
+    assertThat(house.engine.precheckRejection(new Tick())).isNull();
 
     assertThat(house.engine.view().stateHash()).isEqualTo(hash);
   }

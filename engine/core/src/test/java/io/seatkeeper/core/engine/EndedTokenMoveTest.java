@@ -31,8 +31,8 @@ class EndedTokenMoveTest {
 
   @BeforeEach
   void moveThereAndBack() {
-    here.done(new SwitchBehaviour(VersionedFeature.FAIR_WAITING.since()));
-    there.done(new SwitchBehaviour(VersionedFeature.FAIR_WAITING.since()));
+    here.done(new SwitchBehaviour(VersionedFeature.FAIR_WAITING.sinceVersion()));
+    there.done(new SwitchBehaviour(VersionedFeature.FAIR_WAITING.sinceVersion()));
     here.done(new SetRoom(event, RoomFixture.PLAN));
     here.done(new LetIn(event, lease(here)));
     there.done(EngineFixture.end(lease(there)));

@@ -85,7 +85,7 @@ final class EngineFixture {
     house.zone(new Zone("inside", "Inside"));
     int stalls = house.section(new Section("Stalls", "inside", ""));
     int floor = house.section(new Section("Floor", "", ""));
-    house.run(
+    house.addRun(
         List.of(
             seat("A-1", front, stalls, 30),
             seat("A-2", front, stalls, 20),
@@ -93,7 +93,7 @@ final class EngineFixture {
             seat("A-4", front, stalls, 10),
             seat("A-5", front, stalls, 20),
             seat("A-6", front, stalls, 30)));
-    house.run(
+    house.addRun(
         List.of(
             seat("B-1", back, stalls, 60),
             seat("B-2", back, stalls, 50),
@@ -272,7 +272,7 @@ final class EngineFixture {
 
   /** An engine restored from this one's image, at the same log position. */
   EngineFixture restored() {
-    EngineFixture restored = new EngineFixture(SeatEngine.fromImage(engine.image()));
+    EngineFixture restored = new EngineFixture(SeatEngine.fromSnapshot(engine.image()));
     restored.keys = keys;
     return restored;
   }

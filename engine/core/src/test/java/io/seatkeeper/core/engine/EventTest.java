@@ -178,7 +178,8 @@ class EventTest {
     ShardStateSnapshot last = withNextEvent(house.engine.image(), Integer.MAX_VALUE - 1, 0);
     long hash = last.restore().computeStateHash();
     EngineFixture old =
-        new EngineFixture(SeatEngine.fromImage(withNextEvent(last, Integer.MAX_VALUE - 1, hash)));
+        new EngineFixture(
+            SeatEngine.fromSnapshot(withNextEvent(last, Integer.MAX_VALUE - 1, hash)));
 
     ApplyResult numbered = old.apply(Request.unkeyed(create("last")));
     ApplyResult refused = old.apply(Request.unkeyed(create("one-more")));
@@ -203,7 +204,7 @@ class EventTest {
         image.receiptSeries(),
         hash,
         image.workspaces(),
-        image.papers(),
+        image.documents(),
         image.charts(),
         image.uploads(),
         image.placements(),

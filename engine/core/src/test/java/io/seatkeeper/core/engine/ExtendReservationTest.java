@@ -29,7 +29,7 @@ final class ExtendReservationTest {
 
   @BeforeEach
   void reserve() {
-    house.done(new SwitchBehaviour(VersionedFeature.RESERVATION_EXTENSIONS.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.RESERVATION_EXTENSIONS.sinceVersion()));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
     house.done(OrderFixture.confirm(event, "o1"));
     deadline = house.engine.view().wallMillis() + DAY_MILLIS;
@@ -45,7 +45,7 @@ final class ExtendReservationTest {
     house.done(extend(3));
     house.done(extend(3));
 
-    assertThat(orders.order(event, "o1").marks().extendedUntilWallMillis())
+    assertThat(orders.order(event, "o1").annotations().extendedUntilWallMillis())
         .isEqualTo(deadline + 3 * DAY_MILLIS);
   }
 
@@ -74,7 +74,7 @@ final class ExtendReservationTest {
   void shouldWriteAndRestoreTheSnapshotOfItsVersion() throws IOException {
     house.done(extend(1));
     List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(house.engine).frames(frame -> snapshot.add(HEX.formatHex(frame)));
+    SnapshotCodec.capture(house.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
 
     Golden.assertSame(FILE, snapshot);
     Iterator<String> frames = Golden.lines(FILE).iterator();

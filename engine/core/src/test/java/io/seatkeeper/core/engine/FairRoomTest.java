@@ -114,7 +114,7 @@ class FairRoomTest {
   void shouldGiveNoMoreTimeThanTheEventTakesAToken() {
     house.done(new LetIn(event, lease(1, "guest")));
 
-    house.done(new AddTime(event, Limits.LONGEST_HOLD_MILLIS));
+    house.done(new AddTime(event, Limits.MAX_HOLD_MILLIS));
 
     assertThat(leftMillis(1)).isEqualTo(house.view(event).settings().maxHoldMillis());
   }
@@ -172,7 +172,8 @@ class FairRoomTest {
 
     assertThat(newcomers.answer().late()).isFalse();
     assertThat(room.room(event).draws()).extracting(QueueDraw::people).containsExactly(3L, 40L);
-    assertThat(IntStream.range(0, 3).mapToObj(entry -> room.room(event).entry(entry).position()))
+    assertThat(
+            IntStream.range(0, 3).mapToObj(entry -> room.room(event).admission(entry).position()))
         .containsExactly(drawn, 3L, 5 + room.position(event, newcomers, 0));
   }
 
@@ -184,7 +185,7 @@ class FairRoomTest {
     postpone();
     room.join(event, 3);
     open();
-    assertThat(room.room(event).called()).isZero();
+    assertThat(room.room(event).calledCount()).isZero();
 
     house.done(slow);
 
@@ -253,8 +254,8 @@ class FairRoomTest {
     name("");
     room.draw(event);
 
-    assertThat(room.room(event).draw().beacon()).isEqualTo("beacon");
-    assertThat(room.room(event).draw().beaconValue()).isEqualTo(Bytes.EMPTY);
+    assertThat(room.room(event).latestDraw().beacon()).isEqualTo("beacon");
+    assertThat(room.room(event).latestDraw().beaconValue()).isEqualTo(Bytes.EMPTY);
   }
 
   @Test
@@ -288,7 +289,7 @@ class FairRoomTest {
     drawTwice();
     String file = "behaviour-14/snapshot.txt";
     List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(house.engine).frames(frame -> snapshot.add(HEX.formatHex(frame)));
+    SnapshotCodec.capture(house.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
     Golden.assertSame(file, snapshot);
 
     Iterator<String> frames = Golden.lines(file).iterator();

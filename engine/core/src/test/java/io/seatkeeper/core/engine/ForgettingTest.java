@@ -32,7 +32,8 @@ class ForgettingTest {
 
   @BeforeEach
   void switchBehaviour() {
-    house.apply(Request.unkeyed(new SwitchBehaviour(VersionedFeature.FORGETTING.since())));
+    house.apply(
+        Request.unkeyed(new SwitchBehaviour(VersionedFeature.CACHE_EVICTION.sinceVersion())));
   }
 
   @Test
@@ -60,7 +61,7 @@ class ForgettingTest {
 
     assertThat(isRemembered(2)).isTrue();
     assertThat(isRemembered(3)).isFalse();
-    assertThat(house.engine.view().firmRequestCount()).isEqualTo(before + 1);
+    assertThat(house.engine.view().pinnedRequestCount()).isEqualTo(before + 1);
   }
 
   @Test
@@ -84,16 +85,16 @@ class ForgettingTest {
     old.apply(keyed(1, old.hold(1, show, 0)));
     int remembered = old.engine.view().requestCount();
 
-    old.apply(Request.unkeyed(new SwitchBehaviour(VersionedFeature.FORGETTING.since())));
+    old.apply(Request.unkeyed(new SwitchBehaviour(VersionedFeature.CACHE_EVICTION.sinceVersion())));
     old.apply(Request.unkeyed(new ConfigureShard(remembered, WINDOW)));
 
-    assertThat(old.engine.view().firmRequestCount()).isEqualTo(remembered);
+    assertThat(old.engine.view().pinnedRequestCount()).isEqualTo(remembered);
     old.refused(old.hold(2, show, 1), Rejection.REQUEST_LOG_FULL);
   }
 
   @Test
   void shouldForgetAFewAtATimeWhenTheMemoryBecameSmaller() {
-    int many = 3 * OutcomeCache.DRIVEN_OUT_AT_ONCE;
+    int many = 3 * OutcomeCache.MAX_EVICTIONS_PER_PUT;
     for (int hold = 0; hold < many; hold++) {
       house.done(house.hold(1, event, 0));
       house.done(releaseHeld(1, Selection.of(event, 0)));
@@ -103,7 +104,7 @@ class ForgettingTest {
     house.done(house.hold(1, event, 1));
 
     assertThat(house.engine.view().requestCount())
-        .isEqualTo(before + 2 * many + 1 - OutcomeCache.DRIVEN_OUT_AT_ONCE);
+        .isEqualTo(before + 2 * many + 1 - OutcomeCache.MAX_EVICTIONS_PER_PUT);
   }
 
   @Test
@@ -114,7 +115,7 @@ class ForgettingTest {
 
     EngineFixture restored = house.restored();
 
-    assertThat(restored.engine.view().firmRequestCount()).isEqualTo(before + 1);
+    assertThat(restored.engine.view().pinnedRequestCount()).isEqualTo(before + 1);
     restored.done(restored.hold(2, event, 1));
     house.done(house.hold(2, event, 1));
     assertThat(restored.engine.view().stateHash()).isEqualTo(house.engine.view().stateHash());
@@ -152,7 +153,7 @@ class ForgettingTest {
       assertThat(house.engine.view().contentHash()).isEqualTo(content);
     }
     orders.assertState(event, "paid", OrderState.REFUNDED);
-    assertThat(house.engine.view().firmRequestCount()).isEqualTo(before);
+    assertThat(house.engine.view().pinnedRequestCount()).isEqualTo(before);
   }
 
   @Test
@@ -161,11 +162,11 @@ class ForgettingTest {
     house.done(releaseHeld(1, Selection.of(event, 1)));
     house.done(new ExtendToken(1, house.now + EngineFixture.HOLD_MILLIS + 1000));
     house.done(EngineFixture.end(house.lease(1)));
-    assertThat(house.engine.view().firmRequestCount()).isEqualTo(before);
+    assertThat(house.engine.view().pinnedRequestCount()).isEqualTo(before);
 
     house.done(house.hold(2, event, 0));
     house.done(EngineFixture.release(event, 0));
-    assertThat(house.engine.view().firmRequestCount()).isEqualTo(before + 1);
+    assertThat(house.engine.view().pinnedRequestCount()).isEqualTo(before + 1);
   }
 
   /** Leaves the log room for so many outcomes more than it had at first. */

@@ -45,7 +45,7 @@ final class FreeTicketTest {
 
   @Test
   void shouldTakeNoFeeForATicketThatCostsNothing() {
-    house.done(new SwitchBehaviour(VersionedFeature.FREE_TICKETS.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.FREE_TICKETS.sinceVersion()));
 
     assertThat(total("o", seat(event, 0, "adult"), seat(event, 1, "child")))
         .isEqualTo(ADULT + TICKET_FEE + ORDER_FEE);
@@ -53,7 +53,7 @@ final class FreeTicketTest {
 
   @Test
   void shouldGiveFreeTicketsAwayWithoutAnyFee() {
-    house.done(new SwitchBehaviour(VersionedFeature.FREE_TICKETS.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.FREE_TICKETS.sinceVersion()));
 
     assertThat(total("o", seat(event, 0, "child"))).isZero();
     house.done(OrderFixture.confirmFree(event, "o"));

@@ -87,7 +87,7 @@ final class GoldenArchiveTest {
     archives.archiveDocuments("season");
 
     List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(house.engine).frames(frame -> snapshot.add(HEX.formatHex(frame)));
+    SnapshotCodec.capture(house.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
 
     Golden.assertSame(SNAPSHOT, snapshot);
   }
@@ -100,7 +100,7 @@ final class GoldenArchiveTest {
     assertThat(summaries).hasSize(2);
 
     for (Archive archive : summaries) {
-      ArchiveCodec.chunks(archive, archives.file(archive))
+      ArchiveCodec.toUnarchiveChunks(archive, archives.file(archive))
           .forEach(chunk -> restored.apply(Request.unkeyed(chunk)));
     }
 
@@ -114,7 +114,9 @@ final class GoldenArchiveTest {
 
     ShardView view = restoreGolden().view(new ArchiveDecoder(archives));
 
-    assertThat(view.papers(WORKSPACE, "")).hasSize(3).isEqualTo(expected.papers(WORKSPACE, ""));
+    assertThat(view.documents(WORKSPACE, ""))
+        .hasSize(3)
+        .isEqualTo(expected.documents(WORKSPACE, ""));
     for (int event : List.of(first, second)) {
       assertThat(view.orders(event)).isNotEmpty().isEqualTo(expected.orders(event));
       assertThat(requireNonNull(view.event(event)).counts()).isEqualTo(house.view(event).counts());

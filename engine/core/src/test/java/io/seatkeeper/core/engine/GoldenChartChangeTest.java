@@ -36,7 +36,7 @@ class GoldenChartChangeTest {
           EngineFixture.house(), new NewerHouse().withRowA(7).withoutBooth().venue());
 
   GoldenChartChangeTest() {
-    house.done(new SwitchBehaviour(VersionedFeature.RECHARTING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.CHART_CHANGES.sinceVersion()));
     house.done(house.hold(1, event, 2));
     house.storeChart("hall", renewed);
     house.done(new ChangeChart(event, 2));
@@ -47,7 +47,7 @@ class GoldenChartChangeTest {
   @Test
   void shouldWriteAndRestoreTheSnapshotOfThen() throws IOException {
     List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(house.engine).frames(frame -> snapshot.add(HEX.formatHex(frame)));
+    SnapshotCodec.capture(house.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
     Golden.assertSame(FILE, snapshot);
     Iterator<String> frames = Golden.lines(FILE).iterator();
 
@@ -61,7 +61,7 @@ class GoldenChartChangeTest {
   @Test
   void shouldMoveWithItsChart() {
     EngineFixture there = shards.there;
-    there.done(new SwitchBehaviour(VersionedFeature.RECHARTING.since()));
+    there.done(new SwitchBehaviour(VersionedFeature.CHART_CHANGES.sinceVersion()));
     shards.freeze(2);
     Request arrival = Request.unkeyed(MoveFixture.whole(2, shards.export(2)));
     Outcome early = there.apply(arrival).outcome();

@@ -30,7 +30,7 @@ class GoldenCorrectionTest {
     OrderFixture orders = new OrderFixture();
     EngineFixture house = orders.house;
     int event = orders.priced("show");
-    house.done(new SwitchBehaviour(VersionedFeature.CORRECTING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.CORRECTING.sinceVersion()));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
     house.done(confirm(event, "o1"));
     house.done(paid(event, "o1"));
@@ -40,14 +40,14 @@ class GoldenCorrectionTest {
     house.done(new RecordPayment(event, "o1", "till-1", true, 2000));
 
     List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(house.engine).frames(frame -> snapshot.add(HEX.formatHex(frame)));
+    SnapshotCodec.capture(house.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
     Golden.assertSame(FILE, snapshot);
     Iterator<String> frames = Golden.lines(FILE).iterator();
     SeatEngine restored =
         SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
 
     assertThat(restored.view().stateHash()).isEqualTo(house.engine.view().stateHash());
-    assertThat(restored.view().money(event))
+    assertThat(restored.view().revenue(event))
         .isEqualTo(new EventRevenueView(0, 0, 12_000, 0, 0, 500, 250));
     restored.verify();
   }

@@ -23,13 +23,13 @@ class GoldenDeletionTest {
   @Test
   void shouldWriteAndRestoreTheSnapshotOfThen() throws IOException {
     EngineFixture house = new EngineFixture();
-    house.done(new SwitchBehaviour(VersionedFeature.KEEPING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.SOFT_DELETION.sinceVersion()));
     int event = house.event("show");
     house.done(new DeleteEvent(event));
     int next = house.event("show");
 
     List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(house.engine).frames(frame -> snapshot.add(HEX.formatHex(frame)));
+    SnapshotCodec.capture(house.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
     Golden.assertSame(FILE, snapshot);
     Iterator<String> frames = Golden.lines(FILE).iterator();
     SeatEngine restored =

@@ -62,7 +62,7 @@ class GoldenForgettingTest {
         SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
 
     restored.verify();
-    assertThat(restored.view().firmRequestCount()).isLessThan(restored.view().requestCount());
+    assertThat(restored.view().pinnedRequestCount()).isLessThan(restored.view().requestCount());
     assertThat(snapshot(restored)).isEqualTo(Golden.lines(FOLDER + "snapshot.txt"));
     assertThat(group(restored)).isEqualTo(Golden.lines(FOLDER + "group.txt").getFirst());
   }
@@ -85,7 +85,7 @@ class GoldenForgettingTest {
 
   private static List<String> snapshot(SeatEngine engine) throws IOException {
     List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(engine).frames(frame -> snapshot.add(HEX.formatHex(frame)));
+    SnapshotCodec.capture(engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
     return snapshot;
   }
 

@@ -33,7 +33,7 @@ class GoldenMarksTest {
     OrderFixture orders = new OrderFixture();
     EngineFixture house = orders.house;
     int event = orders.priced("show");
-    house.done(new SwitchBehaviour(VersionedFeature.MARKING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion()));
     OrderCode code = new OrderCode("friends", 5, 10, 0, List.of());
     long payBy = house.now + OrderFixture.PAY_MILLIS;
     house.done(house.hold(1, event, 0));
@@ -47,7 +47,7 @@ class GoldenMarksTest {
     house.done(new RecordRefundFailure(event, "o2", "refund-o2"));
 
     List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(house.engine).frames(frame -> snapshot.add(HEX.formatHex(frame)));
+    SnapshotCodec.capture(house.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
     Golden.assertSame(FILE, snapshot);
     Iterator<String> frames = Golden.lines(FILE).iterator();
     SeatEngine restored =

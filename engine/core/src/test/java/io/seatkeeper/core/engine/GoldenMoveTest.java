@@ -73,7 +73,7 @@ class GoldenMoveTest {
     step(1, ++index, now + 9, new Command.FreezeGroup("season", 2, "s2"));
     PlacementGroupExport export =
         Objects.requireNonNull(PlacementGroupExport.capture(shards[0], "season", 2));
-    List<Bytes> pieces = export.pieces();
+    List<Bytes> pieces = export.chunks();
     step(
         2,
         ++index,
@@ -131,7 +131,7 @@ class GoldenMoveTest {
               PlacementGroupExport.capture(engine, freeze.group(), freeze.epoch()));
       exported = List.of(HEX.formatHex(export.bytes()));
       snapshot = new ArrayList<>();
-      SnapshotCodec.capture(engine).frames(frame -> snapshot.add(HEX.formatHex(frame)));
+      SnapshotCodec.capture(engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
     }
   }
 }

@@ -202,7 +202,7 @@ class GoldenOrdersTest {
               PlacementGroupExport.capture(engine, freeze.group(), freeze.epoch()));
       exported = List.of(HEX.formatHex(export.bytes()));
       snapshot = new ArrayList<>();
-      SnapshotCodec.capture(engine).frames(frame -> snapshot.add(HEX.formatHex(frame)));
+      SnapshotCodec.capture(engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
     }
   }
 

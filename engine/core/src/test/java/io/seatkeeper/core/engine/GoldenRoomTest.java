@@ -51,7 +51,7 @@ class GoldenRoomTest {
   void shouldWriteAndRestoreTheSnapshotOfThen() throws IOException {
     letSomebodyIn();
     List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(house.engine).frames(frame -> snapshot.add(HEX.formatHex(frame)));
+    SnapshotCodec.capture(house.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
     Golden.assertSame(FILE, snapshot);
     Iterator<String> frames = Golden.lines(FILE).iterator();
 

@@ -86,8 +86,8 @@ public final class GoldenSale {
     for (int seat = 1; seat <= 4; seat++) {
       row.add(object("A-" + seat, ObjectKind.SEAT, front, stalls, 10 * seat, 1));
     }
-    hall.run(row);
-    hall.run(
+    hall.addRun(row);
+    hall.addRun(
         List.of(
             object("B-1", ObjectKind.SEAT, back, stalls, 60, 1),
             object("B-2", ObjectKind.SEAT, back, stalls, 50, 1)));

@@ -37,7 +37,7 @@ class KeyTest {
   private final EngineFixture house = new EngineFixture();
 
   private void switchBehaviour() {
-    house.done(new SwitchBehaviour(VersionedFeature.KEYS.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.KEYS.sinceVersion()));
   }
 
   @Test
@@ -53,7 +53,7 @@ class KeyTest {
 
   @Test
   void shouldKeepWhatAKeyIsFor() throws IOException {
-    house.done(new SwitchBehaviour(VersionedFeature.ROLES.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.ROLES.sinceVersion()));
     house.done(new AddKey(WORKSPACE, "till-2", true, HASH, KeyRole.BOX_OFFICE));
 
     assertThat(keys().getLast().role()).isEqualTo(KeyRole.BOX_OFFICE);
@@ -127,7 +127,7 @@ class KeyTest {
     Bytes tokenSecret = Bytes.copyOf(new byte[] {1, 2, 3});
     List<Command> commands =
         List.of(
-            new SwitchBehaviour(VersionedFeature.KEYS.since()),
+            new SwitchBehaviour(VersionedFeature.KEYS.sinceVersion()),
             new CreateWorkspace("hall", Mode.LIVE, "a".repeat(64), "b".repeat(64), tokenSecret),
             new AddKey("hall", "shop", true, HASH),
             new AddKey("hall", "door", false, "c".repeat(64)),
@@ -143,7 +143,7 @@ class KeyTest {
                   engine.view().stateHash()));
     }
     List<byte[]> frames = new ArrayList<>();
-    SnapshotCodec.capture(engine).frames(frames::add);
+    SnapshotCodec.capture(engine).writeFrames(frames::add);
     frames.forEach(frame -> written.add(HEX.formatHex(frame)));
 
     Golden.assertSame("behaviour-4/keys.txt", written);

@@ -28,7 +28,7 @@ final class MoveFixture {
     there.now = 5_000_000;
     there.keys = 1_000_000;
     for (EngineFixture shard : List.of(here, there)) {
-      shard.apply(Request.unkeyed(new SwitchBehaviour(VersionedFeature.MOVING.since())));
+      shard.apply(Request.unkeyed(new SwitchBehaviour(VersionedFeature.MOVING.sinceVersion())));
     }
   }
 

@@ -313,7 +313,7 @@ class MoveTest {
     shards.freeze(2);
     byte[] bytes = shards.export(2);
     EngineFixture empty = new EngineFixture(new SeatEngine());
-    empty.done(new Command.SwitchBehaviour(VersionedFeature.MOVING.since()));
+    empty.done(new Command.SwitchBehaviour(VersionedFeature.MOVING.sinceVersion()));
     EngineFixture other = new MoveFixture().there;
     here.done(new UnfreezeGroup(GROUP, 2));
     here.storeChart("hall", GoldenSale.hall());

@@ -68,7 +68,7 @@ class MovingStateHashTest {
   void shouldComeBackFromASnapshot() throws IOException {
     EngineFixture shard = shard();
     List<byte[]> frames = new ArrayList<>();
-    SnapshotCodec.capture(shard.engine).frames(frames::add);
+    SnapshotCodec.capture(shard.engine).writeFrames(frames::add);
     Iterator<byte[]> source = frames.iterator();
 
     SeatEngine restored = SnapshotCodec.restore(() -> source.hasNext() ? source.next() : null);

@@ -65,8 +65,8 @@ final class NewerHouse {
     house.zone(new Zone("inside", "Inside"));
     int stalls = house.section(new Section("Stalls", "inside", ""));
     int floor = house.section(new Section("Floor", "", ""));
-    house.run(row("A-", rowA, front, stalls));
-    house.run(row("B-", rowB, rear, stalls));
+    house.addRun(row("A-", rowA, front, stalls));
+    house.addRun(row("B-", rowB, rear, stalls));
     house.object(object("T", ObjectKind.TABLE, rear, floor, chairs));
     if (booth) {
       house.object(object("X", ObjectKind.BOOTH, rear, floor, 1));

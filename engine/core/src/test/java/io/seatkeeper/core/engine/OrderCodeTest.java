@@ -38,7 +38,7 @@ final class OrderCodeTest {
 
   @BeforeEach
   void switchBehaviour() {
-    house.done(new SwitchBehaviour(VersionedFeature.MARKING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion()));
   }
 
   private Command open(String order, long token, OrderCode code, OrderItem... items) {
@@ -66,18 +66,18 @@ final class OrderCodeTest {
 
   @Test
   void shouldLeaveAllFeesOutAtACounter() {
-    house.done(new SwitchBehaviour(VersionedFeature.WAIVING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.FEE_WAIVERS.sinceVersion()));
     house.done(withoutFees(TENTH));
 
     OrderView order = orders.order(event, "o1");
     long prices = order.lines().stream().mapToLong(line -> line.price()).sum();
     assertThat(order.total()).isEqualTo(prices).isPositive();
-    assertThat(order.saved()).as("the code has saved no fee").isEqualTo(prices / 9);
+    assertThat(order.discount()).as("the code has saved no fee").isEqualTo(prices / 9);
   }
 
   @Test
   void shouldLeaveNoFeesOutBeforeItsVersion() {
-    house.done(new SwitchBehaviour(VersionedFeature.WAIVING.since() - 1));
+    house.done(new SwitchBehaviour(VersionedFeature.FEE_WAIVERS.sinceVersion() - 1));
 
     assertThat(house.apply(withoutFees(OrderCode.NONE)).outcome())
         .isEqualTo(new Refused(Rejection.BEHAVIOUR_TOO_OLD, "13"));
@@ -90,21 +90,21 @@ final class OrderCodeTest {
     assertThat(order.lines()).allMatch(line -> line.price() == 4500 && line.fee() == 150);
     assertThat(order.total()).isEqualTo(2 * 4650 + 200);
     assertThat(order.code()).isEqualTo("friends");
-    assertThat(order.saved()).isEqualTo(1000);
+    assertThat(order.discount()).isEqualTo(1000);
     assertThat(house.view(event).codesUsed())
         .containsExactly(new PromoCodeUsage("friends", 1, 1000));
   }
 
   @Test
   void shouldSaveLessOncePlacesAreGivenBack() {
-    house.done(new SwitchBehaviour(VersionedFeature.CAPTURING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.CAPTURING.sinceVersion()));
     opened("o1", 1, TENTH, 0, 1);
     house.done(confirm(event, "o1"));
     house.done(paid(event, "o1"));
 
     house.done(new CorrectOrder(event, "o1", 0, List.of(seat(event, 0, "")), List.of(), 0, 0));
 
-    assertThat(orders.order(event, "o1").saved()).isEqualTo(500);
+    assertThat(orders.order(event, "o1").discount()).isEqualTo(500);
     assertThat(house.view(event).codesUsed())
         .containsExactly(new PromoCodeUsage("friends", 1, 500));
     house.engine.verify();
@@ -112,7 +112,7 @@ final class OrderCodeTest {
 
   @Test
   void shouldSaveAsMuchWithAnotherPlaceAtTheSamePrice() {
-    house.done(new SwitchBehaviour(VersionedFeature.CAPTURING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.CAPTURING.sinceVersion()));
     opened("o1", 1, TENTH, 0, 1);
     house.done(confirm(event, "o1"));
     house.done(paid(event, "o1"));
@@ -121,13 +121,14 @@ final class OrderCodeTest {
     house.done(
         new CorrectOrder(event, "o1", 0, List.of(seat(event, 0, "")), List.of(asBefore), 0, 0));
 
-    assertThat(orders.order(event, "o1").saved()).isEqualTo(1000);
+    assertThat(orders.order(event, "o1").discount()).isEqualTo(1000);
   }
 
   @Test
   void shouldNeverAskForMoreThanTheExactAmount() {
-    assertThat(new OrderCode("a", 0, 33, 0, List.of()).reduced(999, "adult")).isEqualTo(669);
-    assertThat(new OrderCode("a", 0, 0, 1500, List.of()).reduced(999, "adult")).isZero();
+    assertThat(new OrderCode("a", 0, 33, 0, List.of()).discountedPrice(999, "adult"))
+        .isEqualTo(669);
+    assertThat(new OrderCode("a", 0, 0, 1500, List.of()).discountedPrice(999, "adult")).isZero();
   }
 
   @Test
@@ -146,9 +147,9 @@ final class OrderCodeTest {
     OrderView order = opened("o1", 1, new OrderCode("press", 0, 100, 0, List.of()), 0, 1);
 
     assertThat(order.total()).isZero();
-    assertThat(order.saved()).isEqualTo(10_500);
+    assertThat(order.discount()).isEqualTo(10_500);
     house.done(confirmFree(event, "o1"));
-    assertThat(house.view(event).usesOf("press")).isEqualTo(1);
+    assertThat(house.view(event).codeUses("press")).isEqualTo(1);
   }
 
   @Test
@@ -159,8 +160,8 @@ final class OrderCodeTest {
 
     house.done(open("o1", 1, TENTH, seat(second, 0, ""), seat(event, 0, "")));
 
-    assertThat(orders.order(event, "o1").saved()).isEqualTo(500);
-    assertThat(house.view(event).usesOf("friends")).isEqualTo(1);
+    assertThat(orders.order(event, "o1").discount()).isEqualTo(500);
+    assertThat(house.view(event).codeUses("friends")).isEqualTo(1);
     assertThat(house.view(second).codesUsed()).isEmpty();
   }
 
@@ -178,7 +179,7 @@ final class OrderCodeTest {
     house.done(fail(event, "o1"));
 
     house.done(third);
-    assertThat(house.view(event).usesOf("friends")).isEqualTo(2);
+    assertThat(house.view(event).codeUses("friends")).isEqualTo(2);
   }
 
   @Test
@@ -196,7 +197,7 @@ final class OrderCodeTest {
     house.done(cancel(event, "returned"));
     house.pass(OrderFixture.PAY_MILLIS);
 
-    assertThat(house.view(event).usesOf("friends")).isZero();
+    assertThat(house.view(event).codeUses("friends")).isZero();
     assertThat(house.view(event).codesUsed()).isEmpty();
   }
 

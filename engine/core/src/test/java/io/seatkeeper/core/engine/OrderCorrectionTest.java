@@ -40,7 +40,7 @@ final class OrderCorrectionTest {
 
   @BeforeEach
   void sell() {
-    house.done(new SwitchBehaviour(VersionedFeature.CORRECTING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.CORRECTING.sinceVersion()));
     sell("o1", 1, 0, 1);
   }
 
@@ -85,11 +85,11 @@ final class OrderCorrectionTest {
 
   private void assertMoney(long captured, long due, long refunded, long kept, long owed) {
     house.engine.verify();
-    assertThat(house.engine.view().money(event))
+    assertThat(house.engine.view().revenue(event))
         .isEqualTo(new EventRevenueView(0, 0, captured, due, refunded, kept, owed));
     assertThat(order().refundDue()).isEqualTo(due);
     assertThat(order().owed()).isEqualTo(owed);
-    assertThat(order().kept()).isEqualTo(kept);
+    assertThat(order().retained()).isEqualTo(kept);
     assertThat(house.engine.view().refundsDue(EngineFixture.WORKSPACE)).hasSize(due > 0 ? 1 : 0);
   }
 
@@ -213,7 +213,7 @@ final class OrderCorrectionTest {
     house.done(new RecordPayment(event, "o1", "again", true));
 
     assertMoney(TOTAL - FRONT, FRONT + TOTAL, 0, 0, 0);
-    assertThat(order().dueOf("again")).isEqualTo(TOTAL);
+    assertThat(order().refundDueOf("again")).isEqualTo(TOTAL);
   }
 
   @Test
@@ -235,9 +235,10 @@ final class OrderCorrectionTest {
     house.done(correct(new int[] {0, 1}, List.of(other), 1000, 0));
 
     house.engine.verify();
-    assertThat(house.engine.view().money(event))
+    assertThat(house.engine.view().revenue(event))
         .isEqualTo(new EventRevenueView(0, 0, 200, 2 * FRONT - 1000 - BACK, 0, 1000, 0));
-    assertThat(house.engine.view().money(second)).isEqualTo(new EventRevenueView(0, 0, BACK, 0, 0));
+    assertThat(house.engine.view().revenue(second))
+        .isEqualTo(new EventRevenueView(0, 0, BACK, 0, 0));
     assertThat(orders.order(second, "o1").total()).isEqualTo(200 + 1000 + BACK);
   }
 

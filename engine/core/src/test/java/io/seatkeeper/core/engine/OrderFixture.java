@@ -49,7 +49,7 @@ final class OrderFixture {
 
   OrderFixture() {
     this(new EngineFixture());
-    house.done(new SwitchBehaviour(VersionedFeature.SELLING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.SELLING.sinceVersion()));
   }
 
   OrderFixture(EngineFixture house) {

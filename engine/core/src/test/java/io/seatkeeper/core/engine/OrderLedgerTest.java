@@ -40,7 +40,7 @@ final class OrderLedgerTest {
 
   @BeforeEach
   void sell() {
-    house.done(new SwitchBehaviour(VersionedFeature.MONEY.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.ORDER_LEDGERS.sinceVersion()));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
     house.done(confirm(event, "o1"));
     house.done(paid(event, "o1"));
@@ -56,7 +56,7 @@ final class OrderLedgerTest {
 
   private void assertDue(long amount) {
     assertThat(orders.order(event, "o1").refundDue()).isEqualTo(amount);
-    assertThat(house.engine.view().money(event).refundDue()).isEqualTo(amount);
+    assertThat(house.engine.view().revenue(event).refundDue()).isEqualTo(amount);
     assertThat(house.engine.view().refundsDue(EngineFixture.WORKSPACE)).hasSize(amount > 0 ? 1 : 0);
     house.engine.verify();
   }
@@ -67,13 +67,13 @@ final class OrderLedgerTest {
     house.done(second("charge-2"));
 
     assertDue(TOTAL);
-    assertThat(orders.order(event, "o1").paymentsDue()).containsExactly("charge-2");
+    assertThat(orders.order(event, "o1").paymentsToRefund()).containsExactly("charge-2");
     house.refused(new DeleteEvent(event, true), Rejection.ORDERS_UNSETTLED);
     house.done(refunded(event, "o1"));
 
     orders.assertState(event, "o1", OrderState.CAPTURED);
     assertThat(house.statusOf(event, 0)).isEqualTo("booked");
-    assertThat(house.engine.view().money(event))
+    assertThat(house.engine.view().revenue(event))
         .isEqualTo(new EventRevenueView(0, 0, TOTAL, 0, TOTAL));
     assertDue(0);
   }
@@ -118,7 +118,7 @@ final class OrderLedgerTest {
     house.done(second("charge-2"));
     house.done(back("part", "charge-2", 4_000));
     List<byte[]> frames = new ArrayList<>();
-    SnapshotCodec.capture(house.engine).frames(frames::add);
+    SnapshotCodec.capture(house.engine).writeFrames(frames::add);
 
     Iterator<byte[]> stored = frames.iterator();
     SeatEngine restored = SnapshotCodec.restore(() -> stored.hasNext() ? stored.next() : null);
@@ -140,7 +140,7 @@ final class OrderLedgerTest {
             new DeleteEvent(event, true));
     for (Command command : commands) {
       if (command.equals(new DeleteEvent(event, true))) {
-        SnapshotCodec.capture(house.engine).frames(frame -> written.add(HEX.formatHex(frame)));
+        SnapshotCodec.capture(house.engine).writeFrames(frame -> written.add(HEX.formatHex(frame)));
       }
       ApplyResult applied = house.apply(command);
       written.add(

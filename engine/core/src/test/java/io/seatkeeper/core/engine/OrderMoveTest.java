@@ -33,7 +33,8 @@ class OrderMoveTest {
   @BeforeEach
   void sellWithOrders() {
     for (OrderFixture shard : List.of(here, there)) {
-      shard.house.apply(Request.unkeyed(new SwitchBehaviour(VersionedFeature.SELLING.since())));
+      shard.house.apply(
+          Request.unkeyed(new SwitchBehaviour(VersionedFeature.SELLING.sinceVersion())));
     }
   }
 
@@ -50,7 +51,7 @@ class OrderMoveTest {
 
     long left = OrderFixture.PAY_MILLIS - 10_000;
     assertThat(there.order(event, "open").payByLogMillis()).isEqualTo(there.house.now + left);
-    assertThat(there.house.engine.view().money(event))
+    assertThat(there.house.engine.view().revenue(event))
         .isEqualTo(new EventRevenueView(10_500, 0, 10_500, 0, 0));
     assertThat(here.house.engine.view().orderCount()).isZero();
     here.house.refused(cancel(event, "paid"), Rejection.GROUP_MOVED);
@@ -113,7 +114,8 @@ class OrderMoveTest {
   void shouldRefuseOrdersOnAShardThatDoesNotKnowThem() {
     MoveFixture old = new MoveFixture();
     OrderFixture newer = new OrderFixture(old.here);
-    newer.house.apply(Request.unkeyed(new SwitchBehaviour(VersionedFeature.SELLING.since())));
+    newer.house.apply(
+        Request.unkeyed(new SwitchBehaviour(VersionedFeature.SELLING.sinceVersion())));
     int event = newer.priced("season.gala");
     newer.openTwoSeats(event, "open", 1, 0, 1);
     old.freeze(2);

@@ -141,7 +141,7 @@ class OrderTest {
         .isEqualTo(new PaymentRecorded("o1", OrderState.REFUND_DUE));
     assertThat(house.engine.view().refundsDue(EngineFixture.WORKSPACE))
         .containsExactly(orders.order(event, "o1"));
-    assertThat(house.engine.view().money(event))
+    assertThat(house.engine.view().revenue(event))
         .isEqualTo(new EventRevenueView(0, 0, 0, 10_500, 0));
     house.refused(new DeleteEvent(event), Rejection.ORDERS_UNSETTLED);
     house.done(refunded(event, "o1"));
@@ -149,7 +149,7 @@ class OrderTest {
 
     orders.assertState(event, "o1", OrderState.REFUNDED);
     assertThat(house.engine.view().refundsDue(EngineFixture.WORKSPACE)).isEmpty();
-    assertThat(house.engine.view().money(event))
+    assertThat(house.engine.view().revenue(event))
         .isEqualTo(new EventRevenueView(0, 0, 0, 0, 10_500));
     house.done(new DeleteEvent(event));
     assertThat(house.engine.view().orderCount()).isZero();
@@ -256,7 +256,7 @@ class OrderTest {
     restored.house.done(confirm(event, "o1"));
     restored.house.done(paid(event, "o2"));
 
-    assertThat(restored.house.engine.view().money(event))
+    assertThat(restored.house.engine.view().revenue(event))
         .isEqualTo(new EventRevenueView(0, 10_500, 10_500, 0, 0));
   }
 }

@@ -30,7 +30,7 @@ final class PaidEventTest {
   }
 
   private void upgrade() {
-    house.done(new SwitchBehaviour(VersionedFeature.MONEY.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.ORDER_LEDGERS.sinceVersion()));
   }
 
   @Test

@@ -43,7 +43,7 @@ class PaperTest {
 
   @BeforeEach
   void switchBehaviour() {
-    house.done(new SwitchBehaviour(VersionedFeature.PAPERS.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.DOCUMENTS.sinceVersion()));
   }
 
   private long store(String name, long revision, Bytes bytes) {
@@ -55,11 +55,11 @@ class PaperTest {
     long revision = store(NAME, 0, FIRST);
 
     assertThat(revision).isPositive();
-    assertThat(house.engine.view().papers(WORKSPACE, NAME))
+    assertThat(house.engine.view().documents(WORKSPACE, NAME))
         .extracting(StoredDocument::revision, StoredDocument::bytes)
         .containsExactly(tuple(revision, FIRST));
-    assertThat(house.engine.view().paper(WORKSPACE, NAME)).isNotNull();
-    assertThat(house.engine.view().paper(WORKSPACE, "drawing/other")).isNull();
+    assertThat(house.engine.view().document(WORKSPACE, NAME)).isNotNull();
+    assertThat(house.engine.view().document(WORKSPACE, "drawing/other")).isNull();
   }
 
   @Test
@@ -82,7 +82,7 @@ class PaperTest {
     assertThat(house.done(new RemovePaper(WORKSPACE, NAME, revision)))
         .isEqualTo(new PaperRemoved(NAME));
 
-    assertThat(house.engine.view().paper(WORKSPACE, NAME)).isNull();
+    assertThat(house.engine.view().document(WORKSPACE, NAME)).isNull();
     house.refused(new RemovePaper(WORKSPACE, NAME, revision), Rejection.PAPER_UNKNOWN);
     assertThat(store(NAME, 0, SECOND)).as("no revision comes twice").isGreaterThan(revision);
   }
@@ -93,16 +93,16 @@ class PaperTest {
     store("drawing/hall", 0, FIRST);
     store("drawing/club", 0, FIRST);
 
-    assertThat(house.engine.view().papers(WORKSPACE, "drawing/"))
+    assertThat(house.engine.view().documents(WORKSPACE, "drawing/"))
         .extracting(StoredDocument::name)
         .containsExactly("drawing/club", "drawing/hall");
-    assertThat(house.engine.view().papers("nobody", "drawing/")).isEmpty();
+    assertThat(house.engine.view().documents("nobody", "drawing/")).isEmpty();
   }
 
   @Test
   void shouldRefusePapersThatCannotBe() {
     Bytes nothing = Bytes.copyOf(new byte[0]);
-    Bytes tooLong = Bytes.copyOf(new byte[Limits.PAPER_BYTES + 1]);
+    Bytes tooLong = Bytes.copyOf(new byte[Limits.DOCUMENT_BYTES + 1]);
 
     house.refused(new StorePaper("nobody", NAME, 0, FIRST), Rejection.WORKSPACE_UNKNOWN);
     house.refused(new StorePaper(WORKSPACE, "hall", 0, FIRST), Rejection.MALFORMED_COMMAND);
@@ -112,8 +112,8 @@ class PaperTest {
 
   @Test
   void shouldTakeSoManyBytesOnly() {
-    Bytes longest = Bytes.copyOf(new byte[Limits.PAPER_BYTES]);
-    long papers = Limits.ALL_PAPER_BYTES / Limits.PAPER_BYTES;
+    Bytes longest = Bytes.copyOf(new byte[Limits.DOCUMENT_BYTES]);
+    long papers = Limits.LEGACY_ALL_DOCUMENT_BYTES / Limits.DOCUMENT_BYTES;
     // Hashing all papers after each one is quadratic: 16 GB. The sum is checked after the last.
     for (int paper = 0; paper < papers; paper++) {
       StorePaper store = new StorePaper(WORKSPACE, "picture/" + paper, 0, longest);
@@ -128,9 +128,9 @@ class PaperTest {
 
   @Test
   void shouldRenameInAFullStore() {
-    house.done(new SwitchBehaviour(VersionedFeature.DOCUMENT_RESERVE.since()));
-    Bytes longest = Bytes.copyOf(new byte[Limits.PAPER_BYTES]);
-    for (int paper = 0; paper < Limits.ALL_DOCUMENT_BYTES / Limits.PAPER_BYTES; paper++) {
+    house.done(new SwitchBehaviour(VersionedFeature.DOCUMENT_RESERVE.sinceVersion()));
+    Bytes longest = Bytes.copyOf(new byte[Limits.DOCUMENT_BYTES]);
+    for (int paper = 0; paper < Limits.ALL_DOCUMENT_BYTES / Limits.DOCUMENT_BYTES; paper++) {
       StorePaper store = new StorePaper(WORKSPACE, "picture/" + paper, 0, longest);
       assertThat(house.applyUnchecked(store).outcome()).isInstanceOf(PaperStored.class);
     }
@@ -138,8 +138,8 @@ class PaperTest {
 
     house.done(new RenamePaper(WORKSPACE, "picture/0", PaperCommand.ANY_REVISION, NAME));
 
-    assertThat(house.engine.view().paper(WORKSPACE, "picture/0")).isNull();
-    assertThat(house.engine.view().paper(WORKSPACE, NAME))
+    assertThat(house.engine.view().document(WORKSPACE, "picture/0")).isNull();
+    assertThat(house.engine.view().document(WORKSPACE, NAME))
         .extracting(StoredDocument::bytes)
         .isEqualTo(longest);
   }
@@ -166,7 +166,7 @@ class PaperTest {
     List<String> written = new ArrayList<>();
     List<Command> commands =
         List.of(
-            new SwitchBehaviour(VersionedFeature.PAPERS.since()),
+            new SwitchBehaviour(VersionedFeature.DOCUMENTS.sinceVersion()),
             new CreateWorkspace("hall", Mode.LIVE, "a".repeat(64), "b".repeat(64), FIRST),
             new StorePaper("hall", "drawing/hall", 0, FIRST),
             new StorePaper("hall", "show/gig", PaperCommand.ANY_REVISION, SECOND),
@@ -183,14 +183,15 @@ class PaperTest {
                   engine.view().stateHash()));
     }
     List<byte[]> frames = new ArrayList<>();
-    SnapshotCodec.capture(engine).frames(frames::add);
+    SnapshotCodec.capture(engine).writeFrames(frames::add);
     frames.forEach(frame -> written.add(HEX.formatHex(frame)));
 
     Golden.assertSame("behaviour-8/papers.txt", written);
 
     Iterator<byte[]> stored = frames.iterator();
     SeatEngine restored = SnapshotCodec.restore(() -> stored.hasNext() ? stored.next() : null);
-    assertThat(restored.view().papers("hall", "")).isEqualTo(engine.view().papers("hall", ""));
-    assertThat(restored.view().papers("hall", "")).hasSize(2);
+    assertThat(restored.view().documents("hall", ""))
+        .isEqualTo(engine.view().documents("hall", ""));
+    assertThat(restored.view().documents("hall", "")).hasSize(2);
   }
 }

@@ -77,11 +77,11 @@ class PlaceCountsTest {
     house.done(update(event, allotments(AREA, new ChannelCapacity("fans", 5))));
 
     assertThat(counts(house).free()).isEqualTo(10 + 6);
-    assertThat(house.view(event).freeToAll()).isEqualTo(8 + 1);
-    assertThat(house.restored().view(event).freeToAll()).isEqualTo(8 + 1);
+    assertThat(house.view(event).freeToPublic()).isEqualTo(8 + 1);
+    assertThat(house.restored().view(event).freeToPublic()).isEqualTo(8 + 1);
 
     house.done(update(event, forSale(AREA, false)));
-    assertThat(house.view(event).freeToAll()).isEqualTo(8);
+    assertThat(house.view(event).freeToPublic()).isEqualTo(8);
   }
 
   private InventoryCounts counts(EngineFixture of) {

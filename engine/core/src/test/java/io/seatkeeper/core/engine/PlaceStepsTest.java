@@ -37,7 +37,7 @@ final class PlaceStepsTest {
   }
 
   private Command steps(ObjectStatusStep... steps) {
-    house.done(new SwitchBehaviour(VersionedFeature.STEPPING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.STATUS_BATCHES.sinceVersion()));
     return new ChangePlaces(List.of(steps));
   }
 

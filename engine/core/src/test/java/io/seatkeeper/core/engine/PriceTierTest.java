@@ -38,7 +38,7 @@ final class PriceTierTest {
 
   @BeforeEach
   void switchBehaviour() {
-    house.done(new SwitchBehaviour(VersionedFeature.PRICE_TIERS.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.PRICE_TIERS.sinceVersion()));
     house.done(tiers(TWO, AFTER_EARLY));
   }
 
@@ -143,7 +143,7 @@ final class PriceTierTest {
     List<String> snapshot = new ArrayList<>();
 
     SnapshotCodec.capture(house.engine)
-        .frames(frame -> snapshot.add(HexFormat.of().formatHex(frame)));
+        .writeFrames(frame -> snapshot.add(HexFormat.of().formatHex(frame)));
 
     Golden.assertSame("behaviour-20/snapshot.txt", snapshot);
   }

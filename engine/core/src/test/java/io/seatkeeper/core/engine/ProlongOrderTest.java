@@ -28,7 +28,7 @@ final class ProlongOrderTest {
 
   @BeforeEach
   void open() {
-    house.done(new SwitchBehaviour(VersionedFeature.MARKING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion()));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
     payBy = house.now + PAY_MILLIS + MORE_MILLIS;
   }

@@ -21,7 +21,7 @@ final class ReceiptTest {
   private final int event = orders.priced("season.first");
 
   private void switchBehaviour() {
-    house.done(new SwitchBehaviour(VersionedFeature.MARKING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion()));
   }
 
   private void sell(OrderFixture shard, String order, long token, int seat) {
@@ -103,15 +103,18 @@ final class ReceiptTest {
     MoveFixture move = new MoveFixture();
     OrderFixture here = new OrderFixture(move.here);
     OrderFixture there = new OrderFixture(move.there);
-    here.house.apply(Request.unkeyed(new SwitchBehaviour(VersionedFeature.MARKING.since())));
+    here.house.apply(
+        Request.unkeyed(new SwitchBehaviour(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion())));
     assertThat(here.priced("season.gala")).isEqualTo(event);
     sell(here, "o1", 1, 0);
-    there.house.apply(Request.unkeyed(new SwitchBehaviour(VersionedFeature.CORRECTING.since())));
+    there.house.apply(
+        Request.unkeyed(new SwitchBehaviour(VersionedFeature.CORRECTING.sinceVersion())));
     move.freeze(2);
     assertThat(
             move.there.refused(MoveFixture.whole(2, move.export(2)), Rejection.BEHAVIOUR_TOO_OLD))
         .isEqualTo("10");
-    there.house.apply(Request.unkeyed(new SwitchBehaviour(VersionedFeature.MARKING.since())));
+    there.house.apply(
+        Request.unkeyed(new SwitchBehaviour(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion())));
     there.house.apply(Request.unkeyed(MoveFixture.whole(2, move.export(2))));
 
     sell(there, "o2", 2, 1);

@@ -30,7 +30,7 @@ final class RefundFailureTest {
 
   @BeforeEach
   void sell() {
-    house.done(new SwitchBehaviour(VersionedFeature.MARKING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion()));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
     house.done(confirm(event, "o1"));
     house.done(paid(event, "o1"));
@@ -47,8 +47,8 @@ final class RefundFailureTest {
   private void assertMoney(OrderState state, long due, long refunded) {
     orders.assertState(event, "o1", state);
     assertThat(orders.order(event, "o1").refundDue()).isEqualTo(due);
-    assertThat(house.engine.view().money(event).refundDue()).isEqualTo(due);
-    assertThat(house.engine.view().money(event).refunded()).isEqualTo(refunded);
+    assertThat(house.engine.view().revenue(event).refundDue()).isEqualTo(due);
+    assertThat(house.engine.view().revenue(event).refunded()).isEqualTo(refunded);
     assertThat(house.engine.view().refundsDue(EngineFixture.WORKSPACE)).hasSize(due > 0 ? 1 : 0);
   }
 
@@ -98,7 +98,7 @@ final class RefundFailureTest {
     house.done(cameBack("r1"));
 
     assertMoney(OrderState.CAPTURED, TOTAL, 0);
-    assertThat(orders.order(event, "o1").paymentsDue()).containsExactly("twice");
+    assertThat(orders.order(event, "o1").paymentsToRefund()).containsExactly("twice");
     assertThat(house.statusOf(event, 0)).isEqualTo("booked");
   }
 
@@ -112,7 +112,7 @@ final class RefundFailureTest {
     house.done(cameBack("second"));
 
     assertMoney(OrderState.REFUNDED, TOTAL, TOTAL);
-    assertThat(orders.order(event, "o1").paymentsDue()).containsExactly("twice");
+    assertThat(orders.order(event, "o1").paymentsToRefund()).containsExactly("twice");
   }
 
   @Test

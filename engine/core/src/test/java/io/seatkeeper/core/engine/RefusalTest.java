@@ -112,7 +112,7 @@ class RefusalTest {
         (ObjectsHeld) house.done(EngineFixture.hold(altered, Selection.of(event, 1)));
 
     assertThat(held.deadlineLogMillis()).isEqualTo(EngineFixture.HOLD_MILLIS);
-    assertThat(house.view(event).peopleOf("buyer-1")).isEqualTo(2);
+    assertThat(house.view(event).quantityOf("buyer-1")).isEqualTo(2);
     house.refused(EngineFixture.end(altered), Rejection.TOKEN_OF_ANOTHER_WORKSPACE);
   }
 

@@ -27,7 +27,7 @@ final class ResaleFixture {
   private long tokens;
 
   ResaleFixture() {
-    this(VersionedFeature.RESALE.since());
+    this(VersionedFeature.RESALE.sinceVersion());
   }
 
   ResaleFixture(int version) {

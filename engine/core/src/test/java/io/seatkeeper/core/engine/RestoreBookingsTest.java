@@ -39,8 +39,8 @@ final class RestoreBookingsTest {
   @BeforeEach
   void branch() {
     abandoned.priced("gala");
-    abandoned.house.done(new SwitchBehaviour(VersionedFeature.RESTORING.since()));
-    restored.house.done(new SwitchBehaviour(VersionedFeature.RESTORING.since()));
+    abandoned.house.done(new SwitchBehaviour(VersionedFeature.RESTORING.sinceVersion()));
+    restored.house.done(new SwitchBehaviour(VersionedFeature.RESTORING.sinceVersion()));
     restored.house.done(new StartReceiptSeries(SERIES));
   }
 
@@ -51,7 +51,7 @@ final class RestoreBookingsTest {
     restored.house.done(restore(sold, 0));
 
     OrderView found = restored.order(event, "later");
-    assertThat(found.payableUntil(0)).isEqualTo(sold.payableUntil(0));
+    assertThat(found.withDeadline(0)).isEqualTo(sold.withDeadline(0));
     assertThat(
             requireNonNull(restored.house.engine.view().event(event))
                 .order(sold.lines().getFirst().object()))
@@ -73,14 +73,15 @@ final class RestoreBookingsTest {
 
     OrderView sold = sell(restored, "new", 2, 1);
 
-    assertThat(List.of(sold.marks().receiptSeries(), sold.receipt())).containsExactly(SERIES, 1);
+    assertThat(List.of(sold.annotations().receiptSeries(), sold.receipt()))
+        .containsExactly(SERIES, 1);
   }
 
   @Test
   void shouldKeepSeriesInASnapshot() throws IOException {
     sell(restored, "new", 2, 1);
     Deque<byte[]> frames = new ArrayDeque<>();
-    SnapshotCodec.capture(restored.house.engine).frames(frames::add);
+    SnapshotCodec.capture(restored.house.engine).writeFrames(frames::add);
 
     SeatEngine copy = SnapshotCodec.restore(frames::poll);
 

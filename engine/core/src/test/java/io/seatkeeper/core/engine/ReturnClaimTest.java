@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 /** Returned tickets and waiting list offers, where they meet tiers, staff and checkouts. */
 final class ReturnClaimTest {
 
-  private final ResaleFixture show = new ResaleFixture(VersionedFeature.RETURN_CLAIMS.since());
+  private final ResaleFixture show =
+      new ResaleFixture(VersionedFeature.RETURN_CLAIMS.sinceVersion());
   private final EngineFixture house = show.house;
   private final int event = show.event;
 
@@ -130,7 +131,8 @@ final class ReturnClaimTest {
 
     show.sell("buyer", 0);
 
-    assertThat(show.order("seller").marks().tickets().of(TicketAction.END_BY_RESALE)).hasSize(1);
+    assertThat(show.order("seller").annotations().tickets().changesOf(TicketAction.END_BY_RESALE))
+        .hasSize(1);
   }
 
   @Test
@@ -318,10 +320,12 @@ final class ReturnClaimTest {
     house.done(house.holdArea(9, event, 1));
 
     house.done(show.change(TicketAction.EXPIRE_RETURN, "seller", EngineFixture.AREA, 0, 0));
-    assertThat(show.order("seller").marks().tickets().of(TicketAction.EXPIRE_RETURN)).hasSize(1);
+    assertThat(show.order("seller").annotations().tickets().changesOf(TicketAction.EXPIRE_RETURN))
+        .hasSize(1);
 
     house.done(show.offering("seller", EngineFixture.AREA));
-    assertThat(show.order("seller").marks().tickets().of(TicketAction.EXPIRE_RETURN)).isEmpty();
+    assertThat(show.order("seller").annotations().tickets().changesOf(TicketAction.EXPIRE_RETURN))
+        .isEmpty();
   }
 
   @Test

@@ -36,12 +36,12 @@ final class RoomFixture {
   private final QueueDrawHasher hashes = new QueueDrawHasher();
 
   RoomFixture(EngineFixture house) {
-    this(house, VersionedFeature.WAITING);
+    this(house, VersionedFeature.WAITING_ROOMS);
   }
 
   RoomFixture(EngineFixture house, VersionedFeature feature) {
     this.house = house;
-    house.done(new SwitchBehaviour(feature.since()));
+    house.done(new SwitchBehaviour(feature.sinceVersion()));
   }
 
   /** People who joined together, with what they were answered. */
@@ -72,7 +72,7 @@ final class RoomFixture {
     List<byte[]> slips = new ArrayList<>();
     for (int person = 0; person < people; person++) {
       String secret = "%016d".formatted(++house.keys);
-      slips.add(hashes.slip(key, secret.getBytes(UTF_8)));
+      slips.add(hashes.entryHash(key, secret.getBytes(UTF_8)));
     }
     MerkleTree tree = new MerkleTree(hashes, slips);
     SlipsLogged answer =
@@ -94,7 +94,7 @@ final class RoomFixture {
   }
 
   RecordSeed seed(int event) {
-    Bytes line = room(event).draw().line();
+    Bytes line = room(event).latestDraw().queueHash();
     byte[] milestones = DrawSeedChain.milestones(line.toArray(), PLAN.chainSteps(), () -> true);
     return new RecordSeed(event, line, Bytes.copyOf(Objects.requireNonNull(milestones)));
   }
@@ -105,8 +105,8 @@ final class RoomFixture {
 
   /** Where the draw put somebody. */
   long position(int event, Joined joined, int leaf) {
-    byte[] seed = DrawSeedChain.seed(room(event).draw().milestones().toArray());
-    return hashes.position(seed, joined.slips().get(leaf), room(event).draw().people());
+    byte[] seed = DrawSeedChain.seed(room(event).latestDraw().milestones().toArray());
+    return hashes.drawPosition(seed, joined.slips().get(leaf), room(event).latestDraw().people());
   }
 
   Enter enter(int event, long token, Joined joined, int leaf) {

@@ -65,8 +65,8 @@ class RoomRefusalTest {
     house.refused(new MoveDoor(event, 1, 1), Rejection.ROOM_NOT_OPEN);
     house.refused(room.enter(event, 1, elsewhere, 0), Rejection.ROOM_NOT_OPEN);
     house.refused(new LetIn(event, house.lease(1)), Rejection.ROOM_NOT_OPEN);
-    assertThat(house.engine.view().choosing(event)).isZero();
-    assertThat(house.engine.view().choosing(99)).isZero();
+    assertThat(house.engine.view().activeBuyers(event)).isZero();
+    assertThat(house.engine.view().activeBuyers(99)).isZero();
   }
 
   @Test
@@ -113,13 +113,13 @@ class RoomRefusalTest {
     assertThat(house.engine.view().eventsWithRooms())
         .extracting(EventView::event)
         .containsExactly(event);
-    assertThat(shown.plan()).isEqualTo(RoomFixture.PLAN);
-    assertThat(shown.rule()).isEqualTo(slow);
-    assertThat(shown.people()).isEqualTo(3);
-    assertThat(shown.batches()).isEqualTo(1);
+    assertThat(shown.settings()).isEqualTo(RoomFixture.PLAN);
+    assertThat(shown.policy()).isEqualTo(slow);
+    assertThat(shown.joinedCount()).isEqualTo(3);
+    assertThat(shown.batchCount()).isEqualTo(1);
     assertThat(shown.batch(0).people()).isEqualTo(3);
-    assertThat(shown.peopleBefore(0)).isZero();
-    assertThat(shown.called() + shown.admitted()).isZero();
-    assertThat(shown.entryOf(1)).isNull();
+    assertThat(shown.joinedBefore(0)).isZero();
+    assertThat(shown.calledCount() + shown.admissionLimit()).isZero();
+    assertThat(shown.admissionOf(1)).isNull();
   }
 }

@@ -52,11 +52,11 @@ class RoomTest {
     assertThat(late.answer().late()).isTrue();
     for (int leaf = 0; leaf < 7; leaf++) {
       house.done(room.enter(event, 1 + leaf, early, leaf));
-      assertThat(room.room(event).entry(leaf).position()).isBetween(0L, 9L);
+      assertThat(room.room(event).admission(leaf).position()).isBetween(0L, 9L);
     }
     house.done(room.enter(event, 8, alsoEarly, 2));
     house.done(room.enter(event, 9, late, 0));
-    assertThat(room.room(event).entry(8).position()).isEqualTo(10);
+    assertThat(room.room(event).admission(8).position()).isEqualTo(10);
     assertThat(house.refused(room.enter(event, 10, late, 1), Rejection.NOT_YOUR_TURN))
         .isEqualTo("11");
   }
@@ -69,12 +69,12 @@ class RoomTest {
     int event = source.scheduled(MoveFixture.GROUP + ".show");
     source.join(event, 7);
     shards.here.done(new ScheduleSale(event, new SaleSchedule(source.wall() + 1000, List.of())));
-    assertThat(source.room(event).draw().closed()).isFalse();
+    assertThat(source.room(event).latestDraw().closed()).isFalse();
 
     shards.move(2);
 
-    assertThat(target.room(event).draw().closed()).isTrue();
-    assertThat(target.room(event).draw().people()).isEqualTo(7);
+    assertThat(target.room(event).latestDraw().closed()).isTrue();
+    assertThat(target.room(event).latestDraw().people()).isEqualTo(7);
   }
 
   @Test
@@ -114,7 +114,7 @@ class RoomTest {
     house.done(new LetIn(event, house.lease(2)));
     house.done(room.holdByBuyer(2, event, 1));
 
-    assertThat(room.room(event).guests()).isEqualTo(1);
+    assertThat(room.room(event).guestCount()).isEqualTo(1);
   }
 
   @Test
@@ -123,7 +123,7 @@ class RoomTest {
     house.done(new LetIn(event, house.lease(1)));
     house.done(new SetRoom(event, WaitingRoomSettings.NONE));
 
-    SeatEngine restored = SeatEngine.fromImage(house.engine.image());
+    SeatEngine restored = SeatEngine.fromSnapshot(house.engine.image());
 
     assertThat(restored.view().stateHash()).isEqualTo(house.engine.view().stateHash());
   }
@@ -158,14 +158,14 @@ class RoomTest {
     for (int person = 0; person < 3; person++) {
       house.done(room.holdByBuyer(1 + person, event, person));
     }
-    assertThat(house.engine.view().choosing(event)).isEqualTo(4);
+    assertThat(house.engine.view().activeBuyers(event)).isEqualTo(4);
 
     house.done(EngineFixture.bookHeld(1, "o1", Selection.of(event, 0)));
     house.done(EngineFixture.end(house.lease(2)));
 
-    assertThat(house.engine.view().choosing(event)).isEqualTo(2);
+    assertThat(house.engine.view().activeBuyers(event)).isEqualTo(2);
     house.pass(30_000);
-    assertThat(house.engine.view().choosing(event)).isEqualTo(1);
+    assertThat(house.engine.view().activeBuyers(event)).isEqualTo(1);
   }
 
   @Test
@@ -183,7 +183,7 @@ class RoomTest {
     Joined behind = room.joinAgain(joined);
 
     house.done(room.enter(event, 3, behind, 0));
-    assertThat(room.room(event).entry(1).position()).isEqualTo(2);
+    assertThat(room.room(event).admission(1).position()).isEqualTo(2);
   }
 
   @Test
@@ -211,7 +211,7 @@ class RoomTest {
     room.draw(event);
     house.done(new SetDoor(event, new AdmissionPolicy(true, 0)));
     assertThat(house.done(new MoveDoor(event, 3, 3))).isEqualTo(shut);
-    house.done(new SetDoor(event, AdmissionPolicy.MEASURED));
+    house.done(new SetDoor(event, AdmissionPolicy.ADAPTIVE));
     house.done(new SetSaleState(event, SaleState.PAUSED));
     assertThat(house.done(new MoveDoor(event, 3, 3))).isEqualTo(shut);
 

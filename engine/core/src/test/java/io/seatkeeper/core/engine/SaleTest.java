@@ -45,7 +45,7 @@ class SaleTest {
             new ObjectChanged(
                 event, 3, 0, Reason.HELD, "free", "held", true, false, 1, 0, 0, 1, ""));
     assertThat(house.view(event).token(2)).isEqualTo(1);
-    assertThat(house.view(event).peopleOf("buyer-1")).isEqualTo(2);
+    assertThat(house.view(event).quantityOf("buyer-1")).isEqualTo(2);
     TokenView token = Objects.requireNonNull(house.engine.view().token(1));
     assertThat(token.selections()).containsExactly(Selection.of(event, 2, 0));
   }
@@ -69,7 +69,7 @@ class SaleTest {
     assertThat(house.statusOf(event, 2)).isEqualTo("booked");
     assertThat(house.view(event).order(2)).isEqualTo("order-1");
     assertThat(house.statusOf(event, 3)).isEqualTo("held");
-    assertThat(house.view(event).peopleOf("buyer-1")).isEqualTo(2);
+    assertThat(house.view(event).quantityOf("buyer-1")).isEqualTo(2);
   }
 
   @Test
@@ -89,7 +89,7 @@ class SaleTest {
   void shouldCountATableByItsChairs() {
     house.done(house.hold(1, event, TABLE));
 
-    assertThat(house.view(event).peopleOf("buyer-1")).isEqualTo(4);
+    assertThat(house.view(event).quantityOf("buyer-1")).isEqualTo(4);
   }
 
   @Test
@@ -114,7 +114,7 @@ class SaleTest {
         .isEqualTo(new ObjectsReleased(1));
 
     assertThat(house.statusOf(event, 2)).isEqualTo("free");
-    assertThat(house.view(event).peopleOf("buyer-1")).isEqualTo(1);
+    assertThat(house.view(event).quantityOf("buyer-1")).isEqualTo(1);
   }
 
   @Test
@@ -125,7 +125,7 @@ class SaleTest {
 
     assertThat(house.statusOf(event, 2)).isEqualTo("free");
     assertThat(house.view(event).areaBooked(AREA)).isEqualTo(2);
-    assertThat(house.view(event).peopleOf("bea")).isEqualTo(2);
+    assertThat(house.view(event).quantityOf("bea")).isEqualTo(2);
   }
 
   @Test
@@ -171,7 +171,7 @@ class SaleTest {
 
     assertThat(house.statusOf(first, EngineFixture.BOOTH)).isEqualTo("reserved");
     assertThat(house.statusOf(second, EngineFixture.TABLE)).isEqualTo("reserved");
-    assertThat(house.view(second).peopleOf("buyer-1")).isZero();
+    assertThat(house.view(second).quantityOf("buyer-1")).isZero();
   }
 
   @Test

@@ -23,7 +23,7 @@ final class SetTokenDeadlineTest {
 
   @BeforeEach
   void upgrade() {
-    house.done(new SwitchBehaviour(VersionedFeature.TOKEN_DEADLINES.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.TOKEN_DEADLINES.sinceVersion()));
   }
 
   private SetTokenDeadline endIn(long token, long millis) {

@@ -96,7 +96,7 @@ class ShardCommandTest {
 
     for (ShardStateSnapshot unknown : List.of(newer, older)) {
       assertThatExceptionOfType(StateDivergedException.class)
-          .isThrownBy(() -> SeatEngine.fromImage(unknown))
+          .isThrownBy(() -> SeatEngine.fromSnapshot(unknown))
           .withMessageContaining("behaviour version " + unknown.behaviourVersion());
     }
   }

@@ -43,7 +43,7 @@ class ShardSetupTest {
     shard.event("gala");
     shard.event("opera");
     shard.refused(new NumberEvents(1, 3), Rejection.EVENT_NUMBERS_GIVEN);
-    shard.done(new SwitchBehaviour(VersionedFeature.ADDING_SHARDS.since()));
+    shard.done(new SwitchBehaviour(VersionedFeature.ADDING_SHARDS.sinceVersion()));
 
     shard.done(new NumberEvents(1, 3));
 

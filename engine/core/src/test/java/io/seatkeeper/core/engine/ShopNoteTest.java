@@ -25,7 +25,7 @@ final class ShopNoteTest {
 
   @BeforeEach
   void hold() {
-    house.done(new SwitchBehaviour(VersionedFeature.NOTING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.SHOP_NOTES.sinceVersion()));
     house.done(house.hold(1, first, 0));
     house.done(house.hold(1, second, 0));
   }
@@ -41,8 +41,8 @@ final class ShopNoteTest {
     house.done(open(first, "o1", BASKET));
     house.done(open(second, "o2", BASKET));
 
-    assertThat(orders.order(first, "o1").marks().note()).isEqualTo(BASKET);
-    assertThat(orders.order(second, "o2").marks().note()).isEqualTo(BASKET);
+    assertThat(orders.order(first, "o1").annotations().note()).isEqualTo(BASKET);
+    assertThat(orders.order(second, "o2").annotations().note()).isEqualTo(BASKET);
     assertThat(house.restored().view(second).token(0)).isEqualTo(1);
   }
 

@@ -45,6 +45,6 @@ class SnapshotImageTest {
     house.done(house.hold(1, event, 2));
     house.pass(EngineFixture.HOLD_MILLIS);
 
-    assertThat(SeatEngine.fromImage(image).view().stateHash()).isEqualTo(hash);
+    assertThat(SeatEngine.fromSnapshot(image).view().stateHash()).isEqualTo(hash);
   }
 }

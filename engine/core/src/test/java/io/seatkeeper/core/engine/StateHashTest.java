@@ -63,7 +63,7 @@ class StateHashTest {
 
     assertThat(Long.toHexString(engine.view().stateHash())).isEqualTo(Long.toHexString(PINNED));
     assertThat(engine.computeStateHash()).isEqualTo(PINNED);
-    assertThat(SeatEngine.fromImage(engine.image()).view().stateHash()).isEqualTo(PINNED);
+    assertThat(SeatEngine.fromSnapshot(engine.image()).view().stateHash()).isEqualTo(PINNED);
   }
 
   @Test
@@ -119,7 +119,7 @@ class StateHashTest {
             "tokens.holdings",
             "requests.key.digestLow",
             "requests.logMillis",
-            "requests.light",
+            "requests.evictable",
             "requests.outcome.selections.quantities");
   }
 

@@ -34,7 +34,7 @@ class StatusTest {
             new ObjectChanged(
                 event, 4, 0, Reason.STATUS_CHANGED, "held", "broken", true, false, 1, 0, 0, 1, ""));
     assertThat(house.view(event).statusCode(0)).isEqualTo(3);
-    assertThat(house.view(event).peopleOf("bea")).isZero();
+    assertThat(house.view(event).quantityOf("bea")).isZero();
     assertThat(Objects.requireNonNull(house.engine.view().token(1)).selections()).isEmpty();
   }
 
@@ -100,7 +100,7 @@ class StatusTest {
     assertThat(house.refused(status("one-more", event, 0), Rejection.EVENT_NAMES_USED_UP))
         .isEqualTo("custom statuses");
     house.done(status("custom-0", event, 0));
-    assertThat(house.view(event).statusCodes()).isEqualTo(63);
+    assertThat(house.view(event).statusCodeCount()).isEqualTo(63);
   }
 
   private ChangeObjectStatus change(

@@ -29,7 +29,7 @@ final class StoppedSaleTest {
 
   @BeforeEach
   void switchBehaviour() {
-    house.done(new SwitchBehaviour(VersionedFeature.STOPPING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.STOPPING.sinceVersion()));
   }
 
   private void stop(int event, SaleState then) {
@@ -116,7 +116,7 @@ final class StoppedSaleTest {
     written.add("%016x".formatted(house.engine.view().stateHash()));
 
     SnapshotCodec.capture(house.engine)
-        .frames(frame -> written.add(HexFormat.of().formatHex(frame)));
+        .writeFrames(frame -> written.add(HexFormat.of().formatHex(frame)));
 
     Golden.assertSame("behaviour-5/stop.txt", written);
   }

@@ -42,8 +42,8 @@ class TakenTest {
     house.done(house.hold(1, event, 2));
     Request request = Request.unkeyed(house.hold(2, event, 2));
 
-    assertThat(house.engine.whyTaken(EngineFixture.HOLD_MILLIS - 1, request)).isNotNull();
-    assertThat(house.engine.whyTaken(EngineFixture.HOLD_MILLIS, request)).isNull();
+    assertThat(house.engine.precheckTaken(EngineFixture.HOLD_MILLIS - 1, request)).isNotNull();
+    assertThat(house.engine.precheckTaken(EngineFixture.HOLD_MILLIS, request)).isNull();
   }
 
   @Test
@@ -51,7 +51,7 @@ class TakenTest {
     Request won = new Request(house.hold(1, event, 2), new RequestKey(7, 7, 7, 7));
     house.apply(won);
 
-    assertThat(house.engine.whyTaken(house.now, won)).isNull();
+    assertThat(house.engine.precheckTaken(house.now, won)).isNull();
   }
 
   @Test
@@ -83,6 +83,6 @@ class TakenTest {
   }
 
   private @Nullable Refused foretold(Command command) {
-    return house.engine.whyTaken(house.now, Request.unkeyed(command));
+    return house.engine.precheckTaken(house.now, Request.unkeyed(command));
   }
 }

@@ -52,7 +52,7 @@ final class TicketChangeTest {
 
     assertThat(seats("seller")).containsExactly(0, 1);
     assertThat(resale.order("seller").refundDue()).isZero();
-    assertThat(house.view(event).returns()).hasSize(1);
+    assertThat(house.view(event).returnOffers()).hasSize(1);
   }
 
   @Test
@@ -63,7 +63,7 @@ final class TicketChangeTest {
 
     assertThat(seats("seller")).containsExactly(1);
     assertThat(resale.order("seller").refundDue()).isEqualTo(5150);
-    assertThat(house.view(event).returns()).isEmpty();
+    assertThat(house.view(event).returnOffers()).isEmpty();
   }
 
   @Test
@@ -146,8 +146,8 @@ final class TicketChangeTest {
     house.done(transfer(0, 7));
     house.done(transfer(65_535, 8));
 
-    assertThat(resale.order("seller").marks().tickets().transfers()).hasSize(2);
-    assertThat(resale.order("seller").marks().tickets().ordinalAfter(8)).isEqualTo(65_534);
+    assertThat(resale.order("seller").annotations().tickets().transfers()).hasSize(2);
+    assertThat(resale.order("seller").annotations().tickets().ordinalAfter(8)).isEqualTo(65_534);
   }
 
   @Test
@@ -216,7 +216,7 @@ final class TicketChangeTest {
   void shouldWriteAndRestoreTheSnapshotOfItsVersion() throws IOException {
     doSomeOfEverything();
     List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(house.engine).frames(frame -> snapshot.add(HEX.formatHex(frame)));
+    SnapshotCodec.capture(house.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
 
     Golden.assertSame(FILE, snapshot);
     Iterator<String> frames = Golden.lines(FILE).iterator();

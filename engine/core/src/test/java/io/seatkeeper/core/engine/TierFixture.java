@@ -13,7 +13,7 @@ import java.util.List;
 final class TierFixture {
   static final long FAR_FUTURE = 4_000_000_000_000L;
 
-  final ResaleFixture show = new ResaleFixture(VersionedFeature.RETURN_CLAIMS.since());
+  final ResaleFixture show = new ResaleFixture(VersionedFeature.RETURN_CLAIMS.sinceVersion());
   private final EngineFixture house = show.house;
   private final int event = show.event;
 

@@ -78,7 +78,7 @@ class TokenRetryMoveTest {
 
     extend(here);
 
-    assertThat(token(here).use().extensions()).isEqualTo(extensions);
+    assertThat(token(here).lifecycle().extensions()).isEqualTo(extensions);
     assertThat(token(here).deadlineLogMillis())
         .isEqualTo(here.now + HOLD_MILLIS + extensions * 1000L);
   }
@@ -95,7 +95,7 @@ class TokenRetryMoveTest {
 
     TokenExtended once = new TokenExtended(TOKEN, there.now + HOLD_MILLIS + 1000);
     assertThat(retry).isEqualTo(new ApplyResult(once, true, List.of()));
-    assertThat(token(there).use().extensions()).isEqualTo(1);
+    assertThat(token(there).lifecycle().extensions()).isEqualTo(1);
   }
 
   private void switchTo(int version) {

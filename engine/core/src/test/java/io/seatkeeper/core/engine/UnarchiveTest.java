@@ -47,7 +47,7 @@ final class UnarchiveTest {
     roundTrip();
 
     assertThat(house.engine.view().contentHash()).isEqualTo(hash);
-    assertThat(house.engine.view().archived()).isEqualTo(new ShardView.Archived(0, 0, 0));
+    assertThat(house.engine.view().archiveTotals()).isEqualTo(new ShardView.ArchiveTotals(0, 0, 0));
   }
 
   @Test
@@ -84,8 +84,8 @@ final class UnarchiveTest {
     never.sell(event, "o3", 2);
     archives.sell(event, "o3", 2);
 
-    assertThat(house.engine.view().money(event))
-        .isEqualTo(never.view().money(event))
+    assertThat(house.engine.view().revenue(event))
+        .isEqualTo(never.view().revenue(event))
         .isNotEqualTo(EventRevenueView.NONE);
   }
 
@@ -106,14 +106,15 @@ final class UnarchiveTest {
   void shouldExceedTheLimitOfDocuments() {
     archives.store("show/gala");
     Archive archive = archives.archiveDocuments("gala");
-    Bytes longest = Bytes.copyOf(new byte[Limits.PAPER_BYTES]);
-    for (int paper = 0; paper < Limits.ALL_DOCUMENT_BYTES / Limits.PAPER_BYTES; paper++) {
+    Bytes longest = Bytes.copyOf(new byte[Limits.DOCUMENT_BYTES]);
+    for (int paper = 0; paper < Limits.ALL_DOCUMENT_BYTES / Limits.DOCUMENT_BYTES; paper++) {
       house.applyUnchecked(new StorePaper(WORKSPACE, "picture/" + paper, 0, longest));
     }
 
     Outcome outcome =
         house
-            .applyUnchecked(ArchiveCodec.chunks(archive, archives.file(archive)).getFirst())
+            .applyUnchecked(
+                ArchiveCodec.toUnarchiveChunks(archive, archives.file(archive)).getFirst())
             .outcome();
 
     assertThat(outcome).isEqualTo(new Unarchived(archive.name()));
@@ -131,7 +132,8 @@ final class UnarchiveTest {
       house.engine.apply(0, house.now, 0, Request.unkeyed(create));
     }
 
-    house.applyUnchecked(ArchiveCodec.chunks(archive, archives.file(archive)).getFirst());
+    house.applyUnchecked(
+        ArchiveCodec.toUnarchiveChunks(archive, archives.file(archive)).getFirst());
 
     assertThat(house.engine.view().eventCount()).isEqualTo(Limits.EVENTS + 1);
   }
@@ -156,8 +158,9 @@ final class UnarchiveTest {
     archives.sell(event, "o1", 0);
     Archive current = archives.archiveGroup("gala");
 
-    house.refused(ArchiveCodec.chunks(earlier, file).getFirst(), Rejection.ARCHIVED);
-    house.refused(ArchiveCodec.chunks(current, file).getFirst(), Rejection.ARCHIVE_UNREADABLE);
+    house.refused(ArchiveCodec.toUnarchiveChunks(earlier, file).getFirst(), Rejection.ARCHIVED);
+    house.refused(
+        ArchiveCodec.toUnarchiveChunks(current, file).getFirst(), Rejection.ARCHIVE_UNREADABLE);
   }
 
   @Test

@@ -33,7 +33,7 @@ final class UnpaidCorrectionTest {
 
   @BeforeEach
   void reserve() {
-    house.done(new SwitchBehaviour(VersionedFeature.UNPAID_CORRECTIONS.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.UNPAID_CORRECTIONS.sinceVersion()));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
     house.done(confirm(event, "o1"));
   }
@@ -50,7 +50,7 @@ final class UnpaidCorrectionTest {
 
   private void assertMoney(long authorised, long captured, long due, long owed) {
     house.engine.verify();
-    assertThat(house.engine.view().money(event))
+    assertThat(house.engine.view().revenue(event))
         .isEqualTo(new EventRevenueView(0, authorised, captured, due, 0, 0, owed));
     assertThat(List.of(order().refundDue(), order().owed())).containsExactly(due, owed);
     assertThat(house.restored().engine.view().stateHash())

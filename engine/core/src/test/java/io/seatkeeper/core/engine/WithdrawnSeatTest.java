@@ -16,7 +16,7 @@ final class WithdrawnSeatTest {
   private final int event = house.event("show");
 
   private void switchBehaviour() {
-    house.done(new SwitchBehaviour(VersionedFeature.WITHDRAWING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.WITHDRAWING.sinceVersion()));
   }
 
   @Test

@@ -209,12 +209,12 @@ class AreaStateModelTest {
   private void assertSame() {
     for (int place = 0; place < channels.length; place++) {
       assertThat(area.channelAt(place)).isEqualTo(channels[place]);
-      assertThat(area.placeOf(channels[place])).isEqualTo(place);
+      assertThat(area.allotmentOf(channels[place])).isEqualTo(place);
       assertThat(area.capacityAt(place)).isEqualTo(capacities[place]);
-      assertThat(area.taken(place)).isEqualTo(taken(channels[place]));
-      assertThat(area.room(place)).isEqualTo(room(place));
+      assertThat(area.takenQuantity(place)).isEqualTo(taken(channels[place]));
+      assertThat(area.freeCapacity(place)).isEqualTo(room(place));
     }
-    assertThat(area.placeOf(8)).isEqualTo(-1);
+    assertThat(area.allotmentOf(8)).isEqualTo(-1);
     for (long token = 1; token <= 3; token++) {
       assertThat(area.heldBy(token)).isEqualTo(people(token, ""));
     }
@@ -222,11 +222,11 @@ class AreaStateModelTest {
       assertThat(area.bookedBy(orders.numberOf(order))).isEqualTo(people(0, order));
     }
     assertThat(bookings()).containsExactlyInAnyOrderElementsOf(expectedBookings());
-    assertThat(area.addsUp()).isTrue();
-    assertThat(hash.value()).as("the hash that is carried along").isEqualTo(area.terms());
+    assertThat(area.isConsistent()).isTrue();
+    assertThat(hash.value()).as("the hash that is carried along").isEqualTo(area.sumHashTerms());
     StateHash restoredHash = new StateHash();
     AreaState restored = new AreaState(restoredHash, SALT, orders, buyers, 5, 12);
-    restored.restore(area.image());
+    restored.restore(area.snapshot());
     assertThat(restoredHash.value()).as("the hash of a restored area").isEqualTo(hash.value());
   }
 

@@ -15,7 +15,7 @@ class AreaSumsTest {
     AreaState sound = new AreaState(new StateHash(), 0, orders, buyers, 5, 10);
     sound.hold(0, 1, 3);
     sound.book(0, orders.add("o", 2), buyers.add("b", 2), 2);
-    StandingAreaSnapshot image = sound.image();
+    StandingAreaSnapshot image = sound.snapshot();
     AreaState spoilt = new AreaState(new StateHash(), 0, orders, buyers, 5, 10);
     spoilt.restore(
         new StandingAreaSnapshot(
@@ -30,20 +30,20 @@ class AreaSumsTest {
 
   @Test
   void shouldAddUpWhenTheSumsAreThoseOfTheShares() {
-    assertThat(area(10, 3, 2).addsUp()).isTrue();
-    assertThat(area(5, 3, 2).addsUp()).as("full").isTrue();
+    assertThat(area(10, 3, 2).isConsistent()).isTrue();
+    assertThat(area(5, 3, 2).isConsistent()).as("full").isTrue();
   }
 
   @Test
   void shouldNotAddUpWhenMoreIsHeldOrBookedThanAnybodyHas() {
-    assertThat(area(10, 4, 2).addsUp()).isFalse();
-    assertThat(area(10, 3, 3).addsUp()).isFalse();
-    assertThat(area(10, 2, 2).addsUp()).isFalse();
-    assertThat(area(10, 3, 1).addsUp()).isFalse();
+    assertThat(area(10, 4, 2).isConsistent()).isFalse();
+    assertThat(area(10, 3, 3).isConsistent()).isFalse();
+    assertThat(area(10, 2, 2).isConsistent()).isFalse();
+    assertThat(area(10, 3, 1).isConsistent()).isFalse();
   }
 
   @Test
   void shouldNotAddUpBeyondTheCapacity() {
-    assertThat(area(4, 3, 2).addsUp()).isFalse();
+    assertThat(area(4, 3, 2).isConsistent()).isFalse();
   }
 }

@@ -11,6 +11,6 @@ public final class Corruption {
 
   /** Makes a booked object's owner point to an order that was never given. */
   public static void loseOrder(EventState event, int object) {
-    event.objects().corruptOwner(object, EventInventoryTable.bookedBy(1 << 20, 1 << 20));
+    event.objects().corruptOwner(object, EventInventoryTable.packOwner(1 << 20, 1 << 20));
   }
 }

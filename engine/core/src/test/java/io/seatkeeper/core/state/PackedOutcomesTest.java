@@ -48,7 +48,7 @@ class PackedOutcomesTest {
     PackedOutcomes packed = new PackedOutcomes(numbers, new ArrayList<>());
     List<Integer> places = new ArrayList<>();
     for (Outcome outcome : outcomes) {
-      places.add(numbers.end());
+      places.add(numbers.endOffset());
       packed.add(outcome, 77);
     }
 

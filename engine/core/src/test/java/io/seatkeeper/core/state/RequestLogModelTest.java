@@ -85,34 +85,34 @@ class RequestLogModelTest {
     now += random.nextInt(3);
     String group = GROUPS.get(random.nextInt(GROUPS.size()));
     CachedOutcome cachedOutcome = request(key(nextKey++), now, group, random);
-    cache.remember(cachedOutcome);
+    cache.put(cachedOutcome);
     model.add(cachedOutcome);
   }
 
   private void forgetUntil(long lastLogMillis) {
-    cache.forgetUntil(lastLogMillis);
+    cache.evictUntil(lastLogMillis);
     model.removeIf(cachedOutcome -> cachedOutcome.logMillis() <= lastLogMillis);
   }
 
   private void makeRoom(int capacity) {
-    cache.makeRoom(capacity);
-    List<CachedOutcome> light = model.stream().filter(CachedOutcome::light).toList();
+    cache.evictToFit(capacity);
+    List<CachedOutcome> light = model.stream().filter(CachedOutcome::evictable).toList();
     int tooMany = Math.max(0, model.size() + 1 - capacity);
-    int gone = Math.min(Math.min(tooMany, OutcomeCache.DRIVEN_OUT_AT_ONCE), light.size());
+    int gone = Math.min(Math.min(tooMany, OutcomeCache.MAX_EVICTIONS_PER_PUT), light.size());
     model.removeAll(light.subList(0, gone));
   }
 
   /** A snapshot tells the order, and not what came with a group. */
   private void goOnFromASnapshot() {
     IdempotencyCacheSnapshot read = new IdempotencyCacheSnapshot();
-    cache.image().forEach(read::add);
+    cache.snapshot().forEach(read::add);
     hash = new StateHash();
     cache = new OutcomeCache(hash);
     cache.restore(read);
   }
 
   private void forgetGroup(String group) {
-    cache.forgetGroup(group);
+    cache.evictGroup(group);
     model.removeIf(cachedOutcome -> cachedOutcome.group().equals(group));
   }
 
@@ -129,14 +129,14 @@ class RequestLogModelTest {
       RequestKey key = known == null ? key(nextKey++) : known.key();
       if (others.stream().noneMatch(cachedOutcome -> cachedOutcome.key().equals(key))) {
         CachedOutcome cachedOutcome = request(key, otherNow, GROUPS.get(random.nextInt(2)), random);
-        firm += !cachedOutcome.light() && (known == null || known.light()) ? 1 : 0;
-        other.remember(cachedOutcome);
+        firm += !cachedOutcome.evictable() && (known == null || known.evictable()) ? 1 : 0;
+        other.put(cachedOutcome);
         others.add(cachedOutcome);
       }
     }
-    IdempotencyCacheSnapshot told = other.about("east", otherNow);
+    IdempotencyCacheSnapshot told = other.exportGroup("east", otherNow);
     assertThat(told.size()).isEqualTo(others.size());
-    assertThat(cache.firmAmong(told)).isEqualTo(firm);
+    assertThat(cache.countNewPinned(told)).isEqualTo(firm);
 
     boolean keepOwn = random.nextBoolean();
     cache.merge(told, now, keepOwn);
@@ -152,7 +152,7 @@ class RequestLogModelTest {
               cachedOutcome.key(),
               cachedOutcome.logMillis() + laterMillis,
               cachedOutcome.group(),
-              cachedOutcome.light(),
+              cachedOutcome.evictable(),
               later(cachedOutcome.outcome(), laterMillis));
       boolean yields = keepOwn && told.group().isEmpty();
       boolean outdated =
@@ -171,12 +171,13 @@ class RequestLogModelTest {
 
   private void assertSame() {
     assertThat(cache.size()).isEqualTo(model.size());
-    assertThat(cache.firmSize())
-        .isEqualTo((int) model.stream().filter(cachedOutcome -> !cachedOutcome.light()).count());
-    assertThat(hash.value()).as("the hash that is carried along").isEqualTo(cache.terms());
-    IdempotencyCacheSnapshot image = cache.image();
+    assertThat(cache.pinnedCount())
+        .isEqualTo(
+            (int) model.stream().filter(cachedOutcome -> !cachedOutcome.evictable()).count());
+    assertThat(hash.value()).as("the hash that is carried along").isEqualTo(cache.sumHashTerms());
+    IdempotencyCacheSnapshot image = cache.snapshot();
     List<CachedOutcome> firmFirst = new ArrayList<>(model);
-    firmFirst.sort(Comparator.comparing(CachedOutcome::light));
+    firmFirst.sort(Comparator.comparing(CachedOutcome::evictable));
     assertThat(requests(image)).isEqualTo(firmFirst);
     for (CachedOutcome cachedOutcome : model) {
       int number = cache.find(cachedOutcome.key());
@@ -184,7 +185,7 @@ class RequestLogModelTest {
       assertThat(cache.hasDigestOf(number, cachedOutcome.key())).isTrue();
     }
     assertThat(cache.find(key(nextKey))).isEqualTo(-1);
-    assertThat(requests(cache.about("west", 0)))
+    assertThat(requests(cache.exportGroup("west", 0)))
         .extracting(CachedOutcome::key)
         .isEqualTo(
             firmFirst.stream()
@@ -197,7 +198,7 @@ class RequestLogModelTest {
     OutcomeCache restored = new OutcomeCache(restoredHash);
     restored.restore(image);
     assertThat(restoredHash.value()).as("the hash of a restored log").isEqualTo(hash.value());
-    restored.remember(new CachedOutcome(key(-1), now, "", true, new TokenExtended(1, 2)));
+    restored.put(new CachedOutcome(key(-1), now, "", true, new TokenExtended(1, 2)));
     assertThat(requests(image)).as("an image of which another log goes on").isEqualTo(firmFirst);
   }
 

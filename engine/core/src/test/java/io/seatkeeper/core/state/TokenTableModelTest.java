@@ -77,7 +77,7 @@ class TokenTableModelTest {
   private void learn(Random random) {
     Model token = new Model(nextToken++, 100 + random.nextInt(60));
     model.put(token.token, token);
-    table.learn(token.token, "w", "b" + token.token, token.deadline);
+    table.register(token.token, "w", "b" + token.token, token.deadline);
   }
 
   private void hold(Model token, int slot, Random random) {
@@ -129,7 +129,7 @@ class TokenTableModelTest {
     assertThat(taken).isEqualTo(expected.stream().flatMapToInt(Arrays::stream).toArray());
     token.holdings.removeAll(expected);
     assertSame();
-    table.giveHoldings(slot, taken);
+    table.appendHoldings(slot, taken);
     token.holdings.addAll(expected);
   }
 
@@ -143,7 +143,7 @@ class TokenTableModelTest {
     }
     TokenLifecycle other =
         new TokenLifecycle(random.nextInt(5), random.nextInt(9), random.nextInt(5));
-    table.merge(slot, other);
+    table.mergeLifecycle(slot, other);
     token.use =
         new TokenLifecycle(
             Math.max(token.use.extensions(), other.extensions()),
@@ -152,37 +152,37 @@ class TokenTableModelTest {
   }
 
   private void forgetEvent(int event) {
-    table.forgetEvent(event);
+    table.purgeEvent(event);
     model.values().forEach(token -> token.holdings.removeIf(held -> held[0] == event));
   }
 
   private void forgetFirst(Random random) {
     for (int count = random.nextInt(3); count > 0 && model.size() > 1; count--) {
-      model.remove(table.token(table.firstToEnd()));
-      table.forgetFirst();
+      model.remove(table.token(table.nextToExpire()));
+      table.removeNextToExpire();
     }
   }
 
   private void assertSame() {
     assertThat(table.size()).isEqualTo(model.size());
-    assertThat(hash.value()).as("the hash that is carried along").isEqualTo(table.terms());
+    assertThat(hash.value()).as("the hash that is carried along").isEqualTo(table.sumHashTerms());
     Model first =
         model.values().stream()
             .min(
                 Comparator.<Model>comparingLong(token -> token.deadline)
                     .thenComparing((one, two) -> Long.compareUnsigned(one.token, two.token)))
             .orElseThrow();
-    assertThat(table.token(table.firstToEnd())).as("the first to end").isEqualTo(first.token);
+    assertThat(table.token(table.nextToExpire())).as("the first to end").isEqualTo(first.token);
     assertThat(table.firstDeadline()).isEqualTo(first.deadline);
     for (Model token : model.values()) {
       int slot = table.slotOf(token.token);
       assertThat(table.deadline(slot)).isEqualTo(token.deadline);
       assertThat(table.isEnded(slot)).isEqualTo(token.ended);
-      assertThat(table.use(slot)).isEqualTo(token.use);
+      assertThat(table.lifecycle(slot)).isEqualTo(token.use);
       assertThat(table.buyer(slot)).isEqualTo("b" + token.token);
       assertThat(table.copyHoldings(slot)).isEqualTo(token.flat());
-      assertThat(table.holdings(slot)).isEqualTo(token.holdings.size());
-      assertThat(table.peopleIn(slot, 1))
+      assertThat(table.holdingCount(slot)).isEqualTo(token.holdings.size());
+      assertThat(table.quantityIn(slot, 1))
           .isEqualTo(
               token.holdings.stream().filter(held -> held[0] == 1).mapToInt(held -> held[2]).sum());
       assertThat(table.holds(slot, 7, 0, 1)).isFalse();
@@ -193,7 +193,7 @@ class TokenTableModelTest {
     }
     StateHash restoredHash = new StateHash();
     TokenTable restored = new TokenTable(restoredHash);
-    restored.restore(table.image());
+    restored.restore(table.snapshot());
     assertThat(restoredHash.value()).as("the hash of a restored table").isEqualTo(hash.value());
   }
 }

@@ -22,11 +22,11 @@ class QueueDrawHasherTest {
   @Test
   void shouldHashWhatTheDocumentsSay() {
     byte[] secret = "0123456789abcdef".getBytes(UTF_8);
-    byte[] slip = hashes.slip("gala", secret);
+    byte[] slip = hashes.entryHash("gala", secret);
 
     assertThat(hex(slip))
         .isEqualTo(hex(sha("seatkeeper slip\ngala\n0123456789abcdef".getBytes(UTF_8))));
-    assertThat(hex(hashes.leaf(slip))).isEqualTo(hex(sha(joined(new byte[] {0}, slip))));
+    assertThat(hex(hashes.hashLeaf(slip))).isEqualTo(hex(sha(joined(new byte[] {0}, slip))));
     assertThat(hex(hashes.line("gala", secret)))
         .isEqualTo(hex(sha("seatkeeper line\ngala\n0123456789abcdef".getBytes(UTF_8))));
     assertThat(hex(hashes.line(slip, slip, 258)))
@@ -41,15 +41,17 @@ class QueueDrawHasherTest {
       for (int leaf = 0; leaf < people; leaf++) {
         byte[] path = tree.path(leaf);
 
-        assertThat(hashes.root(slips.get(leaf), leaf, people, path)).isEqualTo(tree.root());
-        assertThat(hashes.root(hashes.leaf(slips.get(leaf)), leaf, people, path))
+        assertThat(hashes.rootFromProof(slips.get(leaf), leaf, people, path))
+            .isEqualTo(tree.root());
+        assertThat(hashes.rootFromProof(hashes.hashLeaf(slips.get(leaf)), leaf, people, path))
             .isNotEqualTo(tree.root());
-        assertThat(hashes.root(slips.get(leaf), leaf, people, Arrays.copyOf(path, 32 * 9)))
+        assertThat(hashes.rootFromProof(slips.get(leaf), leaf, people, Arrays.copyOf(path, 32 * 9)))
             .isNull();
-        assertThat(hashes.root(slips.get(leaf), leaf ^ 1, people, path)).isNotEqualTo(tree.root());
+        assertThat(hashes.rootFromProof(slips.get(leaf), leaf ^ 1, people, path))
+            .isNotEqualTo(tree.root());
       }
-      assertThat(hashes.root(slips.getFirst(), people, people, new byte[0])).isNull();
-      assertThat(hashes.root(slips.getFirst(), -1, people, new byte[0])).isNull();
+      assertThat(hashes.rootFromProof(slips.getFirst(), people, people, new byte[0])).isNull();
+      assertThat(hashes.rootFromProof(slips.getFirst(), -1, people, new byte[0])).isNull();
     }
   }
 
@@ -64,7 +66,7 @@ class QueueDrawHasherTest {
           int[] drawn = new int[places];
           int people = 20_000;
           for (int person = 0; person < people; person++) {
-            drawn[(int) hashes.position(seed, bytes(random), places)]++;
+            drawn[(int) hashes.drawPosition(seed, bytes(random), places)]++;
           }
           // Chi squared for 9 degrees of freedom: above 40 in one of 100,000 cases.
           double expected = people / (double) places;
@@ -76,7 +78,7 @@ class QueueDrawHasherTest {
 
   @Test
   void shouldLeadFromMilestoneToMilestone() {
-    byte[] line = hashes.leaf(new byte[32]);
+    byte[] line = hashes.hashLeaf(new byte[32]);
 
     byte[] milestones = Objects.requireNonNull(DrawSeedChain.milestones(line, 1000, () -> true));
 
@@ -86,12 +88,12 @@ class QueueDrawHasherTest {
     }
     assertThat(DrawSeedChain.seed(milestones)).isEqualTo(seed);
     for (int part = 0; part < DrawSeedChain.MILESTONES; part++) {
-      assertThat(DrawSeedChain.isRight(line, 1000, milestones, part)).isTrue();
+      assertThat(DrawSeedChain.isSegmentValid(line, 1000, milestones, part)).isTrue();
     }
     milestones[5 * 32]++;
-    assertThat(DrawSeedChain.isRight(line, 1000, milestones, 4)).isTrue();
-    assertThat(DrawSeedChain.isRight(line, 1000, milestones, 5)).isFalse();
-    assertThat(DrawSeedChain.isRight(line, 1000, milestones, 6)).isFalse();
+    assertThat(DrawSeedChain.isSegmentValid(line, 1000, milestones, 4)).isTrue();
+    assertThat(DrawSeedChain.isSegmentValid(line, 1000, milestones, 5)).isFalse();
+    assertThat(DrawSeedChain.isSegmentValid(line, 1000, milestones, 6)).isFalse();
     assertThat(DrawSeedChain.milestones(line, 1000, () -> false)).isNull();
   }
 

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 public final class ArchiveFolder {
   private static final String NAME = "archive";
-  private static final String BETWEEN = "~";
+  private static final String SEPARATOR = "~";
   private static final Pattern FILE = Pattern.compile(".+~([0-9a-f]{16})");
 
   private final Path root;
@@ -39,13 +39,13 @@ public final class ArchiveFolder {
   }
 
   static String fileName(Archive archive) {
-    return archive.name().replace("/", BETWEEN)
-        + BETWEEN
+    return archive.name().replace("/", SEPARATOR)
+        + SEPARATOR
         + HexFormat.of().toHexDigits(archive.contentHash());
   }
 
   static String archiveOf(String fileName) {
-    return fileName.substring(0, fileName.lastIndexOf(BETWEEN)).replace(BETWEEN, "/");
+    return fileName.substring(0, fileName.lastIndexOf(SEPARATOR)).replace(SEPARATOR, "/");
   }
 
   /** The path of an archive's file below the audit logs. */
@@ -118,7 +118,7 @@ public final class ArchiveFolder {
    *
    * @throws UnreadableException when they are damaged, or another archive's
    */
-  static byte[] verified(Archive archive, byte[] bytes) {
+  static byte[] verifyBytes(Archive archive, byte[] bytes) {
     ArchiveIndex.File file = ArchiveIndex.File.of(bytes);
     ArchiveIndex.read(file, archive.name(), archive.contentHash()).verify(file);
     return bytes;

@@ -57,7 +57,7 @@ public final class ArchiveLoader {
   }
 
   /** The name of the archive that a command was rejected for; null for any other outcome. */
-  public static @Nullable String neededBy(@Nullable Outcome outcome) {
+  public static @Nullable String archiveNeededBy(@Nullable Outcome outcome) {
     return outcome instanceof Refused refused && refused.rejection() == Rejection.ARCHIVED
         ? refused.subject()
         : null;
@@ -73,7 +73,7 @@ public final class ArchiveLoader {
     return send.get()
         .thenCompose(
             reply -> {
-              String archive = neededBy(reply.outcome());
+              String archive = archiveNeededBy(reply.outcome());
               return archive == null || attempt == MAX_ATTEMPTS
                   ? CompletableFuture.completedFuture(reply)
                   : shard
@@ -102,19 +102,19 @@ public final class ArchiveLoader {
     Thread.startVirtualThread(
         () -> {
           try {
-            upload(archive, anonymous);
+            submitChunks(archive, anonymous);
             running.remove(archive);
             own.complete(null);
           } catch (RuntimeException | ExecutionException | InterruptedException e) {
             running.remove(archive);
-            own.completeExceptionally(failure(archive, e));
+            own.completeExceptionally(loadFailure(archive, e));
           }
         });
     return own;
   }
 
   /** Whatever happened to a chunk, the waiting command was not executed. */
-  private static ShardException failure(String archive, Exception cause) {
+  private static ShardException loadFailure(String archive, Exception cause) {
     return cause instanceof ShardException known
         ? known
         : new ShardUnavailableException(
@@ -122,17 +122,18 @@ public final class ArchiveLoader {
                 .formatted(archive, NodeHealth.rootMessage(cause)));
   }
 
-  private void upload(String name, boolean anonymous)
+  private void submitChunks(String name, boolean anonymous)
       throws ExecutionException, InterruptedException {
     Archive archive = shard.read(view -> view.indexes().archive(name));
     if (archive == null) {
       return;
     }
-    if (anonymous && !admits(store.folder().file(archive).toFile().length())) {
+    if (anonymous && !tryUseAnonymousQuota(store.folder().file(archive).toFile().length())) {
       throw new ShardOverloadedException(
           "Too many archived events are being loaded. Retry in a minute.", WINDOW.toMillis());
     }
-    for (UnarchiveChunk chunk : ArchiveCodec.chunks(archive, store.bytes(archive))) {
+    for (UnarchiveChunk chunk :
+        ArchiveCodec.toUnarchiveChunks(archive, store.readVerifiedBytes(archive))) {
       Reply reply = shard.submit(Request.unkeyed(chunk)).get();
       if (!(reply.outcome() instanceof Outcome.GroupChunkStored)) {
         shard.await(reply.token(), CATCH_UP).get();
@@ -146,7 +147,7 @@ public final class ArchiveLoader {
     }
   }
 
-  private synchronized boolean admits(long bytes) {
+  private synchronized boolean tryUseAnonymousQuota(long bytes) {
     if (time.nanos() - windowNanos >= WINDOW.toNanos()) {
       windowNanos = time.nanos();
       anonymousBytes = 0;

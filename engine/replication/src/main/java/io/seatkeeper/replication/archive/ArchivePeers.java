@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Asks a shard's other members to write an archive's file, or for their copy of one. */
-public final class ArchivePeers implements ArchiveStore.Copies {
+public final class ArchivePeers implements ArchiveStore.CopySource {
   private static final Logger LOG = LoggerFactory.getLogger(ArchivePeers.class);
   private static final long STORE_MILLIS = 30_000;
   private static final long FETCH_MILLIS = 3_000;
@@ -79,7 +79,7 @@ public final class ArchivePeers implements ArchiveStore.Copies {
     for (Member member : members.get()) {
       try {
         if (channels != null && !member.self) {
-          return ArchiveFolder.verified(archive, download(channels, member, archive));
+          return ArchiveFolder.verifyBytes(archive, download(channels, member, archive));
         }
       } catch (CompletionException | UnreadableException e) {
         LOG.debug("{} has no copy of {}: {}", member.address, archive.name(), e.getMessage());

@@ -57,7 +57,7 @@ final class ArchiveScrubber {
   }
 
   /** Postpones deletions, because a backup or another node is copying the files. */
-  void copying() {
+  void postponeDeletions() {
     copiedNanos = time.nanos();
   }
 
@@ -78,8 +78,8 @@ final class ArchiveScrubber {
     for (int count = 0; count < filesPerRun && !unverified.isEmpty(); count++) {
       verifyIfCurrent(unverified.removeFirst());
     }
-    store.damaged().removeIf(archive -> !isCurrent(archive));
-    for (Archive archive : List.copyOf(store.damaged())) {
+    store.damagedArchives().removeIf(archive -> !isCurrent(archive));
+    for (Archive archive : List.copyOf(store.damagedArchives())) {
       if (!store.verify(archive)) {
         var _ = store.repair(archive);
       }
@@ -108,12 +108,12 @@ final class ArchiveScrubber {
       unverified.addAll(shuffled);
       filesPerRun = MIN_FILES_PER_RUN + (int) (archives.size() / PASS.dividedBy(INTERVAL));
     }
-    expire(files, index);
+    expireUnusedFiles(files, index);
     passNanos = time.nanos();
   }
 
   /** The newest snapshot may still name an unused file, and backups begin with that snapshot. */
-  private void expire(Set<String> unusedNow, long index) {
+  private void expireUnusedFiles(Set<String> unusedNow, long index) {
     if (shard.status().snapshotIndex() >= unusedIndex) {
       unused.stream().filter(unusedNow::contains).forEach(expired::add);
     }

@@ -33,7 +33,7 @@ public final class ArchiveStore implements ArchiveDecoder.Storage {
 
   private final ArchiveFolder folder;
   private final boolean writable;
-  private final Copies copies;
+  private final CopySource copies;
   private final DecodedCache cache = new DecodedCache(CACHE_BYTES);
 
   /** By file name. */
@@ -43,27 +43,27 @@ public final class ArchiveStore implements ArchiveDecoder.Storage {
 
   /** A source of intact copies of damaged files. */
   @FunctionalInterface
-  public interface Copies {
-    Copies NONE = _ -> null;
+  public interface CopySource {
+    CopySource NONE = _ -> null;
 
     /** The verified bytes of a file; null if nobody supplies them. */
     byte @Nullable [] fetch(Archive archive);
   }
 
-  private ArchiveStore(Path auditRoot, boolean writable, Copies copies) {
+  private ArchiveStore(Path auditRoot, boolean writable, CopySource copies) {
     this.folder = new ArchiveFolder(auditRoot);
     this.writable = writable;
     this.copies = copies;
   }
 
   /** The store of a data directory. */
-  public static ArchiveStore open(Path auditRoot, Copies copies) {
+  public static ArchiveStore open(Path auditRoot, CopySource copies) {
     return new ArchiveStore(auditRoot, true, copies);
   }
 
   /** The store of a backup. What is archived later stays in memory. */
   public static ArchiveStore readOnly(Path auditRoot) {
-    return new ArchiveStore(auditRoot, false, Copies.NONE);
+    return new ArchiveStore(auditRoot, false, CopySource.NONE);
   }
 
   ArchiveFolder folder() {
@@ -71,11 +71,11 @@ public final class ArchiveStore implements ArchiveDecoder.Storage {
   }
 
   /** Queues content that the engine has dropped for writing. Does not block. */
-  public void keep(ArchiveContent content) {
+  public void enqueueWrite(ArchiveContent content) {
     unwritten.put(ArchiveFolder.fileName(content.archive()), content);
   }
 
-  /** Makes everything durable that was handed to {@link #keep}. */
+  /** Makes everything durable that was handed to {@link #enqueueWrite}. */
   public synchronized void flush() throws IOException {
     if (!writable || unwritten.isEmpty()) {
       return;
@@ -91,7 +91,7 @@ public final class ArchiveStore implements ArchiveDecoder.Storage {
   }
 
   /** Writes the file of content that is still in memory, after decoding it once as a check. */
-  public void prepare(ArchiveContent content) throws IOException {
+  public void verifyAndWrite(ArchiveContent content) throws IOException {
     byte[] bytes = ArchiveCodec.encode(content);
     var _ = ArchiveCodec.decode(content.archive(), bytes, content.charts());
     write(content.archive(), bytes);
@@ -111,7 +111,7 @@ public final class ArchiveStore implements ArchiveDecoder.Storage {
 
   /** A part that was loaded before; null if it is not in memory. Does not block. */
   @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // a part's name fixes its type
-  public <T> @Nullable T cached(Archive archive, String part) {
+  public <T> @Nullable T cachedPart(Archive archive, String part) {
     return (T) cache.get(DecodedCache.Key.of(archive, part));
   }
 
@@ -120,7 +120,7 @@ public final class ArchiveStore implements ArchiveDecoder.Storage {
    */
   @Override
   public <T> T load(Archive archive, String part, Function<ArchiveIndex.File, Decoded<T>> decoder) {
-    T known = cached(archive, part);
+    T known = cachedPart(archive, part);
     if (known != null) {
       return known;
     }
@@ -134,10 +134,10 @@ public final class ArchiveStore implements ArchiveDecoder.Storage {
    *
    * @throws ArchiveDamagedException when neither this node nor another has them
    */
-  public byte[] bytes(Archive archive) {
+  public byte[] readVerifiedBytes(Archive archive) {
     return read(
         archive,
-        file -> ArchiveFolder.verified(archive, file.read(0, Math.toIntExact(file.length()))));
+        file -> ArchiveFolder.verifyBytes(archive, file.read(0, Math.toIntExact(file.length()))));
   }
 
   private <T> T read(Archive archive, Function<ArchiveIndex.File, T> reader) {
@@ -196,7 +196,7 @@ public final class ArchiveStore implements ArchiveDecoder.Storage {
   }
 
   /** The archives whose files are known to be damaged. Removing one forgets its damage. */
-  public Collection<Archive> damaged() {
+  public Collection<Archive> damagedArchives() {
     return damaged.values();
   }
 }

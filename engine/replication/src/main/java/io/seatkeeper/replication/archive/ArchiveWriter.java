@@ -51,7 +51,7 @@ public final class ArchiveWriter {
 
   /** See {@link Shard#archive}. */
   public boolean archive(Drop wanted) throws InterruptedException {
-    Drop command = prepare(wanted);
+    Drop command = writeOnMajority(wanted);
     if (command == null) {
       return false;
     }
@@ -65,7 +65,7 @@ public final class ArchiveWriter {
   }
 
   /** The first step. Gives the command for the second, or null if there is nothing to archive. */
-  public @Nullable Drop prepare(Drop wanted) throws InterruptedException {
+  public @Nullable Drop writeOnMajority(Drop wanted) throws InterruptedException {
     ArchiveContent content = contents.apply(wanted);
     if (content == null) {
       return null;
@@ -97,7 +97,7 @@ public final class ArchiveWriter {
 
   private void write(ArchiveContent content) {
     try {
-      store.prepare(content);
+      store.verifyAndWrite(content);
     } catch (ClosedByInterruptException _) {
       throw new ShardUnavailableException("The node is stopping.");
     } catch (IOException e) {

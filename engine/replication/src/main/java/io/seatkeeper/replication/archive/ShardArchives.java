@@ -45,7 +45,7 @@ public final class ShardArchives implements AutoCloseable {
     this.loader = new ArchiveLoader(shard, store, time);
     this.scrubber = new ArchiveScrubber(shard, store, requestSnapshot, time);
     this.scrubbedNanos = time.nanos();
-    this.task = scheduler.unstarted(() -> FLUSH_INTERVAL, "archive-files", this::maintain);
+    this.task = scheduler.newTask(() -> FLUSH_INTERVAL, "archive-files", this::flushAndScrub);
   }
 
   public ArchiveWriter writer() {
@@ -57,20 +57,20 @@ public final class ShardArchives implements AutoCloseable {
   }
 
   /** See {@link Shard#damagedArchives}. */
-  public int damaged() {
-    return store.damaged().size();
+  public int damagedCount() {
+    return store.damagedArchives().size();
   }
 
-  /** See {@link ArchiveScrubber#copying}. */
-  public void copying() {
-    scrubber.copying();
+  /** See {@link ArchiveScrubber#postponeDeletions}. */
+  public void postponeDeletions() {
+    scrubber.postponeDeletions();
   }
 
   public void start() {
     task.start();
   }
 
-  private void maintain() {
+  private void flushAndScrub() {
     try {
       store.flush();
       flushFailed = false;

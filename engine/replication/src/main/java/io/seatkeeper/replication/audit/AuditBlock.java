@@ -26,7 +26,7 @@ record AuditBlock(
   private static final int LENGTH_BYTES = 4;
 
   /** The block's bytes, sealed after {@code previous}. */
-  Sealed seal(HashChainLink previous) {
+  SealedBlock seal(HashChainLink previous) {
     List<byte[]> encoded = new ArrayList<>(changes.size());
     int length = FIXED_BYTES;
     for (Change change : changes) {
@@ -41,9 +41,9 @@ record AuditBlock(
     for (byte[] bytes : encoded) {
       block.putInt(bytes.length).put(bytes);
     }
-    HashChainLink link = previous.next(block.duplicate().flip());
+    HashChainLink link = previous.nextLink(block.duplicate().flip());
     link.write(block);
-    return new Sealed(block.flip(), link, lastVersion());
+    return new SealedBlock(block.flip(), link, lastVersion());
   }
 
   /** The event's version after the last change. */
@@ -51,7 +51,7 @@ record AuditBlock(
     return changes.isEmpty() ? versionBefore : changes.getLast().eventVersion();
   }
 
-  record Sealed(ByteBuffer bytes, HashChainLink link, long lastVersion) {}
+  record SealedBlock(ByteBuffer bytes, HashChainLink link, long lastVersion) {}
 
   /** Whether all changes of the blocks before this one are at or before a version or log index. */
   static boolean startsAtOrBefore(ByteBuffer body, long version, long index) {

@@ -33,13 +33,13 @@ public record AuditHead(
   }
 
   /** The number of frames that follow the first one. */
-  public static int framesAfter(byte[] first) {
+  public static int remainingFrameCount(byte[] first) {
     int heads = ByteBuffer.wrap(first).getInt();
     return (heads + HEADS_PER_FRAME - 1) / HEADS_PER_FRAME;
   }
 
   /** Adds the heads of one of those frames to a list. */
-  public static void ofFrame(byte[] frame, List<AuditHead> heads) {
+  public static void decodeFrameInto(byte[] frame, List<AuditHead> heads) {
     ByteBuffer bytes = ByteBuffer.wrap(frame);
     while (bytes.hasRemaining()) {
       heads.add(

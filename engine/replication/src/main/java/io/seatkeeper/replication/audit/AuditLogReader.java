@@ -41,8 +41,8 @@ final class AuditLogReader implements AuditReader {
         return new AuditPage(List.of(), 0);
       }
       return query.direction() == Direction.OLDEST_FIRST
-          ? oldestFirst(query, head)
-          : newestFirst(query, head);
+          ? readOldestFirst(query, head)
+          : readNewestFirst(query, head);
     } catch (IOException e) {
       throw new UncheckedIOException(
           "the audit log of event " + query.event() + " cannot be read", e);
@@ -67,7 +67,7 @@ final class AuditLogReader implements AuditReader {
     }
   }
 
-  private AuditPage oldestFirst(AuditQuery query, AuditHead head) throws IOException {
+  private AuditPage readOldestFirst(AuditQuery query, AuditHead head) throws IOException {
     List<AuditRecord> records = new ArrayList<>();
     int segment = firstSegment(query, head);
     long seen = query.from();
@@ -76,46 +76,46 @@ final class AuditLogReader implements AuditReader {
       if (walked == MAX_SEGMENTS) {
         return new AuditPage(records, seen);
       }
-      AuditSegment.Walk walk = walk(head, segment, link);
+      AuditSegment.BlockReader walk = openSegment(head, segment, link);
       if (walked == 0) {
         walk.skipTo(query.from(), query.afterIndex());
       }
       AuditBlock block;
-      while ((block = walk.next()) != null) {
+      while ((block = walk.nextBlock()) != null) {
         for (Change change : block.changes()) {
           if (change.eventVersion() > query.from() && block.index() > query.afterIndex()) {
             if (records.size() == query.limit()) {
               return new AuditPage(records, seen);
             }
-            add(records, query, block, change);
+            addIfMatching(records, query, block, change);
             seen = change.eventVersion();
           }
         }
       }
-      link = walk.link();
+      link = walk.lastLink();
     }
     return new AuditPage(records, 0);
   }
 
-  private AuditPage newestFirst(AuditQuery query, AuditHead head) throws IOException {
+  private AuditPage readNewestFirst(AuditQuery query, AuditHead head) throws IOException {
     long before = query.from() == 0 ? Long.MAX_VALUE : query.from();
     List<AuditRecord> records = new ArrayList<>();
     int oldest = oldestSegment(head);
     int segment = lastSegment(before, oldest, head);
     HashChainLink end = null;
     for (int walked = 0; segment >= oldest; segment--, walked++) {
-      AuditSegment.Walk walk = walk(head, segment, null);
+      AuditSegment.BlockReader walk = openSegment(head, segment, null);
       List<AuditRecord> found = new ArrayList<>();
       AuditBlock block;
-      while ((block = walk.next()) != null) {
+      while ((block = walk.nextBlock()) != null) {
         for (Change change : block.changes()) {
           if (change.eventVersion() < before && block.index() > query.afterIndex()) {
-            add(found, query, block, change);
+            addIfMatching(found, query, block, change);
           }
         }
       }
-      if (end != null && !end.equals(walk.link())) {
-        throw disjoint(head, segment + 1);
+      if (end != null && !end.equals(walk.lastLink())) {
+        throw brokenChainError(head, segment + 1);
       }
       end = walk.header().previous();
       Collections.reverse(found);
@@ -136,29 +136,30 @@ final class AuditLogReader implements AuditReader {
     return new AuditPage(records, 0);
   }
 
-  private static void add(
+  private static void addIfMatching(
       List<AuditRecord> records, AuditQuery query, AuditBlock block, Change change) {
-    if (query.about().matches(change)) {
+    if (query.filter().matches(change)) {
       records.add(new AuditRecord(block.index(), block.logMillis(), block.wallMillis(), change));
     }
   }
 
   /** Opens a segment, which must continue where the one before it ended. */
-  private AuditSegment.Walk walk(AuditHead head, int segment, @Nullable HashChainLink previous)
-      throws IOException {
+  private AuditSegment.BlockReader openSegment(
+      AuditHead head, int segment, @Nullable HashChainLink previous) throws IOException {
     long length = segment == head.segment() ? head.length() : AuditSegment.WHOLE;
-    AuditSegment.Walk walk = new AuditSegment.Walk(root, head.event(), segment, length);
+    AuditSegment.BlockReader walk =
+        new AuditSegment.BlockReader(root, head.event(), segment, length);
     if (previous != null && !walk.header().previous().equals(previous)) {
-      throw disjoint(head, segment);
+      throw brokenChainError(head, segment);
     }
     return walk;
   }
 
-  private AuditDamagedException disjoint(AuditHead head, int segment) {
+  private AuditDamagedException brokenChainError(AuditHead head, int segment) {
     return new AuditDamagedException(
         AuditSegment.file(root, head.event(), segment)
             + " is damaged at byte 0: it does not continue from the previous segment."
-            + AuditSegment.remedy(root, head.event()));
+            + AuditSegment.repairAdvice(root, head.event()));
   }
 
   /** The segment in which the first wanted change is. */
@@ -167,7 +168,7 @@ final class AuditLogReader implements AuditReader {
     int high = head.segment();
     while (low < high) {
       int middle = (low + high + 1) >>> 1;
-      AuditSegment.Header header = AuditSegment.header(root, head.event(), middle);
+      AuditSegment.Header header = AuditSegment.readHeader(root, head.event(), middle);
       if (header.versionBefore() <= query.from() || header.indexBefore() <= query.afterIndex()) {
         low = middle;
       } else {
@@ -183,7 +184,7 @@ final class AuditLogReader implements AuditReader {
     int high = head.segment();
     while (low < high) {
       int middle = (low + high + 1) >>> 1;
-      AuditSegment.Header header = AuditSegment.header(root, head.event(), middle);
+      AuditSegment.Header header = AuditSegment.readHeader(root, head.event(), middle);
       if (header.versionBefore() + 1 < beforeVersion) {
         low = middle;
       } else {
@@ -195,7 +196,7 @@ final class AuditLogReader implements AuditReader {
 
   /** Returns 1, unless an operator has set the older segments aside. */
   private int oldestSegment(AuditHead head) {
-    if (!AuditLogRecovery.wasGivenUp(root, head.event())) {
+    if (!AuditLogRecovery.wasSetAside(root, head.event())) {
       return 1;
     }
     int oldest = head.segment();

@@ -31,7 +31,7 @@ final class AuditLogRecovery {
    *
    * @param lastIndex the last log entry with changes in the files before truncation; 0 for none
    */
-  record Recovered(List<AuditHead> heads, long lastIndex) {}
+  record Result(List<AuditHead> heads, long lastIndex) {}
 
   AuditLogRecovery(Path root) {
     this.root = root;
@@ -43,15 +43,15 @@ final class AuditLogRecovery {
    * @throws AuditDamagedException when an audit log is shorter than its head, or its newest segment
    *     is corrupt
    */
-  Recovered recover(List<AuditHead> heads, IntPredicate archived) throws IOException {
+  Result recover(List<AuditHead> heads, IntPredicate archived) throws IOException {
     DurableFiles.createDirectories(root);
     List<AuditHead> open =
-        heads.stream().filter(head -> !(archived.test(head.event()) && endsAt(head))).toList();
+        heads.stream().filter(head -> !(archived.test(head.event()) && endsAtHead(head))).toList();
     open.parallelStream().forEach(this::verify);
     Set<Integer> givenUp = new HashSet<>();
     for (AuditHead head : open) {
-      cut(head);
-      if (isGivenUp(head.event())) {
+      truncateToHead(head);
+      if (isFullySetAside(head.event())) {
         givenUp.add(head.event());
       }
     }
@@ -60,28 +60,30 @@ final class AuditLogRecovery {
       known.add(head.event());
       lastIndex = Math.max(lastIndex, head.index());
     }
-    for (Path directory : list(root)) {
+    for (Path directory : listFiles(root)) {
       String name = String.valueOf(directory.getFileName());
       if (NUMBER.matcher(name).matches() && !known.contains((int) Long.parseLong(name))) {
-        for (Path file : list(directory)) {
-          noteBlocks(file, AuditSegment.HEADER_BYTES);
+        for (Path file : listFiles(directory)) {
+          scanLastIndex(file, AuditSegment.HEADER_BYTES);
         }
         DurableFiles.deleteTree(directory);
       }
     }
-    return new Recovered(
-        heads.stream().map(head -> givenUp.contains(head.event()) ? anew(head) : head).toList(),
+    return new Result(
+        heads.stream()
+            .map(head -> givenUp.contains(head.event()) ? withNewSegment(head) : head)
+            .toList(),
         lastIndex);
   }
 
   /** Whether nothing can follow a head: its segment has its length, and is not full. */
-  private boolean endsAt(AuditHead head) {
+  private boolean endsAtHead(AuditHead head) {
     return head.length() < AuditLogWriter.SEGMENT_BYTES
         && AuditSegment.file(root, head.event(), head.segment()).toFile().length() == head.length();
   }
 
   /** Raises the last index to that of the file's last complete block. */
-  private void noteBlocks(Path file, long from) throws IOException {
+  private void scanLastIndex(Path file, long from) throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       ByteBuffer start = ByteBuffer.allocate(LENGTH_AND_INDEX);
       long at = from;
@@ -97,11 +99,11 @@ final class AuditLogRecovery {
   }
 
   private void verify(AuditHead head) {
-    if (isGivenUp(head.event())) {
+    if (isFullySetAside(head.event())) {
       return;
     }
     Path file = AuditSegment.file(root, head.event(), head.segment());
-    String remedy = AuditSegment.remedy(root, head.event());
+    String remedy = AuditSegment.repairAdvice(root, head.event());
     try {
       if (!Files.exists(file)) {
         throw new AuditDamagedException(file + " is missing." + remedy);
@@ -128,27 +130,28 @@ final class AuditLogRecovery {
 
   private HashChainLink lastLink(AuditHead head) throws IOException {
     try {
-      AuditSegment.Walk walk =
-          new AuditSegment.Walk(root, head.event(), head.segment(), head.length());
-      while (walk.next() != null) {
+      AuditSegment.BlockReader walk =
+          new AuditSegment.BlockReader(root, head.event(), head.segment(), head.length());
+      while (walk.nextBlock() != null) {
         // Each step verifies a block.
       }
-      return walk.link();
+      return walk.lastLink();
     } catch (AuditDamagedException e) {
-      throw new AuditDamagedException(e.getMessage() + AuditSegment.remedy(root, head.event()));
+      throw new AuditDamagedException(
+          e.getMessage() + AuditSegment.repairAdvice(root, head.event()));
     }
   }
 
-  private void cut(AuditHead head) throws IOException {
-    for (Path file : list(AuditSegment.directory(root, head.event()))) {
+  private void truncateToHead(AuditHead head) throws IOException {
+    for (Path file : listFiles(AuditSegment.directory(root, head.event()))) {
       if (AuditSegment.numberOf(file) > head.segment()) {
-        noteBlocks(file, AuditSegment.HEADER_BYTES);
+        scanLastIndex(file, AuditSegment.HEADER_BYTES);
         Files.delete(file);
       }
     }
     Path newest = AuditSegment.file(root, head.event(), head.segment());
     if (Files.exists(newest) && Files.size(newest) > head.length()) {
-      noteBlocks(newest, head.length());
+      scanLastIndex(newest, head.length());
       try (FileChannel channel = FileChannel.open(newest, StandardOpenOption.WRITE)) {
         channel.truncate(head.length());
       }
@@ -156,21 +159,21 @@ final class AuditLogRecovery {
   }
 
   /** An operator renamed a damaged audit log: the next block begins another segment. */
-  private static AuditHead anew(AuditHead head) {
+  private static AuditHead withNewSegment(AuditHead head) {
     return new AuditHead(
         head.event(), head.segment(), Long.MAX_VALUE, head.index(), head.version(), head.chain());
   }
 
-  private boolean isGivenUp(int event) {
-    return !Files.exists(AuditSegment.directory(root, event)) && wasGivenUp(root, event);
+  private boolean isFullySetAside(int event) {
+    return !Files.exists(AuditSegment.directory(root, event)) && wasSetAside(root, event);
   }
 
   /** Whether an operator put an event's older audit log aside. */
-  static boolean wasGivenUp(Path root, int event) {
+  static boolean wasSetAside(Path root, int event) {
     return Files.isDirectory(root.resolve(event + ".damaged"));
   }
 
-  private static List<Path> list(Path directory) throws IOException {
+  private static List<Path> listFiles(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       return List.of();
     }

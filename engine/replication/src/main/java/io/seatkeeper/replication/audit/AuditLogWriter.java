@@ -41,11 +41,11 @@ final class AuditLogWriter {
 
   AuditLogWriter(Path root, List<AuditHead> recovered) {
     this.root = root;
-    recovered.forEach(this::put);
+    recovered.forEach(this::updateHead);
   }
 
   /** Adds before it removes, so that a concurrent reader misses no event. */
-  private void put(AuditHead head) {
+  private void updateHead(AuditHead head) {
     AuditHead before = heads.put(head.event(), head);
     lastChanges.add(new LastChange(head.event(), head.index()));
     if (before != null && before.index() != head.index()) {
@@ -88,13 +88,13 @@ final class AuditLogWriter {
   private void append(int event, AuditBlock block) throws IOException {
     AuditHead head = heads.get(event);
     if (head == null || head.length() >= SEGMENT_BYTES) {
-      head = begin(event, head, block);
+      head = startSegment(event, head, block);
     }
-    AuditBlock.Sealed sealed = block.seal(head.chain());
+    AuditBlock.SealedBlock sealed = block.seal(head.chain());
     int length = sealed.bytes().remaining();
     DurableFiles.writeFully(channel(head), sealed.bytes());
     unsyncedFiles.add(AuditSegment.file(root, event, head.segment()));
-    put(
+    updateHead(
         new AuditHead(
             event,
             head.segment(),
@@ -104,7 +104,7 @@ final class AuditLogWriter {
             sealed.link()));
   }
 
-  private AuditHead begin(int event, @Nullable AuditHead previous, AuditBlock first)
+  private AuditHead startSegment(int event, @Nullable AuditHead previous, AuditBlock first)
       throws IOException {
     int segment = previous == null ? 1 : previous.segment() + 1;
     HashChainLink link = previous == null ? HashChainLink.START : previous.chain();
@@ -123,7 +123,7 @@ final class AuditLogWriter {
             StandardOpenOption.CREATE,
             StandardOpenOption.TRUNCATE_EXISTING,
             StandardOpenOption.WRITE);
-    keepOpen(event, channel);
+    cacheChannel(event, channel);
     DurableFiles.writeFully(
         channel,
         new AuditSegment.Header(event, segment, indexBefore, first.versionBefore(), link).write());
@@ -140,12 +140,12 @@ final class AuditLogWriter {
       }
       channel = FileChannel.open(file, StandardOpenOption.WRITE);
       channel.position(head.length());
-      keepOpen(head.event(), channel);
+      cacheChannel(head.event(), channel);
     }
     return channel;
   }
 
-  private void keepOpen(int event, FileChannel channel) throws IOException {
+  private void cacheChannel(int event, FileChannel channel) throws IOException {
     open.put(event, channel);
     if (open.size() > MAX_OPEN_FILES) {
       close(open.firstEntry().getKey());

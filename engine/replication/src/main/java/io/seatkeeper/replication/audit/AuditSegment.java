@@ -41,7 +41,7 @@ final class AuditSegment {
       ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES);
       bytes.put(MAGIC).putInt(event).putInt(segment).putLong(indexBefore).putLong(versionBefore);
       previous.write(bytes);
-      HashChainLink.START.next(bytes.duplicate().flip()).write(bytes);
+      HashChainLink.START.nextLink(bytes.duplicate().flip()).write(bytes);
       return bytes.flip();
     }
   }
@@ -67,16 +67,16 @@ final class AuditSegment {
   }
 
   /** Reads and checks a segment's header. */
-  static Header header(Path root, int event, int segment) throws IOException {
+  static Header readHeader(Path root, int event, int segment) throws IOException {
     Path file = file(root, event, segment);
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-      return header(file, read(file, channel, HEADER_BYTES), event, segment);
+      return readHeader(file, read(file, channel, HEADER_BYTES), event, segment);
     } catch (NoSuchFileException e) {
-      throw new AuditDamagedException(file + " is missing." + remedy(root, event));
+      throw new AuditDamagedException(file + " is missing." + repairAdvice(root, event));
     }
   }
 
-  private static Header header(Path file, ByteBuffer bytes, int event, int segment) {
+  private static Header readHeader(Path file, ByteBuffer bytes, int event, int segment) {
     if (bytes.remaining() < HEADER_BYTES) {
       throw new AuditDamagedException(
           file + " is damaged at byte " + bytes.remaining() + ": it is truncated.");
@@ -92,7 +92,7 @@ final class AuditSegment {
             HashChainLink.read(bytes));
     HashChainLink written = HashChainLink.read(bytes);
     HashChainLink expected =
-        HashChainLink.START.next(
+        HashChainLink.START.nextLink(
             bytes.duplicate().position(0).limit(HEADER_BYTES - HashChainLink.BYTES));
     if (!Arrays.equals(magic, MAGIC)
         || !written.equals(expected)
@@ -114,7 +114,7 @@ final class AuditSegment {
     return bytes.flip();
   }
 
-  static String remedy(Path root, int event) {
+  static String repairAdvice(Path root, int event) {
     Path directory = directory(root, event);
     return " Restore it from a backup, or rename the directory "
         + directory
@@ -124,7 +124,7 @@ final class AuditSegment {
   }
 
   /** Walks over a segment's blocks, verifying every link. */
-  static final class Walk {
+  static final class BlockReader {
     private final Path file;
     private final Header header;
     private final ByteBuffer bytes;
@@ -133,14 +133,14 @@ final class AuditSegment {
     /**
      * @param length how many bytes of the file count, or {@link #WHOLE}
      */
-    Walk(Path root, int event, int segment, long length) throws IOException {
+    BlockReader(Path root, int event, int segment, long length) throws IOException {
       this.file = file(root, event, segment);
       try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
         this.bytes = AuditSegment.read(file, channel, length == WHOLE ? channel.size() : length);
       } catch (NoSuchFileException e) {
-        throw new AuditDamagedException(file + " is missing." + remedy(root, event));
+        throw new AuditDamagedException(file + " is missing." + repairAdvice(root, event));
       }
-      this.header = AuditSegment.header(file, bytes, event, segment);
+      this.header = AuditSegment.readHeader(file, bytes, event, segment);
       this.link = header.previous();
     }
 
@@ -149,19 +149,21 @@ final class AuditSegment {
     }
 
     /** The link of the block that was read last. */
-    HashChainLink link() {
+    HashChainLink lastLink() {
       return link;
     }
 
     /**
      * Skips to the last block that starts at or before a position, so that a reader of the newest
-     * changes does not hash and decode the whole segment. {@link #next} verifies that block, which
-     * proves that no later change was skipped.
+     * changes does not hash and decode the whole segment. {@link #nextBlock} verifies that block,
+     * which proves that no later change was skipped.
      */
     void skipTo(long version, long index) {
       int target = bytes.position();
-      for (int start = target; start < bytes.limit(); start = end(start) + HashChainLink.BYTES) {
-        if (!AuditBlock.startsAtOrBefore(body(start), version, index)) {
+      for (int start = target;
+          start < bytes.limit();
+          start = blockEnd(start) + HashChainLink.BYTES) {
+        if (!AuditBlock.startsAtOrBefore(blockBody(start), version, index)) {
           break;
         }
         target = start;
@@ -172,16 +174,16 @@ final class AuditSegment {
     }
 
     /** The next block, or null after the last one. */
-    @Nullable AuditBlock next() {
+    @Nullable AuditBlock nextBlock() {
       int start = bytes.position();
       if (!bytes.hasRemaining()) {
         return null;
       }
-      int end = end(start);
-      HashChainLink expected = link.next(bytes.duplicate().limit(end));
+      int end = blockEnd(start);
+      HashChainLink expected = link.nextLink(bytes.duplicate().limit(end));
       HashChainLink written = HashChainLink.read(bytes.duplicate().position(end));
       if (!written.equals(expected)) {
-        throw damaged(start);
+        throw corruptionError(start);
       }
       AuditBlock block = read(start);
       bytes.position(end + HashChainLink.BYTES);
@@ -190,29 +192,29 @@ final class AuditSegment {
     }
 
     /** The offset of a block's link. */
-    private int end(int start) {
+    private int blockEnd(int start) {
       int remaining = bytes.limit() - start;
       int length = remaining < 4 ? -1 : bytes.getInt(start);
       if (length < 0 || length > remaining - 4 - HashChainLink.BYTES) {
-        throw damaged(start);
+        throw corruptionError(start);
       }
       return start + 4 + length;
     }
 
-    private ByteBuffer body(int start) {
-      return bytes.duplicate().limit(end(start)).position(start + 4);
+    private ByteBuffer blockBody(int start) {
+      return bytes.duplicate().limit(blockEnd(start)).position(start + 4);
     }
 
     private AuditBlock read(int start) {
       try {
-        return AuditBlock.read(body(start));
+        return AuditBlock.read(blockBody(start));
       } catch (UnreadableException e) {
         throw new AuditDamagedException(
             file + " cannot be read at byte " + start + ": " + e.getMessage() + ".");
       }
     }
 
-    private AuditDamagedException damaged(int place) {
+    private AuditDamagedException corruptionError(int place) {
       return new AuditDamagedException(
           file + " is damaged at byte " + place + ": a block is corrupt.");
     }

@@ -30,7 +30,7 @@ public final class AuditVerifier {
    * @param exists whether the snapshot has an event
    * @param expected from {@link #deletedEventFiles}, at the snapshot's time or later
    */
-  public static List<String> damage(
+  public static List<String> findDamage(
       Path root, List<AuditHead> heads, IntPredicate exists, List<String> expected)
       throws IOException {
     List<String> damage = new ArrayList<>();
@@ -40,7 +40,7 @@ public final class AuditVerifier {
         gone.add(head.event());
       }
       try {
-        if (!AuditLogRecovery.wasGivenUp(root, head.event())) {
+        if (!AuditLogRecovery.wasSetAside(root, head.event())) {
           verify(root, head);
         }
       } catch (AuditDamagedException e) {
@@ -64,11 +64,12 @@ public final class AuditVerifier {
     HashChainLink expected = head.chain();
     for (int segment = head.segment(); segment >= 1; segment--) {
       long length = segment == head.segment() ? head.length() : AuditSegment.WHOLE;
-      AuditSegment.Walk walk = new AuditSegment.Walk(root, head.event(), segment, length);
-      while (walk.next() != null) {
+      AuditSegment.BlockReader walk =
+          new AuditSegment.BlockReader(root, head.event(), segment, length);
+      while (walk.nextBlock() != null) {
         // Each step verifies a block.
       }
-      if (!walk.link().equals(expected)) {
+      if (!walk.lastLink().equals(expected)) {
         throw new AuditDamagedException(
             AuditSegment.file(root, head.event(), segment)
                 + " is damaged: its last block is not the expected one.");

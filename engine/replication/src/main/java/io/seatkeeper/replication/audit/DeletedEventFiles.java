@@ -31,42 +31,43 @@ import org.slf4j.LoggerFactory;
  */
 final class DeletedEventFiles {
   private static final Logger LOG = LoggerFactory.getLogger(DeletedEventFiles.class);
-  private static final String BETWEEN = "~";
+  private static final String SEPARATOR = "~";
 
   private final Path root;
 
   /** The events that have a first part, by number, the latest first. */
   private final Map<Integer, Name> names = new ConcurrentSkipListMap<>(Comparator.reverseOrder());
 
-  DeletedEventFiles(Path trailsRoot) throws IOException {
-    this.root = folder(trailsRoot);
-    for (Part part : parts()) {
+  DeletedEventFiles(Path auditRoot) throws IOException {
+    this.root = folder(auditRoot);
+    for (Part part : listParts()) {
       if (part.first) {
         names.put(part.event.number(), part.event);
       }
     }
   }
 
-  static Path folder(Path trailsRoot) {
-    return trailsRoot.resolve("deleted");
+  static Path folder(Path auditRoot) {
+    return auditRoot.resolve("deleted");
   }
 
   /** The files of some events: those that exist, and those with the given names. */
   List<Path> files(IntPredicate wanted, List<String> expected) throws IOException {
-    return Stream.concat(parts().stream(), expected.stream().map(root::resolve).flatMap(Part::of))
+    return Stream.concat(
+            listParts().stream(), expected.stream().map(root::resolve).flatMap(Part::of))
         .filter(part -> wanted.test(part.event.number()))
         .map(Part::file)
         .distinct()
         .toList();
   }
 
-  void keep(DeletedEvent event) throws IOException {
+  void write(DeletedEvent event) throws IOException {
     Name name = new Name(event.workspace(), event.key(), event.number());
     DurableFiles.createDirectory(root);
-    for (int part = 0; part < event.parts(); part++) {
+    for (int part = 0; part < event.partCount(); part++) {
       try {
         var snapshot = SnapshotCodec.of(event, part);
-        SnapshotFile.write(file(name, part), sink -> snapshot.frames(sink::frame));
+        SnapshotFile.write(file(name, part), sink -> snapshot.writeFrames(sink::frame));
       } catch (RuntimeException broken) {
         // A fenced event may not hang together; every node would stop at its deletion for ever.
         LOG.error("Could not archive orders of the deleted event {}", event.key(), broken);
@@ -78,8 +79,8 @@ final class DeletedEventFiles {
     }
   }
 
-  void drop(IntPredicate unwanted) throws IOException {
-    for (Part part : parts()) {
+  void deleteIf(IntPredicate unwanted) throws IOException {
+    for (Part part : listParts()) {
       if (unwanted.test(part.event().number())) {
         names.remove(part.event().number());
         Files.delete(part.file());
@@ -90,7 +91,7 @@ final class DeletedEventFiles {
   /** A file of an event; each event has one that is its first. */
   private record Part(Path file, Name event, boolean first) {
     static Stream<Part> of(Path file) {
-      String[] words = String.valueOf(file.getFileName()).split(BETWEEN, -1);
+      String[] words = String.valueOf(file.getFileName()).split(SEPARATOR, -1);
       return words.length == 4
           ? Stream.of(
               new Part(
@@ -101,7 +102,7 @@ final class DeletedEventFiles {
     }
   }
 
-  private List<Part> parts() throws IOException {
+  private List<Part> listParts() throws IOException {
     if (!Files.isDirectory(root)) {
       return List.of();
     }
@@ -123,12 +124,12 @@ final class DeletedEventFiles {
     }
 
     @Override
-    public List<Name> named(String key) {
+    public List<Name> findByKey(String key) {
       return matching(name -> name.key().equals(key));
     }
 
     @Override
-    public List<Name> of(String workspace) {
+    public List<Name> inWorkspace(String workspace) {
       return matching(name -> name.workspace().equals(workspace));
     }
 
@@ -138,13 +139,13 @@ final class DeletedEventFiles {
     }
 
     @Override
-    public @Nullable Name numbered(int number) {
+    public @Nullable Name findByNumber(int number) {
       awaitWritten.run();
       return names.get(number);
     }
 
     @Override
-    public int parts(Name event) {
+    public int partCount(Name event) {
       int parts = 1;
       while (Files.exists(file(event, parts))) {
         parts++;
@@ -153,9 +154,9 @@ final class DeletedEventFiles {
     }
 
     @Override
-    public ShardView read(Name event, int part) {
+    public ShardView readPart(Name event, int part) {
       try (SnapshotFile.Reader reader = new SnapshotFile.Reader(file(event, part))) {
-        return SnapshotCodec.restore(reader::next).view();
+        return SnapshotCodec.restore(reader::nextFrame).view();
       } catch (IOException e) {
         throw new UncheckedIOException("the deleted event " + event.key() + " cannot be read", e);
       }
@@ -165,7 +166,7 @@ final class DeletedEventFiles {
   private Path file(Name event, int part) {
     return root.resolve(
         String.join(
-            BETWEEN,
+            SEPARATOR,
             event.workspace(),
             event.key(),
             Integer.toString(event.number()),

@@ -29,7 +29,7 @@ final class HashChainLink {
   }
 
   /** The link that seals a buffer's remaining bytes. */
-  HashChainLink next(ByteBuffer sealed) {
+  HashChainLink nextLink(ByteBuffer sealed) {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
       digest.update(hash);

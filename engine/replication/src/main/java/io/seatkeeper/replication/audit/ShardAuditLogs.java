@@ -29,9 +29,9 @@ public final class ShardAuditLogs implements AutoCloseable {
   private final long lastIndexBefore;
   private final AuditLogWriter writer;
   private final DeletedEventFiles deleted;
-  private final Consumer<IOException> broken;
+  private final Consumer<IOException> onFailure;
   private final BlockingQueue<Work> queue = new LinkedBlockingQueue<>();
-  private final Semaphore room = new Semaphore(MAX_WAITING_CHANGES);
+  private final Semaphore capacity = new Semaphore(MAX_WAITING_CHANGES);
 
   /** Released by threads that wait for the writer. */
   private final Semaphore awaited = new Semaphore(0);
@@ -55,13 +55,13 @@ public final class ShardAuditLogs implements AutoCloseable {
   private record End() implements Work {}
 
   private ShardAuditLogs(
-      Path root, AuditLogRecovery.Recovered recovered, long index, Consumer<IOException> broken)
+      Path root, AuditLogRecovery.Result recovered, long index, Consumer<IOException> onFailure)
       throws IOException {
     this.deleted = new DeletedEventFiles(root);
     this.root = root;
     this.lastIndexBefore = recovered.lastIndex();
     this.writer = new AuditLogWriter(root, recovered.heads());
-    this.broken = broken;
+    this.onFailure = onFailure;
     this.enqueuedIndex = index;
     this.writtenIndex = index;
     this.thread = Thread.ofPlatform().name("audit-writer").daemon().unstarted(this::run);
@@ -94,7 +94,7 @@ public final class ShardAuditLogs implements AutoCloseable {
    * The last log index in the audit logs before they were truncated on opening; 0 for none. The
    * node had applied at least that entry.
    */
-  public long lastIndexBefore() {
+  public long lastIndexAtOpen() {
     return lastIndexBefore;
   }
 
@@ -102,14 +102,14 @@ public final class ShardAuditLogs implements AutoCloseable {
   public void append(long index, long logMillis, long wallMillis, List<Change> changes) {
     if (!changes.isEmpty() && !ended) {
       int permits = Math.min(changes.size(), MAX_WAITING_CHANGES);
-      room.acquireUninterruptibly(permits);
+      capacity.acquireUninterruptibly(permits);
       queue.add(new Entry(index, logMillis, wallMillis, changes, permits));
       enqueuedIndex = index;
     }
   }
 
   /** Stores the final state of a deleted event. Call it before appending the event's entry. */
-  public void keep(DeletedEvent event) {
+  public void saveDeletedEvent(DeletedEvent event) {
     queue.add(new Deletion(event));
   }
 
@@ -117,7 +117,7 @@ public final class ShardAuditLogs implements AutoCloseable {
    * Completes with the heads after everything appended so far, once that is durable. To be called
    * by the thread that appends.
    */
-  public CompletableFuture<List<AuditHead>> barrier() {
+  public CompletableFuture<List<AuditHead>> syncHeads() {
     CompletableFuture<List<AuditHead>> heads = new CompletableFuture<>();
     queue.add(new Barrier(heads));
     awaited.release();
@@ -149,7 +149,7 @@ public final class ShardAuditLogs implements AutoCloseable {
    * @param isThere whether the state has an event
    */
   public void dropLaterDeletions(IntPredicate isThere) throws IOException {
-    deleted.drop(event -> isThere.test(event) || head(event) == null);
+    deleted.deleteIf(event -> isThere.test(event) || head(event) == null);
   }
 
   @org.jspecify.annotations.Nullable
@@ -187,10 +187,10 @@ public final class ShardAuditLogs implements AutoCloseable {
         switch (queue.take()) {
           case Entry entry -> {
             write(entry);
-            gather();
+            awaitMoreEntries();
           }
-          case Deletion deletion -> deleted.keep(deletion.event());
-          case Barrier barrier -> pass(barrier);
+          case Deletion deletion -> deleted.write(deletion.event());
+          case Barrier barrier -> completeBarrier(barrier);
           case End end -> {
             writer.sync();
             writer.closeFiles();
@@ -199,24 +199,24 @@ public final class ShardAuditLogs implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      broken.accept(e);
+      onFailure.accept(e);
     } catch (RuntimeException | Error e) {
-      broken.accept(new IOException("an entry cannot be written: " + e, e));
+      onFailure.accept(new IOException("an entry cannot be written: " + e, e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      giveUp();
+      releaseWaiters();
     }
   }
 
   /** Lets entries accumulate: a wake-up for each one costs more than writing it. */
-  private void gather() throws InterruptedException {
+  private void awaitMoreEntries() throws InterruptedException {
     if (queue.isEmpty() && awaited.tryAcquire(GATHER_MILLIS, TimeUnit.MILLISECONDS)) {
       awaited.drainPermits();
     }
   }
 
-  private void pass(Barrier barrier) throws IOException {
+  private void completeBarrier(Barrier barrier) throws IOException {
     try {
       writer.sync();
       barrier.heads().complete(writer.heads());
@@ -230,7 +230,7 @@ public final class ShardAuditLogs implements AutoCloseable {
     try {
       writer.append(entry.index(), entry.logMillis(), entry.wallMillis(), entry.changes());
     } finally {
-      room.release(entry.permits());
+      capacity.release(entry.permits());
     }
     synchronized (writtenLock) {
       writtenIndex = entry.index();
@@ -238,12 +238,12 @@ public final class ShardAuditLogs implements AutoCloseable {
     }
   }
 
-  private void giveUp() {
+  private void releaseWaiters() {
     ended = true;
     Work left;
     while ((left = queue.poll()) != null) {
       switch (left) {
-        case Entry entry -> room.release(entry.permits());
+        case Entry entry -> capacity.release(entry.permits());
         case Deletion deletion -> {}
         case Barrier barrier ->
             barrier.heads().completeExceptionally(new IOException("the audit logs are closed"));

@@ -27,8 +27,8 @@ record BackedUpLog(NodeLogBackup node, @Nullable State state, List<EntryRange> r
 
   /** Receives an entry; returns false to stop. */
   @FunctionalInterface
-  interface Taker {
-    boolean take(Entry entry) throws IOException, InterruptedException;
+  interface EntryVisitor {
+    boolean visit(Entry entry) throws IOException, InterruptedException;
   }
 
   LogBackupFolder folder() {
@@ -44,7 +44,7 @@ record BackedUpLog(NodeLogBackup node, @Nullable State state, List<EntryRange> r
   long firstWallMillis() throws IOException, InterruptedException {
     long[] first = {beginWallMillis()};
     if (state == null) {
-      each(
+      forEachEntry(
           entry -> {
             first[0] = entry.wallMillis();
             return first[0] == 0;
@@ -53,15 +53,15 @@ record BackedUpLog(NodeLogBackup node, @Nullable State state, List<EntryRange> r
     return first[0];
   }
 
-  SnapshotId begin() {
+  SnapshotId startPosition() {
     return state == null ? NOTHING : state.after();
   }
 
   /** Visits the entries in order, until the visitor returns false. */
-  void each(Taker taker) throws IOException, InterruptedException {
-    long next = begin().index() + 1;
+  void forEachEntry(EntryVisitor visitor) throws IOException, InterruptedException {
+    long next = startPosition().index() + 1;
     for (EntryRange range : ranges) {
-      if (!range.each(next, taker)) {
+      if (!range.forEachEntry(next, visitor)) {
         return;
       }
       next = range.last().index() + 1;
@@ -69,7 +69,7 @@ record BackedUpLog(NodeLogBackup node, @Nullable State state, List<EntryRange> r
   }
 
   /** The latest wall time that it covers. */
-  long reach() {
+  long lastWallMillis() {
     return ranges.stream()
         .mapToLong(range -> range.last().wallMillis())
         .reduce(beginWallMillis(), Math::max);
@@ -78,45 +78,45 @@ record BackedUpLog(NodeLogBackup node, @Nullable State state, List<EntryRange> r
   /**
    * Loads its state, ready for the entries to be applied.
    *
-   * @param trailsRoot a copy of its audit logs to write to; null to look at the state only
+   * @param auditRoot a copy of its audit logs to write to; null to look at the state only
    */
-  OfflineState replay(ReplicatedState.Factory states, @Nullable Path trailsRoot)
+  OfflineState openState(ReplicatedState.Factory states, @Nullable Path auditRoot)
       throws IOException {
-    return OfflineState.from(
+    return OfflineState.load(
         state == null ? null : state.file(),
-        begin(),
+        startPosition(),
         node.incarnation(),
         states,
-        trailsRoot == null ? folder().trails() : trailsRoot,
-        trailsRoot != null);
+        auditRoot == null ? folder().auditFolder() : auditRoot,
+        auditRoot != null);
   }
 
   /** Its state at a wall time; each entry up to then is reported as it is applied. */
   StateMachineProgressView stateAt(
       ReplicatedState.Factory states, long wallMillis, Consumer<AppliedShard.Entry> applied)
       throws IOException, InterruptedException {
-    try (OfflineState offlineState = replay(states, null)) {
-      each(
+    try (OfflineState offlineState = openState(states, null)) {
+      forEachEntry(
           entry -> {
             boolean wanted = entry.wallMillis() <= wallMillis;
             AppliedShard.Entry done =
-                wanted ? offlineState.apply(entry.place(), entry.bytes()) : null;
+                wanted ? offlineState.apply(entry.position(), entry.bytes()) : null;
             if (done != null) {
               applied.accept(done);
             }
             return wanted;
           });
-      return offlineState.readLog(view -> view);
+      return offlineState.readState(view -> view);
     }
   }
 
   /** The state of a sales log before the first entry that cannot be applied, if there is one. */
   ShardView lastReadableState() throws IOException, InterruptedException {
-    try (OfflineState offlineState = replay(SeatEngineStateMachine.FACTORY, null)) {
-      each(
+    try (OfflineState offlineState = openState(SeatEngineStateMachine.FACTORY, null)) {
+      forEachEntry(
           entry -> {
             try {
-              offlineState.apply(entry.place(), entry.bytes());
+              offlineState.apply(entry.position(), entry.bytes());
               return true;
             } catch (RuntimeException _) {
               // Such an entry may be the reason for restoring an earlier point.

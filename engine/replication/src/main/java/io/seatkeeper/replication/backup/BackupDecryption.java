@@ -69,20 +69,20 @@ public final class BackupDecryption {
 
   /** Whether a full backup, or any node's part of a continuous one, is encrypted. */
   public static boolean isNeeded(Path backup) throws IOException {
-    for (ClusterBackupFolder cluster : ClusterBackupFolder.in(backup)) {
-      if (cluster.nodes().stream().anyMatch(BackupDecryption::isEncryptedFolder)) {
+    for (ClusterBackupFolder cluster : ClusterBackupFolder.listIn(backup)) {
+      if (cluster.nodeFolders().stream().anyMatch(BackupDecryption::isEncryptedFolder)) {
         return true;
       }
     }
     Path manifest = BackupManifest.file(backup);
-    return isAge(manifest);
+    return isAgeFile(manifest);
   }
 
   private static boolean isEncryptedFolder(Path node) {
     return String.valueOf(node.getFileName()).contains(BackupEncryption.FOLDER_MARK);
   }
 
-  static boolean isAge(Path file) throws IOException {
+  static boolean isAgeFile(Path file) throws IOException {
     if (!Files.isRegularFile(file)) {
       return false;
     }
@@ -97,13 +97,13 @@ public final class BackupDecryption {
    *
    * @throws StorageException when a file of a full backup cannot be decrypted, or no file can
    */
-  public void copy(Path backup, Path target) throws IOException {
-    List<ClusterBackupFolder> clusters = ClusterBackupFolder.in(backup);
+  public void copyDecrypted(Path backup, Path target) throws IOException {
+    List<ClusterBackupFolder> clusters = ClusterBackupFolder.listIn(backup);
     if (clusters.isEmpty()) {
       copyTree(backup, target, 1);
     }
     for (ClusterBackupFolder cluster : clusters) {
-      copyTree(cluster.place(), target.resolve(String.valueOf(cluster.place().getFileName())), 1);
+      copyTree(cluster.path(), target.resolve(String.valueOf(cluster.path().getFileName())), 1);
     }
     if (firstFailure != null && (clusters.isEmpty() || !decryptedAny)) {
       throw firstFailure;
@@ -142,7 +142,7 @@ public final class BackupDecryption {
   private void copyFile(Path from, Path to) throws IOException {
     try (InputStream in = Files.newInputStream(from);
         OutputStream out = new BufferedOutputStream(Files.newOutputStream(to))) {
-      if (isAge(from)) {
+      if (isAgeFile(from)) {
         decrypt(from, in, out);
       } else if (BackupSegment.isEncrypted(from)) {
         BackupSegment.decrypt(

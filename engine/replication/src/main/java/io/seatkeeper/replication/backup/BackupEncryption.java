@@ -48,10 +48,10 @@ public record BackupEncryption(List<String> recipients) {
    */
   public BackupEncryption {
     recipients = recipients.stream().map(String::strip).sorted().distinct().toList();
-    recipients.forEach(BackupEncryption::writer);
+    recipients.forEach(BackupEncryption::recipientWriter);
   }
 
-  private static RecipientStanzaWriter writer(String recipient) {
+  private static RecipientStanzaWriter recipientWriter(String recipient) {
     if (OTHER_KIND.matcher(recipient).lookingAt()) {
       throw new IllegalArgumentException(
           "must be an X25519 key from 'age-keygen -pq=false', not a post-quantum, plugin or SSH"
@@ -66,14 +66,14 @@ public record BackupEncryption(List<String> recipients) {
     }
   }
 
-  public boolean isOn() {
+  public boolean isEnabled() {
     return !recipients.isEmpty();
   }
 
   /** Ends the name of a node's folder, so that a change of keys begins a new backup. */
   String folderSuffix() {
     String keys = UUID.nameUUIDFromBytes(String.join(" ", recipients).getBytes(UTF_8)).toString();
-    return isOn() ? FOLDER_MARK + keys.substring(0, 8) : "";
+    return isEnabled() ? FOLDER_MARK + keys.substring(0, 8) : "";
   }
 
   byte[] encrypt(byte[] plain) throws IOException {
@@ -84,7 +84,7 @@ public record BackupEncryption(List<String> recipients) {
 
   private void encrypt(InputStream plain, OutputStream to) throws IOException {
     List<RecipientStanzaWriter> writers =
-        recipients.stream().map(BackupEncryption::writer).toList();
+        recipients.stream().map(BackupEncryption::recipientWriter).toList();
     try (OutputStream encrypting =
         Channels.newOutputStream(
             new StandardEncryptingChannelFactory()
@@ -97,7 +97,7 @@ public record BackupEncryption(List<String> recipients) {
 
   /** Copies a file durably, in place of one that has the name. */
   void copy(Path from, Path to) throws IOException {
-    if (isOn()) {
+    if (isEnabled()) {
       try (InputStream plain = Files.newInputStream(from);
           OutputStream encrypted = Files.newOutputStream(to)) {
         encrypt(plain, encrypted);
@@ -109,8 +109,8 @@ public record BackupEncryption(List<String> recipients) {
   }
 
   /** The size of a file's copy, by the size of the file. */
-  LongUnaryOperator sizes() throws IOException {
-    if (!isOn()) {
+  LongUnaryOperator encryptedSizeFunction() throws IOException {
+    if (!isEnabled()) {
       return LongUnaryOperator.identity();
     }
     long header = encrypt(new byte[1]).length - 1L - TAG_BYTES;
@@ -119,7 +119,7 @@ public record BackupEncryption(List<String> recipients) {
 
   /** Encrypts a full backup into an empty directory. The manifest is written last. */
   public void encryptBackup(Path plain, Path target) throws IOException {
-    ClusterBackup.prepare(target);
+    ClusterBackup.prepareTarget(target);
     Path manifest = BackupManifest.file(plain);
     List<Path> files;
     try (Stream<Path> all = Files.walk(plain)) {

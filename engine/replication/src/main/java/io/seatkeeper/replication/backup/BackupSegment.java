@@ -35,8 +35,9 @@ import org.jspecify.annotations.Nullable;
  * new file.
  *
  * <p>An encrypted file begins with "SKCOPY02", and has one entry for each batch of entries. That
- * has the term, the index and the {@linkplain Entry#stamp stamp} of the batch's last entry, then
- * the whole batch as an age file. So a node can continue a backup that it cannot decrypt.
+ * has the term, the index and the {@linkplain Entry#timestampBytes stamp} of the batch's last
+ * entry, then the whole batch as an age file. So a node can continue a backup that it cannot
+ * decrypt.
  */
 final class BackupSegment {
   static final int HEAD_BYTES = 16;
@@ -54,14 +55,14 @@ final class BackupSegment {
    * @param bytes empty for an entry without commands
    */
   @SuppressWarnings("ArrayRecordComponent") // compared by nobody
-  record Entry(SnapshotId place, byte[] bytes) {
+  record Entry(SnapshotId position, byte[] bytes) {
     /** The wall time it was stamped with; 0 where it has no commands. */
     long wallMillis() {
       return bytes.length == 0 ? 0 : new EntryFormat.Reader(bytes).wallMillis();
     }
 
     /** Its timestamps as an entry without commands: enough to recognise it, and not secret. */
-    byte[] stamp() {
+    byte[] timestampBytes() {
       long logMillis = bytes.length == 0 ? 0 : new EntryFormat.Reader(bytes).logMillis();
       return EntryFormat.write(logMillis, wallMillis(), List.of());
     }
@@ -86,12 +87,12 @@ final class BackupSegment {
               StandardOpenOption.CREATE,
               StandardOpenOption.TRUNCATE_EXISTING,
               StandardOpenOption.WRITE);
-      put(ByteBuffer.wrap(head(encryption.isOn(), incarnation)));
+      put(ByteBuffer.wrap(fileHeader(encryption.isEnabled(), incarnation)));
     }
 
     void add(Entry entry) throws IOException {
-      if (encryption.isOn()) {
-        batch.writeBytes(prefix(entry));
+      if (encryption.isEnabled()) {
+        batch.writeBytes(entryHeader(entry));
         batch.writeBytes(entry.bytes());
         lastOfBatch = entry;
       } else {
@@ -100,14 +101,14 @@ final class BackupSegment {
     }
 
     private void write(Entry entry) throws IOException {
-      put(ByteBuffer.wrap(prefix(entry)));
+      put(ByteBuffer.wrap(entryHeader(entry)));
       put(ByteBuffer.wrap(entry.bytes()));
     }
 
     private void put(ByteBuffer bytes) throws IOException {
       size += bytes.remaining();
       if (bytes.remaining() > buffer.remaining()) {
-        empty();
+        flushBuffer();
       }
       if (bytes.remaining() > buffer.remaining()) {
         DurableFiles.writeFully(channel, bytes);
@@ -116,7 +117,7 @@ final class BackupSegment {
       }
     }
 
-    private void empty() throws IOException {
+    private void flushBuffer() throws IOException {
       DurableFiles.writeFully(channel, buffer.flip());
       buffer.clear();
     }
@@ -126,13 +127,13 @@ final class BackupSegment {
       Entry last = lastOfBatch;
       if (last != null) {
         ByteArrayOutputStream sealed = new ByteArrayOutputStream();
-        sealed.writeBytes(last.stamp());
+        sealed.writeBytes(last.timestampBytes());
         sealed.writeBytes(encryption.encrypt(batch.toByteArray()));
-        write(new Entry(last.place(), sealed.toByteArray()));
+        write(new Entry(last.position(), sealed.toByteArray()));
         batch.reset();
         lastOfBatch = null;
       }
-      empty();
+      flushBuffer();
       channel.force(true);
     }
 
@@ -141,7 +142,7 @@ final class BackupSegment {
     }
 
     /** Whether the file is still what was written: another disk may be mounted in its place. */
-    boolean isThere() {
+    boolean isFileUnchanged() {
       return file.toFile().length() == size;
     }
 
@@ -157,18 +158,18 @@ final class BackupSegment {
   }
 
   static boolean isEncrypted(Path file) throws IOException {
-    byte[] head = head(file);
+    byte[] head = fileHeader(file);
     return head.length == HEAD_BYTES
         && Arrays.equals(ENCRYPTED, Arrays.copyOf(head, ENCRYPTED.length));
   }
 
   /** Writes the head of a plain file, and has each batch of an encrypted one appended to it. */
   static void decrypt(Path file, OutputStream plain, BatchDecryption batches) throws IOException {
-    long incarnation = ByteBuffer.wrap(head(file)).getLong(MAGIC.length);
-    plain.write(head(false, incarnation));
+    long incarnation = ByteBuffer.wrap(fileHeader(file)).getLong(MAGIC.length);
+    plain.write(fileHeader(false, incarnation));
     try (BackupSegmentReader reader = new BackupSegmentReader(file, incarnation)) {
       while (true) {
-        Entry batch = reader.next();
+        Entry batch = reader.nextEntry();
         if (reader.skippedDamage()) {
           // An invalid entry, so that the copy is damaged in the same place.
           plain.write(new byte[8 + PLACE_BYTES]);
@@ -182,13 +183,13 @@ final class BackupSegment {
     }
   }
 
-  private static byte[] head(Path file) throws IOException {
+  private static byte[] fileHeader(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
       return in.readNBytes(HEAD_BYTES);
     }
   }
 
-  static byte[] head(boolean encrypted, long incarnation) {
+  static byte[] fileHeader(boolean encrypted, long incarnation) {
     return ByteBuffer.allocate(HEAD_BYTES)
         .put(encrypted ? ENCRYPTED : MAGIC)
         .putLong(incarnation)
@@ -196,11 +197,11 @@ final class BackupSegment {
   }
 
   /** An entry's header: length, checksum, term and index. */
-  private static byte[] prefix(Entry entry) {
+  private static byte[] entryHeader(Entry entry) {
     byte[] place =
         ByteBuffer.allocate(PLACE_BYTES)
-            .putLong(entry.place().term())
-            .putLong(entry.place().index())
+            .putLong(entry.position().term())
+            .putLong(entry.position().index())
             .array();
     return ByteBuffer.allocate(8 + PLACE_BYTES)
         .putInt(PLACE_BYTES + entry.bytes().length)

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BackupSegmentReader implements Closeable {
   private static final int PREFIX_BYTES = 8 + BackupSegment.PLACE_BYTES;
-  private static final int LARGEST_ENTRY_BYTES = 64 * 1024 * 1024;
+  private static final int MAX_ENTRY_BYTES = 64 * 1024 * 1024;
 
   private final InputStream in;
   private final Kind kind;
@@ -48,11 +48,11 @@ final class BackupSegmentReader implements Closeable {
       in.close();
       throw e;
     }
-    if (remaining < 0 || Arrays.equals(head, BackupSegment.head(false, incarnation))) {
+    if (remaining < 0 || Arrays.equals(head, BackupSegment.fileHeader(false, incarnation))) {
       kind = Kind.PLAIN;
     } else {
       kind =
-          Arrays.equals(head, BackupSegment.head(true, incarnation))
+          Arrays.equals(head, BackupSegment.fileHeader(true, incarnation))
               ? Kind.ENCRYPTED
               : Kind.UNKNOWN;
     }
@@ -62,16 +62,16 @@ final class BackupSegmentReader implements Closeable {
     return kind;
   }
 
-  /** Whether the last call of {@link #next} passed over damaged bytes. */
+  /** Whether the last call of {@link #nextEntry} passed over damaged bytes. */
   boolean skippedDamage() {
     return skippedDamage;
   }
 
   /** The next intact entry, which is a batch in an encrypted file; null at the end. */
-  @Nullable Entry next() throws IOException {
+  @Nullable Entry nextEntry() throws IOException {
     skippedDamage = false;
     for (boolean first = true; remaining >= PREFIX_BYTES; first = false) {
-      in.mark(PREFIX_BYTES + LARGEST_ENTRY_BYTES);
+      in.mark(PREFIX_BYTES + MAX_ENTRY_BYTES);
       Entry entry = read();
       if (entry != null) {
         skippedDamage = !first;
@@ -87,31 +87,31 @@ final class BackupSegmentReader implements Closeable {
   }
 
   /** The last entry before any damage, of which an encrypted file shows only the stamp. */
-  @Nullable Entry last() throws IOException {
+  @Nullable Entry lastIntactEntry() throws IOException {
     Entry last = null;
-    for (Entry entry = next();
+    for (Entry entry = nextEntry();
         entry != null && !skippedDamage && kind != Kind.UNKNOWN;
-        entry = next()) {
+        entry = nextEntry()) {
       last = entry;
     }
     return last == null || kind == Kind.PLAIN
         ? last
-        : new Entry(last.place(), Arrays.copyOf(last.bytes(), EntryFormat.HEADER_BYTES));
+        : new Entry(last.position(), Arrays.copyOf(last.bytes(), EntryFormat.HEADER_BYTES));
   }
 
   /** The entry at the current position; null if there is none. */
   private @Nullable Entry read() throws IOException {
     torn = false;
-    ByteBuffer prefix = ByteBuffer.wrap(take(PREFIX_BYTES));
+    ByteBuffer prefix = ByteBuffer.wrap(readBytes(PREFIX_BYTES));
     long length = (long) prefix.getInt() - BackupSegment.PLACE_BYTES;
     int checksum = prefix.getInt();
     long term = prefix.getLong();
     long index = prefix.getLong();
     // Implausible numbers keep the search through damaged bytes from computing checksums.
-    if (length < 0 || length > LARGEST_ENTRY_BYTES || term >>> 32 != 0 || index >>> 40 != 0) {
+    if (length < 0 || length > MAX_ENTRY_BYTES || term >>> 32 != 0 || index >>> 40 != 0) {
       return null;
     }
-    byte[] bytes = take((int) Math.min(length, remaining - PREFIX_BYTES));
+    byte[] bytes = readBytes((int) Math.min(length, remaining - PREFIX_BYTES));
     byte[] place = Arrays.copyOfRange(prefix.array(), 8, PREFIX_BYTES);
     boolean matches = BackupSegment.checksum(place, bytes) == checksum;
     // If the rest of the file matches, the entry is complete and its length is damaged.
@@ -119,7 +119,7 @@ final class BackupSegmentReader implements Closeable {
     return bytes.length == length && matches ? new Entry(new SnapshotId(term, index), bytes) : null;
   }
 
-  private byte[] take(int count) throws IOException {
+  private byte[] readBytes(int count) throws IOException {
     byte[] bytes = new byte[count];
     if (in.readNBytes(bytes, 0, count) < count) {
       throw new EOFException("it was truncated while it was read");

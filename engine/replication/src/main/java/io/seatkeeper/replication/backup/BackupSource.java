@@ -15,18 +15,18 @@ public sealed interface BackupSource permits RestorePoint, FullBackup {
    * @param finish the last step, without which the directory stays uninitialised
    * @throws StorageException when the directory is not empty, or the backup is damaged
    */
-  NodeIdentity restore(Path dataDirectory, DataDirectory.Filling finish)
+  NodeIdentity restore(Path dataDirectory, DataDirectory.Populator finish)
       throws IOException, InterruptedException;
 
   /** The extent of each log, and any damage. */
   BackupCondition condition() throws IOException;
 
   /** The sales as a restore brings them back. */
-  BackupContents atRestorePoint() throws IOException, InterruptedException;
+  BackupContents contentsAtRestorePoint() throws IOException, InterruptedException;
 
   /** The sales at the end of the copy that reaches furthest; null if there is no later copy. */
-  @Nullable BackupContents atEnd() throws IOException, InterruptedException;
+  @Nullable BackupContents contentsAtEnd() throws IOException, InterruptedException;
 
   /** The latest personal data; null if the backup has none. */
-  @Nullable PersonalDataView people() throws IOException, InterruptedException;
+  @Nullable PersonalDataView personalData() throws IOException, InterruptedException;
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * The backup subfolder for one history of one cluster. It is named after both, so that backups
  * never mix, and has a folder for each node that backs up.
  */
-record ClusterBackupFolder(Path place, String cluster, long incarnation, int shards) {
+record ClusterBackupFolder(Path path, String cluster, long incarnation, int shards) {
   private static final Pattern NAME =
       Pattern.compile("([0-9a-f-]{36})\\.([0-9a-f]{1,16})\\.(\\d{1,2})");
 
@@ -27,10 +27,10 @@ record ClusterBackupFolder(Path place, String cluster, long incarnation, int sha
   }
 
   /** Lists the clusters in the configured backup folder. Also accepts one cluster's folder. */
-  static List<ClusterBackupFolder> in(Path folder) throws IOException {
+  static List<ClusterBackupFolder> listIn(Path folder) throws IOException {
     List<ClusterBackupFolder> found = new ArrayList<>();
     List<Path> places = new ArrayList<>(List.of(folder.toAbsolutePath().normalize()));
-    places.addAll(folders(folder));
+    places.addAll(listSubfolders(folder));
     for (Path place : places) {
       Matcher name = NAME.matcher(String.valueOf(place.getFileName()));
       if (name.matches()) {
@@ -45,24 +45,24 @@ record ClusterBackupFolder(Path place, String cluster, long incarnation, int sha
     return found;
   }
 
-  List<Path> nodes() throws IOException {
-    return folders(place);
+  List<Path> nodeFolders() throws IOException {
+    return listSubfolders(path);
   }
 
   /**
    * The folder of a node. After a rollback of the node, its backup continues in a new one.
    *
-   * @param life the number of rollbacks, as far as the folder shows
+   * @param generation the number of rollbacks, as far as the folder shows
    */
-  Path of(String name, NodeIdentity node, int life) {
-    return place.resolve(name + "." + node.node() + (life == 0 ? "" : "." + life));
+  Path nodeFolder(String name, NodeIdentity node, int generation) {
+    return path.resolve(name + "." + node.node() + (generation == 0 ? "" : "." + generation));
   }
 
-  LogBackupFolder log(Path node, String group) {
-    return new LogBackupFolder(Objects.requireNonNull(place.getParent()), node.resolve(group));
+  LogBackupFolder logFolder(Path node, String group) {
+    return new LogBackupFolder(Objects.requireNonNull(path.getParent()), node.resolve(group));
   }
 
-  private static List<Path> folders(Path place) throws IOException {
+  private static List<Path> listSubfolders(Path place) throws IOException {
     if (!Files.isDirectory(place)) {
       return List.of();
     }

@@ -24,7 +24,7 @@ final class ClusterLogBackup {
   private final String name;
   private final List<NodeLogBackup> nodes = new ArrayList<>();
   private final Set<String> damage = new LinkedHashSet<>();
-  private final Map<State, Loaded> loaded = new HashMap<>();
+  private final Map<State, LoadedState> loaded = new HashMap<>();
 
   /** Each copy with its last entry: by node, and the newest state first. */
   private final Map<BackedUpLog, LogPosition> copies = new LinkedHashMap<>();
@@ -32,35 +32,36 @@ final class ClusterLogBackup {
   private final LogPosition end;
 
   /** A state's position, and the damage to the audit logs and archives that it needs. */
-  private record Loaded(LogPosition position, List<String> damage) {}
+  private record LoadedState(LogPosition position, List<String> damage) {}
 
   ClusterLogBackup(ClusterBackupFolder cluster, String name)
       throws IOException, InterruptedException {
     this.name = name;
-    for (Path node : cluster.nodes()) {
-      nodes.add(new NodeLogBackup(cluster.log(node, name), cluster.incarnation()));
+    for (Path node : cluster.nodeFolders()) {
+      nodes.add(new NodeLogBackup(cluster.logFolder(node, name), cluster.incarnation()));
     }
     for (NodeLogBackup node : nodes) {
       damage.addAll(node.damage());
       for (State state : node.states().reversed()) {
-        extend(new BackedUpLog(node, state, List.of()));
+        addLongestCopy(new BackedUpLog(node, state, List.of()));
       }
       if (node.rangeWith(0) != null) {
-        extend(new BackedUpLog(node, null, List.of()));
+        addLongestCopy(new BackedUpLog(node, null, List.of()));
       }
       if (!node.states().isEmpty()) {
-        var _ = load(new BackedUpLog(node, node.states().getLast(), List.of()));
+        var _ = loadState(new BackedUpLog(node, node.states().getLast(), List.of()));
       }
     }
     end = copies.values().stream().max(LogPosition.ORDER).orElse(LogPosition.START);
   }
 
-  private void extend(BackedUpLog begin) throws IOException, InterruptedException {
+  private void addLongestCopy(BackedUpLog begin) throws IOException, InterruptedException {
     List<EntryRange> ranges = new ArrayList<>();
     NodeLogBackup node = begin.node();
     LogPosition last = null;
     while (true) {
-      EntryRange range = node.rangeWith((last == null ? begin.begin().index() : last.index()) + 1);
+      EntryRange range =
+          node.rangeWith((last == null ? begin.startPosition().index() : last.index()) + 1);
       if (range != null) {
         ranges.add(range);
         last =
@@ -69,13 +70,13 @@ final class ClusterLogBackup {
                 : new LogPosition(range.last().term(), range.last().index(), last.wallMillis());
         continue;
       }
-      last = last == null ? load(begin).position : last;
-      NodeLogBackup other = continuing(last);
+      last = last == null ? loadState(begin).position : last;
+      NodeLogBackup other = nodeContinuingAfter(last);
       if (other == null && last.wallMillis() < begin.beginWallMillis()) {
         // Entries without commands have no time, so it may be known only to the state.
-        long wallMillis = Math.max(last.wallMillis(), load(begin).position.wallMillis());
+        long wallMillis = Math.max(last.wallMillis(), loadState(begin).position.wallMillis());
         last = new LogPosition(last.term(), last.index(), wallMillis);
-        other = continuing(last);
+        other = nodeContinuingAfter(last);
       }
       if (other == null) {
         copies.put(new BackedUpLog(begin.node(), begin.state(), List.copyOf(ranges)), last);
@@ -85,7 +86,7 @@ final class ClusterLogBackup {
     }
   }
 
-  private @Nullable NodeLogBackup continuing(LogPosition last)
+  private @Nullable NodeLogBackup nodeContinuingAfter(LogPosition last)
       throws IOException, InterruptedException {
     for (NodeLogBackup node : nodes) {
       if (node.rangeWith(last.index() + 1) != null
@@ -100,23 +101,23 @@ final class ClusterLogBackup {
   private boolean hasStateAt(NodeLogBackup node, LogPosition position) throws IOException {
     for (State state : node.states()) {
       if (state.after().index() == position.index()) {
-        return load(new BackedUpLog(node, state, List.of())).position.equals(position);
+        return loadState(new BackedUpLog(node, state, List.of())).position.equals(position);
       }
     }
     return false;
   }
 
-  private Loaded load(BackedUpLog copy) throws IOException {
+  private LoadedState loadState(BackedUpLog copy) throws IOException {
     State state = copy.state();
     if (state == null) {
-      return new Loaded(LogPosition.START, List.of());
+      return new LoadedState(LogPosition.START, List.of());
     }
-    Loaded result = loaded.get(state);
+    LoadedState result = loaded.get(state);
     if (result == null) {
-      try (OfflineState offline = copy.replay(RestoredLogs.factoryOf(name), null)) {
-        long wallMillis = offline.readLog(StateMachineProgressView::wallMillis);
+      try (OfflineState offline = copy.openState(RestoredLogs.stateFactoryOf(name), null)) {
+        long wallMillis = offline.readState(StateMachineProgressView::wallMillis);
         result =
-            new Loaded(
+            new LoadedState(
                 new LogPosition(state.after().term(), state.after().index(), wallMillis),
                 name.equals(NodeIdentity.PEOPLE) ? List.of() : verifyAudit(copy, offline));
       }
@@ -127,11 +128,11 @@ final class ClusterLogBackup {
   }
 
   private static List<String> verifyAudit(BackedUpLog copy, OfflineState state) throws IOException {
-    Path root = copy.folder().trails();
+    Path root = copy.folder().auditFolder();
     IntPredicate exists = event -> state.read(view -> view.event(event) != null);
     List<String> found =
         new ArrayList<>(
-            AuditVerifier.damage(root, state.auditHeads(), exists, copy.node().inventory()));
+            AuditVerifier.findDamage(root, state.auditHeads(), exists, copy.node().inventory()));
     for (String archive : state.damagedArchives()) {
       found.add("%s has no intact file of the archive %s.".formatted(root, archive));
     }
@@ -139,7 +140,7 @@ final class ClusterLogBackup {
   }
 
   /** The first copy whose audit logs and archives are intact, or else the first. */
-  private @Nullable BackedUpLog best(List<BackedUpLog> candidates) throws IOException {
+  private @Nullable BackedUpLog preferIntactCopy(List<BackedUpLog> candidates) throws IOException {
     for (BackedUpLog copy : candidates) {
       if (hasIntactAudit(copy)) {
         return copy;
@@ -149,40 +150,42 @@ final class ClusterLogBackup {
   }
 
   boolean hasIntactAudit(BackedUpLog copy) throws IOException {
-    return load(copy).damage.isEmpty();
+    return loadState(copy).damage.isEmpty();
   }
 
   /** A copy that has a point in time; null for none. */
-  @Nullable BackedUpLog at(long wallMillis) throws IOException {
-    return best(
+  @Nullable BackedUpLog copyCovering(long wallMillis) throws IOException {
+    return preferIntactCopy(
         copies.keySet().stream()
-            .filter(copy -> copy.beginWallMillis() <= wallMillis && wallMillis <= reachOf(copy))
+            .filter(copy -> copy.beginWallMillis() <= wallMillis && wallMillis <= endMillisOf(copy))
             .toList());
   }
 
   /** A copy that reaches the end, with as much as possible of the time since a point. */
-  @Nullable BackedUpLog since(long wallMillis) throws IOException {
+  @Nullable BackedUpLog copyToEndSince(long wallMillis) throws IOException {
     long begin =
-        Math.max(wallMillis, furthest().mapToLong(BackedUpLog::beginWallMillis).min().orElse(0));
-    return best(furthest().filter(copy -> copy.beginWallMillis() <= begin).toList());
+        Math.max(
+            wallMillis, furthestCopies().mapToLong(BackedUpLog::beginWallMillis).min().orElse(0));
+    return preferIntactCopy(
+        furthestCopies().filter(copy -> copy.beginWallMillis() <= begin).toList());
   }
 
-  private Stream<BackedUpLog> furthest() {
+  private Stream<BackedUpLog> furthestCopies() {
     return copies.keySet().stream().filter(copy -> end.equals(copies.get(copy)));
   }
 
-  private long reachOf(BackedUpLog copy) {
-    return end.equals(copies.get(copy)) ? reach() : copy.reach();
+  private long endMillisOf(BackedUpLog copy) {
+    return end.equals(copies.get(copy)) ? restorableUntil() : copy.lastWallMillis();
   }
 
   /** The wall time up to which the log can be restored; 0 for not at all. */
-  long reach() {
-    return furthest().mapToLong(BackedUpLog::reach).max().orElse(0);
+  long restorableUntil() {
+    return furthestCopies().mapToLong(BackedUpLog::lastWallMillis).max().orElse(0);
   }
 
   /** The wall time of the last intact entry, which may precede that of a snapshot. */
   long lastEntryMillis() {
-    return end.wallMillis() == 0 ? reach() : end.wallMillis();
+    return end.wallMillis() == 0 ? restorableUntil() : end.wallMillis();
   }
 
   boolean isEmpty() {
@@ -197,7 +200,7 @@ final class ClusterLogBackup {
   /** Whether the backup once reached further, so that its end is damage and not the log's end. */
   boolean isCutShort() {
     return (copies.isEmpty() && !damage.isEmpty())
-        || nodes.stream().anyMatch(node -> !node.damage().isEmpty() && node.wentBeyond(end));
+        || nodes.stream().anyMatch(node -> !node.damage().isEmpty() && node.extendedBeyond(end));
   }
 
   /** A sentence for each damaged file, needed or not. */

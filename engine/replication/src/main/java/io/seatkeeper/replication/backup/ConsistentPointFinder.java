@@ -24,7 +24,7 @@ final class ConsistentPointFinder {
   private ConsistentPointFinder() {}
 
   private record Move(long fromWallMillis, long toWallMillis) {
-    boolean disturbs(long wallMillis) {
+    boolean overlaps(long wallMillis) {
       return fromWallMillis - AROUND_MILLIS <= wallMillis
           && wallMillis <= toWallMillis + AROUND_MILLIS;
     }
@@ -34,32 +34,32 @@ final class ConsistentPointFinder {
    * Returns the point itself or the next one without a move. If the backup ends during a move,
    * returns the last one before it.
    */
-  static RestorePoint near(RestorePoint point, long newestWallMillis)
+  static RestorePoint findNear(RestorePoint point, long newestWallMillis)
       throws IOException, InterruptedException {
-    List<Move> moves = moves(point, newestWallMillis);
+    List<Move> moves = findMoves(point, newestWallMillis);
     long calm = point.wallMillis();
     for (Move move : moves) {
-      calm = move.disturbs(calm) ? Math.addExact(move.toWallMillis, AROUND_MILLIS + 1) : calm;
+      calm = move.overlaps(calm) ? Math.addExact(move.toWallMillis, AROUND_MILLIS + 1) : calm;
     }
     if (calm > newestWallMillis) {
       calm = point.wallMillis();
       for (Move move : moves.reversed()) {
-        calm = move.disturbs(calm) ? move.fromWallMillis - AROUND_MILLIS - 1 : calm;
+        calm = move.overlaps(calm) ? move.fromWallMillis - AROUND_MILLIS - 1 : calm;
       }
     }
-    return calm == point.wallMillis() ? point : point.at(calm);
+    return calm == point.wallMillis() ? point : point.withTime(calm);
   }
 
   /** The moves that the catalogue shows, up to one that ended well after the moment. */
-  private static List<Move> moves(RestorePoint point, long newestWallMillis)
+  private static List<Move> findMoves(RestorePoint point, long newestWallMillis)
       throws IOException, InterruptedException {
     BackedUpLog catalogue = Objects.requireNonNull(point.copies().get(DataDirectory.MAIN));
     List<Move> moves = new ArrayList<>();
     long[] since = {0};
-    try (OfflineState offlineState = catalogue.replay(SeatEngineStateMachine.FACTORY, null)) {
-      catalogue.each(
+    try (OfflineState offlineState = catalogue.openState(SeatEngineStateMachine.FACTORY, null)) {
+      catalogue.forEachEntry(
           entry -> {
-            offlineState.apply(entry.place(), entry.bytes());
+            offlineState.apply(entry.position(), entry.bytes());
             long now = entry.wallMillis();
             if (now < point.wallMillis() - BEFORE_MILLIS) {
               return true;

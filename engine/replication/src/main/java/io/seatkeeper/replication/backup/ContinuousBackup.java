@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class ContinuousBackup implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(ContinuousBackup.class);
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
-  private static final long TIDY_NANOS = Duration.ofHours(1).toNanos();
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final long CLEANUP_NANOS = Duration.ofHours(1).toNanos();
   private static final long NOTED_MILLIS = Duration.ofHours(1).toMillis();
 
   private final Node node;
@@ -38,28 +38,28 @@ public final class ContinuousBackup implements AutoCloseable {
   private final TimeSource time;
   private final ScheduledTask task;
   private final Thread lastRound;
-  private volatile Map<Replica, LogBackupWriter> copies = Map.of();
-  private volatile String fault = "";
-  private int life;
-  private long tidiedNanos;
+  private volatile Map<Replica, LogBackupWriter> writers = Map.of();
+  private volatile String lastError = "";
+  private int generation;
+  private long cleanedNanos;
 
   private ContinuousBackup(Node node, BackupSettings settings, String name) {
     this.node = node;
     this.settings = settings;
     this.name = name;
     this.time = node.scheduler().time();
-    this.tidiedNanos = time.nanos() - TIDY_NANOS;
+    this.cleanedNanos = time.nanos() - CLEANUP_NANOS;
     this.clusterBackupFolder = ClusterBackupFolder.of(settings.folder(), node.identity());
     // The personal data log is not held back, because it has to forget.
     node.router()
         .onEveryShard(
             shard -> {
               Replica replica = node.replica(shard.name());
-              replica.keepLogFor(() -> neededIndex(replica));
+              replica.retainLogForBackup(() -> neededIndex(replica));
             });
     Duration interval = Duration.ofMillis(settings.everyMillis());
-    this.task = node.scheduler().unstarted(() -> interval, "backup", this::round);
-    this.lastRound = Thread.ofPlatform().name("backup").daemon().unstarted(this::finish);
+    this.task = node.scheduler().newTask(() -> interval, "backup", this::runRound);
+    this.lastRound = Thread.ofPlatform().name("backup").daemon().unstarted(this::runFinalRound);
   }
 
   /**
@@ -82,32 +82,32 @@ public final class ContinuousBackup implements AutoCloseable {
    * for nothing yet.
    */
   public long copiedWallMillis() {
-    return copies.entrySet().stream()
-        .filter(copy -> copy.getKey().sells())
+    return writers.entrySet().stream()
+        .filter(copy -> copy.getKey().isSalesLog())
         .mapToLong(copy -> copy.getValue().copiedWallMillis())
         .min()
         .orElse(0);
   }
 
   /** The error of the last run; empty if it succeeded. */
-  public String fault() {
-    return fault;
+  public String lastError() {
+    return lastError;
   }
 
   private long neededIndex(Replica replica) {
-    LogBackupWriter copy = copies.get(replica);
+    LogBackupWriter copy = writers.get(replica);
     return copy == null ? -1 : copy.neededIndex();
   }
 
   /**
    * Opens the newest existing folder of this generation or a later one, or else starts a new one.
    */
-  private void begin(int nextLife) throws IOException {
-    PrivateFolder.forBackup(clusterBackupFolder.place());
-    copies.values().forEach(ContinuousBackup::close);
-    life = nextLife;
-    while (Files.exists(ownFolder(life + 1))) {
-      life++;
+  private void openGeneration(int nextGeneration) throws IOException {
+    PrivateFolder.createForBackup(clusterBackupFolder.path());
+    writers.values().forEach(ContinuousBackup::close);
+    generation = nextGeneration;
+    while (Files.exists(ownFolder(generation + 1))) {
+      generation++;
     }
     openWriters(Map.of());
   }
@@ -117,78 +117,80 @@ public final class ContinuousBackup implements AutoCloseable {
     Map<Replica, LogBackupWriter> all = new LinkedHashMap<>(open);
     for (Replica replica : node.logs()) {
       if (!replica.isPending() && !all.containsKey(replica)) {
-        LogBackupFolder folder = clusterBackupFolder.log(ownFolder(life), replica.group());
+        LogBackupFolder folder =
+            clusterBackupFolder.logFolder(ownFolder(generation), replica.group());
         all.put(
             replica,
             new LogBackupWriter(
                 replica, folder, clusterBackupFolder.incarnation(), settings, time));
       }
     }
-    copies = all;
+    writers = all;
   }
 
-  private Path ownFolder(int ofLife) {
-    Path plain = clusterBackupFolder.of(name, node.identity(), ofLife);
+  private Path ownFolder(int ofGeneration) {
+    Path plain = clusterBackupFolder.nodeFolder(name, node.identity(), ofGeneration);
     return plain.resolveSibling(plain.getFileName() + settings.encryption().folderSuffix());
   }
 
-  private void finish() {
+  private void runFinalRound() {
     try {
       task.awaitEnd();
-      round();
+      runRound();
     } catch (InterruptedException _) {
       // The node does not wait any longer.
     } finally {
-      copies.values().forEach(ContinuousBackup::close);
+      writers.values().forEach(ContinuousBackup::close);
     }
   }
 
-  private void round() throws InterruptedException {
+  private void runRound() throws InterruptedException {
     try {
       if (!Files.isDirectory(settings.folder())) {
         throw new IOException(
             settings.folder() + " does not exist. Mount its disk or create the folder");
       }
-      if (copies.isEmpty()) {
-        begin(0);
+      if (writers.isEmpty()) {
+        openGeneration(0);
       }
       try {
-        follow();
+        copyAllLogs();
       } catch (BackupHistoryMismatchException e) {
         LOGGER.warn("{}; the backup continues in a new folder", e.getMessage());
-        begin(life + 1);
-        follow();
+        openGeneration(generation + 1);
+        copyAllLogs();
       }
-      if (!fault.isEmpty()) {
+      if (!lastError.isEmpty()) {
         LOGGER.info("Continuous backup to {} has resumed", settings.folder());
       }
-      fault = "";
-      noteBackup();
+      lastError = "";
+      recordBackupTime();
     } catch (IOException | RuntimeException e) {
       String why = NodeHealth.rootMessage(e);
-      if (!why.equals(fault)) {
+      if (!why.equals(lastError)) {
         LOGGER.warn(
             "Continuous backup to {} failed: {}. Sales continue; will retry.",
             settings.folder(),
             why);
       }
-      fault = why;
+      lastError = why;
     }
   }
 
-  private void follow() throws IOException, InterruptedException {
-    openWriters(copies);
-    for (Map.Entry<Replica, LogBackupWriter> copy : copies.entrySet()) {
-      if (copy.getKey().isBegun()) {
-        if (copy.getKey().sells()) {
-          stamp(copy.getKey());
+  private void copyAllLogs() throws IOException, InterruptedException {
+    openWriters(writers);
+    for (Map.Entry<Replica, LogBackupWriter> copy : writers.entrySet()) {
+      if (copy.getKey().hasLog()) {
+        if (copy.getKey().isSalesLog()) {
+          tickIfIdle(copy.getKey());
         }
-        copy.getValue().follow();
+        copy.getValue().catchUp();
       }
     }
-    if (time.nanos() - tidiedNanos >= TIDY_NANOS) {
-      tidiedNanos = time.nanos();
-      new StaleBackupCleaner(clusterBackupFolder, settings.keepMillis()).tidy(ownFolder(life));
+    if (time.nanos() - cleanedNanos >= CLEANUP_NANOS) {
+      cleanedNanos = time.nanos();
+      new StaleBackupCleaner(clusterBackupFolder, settings.keepMillis())
+          .deleteStale(ownFolder(generation));
     }
   }
 
@@ -196,8 +198,8 @@ public final class ContinuousBackup implements AutoCloseable {
    * Writes a tick to an idle log, so that the backup proves that nothing is missing. Without a
    * leader, the backup's age grows.
    */
-  private void stamp(Replica replica) throws InterruptedException {
-    long silentMillis = time.millis() - replica.applied().wallMillis();
+  private void tickIfIdle(Replica replica) throws InterruptedException {
+    long silentMillis = time.millis() - replica.appliedState().wallMillis();
     if (silentMillis < settings.everyMillis() || task.isCancelled()) {
       return;
     }
@@ -206,16 +208,16 @@ public final class ContinuousBackup implements AutoCloseable {
           replica
               .shard()
               .submit(Request.unkeyed(new Tick()))
-              .get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
-      replica.shard().await(reply.token(), PATIENCE).get();
+              .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      replica.shard().await(reply.token(), TIMEOUT).get();
     } catch (ExecutionException | TimeoutException e) {
       LOGGER.debug("Could not read the time of {}", replica.group(), e);
     }
   }
 
-  private void noteBackup() throws IOException {
+  private void recordBackupTime() throws IOException {
     if (time.millis() - node.backupWallMillis() > NOTED_MILLIS) {
-      node.backedUp();
+      node.recordBackup();
     }
   }
 
@@ -237,7 +239,7 @@ public final class ContinuousBackup implements AutoCloseable {
       }
     }
     try {
-      if (!lastRound.join(PATIENCE)) {
+      if (!lastRound.join(TIMEOUT)) {
         LOGGER.warn("{} is not responding; the last seconds are not backed up", settings.folder());
       }
     } catch (InterruptedException _) {

@@ -21,10 +21,10 @@ record EntryRange(Path file, long incarnation, LogPosition first, LogPosition la
         Comparator.comparingLong(LogPosition::wallMillis).thenComparingLong(LogPosition::index);
 
     /** The position of a later entry. */
-    LogPosition after(BackupSegment.Entry entry) {
+    LogPosition advanceTo(BackupSegment.Entry entry) {
       return new LogPosition(
-          entry.place().term(),
-          entry.place().index(),
+          entry.position().term(),
+          entry.position().index(),
           entry.wallMillis() == 0 ? wallMillis : entry.wallMillis());
     }
   }
@@ -38,16 +38,17 @@ record EntryRange(Path file, long incarnation, LogPosition first, LogPosition la
    *
    * @throws StorageException when the file no longer has them
    */
-  boolean each(long from, BackedUpLog.Taker taker) throws IOException, InterruptedException {
+  boolean forEachEntry(long from, BackedUpLog.EntryVisitor visitor)
+      throws IOException, InterruptedException {
     try (BackupSegmentReader reader = new BackupSegmentReader(file, incarnation)) {
       for (long next = from; next <= last.index(); ) {
-        Entry entry = reader.next();
+        Entry entry = reader.nextEntry();
         if (entry == null) {
           throw new StorageException(file + " changed while it was read. Try again.");
         }
-        if (entry.place().index() == next) {
+        if (entry.position().index() == next) {
           next++;
-          if (!taker.take(entry)) {
+          if (!visitor.visit(entry)) {
             return false;
           }
         }
@@ -58,11 +59,11 @@ record EntryRange(Path file, long incarnation, LogPosition first, LogPosition la
 
   LogPosition positionOf(long index) throws IOException, InterruptedException {
     LogPosition[] position = {first};
-    each(
+    forEachEntry(
         first.index(),
         entry -> {
-          position[0] = position[0].after(entry);
-          return entry.place().index() < index;
+          position[0] = position[0].advanceTo(entry);
+          return entry.position().index() < index;
         });
     return position[0];
   }

@@ -22,24 +22,25 @@ import org.jspecify.annotations.Nullable;
 /** A backup that {@code admin backup} has made. It has nothing after its restore point. */
 public record FullBackup(Path directory) implements BackupSource {
   @Override
-  public NodeIdentity restore(Path dataDirectory, DataDirectory.Filling finish) throws IOException {
+  public NodeIdentity restore(Path dataDirectory, DataDirectory.Populator finish)
+      throws IOException {
     return ClusterBackup.restore(directory, dataDirectory, finish);
   }
 
   /** A full backup has no second copy, so any damage is thrown. */
   @Override
   public BackupCondition condition() throws IOException {
-    BackupManifest manifest = BackupManifest.verified(directory);
+    BackupManifest manifest = BackupManifest.readAndVerify(directory);
     Map<String, Long> reach = new TreeMap<>();
     for (String log : manifest.snapshots().keySet()) {
-      reach.put(log, read(manifest, log, RestoredLogs.factoryOf(log)).wallMillis());
+      reach.put(log, read(manifest, log, RestoredLogs.stateFactoryOf(log)).wallMillis());
     }
     return new BackupCondition(reach, List.of(), List.of());
   }
 
   @Override
-  public BackupContents atRestorePoint() throws IOException {
-    BackupManifest manifest = BackupManifest.verified(directory);
+  public BackupContents contentsAtRestorePoint() throws IOException {
+    BackupManifest manifest = BackupManifest.readAndVerify(directory);
     Map<String, ShardView> logs = new TreeMap<>();
     for (String log : manifest.snapshots().keySet()) {
       if (!log.equals(NodeIdentity.PEOPLE)) {
@@ -50,13 +51,13 @@ public record FullBackup(Path directory) implements BackupSource {
   }
 
   @Override
-  public @Nullable BackupContents atEnd() {
+  public @Nullable BackupContents contentsAtEnd() {
     return null;
   }
 
   @Override
-  public @Nullable PersonalDataView people() throws IOException {
-    BackupManifest manifest = BackupManifest.verified(directory);
+  public @Nullable PersonalDataView personalData() throws IOException {
+    BackupManifest manifest = BackupManifest.readAndVerify(directory);
     return manifest.snapshots().containsKey(NodeIdentity.PEOPLE)
         ? (PersonalDataView) read(manifest, NodeIdentity.PEOPLE, PersonalDataState.FACTORY)
         : null;
@@ -65,14 +66,14 @@ public record FullBackup(Path directory) implements BackupSource {
   private StateMachineProgressView read(
       BackupManifest manifest, String log, ReplicatedState.Factory states) throws IOException {
     try (OfflineState state =
-        OfflineState.from(
+        OfflineState.load(
             ClusterBackup.snapshotFile(directory, log),
             Objects.requireNonNull(manifest.snapshots().get(log)),
             manifest.incarnation(),
             states,
             ClusterBackup.auditFolder(directory, log),
             false)) {
-      return state.readLog(view -> view);
+      return state.readState(view -> view);
     }
   }
 }

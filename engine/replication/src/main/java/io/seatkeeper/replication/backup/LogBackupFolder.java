@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *
  * @param root the folder of the configuration
  */
-record LogBackupFolder(Path root, Path place) {
+record LogBackupFolder(Path root, Path path) {
   private static final String INVENTORY = "deleted-events";
   private static final Pattern STATE = Pattern.compile("state-(\\d{19})-(\\d{1,19})-(\\d{1,19})");
   private static final Pattern ENTRIES = Pattern.compile("entries-(\\d{19})");
@@ -57,41 +57,41 @@ record LogBackupFolder(Path root, Path place) {
     for (Path file : files()) {
       Matcher name = STATE.matcher(String.valueOf(file.getFileName()));
       if (name.matches()) {
-        SnapshotId after = new SnapshotId(number(name, 2), number(name, 1));
-        states.add(new State(file, after, number(name, 3)));
+        SnapshotId after = new SnapshotId(parseNumber(name, 2), parseNumber(name, 1));
+        states.add(new State(file, after, parseNumber(name, 3)));
       }
     }
     states.sort(Comparator.comparingLong(state -> state.after().index()));
     return states;
   }
 
-  Path state(SnapshotId after, long wallMillis) {
-    return place.resolve("state-%019d-%d-%d".formatted(after.index(), after.term(), wallMillis));
+  Path stateFile(SnapshotId after, long wallMillis) {
+    return path.resolve("state-%019d-%d-%d".formatted(after.index(), after.term(), wallMillis));
   }
 
   /** The files with entries, by the index at which each begins. */
-  TreeMap<Long, Path> entries() throws IOException {
+  TreeMap<Long, Path> entryFiles() throws IOException {
     TreeMap<Long, Path> entries = new TreeMap<>();
     for (Path file : files()) {
       Matcher name = ENTRIES.matcher(String.valueOf(file.getFileName()));
       if (name.matches()) {
-        entries.put(number(name, 1), file);
+        entries.put(parseNumber(name, 1), file);
       }
     }
     return entries;
   }
 
-  Path entries(long first) {
-    return place.resolve("entries-%019d".formatted(first));
+  Path entryFile(long first) {
+    return path.resolve("entries-%019d".formatted(first));
   }
 
-  Path trails() {
-    return place.resolve("trails");
+  Path auditFolder() {
+    return path.resolve("trails");
   }
 
   /** Lists the files of deleted events. No state names them, so their loss would go unnoticed. */
   void writeInventory(List<String> names) throws IOException {
-    Path aside = place.resolve(INVENTORY + LogBackupWriter.UNFINISHED);
+    Path aside = path.resolve(INVENTORY + LogBackupWriter.UNFINISHED);
     SnapshotFile.write(
         aside,
         sink -> {
@@ -99,15 +99,15 @@ record LogBackupFolder(Path root, Path place) {
             sink.frame(name.getBytes(UTF_8));
           }
         });
-    DurableFiles.rename(aside, place.resolve(INVENTORY));
+    DurableFiles.rename(aside, path.resolve(INVENTORY));
   }
 
   /** The listed names; none in a backup of an earlier release. */
-  List<String> inventory() throws IOException {
+  List<String> readInventory() throws IOException {
     List<String> names = new ArrayList<>();
-    if (Files.exists(place.resolve(INVENTORY))) {
-      try (SnapshotFile.Reader reader = new SnapshotFile.Reader(place.resolve(INVENTORY))) {
-        for (byte[] name = reader.next(); name != null; name = reader.next()) {
+    if (Files.exists(path.resolve(INVENTORY))) {
+      try (SnapshotFile.Reader reader = new SnapshotFile.Reader(path.resolve(INVENTORY))) {
+        for (byte[] name = reader.nextFrame(); name != null; name = reader.nextFrame()) {
           names.add(new String(name, UTF_8));
         }
       }
@@ -115,15 +115,15 @@ record LogBackupFolder(Path root, Path place) {
     return names;
   }
 
-  private static long number(Matcher name, int group) {
+  private static long parseNumber(Matcher name, int group) {
     return Long.parseLong(name.group(group));
   }
 
   private List<Path> files() throws IOException {
-    if (!Files.isDirectory(place)) {
+    if (!Files.isDirectory(path)) {
       return List.of();
     }
-    try (Stream<Path> files = Files.list(place)) {
+    try (Stream<Path> files = Files.list(path)) {
       return files.toList();
     }
   }

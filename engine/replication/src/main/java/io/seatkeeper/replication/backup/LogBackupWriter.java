@@ -88,10 +88,10 @@ final class LogBackupWriter {
    *
    * @throws BackupHistoryMismatchException when the folder holds another history
    */
-  void follow() throws IOException, InterruptedException {
+  void catchUp() throws IOException, InterruptedException {
     BackupSegment.Writer open = writer;
-    if (open == null || !open.isThere()) {
-      lookAgain();
+    if (open == null || !open.isFileUnchanged()) {
+      rescanFolder();
     }
     long knownState = stateIndex;
     try {
@@ -101,10 +101,10 @@ final class LogBackupWriter {
         copyEntries();
       }
       if (stateIndex != knownState) {
-        forget();
+        purgeExpired();
       }
     } catch (IOException | RuntimeException e) {
-      abandon();
+      closeSegment();
       throw e;
     }
   }
@@ -113,28 +113,28 @@ final class LogBackupWriter {
    * Rescans the folder, which an earlier process may have written or another disk replaced. Entries
    * that this process failed to sync do not count, even if they are readable.
    */
-  private void lookAgain() throws IOException {
-    abandon();
-    folder.create(folder.place());
+  private void rescanFolder() throws IOException {
+    closeSegment();
+    folder.create(folder.path());
     List<State> states = folder.states();
     stateIndex = states.isEmpty() ? -1 : states.getLast().after().index();
     long found = stateIndex;
     stateWallMillis = states.isEmpty() ? 0 : states.getLast().wallMillis();
     Entry last = null;
-    for (Path file : folder.entries().descendingMap().values()) {
-      last = last == null ? lastOf(file) : last;
+    for (Path file : folder.entryFiles().descendingMap().values()) {
+      last = last == null ? lastEntryOf(file) : last;
     }
     if (last != null) {
-      requireOwn(last);
-      found = Math.max(found, last.place().index());
+      requireSameHistory(last);
+      found = Math.max(found, last.position().index());
       copiedWallMillis = Math.max(copiedWallMillis, last.wallMillis());
     }
     copied = Math.min(found, durable);
   }
 
-  private @Nullable Entry lastOf(Path file) throws IOException {
+  private @Nullable Entry lastEntryOf(Path file) throws IOException {
     try (BackupSegmentReader reader = new BackupSegmentReader(file, incarnation)) {
-      return reader.last();
+      return reader.lastIntactEntry();
     }
   }
 
@@ -142,32 +142,32 @@ final class LogBackupWriter {
    * A rolled-back node writes different entries at the same indexes. They must not be appended to
    * the existing backup.
    */
-  private void requireOwn(Entry last) throws IOException {
-    LogEntryProto own = replica.member().division().getRaftLog().get(last.place().index());
+  private void requireSameHistory(Entry last) throws IOException {
+    LogEntryProto own = replica.member().division().getRaftLog().get(last.position().index());
     if (own == null
-        || own.getTerm() != last.place().term()
-        || !Arrays.equals(plaintext(new Entry(last.place(), commands(own))), last.bytes())) {
+        || own.getTerm() != last.position().term()
+        || !Arrays.equals(plaintext(new Entry(last.position(), commandBytes(own))), last.bytes())) {
       throw new BackupHistoryMismatchException(
-          folder.place() + " ends with an entry that is not in the log");
+          folder.path() + " ends with an entry that is not in the log");
     }
   }
 
   /** The part of an entry that is stored unencrypted. */
   private byte[] plaintext(Entry entry) {
-    return encryption.isOn() ? entry.stamp() : entry.bytes();
+    return encryption.isEnabled() ? entry.timestampBytes() : entry.bytes();
   }
 
-  private static byte[] commands(LogEntryProto entry) {
+  private static byte[] commandBytes(LogEntryProto entry) {
     return entry.getStateMachineLogEntry().getLogData().toByteArray();
   }
 
   private void copyEntries() throws IOException, InterruptedException {
     RaftLog log = replica.member().division().getRaftLog();
-    long applied = replica.applied().index();
+    long applied = replica.appliedState().index();
     if (copied < applied && (copied < 0 ? newestSnapshot() != null : log.get(copied + 1) == null)) {
       copyState();
     }
-    BackupSegment.Writer to = writer();
+    BackupSegment.Writer to = segmentWriter();
     long bytes = 0;
     long wallMillis = copiedWallMillis;
     for (long index = copied + 1; index <= applied; index++) {
@@ -176,7 +176,7 @@ final class LogBackupWriter {
         // It was cleared away just now: the next round begins with a snapshot.
         break;
       }
-      Entry copy = new Entry(new SnapshotId(entry.getTerm(), index), commands(entry));
+      Entry copy = new Entry(new SnapshotId(entry.getTerm(), index), commandBytes(entry));
       to.add(copy);
       wallMillis = Math.max(wallMillis, copy.wallMillis());
       bytes += copy.bytes().length;
@@ -193,20 +193,20 @@ final class LogBackupWriter {
     }
   }
 
-  private BackupSegment.Writer writer() throws IOException {
+  private BackupSegment.Writer segmentWriter() throws IOException {
     BackupSegment.Writer open = writer;
     if (open != null && open.size() < FILE_BYTES) {
       return open;
     }
-    abandon();
-    open = new BackupSegment.Writer(folder.entries(copied + 1), incarnation, encryption);
+    closeSegment();
+    open = new BackupSegment.Writer(folder.entryFile(copied + 1), incarnation, encryption);
     writer = open;
     open.force();
-    DurableFiles.syncDirectory(folder.place());
+    DurableFiles.syncDirectory(folder.path());
     return open;
   }
 
-  private void abandon() throws IOException {
+  private void closeSegment() throws IOException {
     BackupSegment.Writer open = writer;
     writer = null;
     if (open != null) {
@@ -217,7 +217,7 @@ final class LogBackupWriter {
   /** Personal data must leave the backup as soon as it has left the node. */
   private boolean isStateDue() throws IOException {
     boolean old = time.millis() - stateWallMillis >= DAY_MILLIS;
-    if (!old && replica.sells()) {
+    if (!old && replica.isSalesLog()) {
       return false;
     }
     SnapshotId newest = newestSnapshot();
@@ -225,7 +225,7 @@ final class LogBackupWriter {
   }
 
   private @Nullable SnapshotId newestSnapshot() throws IOException {
-    List<SnapshotId> snapshots = SnapshotStore.in(source.snapshots());
+    List<SnapshotId> snapshots = SnapshotStore.listIn(source.snapshots());
     return snapshots.isEmpty() ? null : snapshots.getLast();
   }
 
@@ -237,42 +237,42 @@ final class LogBackupWriter {
     }
     Path file = source.snapshots().resolve(newest.fileName());
     long wallMillis = Files.getLastModifiedTime(file).toMillis();
-    Path target = folder.state(newest, wallMillis);
+    Path target = folder.stateFile(newest, wallMillis);
     if (!Files.exists(target)) {
-      copyTrails();
-      Path aside = folder.place().resolve("state" + UNFINISHED);
+      copyAuditLogs();
+      Path aside = folder.path().resolve("state" + UNFINISHED);
       encryption.copy(file, aside);
-      SnapshotFile.verify(encryption.isOn() ? file : aside);
+      SnapshotFile.verify(encryption.isEnabled() ? file : aside);
       DurableFiles.rename(aside, target);
     }
     stateIndex = newest.index();
     stateWallMillis = wallMillis;
     // Where personal data has to go, the entries after the state get a file of theirs: the others
     // can be deleted then.
-    boolean anew = !replica.sells() && !folder.entries().containsKey(newest.index() + 1);
+    boolean anew = !replica.isSalesLog() && !folder.entryFiles().containsKey(newest.index() + 1);
     if (newest.index() > copied || anew) {
-      abandon();
+      closeSegment();
       copied = newest.index();
       durable = copied;
     }
   }
 
   /** Audit logs only grow, so a file whose copy has the same length is skipped. */
-  private void copyTrails() throws IOException {
-    replica.shard().archives().copying();
-    Path trails = source.audit();
-    if (!Files.isDirectory(trails)) {
+  private void copyAuditLogs() throws IOException {
+    replica.shard().archives().postponeDeletions();
+    Path auditRoot = source.audit();
+    if (!Files.isDirectory(auditRoot)) {
       return;
     }
     List<Path> files;
-    try (Stream<Path> all = Files.walk(trails)) {
+    try (Stream<Path> all = Files.walk(auditRoot)) {
       files = all.filter(Files::isRegularFile).toList();
     }
-    Path aside = folder.place().resolve("trail" + UNFINISHED);
-    ArchiveFolder archives = new ArchiveFolder(trails);
-    LongUnaryOperator sizes = encryption.sizes();
+    Path aside = folder.path().resolve("trail" + UNFINISHED);
+    ArchiveFolder archives = new ArchiveFolder(auditRoot);
+    LongUnaryOperator sizes = encryption.encryptedSizeFunction();
     for (Path file : files) {
-      Path target = folder.trails().resolve(trails.relativize(file).toString());
+      Path target = folder.auditFolder().resolve(auditRoot.relativize(file).toString());
       // A damaged archive must not replace its good copy, nor keep the repaired file out.
       boolean due =
           archives.contains(file)
@@ -285,9 +285,9 @@ final class LogBackupWriter {
             aside, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
       }
     }
-    if (Files.isDirectory(folder.trails())) {
-      DurableFiles.syncDirectories(folder.trails());
-      folder.writeInventory(AuditVerifier.deletedEventFiles(trails, files));
+    if (Files.isDirectory(folder.auditFolder())) {
+      DurableFiles.syncDirectories(folder.auditFolder());
+      folder.writeInventory(AuditVerifier.deletedEventFiles(auditRoot, files));
     }
   }
 
@@ -295,15 +295,15 @@ final class LogBackupWriter {
    * Deletes the files that no point in the retention period needs. Only the newest state of
    * personal data is kept, so that erased data cannot be restored.
    */
-  private void forget() throws IOException {
+  private void purgeExpired() throws IOException {
     long begin = time.millis() - keepMillis;
     State oldest = null;
     for (State state : folder.states()) {
-      if (oldest == null || !replica.sells() || state.wallMillis() <= begin) {
+      if (oldest == null || !replica.isSalesLog() || state.wallMillis() <= begin) {
         oldest = state;
       }
     }
-    if (oldest == null || (replica.sells() && oldest.wallMillis() > begin)) {
+    if (oldest == null || (replica.isSalesLog() && oldest.wallMillis() > begin)) {
       return;
     }
     for (State state : folder.states()) {
@@ -311,17 +311,17 @@ final class LogBackupWriter {
         Files.delete(state.file());
       }
     }
-    Map.Entry<Long, Path> needed = folder.entries().floorEntry(oldest.after().index() + 1);
+    Map.Entry<Long, Path> needed = folder.entryFiles().floorEntry(oldest.after().index() + 1);
     if (needed != null) {
-      for (Path file : folder.entries().headMap(needed.getKey()).values()) {
+      for (Path file : folder.entryFiles().headMap(needed.getKey()).values()) {
         Files.delete(file);
       }
     }
-    DurableFiles.syncDirectory(folder.place());
+    DurableFiles.syncDirectory(folder.path());
   }
 
   /** Leaves the files as they are. */
   void close() throws IOException {
-    abandon();
+    closeSegment();
   }
 }

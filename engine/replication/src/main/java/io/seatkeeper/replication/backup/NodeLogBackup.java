@@ -31,7 +31,7 @@ final class NodeLogBackup {
   private long lastIndex = -1;
 
   /** The last of those entries that has a time of its own. */
-  private LogPosition seen = LogPosition.START;
+  private LogPosition lastTimed = LogPosition.START;
 
   /** The files show that the node had backed up at least this index. */
   private long knownIndex = -1;
@@ -41,14 +41,14 @@ final class NodeLogBackup {
     this.folder = folder;
     this.incarnation = incarnation;
     List<State> listed = folder.states();
-    TreeMap<Long, Path> files = folder.entries();
+    TreeMap<Long, Path> files = folder.entryFiles();
     for (State state : listed) {
       knownIndex = Math.max(knownIndex, state.after().index());
       try {
         SnapshotFile.verify(state.file());
         states.add(state);
       } catch (IOException e) {
-        noteFailure(state.file(), e);
+        recordDamage(state.file(), e);
       }
     }
     for (Map.Entry<Long, Path> file : files.entrySet()) {
@@ -61,51 +61,51 @@ final class NodeLogBackup {
         damage.add("The entries or the snapshot before %s are missing.".formatted(file.getValue()));
       }
       try {
-        scan(file.getValue(), before, files.higherKey(file.getKey()));
+        scanSegment(file.getValue(), before, files.higherKey(file.getKey()));
       } catch (IOException e) {
-        noteFailure(file.getValue(), e);
+        recordDamage(file.getValue(), e);
         knownIndex = Math.max(knownIndex, Math.max(before, lastIndex) + 1);
       }
     }
-    if (files.isEmpty() && Files.isDirectory(folder.place())) {
-      damage.add(folder.place() + " has no file of entries.");
+    if (files.isEmpty() && Files.isDirectory(folder.path())) {
+      damage.add(folder.path() + " has no file of entries.");
       knownIndex++;
     }
     try {
-      inventory = folder.inventory();
+      inventory = folder.readInventory();
     } catch (IOException e) {
-      noteFailure(folder.place(), e);
+      recordDamage(folder.path(), e);
     }
   }
 
-  private void noteFailure(Path file, IOException failure) throws IOException {
+  private void recordDamage(Path file, IOException failure) throws IOException {
     if (failure instanceof NoSuchFileException) {
       // It has expired since it was listed, so the listing is out of date.
       throw failure;
     }
     if (!(failure instanceof DamagedSnapshotException)) {
       damage.add(file + " cannot be read: " + failure + ".");
-    } else if (BackupDecryption.isAge(file)) {
+    } else if (BackupDecryption.isAgeFile(file)) {
       damage.add(file + " cannot be decrypted: it is damaged, or needs another private key.");
     } else {
       damage.add(String.valueOf(failure.getMessage()));
     }
   }
 
-  private void scan(Path file, long before, @Nullable Long nextFile) throws IOException {
+  private void scanSegment(Path file, long before, @Nullable Long nextFile) throws IOException {
     try (BackupSegmentReader reader = new BackupSegmentReader(file, incarnation)) {
       List<EntryRange> found = new ArrayList<>();
-      LogPosition last = new LogPosition(0, before, seen.wallMillis());
-      for (Entry entry = reader.next(); entry != null; entry = reader.next()) {
-        boolean follows = entry.place().index() == last.index() + 1;
+      LogPosition last = new LogPosition(0, before, lastTimed.wallMillis());
+      for (Entry entry = reader.nextEntry(); entry != null; entry = reader.nextEntry()) {
+        boolean follows = entry.position().index() == last.index() + 1;
         if (!follows && reader.kind() == Kind.PLAIN) {
           damage.add("%s is damaged at entry %d.".formatted(file, last.index() + 1));
         }
-        last = last.after(entry);
+        last = last.advanceTo(entry);
         LogPosition first = follows && !found.isEmpty() ? found.removeLast().first() : last;
         found.add(new EntryRange(file, incarnation, first, last));
         lastIndex = Math.max(lastIndex, last.index());
-        seen = entry.wallMillis() != 0 && last.index() > seen.index() ? last : seen;
+        lastTimed = entry.wallMillis() != 0 && last.index() > lastTimed.index() ? last : lastTimed;
       }
       knownIndex = Math.max(knownIndex, last.index());
       // After a crash, the node writes the entries of a damaged tail again, to the next file.
@@ -158,9 +158,10 @@ final class NodeLogBackup {
   }
 
   /** Whether this node had backed up more than a restore that ends at a position brings back. */
-  boolean wentBeyond(LogPosition end) {
+  boolean extendedBeyond(LogPosition end) {
     // A later time at a lower index is the history that followed a rollback.
-    boolean superseded = end.index() <= seen.index() && end.wallMillis() > seen.wallMillis();
-    return end.wallMillis() < seen.wallMillis() || (end.index() < knownIndex && !superseded);
+    boolean superseded =
+        end.index() <= lastTimed.index() && end.wallMillis() > lastTimed.wallMillis();
+    return end.wallMillis() < lastTimed.wallMillis() || (end.index() < knownIndex && !superseded);
   }
 }

@@ -44,15 +44,16 @@ public final class PointInTimeRestore {
     return restore(point, dataDirectory, _ -> {});
   }
 
-  static NodeIdentity restore(RestorePoint point, Path dataDirectory, DataDirectory.Filling finish)
+  static NodeIdentity restore(
+      RestorePoint point, Path dataDirectory, DataDirectory.Populator finish)
       throws IOException, InterruptedException {
     PointInTimeRestore restore = new PointInTimeRestore(point);
-    DataDirectory.found(
+    DataDirectory.initialise(
         dataDirectory,
         restore.identity,
         directory -> {
           try {
-            restore.fill(directory);
+            restore.restoreLogs(directory);
           } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the restore was interrupted");
@@ -63,34 +64,34 @@ public final class PointInTimeRestore {
   }
 
   /** The catalogue comes last, so that it has a place for every event that the others have. */
-  private void fill(DataDirectory directory) throws IOException, InterruptedException {
+  private void restoreLogs(DataDirectory directory) throws IOException, InterruptedException {
     for (String group : identity.logs(point.copies()::containsKey).reversed()) {
       BackedUpLog copy = point.copies().get(group);
       if (copy != null) {
-        fill(directory.create(group), copy);
+        restoreLog(directory.createGroup(group), copy);
       }
     }
   }
 
-  private void fill(RaftGroupDirectory directory, BackedUpLog copy)
+  private void restoreLog(RaftGroupDirectory directory, BackedUpLog copy)
       throws IOException, InterruptedException {
-    boolean people = directory.group().equals(NodeIdentity.PEOPLE);
+    boolean personalData = directory.group().equals(NodeIdentity.PEOPLE);
     boolean catalogue = directory.group().equals(DataDirectory.MAIN);
-    ReplicatedState.Factory states = RestoredLogs.factoryOf(directory.group());
-    DurableFiles.copyTree(copy.folder().trails(), directory.audit());
-    try (OfflineState offlineState = copy.replay(states, directory.audit())) {
-      copy.each(
+    ReplicatedState.Factory states = RestoredLogs.stateFactoryOf(directory.group());
+    DurableFiles.copyTree(copy.folder().auditFolder(), directory.audit());
+    try (OfflineState offlineState = copy.openState(states, directory.audit())) {
+      copy.forEachEntry(
           entry -> {
             boolean wanted =
-                people
+                personalData
                     || entry.wallMillis() <= point.wallMillis()
-                    || (catalogue && !offlineState.read(this::hasPlaces));
+                    || (catalogue && !offlineState.read(this::hasAllPlacements));
             if (wanted) {
-              offlineState.apply(entry.place(), entry.bytes());
+              offlineState.apply(entry.position(), entry.bytes());
             }
             return wanted;
           });
-      if (!people) {
+      if (!personalData) {
         groups.addAll(
             offlineState.read(view -> view.events().stream().map(EventView::group).toList()));
       }
@@ -99,7 +100,7 @@ public final class PointInTimeRestore {
     }
   }
 
-  private boolean hasPlaces(ShardView view) {
+  private boolean hasAllPlacements(ShardView view) {
     return groups.stream().allMatch(group -> view.placement(group) != null);
   }
 }

@@ -37,8 +37,8 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
     copies = Map.copyOf(copies);
   }
 
-  public static boolean isIn(Path folder) throws IOException {
-    return !ClusterBackupFolder.in(folder).isEmpty();
+  public static boolean isContinuousBackup(Path folder) throws IOException {
+    return !ClusterBackupFolder.listIn(folder).isEmpty();
   }
 
   /**
@@ -64,15 +64,15 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
     long needed = Objects.requireNonNullElse(untilWallMillis, Long.MAX_VALUE);
     List<RestorePoint> found = new ArrayList<>();
     List<String> newest = new ArrayList<>();
-    for (ClusterBackupFolder cluster : ClusterBackupFolder.in(folder)) {
+    for (ClusterBackupFolder cluster : ClusterBackupFolder.listIn(folder)) {
       VerifiedBackup backup = VerifiedBackup.of(cluster);
-      long wanted = untilWallMillis == null ? backup.reach() : untilWallMillis;
+      long wanted = untilWallMillis == null ? backup.restorableUntil() : untilWallMillis;
       Map<String, BackedUpLog> copies = backup.copiesAt(wanted);
       List<String> damage = backup.condition(List.of()).damage();
       newest.add(
-          cluster.place()
+          cluster.path()
               + " goes up to "
-              + Instant.ofEpochMilli(backup.reach())
+              + Instant.ofEpochMilli(backup.restorableUntil())
               + (damage.isEmpty() ? "" : " (" + damage.getFirst() + ")"));
       // A damaged backup counts, so that an older cluster's is never restored in its place.
       if (!copies.isEmpty() || backup.isCutShortBefore(needed)) {
@@ -85,7 +85,7 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
         throw new DamagedBackupException(point.backup.condition(List.of()));
       }
       return point.backup.salesLogs(point.wallMillis).size() > 1
-          ? ConsistentPointFinder.near(point, point.backup.reach())
+          ? ConsistentPointFinder.findNear(point, point.backup.restorableUntil())
           : point;
     }
     throw new StorageException(
@@ -111,8 +111,8 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
             "No node's backup of the log %s has all audit logs and archives intact."
                 .formatted(log));
       }
-      if (toEnd(log).beginWallMillis()
-          > Math.max(wallMillis, backup.activated().getOrDefault(log, 0L))) {
+      if (copyReachingEnd(log).beginWallMillis()
+          > Math.max(wallMillis, backup.activationTimes().getOrDefault(log, 0L))) {
         losses.add(
             "The log %s has a gap after the restore point. Later sales may lack their history."
                 .formatted(log));
@@ -122,13 +122,13 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
   }
 
   @Override
-  public NodeIdentity restore(Path dataDirectory, DataDirectory.Filling finish)
+  public NodeIdentity restore(Path dataDirectory, DataDirectory.Populator finish)
       throws IOException, InterruptedException {
     return PointInTimeRestore.restore(this, dataDirectory, finish);
   }
 
   @Override
-  public BackupContents atRestorePoint() throws IOException, InterruptedException {
+  public BackupContents contentsAtRestorePoint() throws IOException, InterruptedException {
     Map<String, ShardView> logs = new TreeMap<>();
     for (String log : backup.salesLogs(wallMillis)) {
       BackedUpLog copy = Objects.requireNonNull(copies.get(log));
@@ -138,7 +138,7 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
   }
 
   @Override
-  public BackupContents atEnd() throws IOException, InterruptedException {
+  public BackupContents contentsAtEnd() throws IOException, InterruptedException {
     Map<String, ShardView> logs = new TreeMap<>();
     List<AuditRecord> changes = new ArrayList<>();
     List<DeletedEvent> purged = new ArrayList<>();
@@ -148,7 +148,7 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
             if (entry.wallMillis() > wallMillis) {
               purged.addAll(entry.deleted());
               entry.changes().stream()
-                  .filter(RestorePoint::isOfOrder)
+                  .filter(RestorePoint::isOrderChange)
                   .forEach(
                       change ->
                           changes.add(
@@ -156,13 +156,13 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
                                   entry.index(), entry.logMillis(), entry.wallMillis(), change)));
             }
           };
-      BackedUpLog copy = toEnd(log);
+      BackedUpLog copy = copyReachingEnd(log);
       logs.put(
           log, (ShardView) copy.stateAt(SeatEngineStateMachine.FACTORY, Long.MAX_VALUE, collect));
     }
     // A group that has moved has changes in several logs.
     changes.sort(Comparator.comparingLong(AuditRecord::wallMillis));
-    return new BackupContents(logs, backup.reach(), changes, purged);
+    return new BackupContents(logs, backup.restorableUntil(), changes, purged);
   }
 
   private List<String> logsAtEnd() {
@@ -171,17 +171,17 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
         .toList();
   }
 
-  private static boolean isOfOrder(Change change) {
+  private static boolean isOrderChange(Change change) {
     return change instanceof OrderChanged
         || (change instanceof ObjectChanged object && !object.order().isEmpty());
   }
 
-  private BackedUpLog toEnd(String log) throws IOException {
-    return Objects.requireNonNull(backup.log(log).since(wallMillis));
+  private BackedUpLog copyReachingEnd(String log) throws IOException {
+    return Objects.requireNonNull(backup.log(log).copyToEndSince(wallMillis));
   }
 
   @Override
-  public @Nullable PersonalDataView people() throws IOException, InterruptedException {
+  public @Nullable PersonalDataView personalData() throws IOException, InterruptedException {
     BackedUpLog copy = copies.get(NodeIdentity.PEOPLE);
     return copy == null
         ? null
@@ -189,11 +189,11 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
   }
 
   /** The same backup at another time, which it must cover. */
-  RestorePoint at(long otherWallMillis) throws IOException, InterruptedException {
+  RestorePoint withTime(long otherWallMillis) throws IOException, InterruptedException {
     Map<String, BackedUpLog> others = backup.copiesAt(otherWallMillis);
     if (others.isEmpty()) {
       throw new StorageException(
-          cluster().place() + " has no backup for " + Instant.ofEpochMilli(otherWallMillis) + ".");
+          cluster().path() + " has no backup for " + Instant.ofEpochMilli(otherWallMillis) + ".");
     }
     return new RestorePoint(backup, otherWallMillis, others);
   }

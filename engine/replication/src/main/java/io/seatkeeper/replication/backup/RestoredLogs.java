@@ -47,14 +47,14 @@ public final class RestoredLogs implements AutoCloseable {
         if (log.equals(NodeIdentity.PEOPLE) && DurableFiles.isMissingOrEmpty(files.snapshots())) {
           continue;
         }
-        SnapshotId snapshot = SnapshotStore.in(files.snapshots()).getLast();
+        SnapshotId snapshot = SnapshotStore.listIn(files.snapshots()).getLast();
         logs.states.put(
             log,
-            OfflineState.from(
+            OfflineState.load(
                 files.snapshots().resolve(snapshot.fileName()),
                 snapshot,
                 directory.identity().incarnation(),
-                factoryOf(log),
+                stateFactoryOf(log),
                 files.audit(),
                 true));
       }
@@ -65,28 +65,28 @@ public final class RestoredLogs implements AutoCloseable {
     }
   }
 
-  static ReplicatedState.Factory factoryOf(String log) {
+  static ReplicatedState.Factory stateFactoryOf(String log) {
     return log.equals(NodeIdentity.PEOPLE)
         ? PersonalDataState.FACTORY
         : SeatEngineStateMachine.FACTORY;
   }
 
-  private Map<String, OfflineState> sales() {
+  private Map<String, OfflineState> salesStates() {
     Map<String, OfflineState> sales = new TreeMap<>(states);
     sales.remove(NodeIdentity.PEOPLE);
     return sales;
   }
 
   /** The personal data; null if the backup has none. */
-  public @Nullable PersonalDataView people() {
+  public @Nullable PersonalDataView personalData() {
     OfflineState state = states.get(NodeIdentity.PEOPLE);
-    return state == null ? null : (PersonalDataView) state.readLog(view -> view);
+    return state == null ? null : (PersonalDataView) state.readState(view -> view);
   }
 
   /** Views that follow each command. */
   public BackupContents contents() {
     Map<String, ShardView> logs = new TreeMap<>();
-    sales().forEach((log, state) -> logs.put(log, state.read(view -> view)));
+    salesStates().forEach((log, state) -> logs.put(log, state.read(view -> view)));
     return BackupContents.of(logs);
   }
 
@@ -94,11 +94,11 @@ public final class RestoredLogs implements AutoCloseable {
   public Outcome apply(String log, Request request) throws IOException {
     OfflineState state = Objects.requireNonNull(states.get(log));
     Outcome outcome = apply(state, request);
-    String archive = ArchiveLoader.neededBy(outcome);
+    String archive = ArchiveLoader.archiveNeededBy(outcome);
     if (archive == null) {
       return outcome;
     }
-    for (UnarchiveChunk chunk : state.unarchiving(archive)) {
+    for (UnarchiveChunk chunk : state.unarchiveCommands(archive)) {
       if (apply(state, Request.unkeyed(chunk)) instanceof Outcome.Refused refused) {
         return refused;
       }
@@ -108,22 +108,24 @@ public final class RestoredLogs implements AutoCloseable {
 
   private static Outcome apply(OfflineState state, Request request) throws IOException {
     byte[] entry =
-        state.readLog(
+        state.readState(
             view ->
                 EntryFormat.write(
                     view.logMillis(), view.wallMillis(), List.of(CommandCodec.encode(request))));
-    SnapshotId next = new SnapshotId(0, state.last().index() + 1);
-    return Objects.requireNonNull(state.apply(next, entry)).applied().getFirst().outcome();
+    SnapshotId next = new SnapshotId(0, state.lastApplied().index() + 1);
+    return Objects.requireNonNull(state.apply(next, entry)).results().getFirst().outcome();
   }
 
   /** Checks all invariants of every log, and throws if one does not hold. */
   public void verify() {
-    sales().values().forEach(OfflineState::verify);
+    salesStates().values().forEach(OfflineState::verify);
   }
 
   /** The names of the archives whose files the backup lacks, or has damaged. */
   public List<String> damagedArchives() {
-    return sales().values().stream().flatMap(state -> state.damagedArchives().stream()).toList();
+    return salesStates().values().stream()
+        .flatMap(state -> state.damagedArchives().stream())
+        .toList();
   }
 
   /** Replaces the snapshots that were opened. */
@@ -135,7 +137,7 @@ public final class RestoredLogs implements AutoCloseable {
           .writeTo(
               SnapshotStore.open(snapshots),
               directory.identity().incarnation(),
-              factoryOf(log.getKey()));
+              stateFactoryOf(log.getKey()));
     }
   }
 

@@ -21,10 +21,10 @@ record StaleBackupCleaner(ClusterBackupFolder cluster, long keepMillis) {
    *
    * @param own the one that is being written
    */
-  void tidy(Path own) throws IOException {
-    long now = Files.getLastModifiedTime(newest(own)).toMillis();
-    for (Path node : cluster.nodes()) {
-      long silentMillis = now - Files.getLastModifiedTime(newest(node)).toMillis();
+  void deleteStale(Path own) throws IOException {
+    long now = Files.getLastModifiedTime(newestFile(own)).toMillis();
+    for (Path node : cluster.nodeFolders()) {
+      long silentMillis = now - Files.getLastModifiedTime(newestFile(node)).toMillis();
       if (!node.equals(own) && silentMillis > GONE_MILLIS) {
         DurableFiles.deleteTree(node.resolve(NodeIdentity.PEOPLE));
       }
@@ -35,8 +35,9 @@ record StaleBackupCleaner(ClusterBackupFolder cluster, long keepMillis) {
   }
 
   /** The catalogue's log is written to every few seconds, also where nothing is sold. */
-  private Path newest(Path node) throws IOException {
-    List<Path> files = cluster.log(node, DataDirectory.MAIN).entries().values().stream().toList();
+  private Path newestFile(Path node) throws IOException {
+    List<Path> files =
+        cluster.logFolder(node, DataDirectory.MAIN).entryFiles().values().stream().toList();
     return files.isEmpty() ? node : files.getLast();
   }
 }

@@ -15,16 +15,18 @@ import java.util.TreeMap;
 /**
  * The continuous backup of one cluster, after its files have been read and verified.
  *
- * @param activated when each added shard began to accept events; it was empty until then
+ * @param activationTimes when each added shard began to accept events; it was empty until then
  */
 record VerifiedBackup(
-    ClusterBackupFolder cluster, Map<String, ClusterLogBackup> logs, Map<String, Long> activated) {
+    ClusterBackupFolder cluster,
+    Map<String, ClusterLogBackup> logs,
+    Map<String, Long> activationTimes) {
   static VerifiedBackup of(ClusterBackupFolder cluster) throws IOException, InterruptedException {
     ClusterLogBackup main = new ClusterLogBackup(cluster, DataDirectory.MAIN);
-    BackedUpLog latest = main.since(Long.MAX_VALUE);
+    BackedUpLog latest = main.copyToEndSince(Long.MAX_VALUE);
     ShardView catalogue = latest == null ? null : latest.lastReadableState();
     Map<String, Long> activated =
-        catalogue == null ? Map.of() : AddedShards.in(catalogue).activated();
+        catalogue == null ? Map.of() : AddedShards.readFrom(catalogue).activated();
     boolean hadPersonalData = catalogue != null && PersonalDataBootstrap.isRecordedIn(catalogue);
     Map<String, ClusterLogBackup> logs = new TreeMap<>();
     for (String name : NodeIdentity.founder(cluster.shards()).logs(activated::containsKey)) {
@@ -46,38 +48,39 @@ record VerifiedBackup(
   /** The sales logs that the cluster had at a time. */
   List<String> salesLogs(long wallMillis) {
     return NodeIdentity.founder(cluster.shards())
-        .groups(log -> activated.containsKey(log) && activated.get(log) <= wallMillis);
+        .salesLogs(
+            log -> activationTimes.containsKey(log) && activationTimes.get(log) <= wallMillis);
   }
 
   /**
    * The time up to which all sales logs can be restored. An idle personal data log has no later
    * entries.
    */
-  long reach() {
-    return salesLogs(Long.MAX_VALUE).stream().mapToLong(this::reachOf).min().orElseThrow();
+  long restorableUntil() {
+    return salesLogs(Long.MAX_VALUE).stream().mapToLong(this::endMillisOf).min().orElseThrow();
   }
 
-  private long reachOf(String log) {
-    return Math.max(log(log).reach(), activated.getOrDefault(log, 0L) - 1);
+  private long endMillisOf(String log) {
+    return Math.max(log(log).restorableUntil(), activationTimes.getOrDefault(log, 0L) - 1);
   }
 
   boolean isCutShortBefore(long wallMillis) {
     return logs.keySet().stream()
-        .anyMatch(log -> log(log).isCutShort() && reachOf(log) < wallMillis);
+        .anyMatch(log -> log(log).isCutShort() && endMillisOf(log) < wallMillis);
   }
 
   /** The files that restore each log to a point in time; none if a log does not reach it. */
   Map<String, BackedUpLog> copiesAt(long wallMillis) throws IOException, InterruptedException {
     Map<String, BackedUpLog> copies = new TreeMap<>();
     for (String log : salesLogs(wallMillis)) {
-      BackedUpLog copy = log(log).at(wallMillis);
+      BackedUpLog copy = log(log).copyCovering(wallMillis);
       // The others may be empty for long after the cluster was founded.
       if (copy == null || (log.equals(DataDirectory.MAIN) && copy.firstWallMillis() > wallMillis)) {
         return Map.of();
       }
       copies.put(log, copy);
     }
-    BackedUpLog people = log(NodeIdentity.PEOPLE).since(Long.MAX_VALUE);
+    BackedUpLog people = log(NodeIdentity.PEOPLE).copyToEndSince(Long.MAX_VALUE);
     if (people != null) {
       copies.put(NodeIdentity.PEOPLE, people);
     }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class Batch {
   private final long callId;
   private final long submittedNanos;
-  private final List<Waiting> commands;
+  private final List<QueuedCommand> commands;
   private final TimeSource time;
   private final int callers;
   private final boolean traced;
@@ -31,37 +31,37 @@ final class Batch {
   private long appliedNanos;
   private boolean settled;
 
-  static final class Waiting {
+  static final class QueuedCommand {
     private final byte[] bytes;
     private final @Nullable CompletableFuture<Reply> caller;
-    private final Executor home;
+    private final Executor executor;
     private final CommandTrace trace;
     private final CancellationCheck cancellationCheck;
     private final long enqueuedNanos;
-    private final boolean begins;
+    private final boolean startsPurchase;
 
     /**
      * @param caller null for a command of the node itself
-     * @param home completes the caller's future
+     * @param executor completes the caller's future
      */
-    Waiting(
+    QueuedCommand(
         byte[] bytes,
         @Nullable CompletableFuture<Reply> caller,
-        Executor home,
+        Executor executor,
         CommandTrace trace,
         CancellationCheck cancellationCheck,
         long enqueuedNanos) {
       this.bytes = bytes;
       this.caller = caller;
-      this.home = home;
+      this.executor = executor;
       this.trace = trace;
       this.cancellationCheck = cancellationCheck;
       this.enqueuedNanos = enqueuedNanos;
-      this.begins = PriorityLanes.isBeginning(bytes);
+      this.startsPurchase = PriorityLanes.startsPurchase(bytes);
     }
 
-    static Waiting own(byte[] bytes, long nowNanos) {
-      return new Waiting(
+    static QueuedCommand internal(byte[] bytes, long nowNanos) {
+      return new QueuedCommand(
           bytes, null, Runnable::run, CommandTrace.NONE, CancellationCheck.ALWAYS, nowNanos);
     }
 
@@ -73,8 +73,8 @@ final class Batch {
       return caller;
     }
 
-    Executor home() {
-      return home;
+    Executor executor() {
+      return executor;
     }
 
     CommandTrace trace() {
@@ -89,24 +89,24 @@ final class Batch {
       return enqueuedNanos;
     }
 
-    boolean begins() {
-      return begins;
+    boolean startsPurchase() {
+      return startsPurchase;
     }
 
     /** Traces the time in the queue, whether the command was then submitted or rejected. */
     void traceQueued(String shard, long takenNanos) {
       // It may have come while the batch was made, after the look at the clock.
-      trace.queued(shard, new Interval(enqueuedNanos, Math.max(enqueuedNanos, takenNanos)));
+      trace.onDequeued(shard, new Interval(enqueuedNanos, Math.max(enqueuedNanos, takenNanos)));
     }
   }
 
-  Batch(long callId, long submittedNanos, List<Waiting> commands, TimeSource time) {
+  Batch(long callId, long submittedNanos, List<QueuedCommand> commands, TimeSource time) {
     this.callId = callId;
     this.submittedNanos = submittedNanos;
     this.commands = commands;
     this.time = time;
     this.callers = (int) commands.stream().filter(command -> command.caller() != null).count();
-    this.traced = commands.stream().anyMatch(command -> command.trace().isHeard());
+    this.traced = commands.stream().anyMatch(command -> command.trace().isEnabled());
   }
 
   long callId() {
@@ -117,20 +117,20 @@ final class Batch {
     return submittedNanos;
   }
 
-  int callers() {
+  int callerCount() {
     return callers;
   }
 
-  byte[] entry(long logMillis, long wallMillis) {
+  byte[] encodeEntry(long logMillis, long wallMillis) {
     List<byte[]> bytes = new ArrayList<>(commands.size());
-    for (Waiting command : commands) {
+    for (QueuedCommand command : commands) {
       bytes.add(command.bytes());
     }
     return EntryFormat.write(logMillis, wallMillis, bytes);
   }
 
   /** Claims the right to answer the callers; only one claim succeeds. */
-  synchronized boolean settle() {
+  synchronized boolean trySettle() {
     if (settled) {
       return false;
     }
@@ -138,13 +138,13 @@ final class Batch {
     return true;
   }
 
-  void committed() {
+  void markCommitted() {
     if (traced) {
       committedNanos = time.nanos();
     }
   }
 
-  void applied() {
+  void markApplied() {
     if (traced) {
       appliedNanos = time.nanos();
     }
@@ -160,62 +160,62 @@ final class Batch {
     if (traced) {
       traceApplied(shard, entry.index());
     }
-    answer(
+    respondToCallers(
         queue,
         (position, caller) -> {
-          ApplyResult applied = entry.applied().get(position);
+          ApplyResult applied = entry.results().get(position);
           caller.complete(
               new Reply(
                   entry.index(), entry.logMillis(), applied.outcome(), applied.repeated(), token));
         });
   }
 
-  private interface Answering {
-    void answer(int position, CompletableFuture<Reply> caller);
+  private interface Responder {
+    void respond(int position, CompletableFuture<Reply> caller);
   }
 
   /** Submits one task to each executor, for all of its callers. */
-  private void answer(CommandQueue queue, Answering answering) {
-    IdentityHashMap<Executor, IntArrayList> homes = new IdentityHashMap<>();
+  private void respondToCallers(CommandQueue queue, Responder responder) {
+    IdentityHashMap<Executor, IntArrayList> executors = new IdentityHashMap<>();
     for (int position = 0; position < commands.size(); position++) {
-      Waiting command = commands.get(position);
+      QueuedCommand command = commands.get(position);
       if (command.caller() != null) {
-        homes.computeIfAbsent(command.home(), _ -> new IntArrayList()).addInt(position);
+        executors.computeIfAbsent(command.executor(), _ -> new IntArrayList()).addInt(position);
       }
     }
-    homes.forEach(
-        (home, positions) ->
-            home.execute(
+    executors.forEach(
+        (executor, positions) ->
+            executor.execute(
                 () -> {
                   for (int at = 0; at < positions.size(); at++) {
                     int position = positions.getInt(at);
-                    answering.answer(
+                    responder.respond(
                         position, Objects.requireNonNull(commands.get(position).caller()));
                   }
-                  queue.answered(positions.size());
+                  queue.releaseSlots(positions.size());
                 }));
   }
 
   private void traceApplied(String shard, long index) {
     Interval commit = new Interval(submittedNanos, committedNanos);
     Interval apply = new Interval(committedNanos, appliedNanos);
-    for (Waiting command : commands) {
+    for (QueuedCommand command : commands) {
       CommandTrace trace = command.trace();
       command.traceQueued(shard, submittedNanos);
-      trace.committed(shard, commit, index, commands.size());
-      trace.applied(shard, apply, index, commands.size());
+      trace.onCommitted(shard, commit, index, commands.size());
+      trace.onApplied(shard, apply, index, commands.size());
     }
   }
 
   /** Fails all callers' futures. */
-  void fail(String shard, ShardException answer, CommandQueue queue) {
+  void fail(String shard, ShardException failure, CommandQueue queue) {
     if (traced) {
       Interval commit = new Interval(submittedNanos, time.nanos());
-      for (Waiting command : commands) {
+      for (QueuedCommand command : commands) {
         command.traceQueued(shard, submittedNanos);
-        command.trace().lost(shard, commit, answer);
+        command.trace().onCommitFailed(shard, commit, failure);
       }
     }
-    answer(queue, (_, caller) -> caller.completeExceptionally(answer));
+    respondToCallers(queue, (_, caller) -> caller.completeExceptionally(failure));
   }
 }

@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
  * waits; any thread may report a request.
  */
 final class BatchLinger {
-  private static final long LONGEST_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+  private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
   private static final int MAX_SKIPPED = 256;
 
   private final IntSupplier queued;
   private final TimeSource time;
   private volatile @Nullable Thread waiter;
   private volatile int expected;
-  private int answered;
+  private int replied;
   private long endNanos;
   private int skipped;
   private int toSkip;
@@ -41,7 +41,7 @@ final class BatchLinger {
    * @param entryNanos the latency of the callers' entry. Merging entries pays if all clients return
    *     within that time, so these callers get their share of it
    */
-  boolean open(int callers, long entryNanos) {
+  boolean tryOpen(int callers, long entryNanos) {
     if (callers < 2) {
       return false;
     }
@@ -49,9 +49,9 @@ final class BatchLinger {
       toSkip--;
       return false;
     }
-    answered = callers;
+    replied = callers;
     expected = queued.getAsInt() + callers;
-    endNanos = time.nanos() + Math.min(LONGEST_NANOS, entryNanos * callers / expected);
+    endNanos = time.nanos() + Math.min(MAX_NANOS, entryNanos * callers / expected);
     waiter = Thread.currentThread();
     return true;
   }
@@ -63,7 +63,7 @@ final class BatchLinger {
       LockSupport.parkNanos(this, leftNanos);
     }
     waiter = null;
-    boolean cameBack = expected - queued.getAsInt() <= answered / 4;
+    boolean cameBack = expected - queued.getAsInt() <= replied / 4;
     skipped = cameBack ? 0 : Math.clamp(2L * skipped, 1, MAX_SKIPPED);
     toSkip = skipped;
   }
@@ -73,7 +73,7 @@ final class BatchLinger {
   }
 
   /** Reports a queued request; returns whether a lingering thread will submit it. */
-  boolean takes() {
+  boolean signalArrival() {
     Thread waiting = waiter;
     if (waiting != null && queued.getAsInt() >= expected) {
       LockSupport.unpark(waiting);

@@ -8,7 +8,7 @@ import io.seatkeeper.replication.NodeConfig.Batching;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.ShardObserver;
-import io.seatkeeper.replication.batch.Batch.Waiting;
+import io.seatkeeper.replication.batch.Batch.QueuedCommand;
 import io.seatkeeper.replication.entry.InternalCommands;
 import io.seatkeeper.replication.entry.LogClock;
 import io.seatkeeper.replication.entry.VoterClocks;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * time it has applied an entry.
  */
 public final class CommandBatcher implements AutoCloseable {
-  private static final long LONGEST_NAP_NANOS = Duration.ofMillis(100).toNanos();
+  private static final long MAX_PARK_NANOS = Duration.ofMillis(100).toNanos();
   private static final long CLOSE_NANOS = Duration.ofSeconds(10).toNanos();
 
   private final Batching bounds;
@@ -41,14 +41,14 @@ public final class CommandBatcher implements AutoCloseable {
   private final TimeSource time;
   private final LogClock clock;
   private final InternalCommands internalCommands;
-  private final Consumer<Throwable> broken;
+  private final Consumer<Throwable> onFailure;
   private final ReplyDispatcher replyDispatcher;
   private final Thread thread;
   private final InFlightBatches inFlight;
   private final AtomicBoolean idle = new AtomicBoolean();
 
   /** Held while an entry is made. */
-  private final ReentrantLock turn = new ReentrantLock();
+  private final ReentrantLock submitLock = new ReentrantLock();
 
   private final CompletableFuture<Void> firstLeadership = new CompletableFuture<>();
 
@@ -63,10 +63,10 @@ public final class CommandBatcher implements AutoCloseable {
   private long nextCallId = 1;
 
   public interface EntryLog {
-    CompletableFuture<Fate> append(long callId, byte[] entry);
+    CompletableFuture<AppendResult> append(long callId, byte[] entry);
   }
 
-  public enum Fate {
+  public enum AppendResult {
     APPLIED,
     /** It never reached the log. */
     NOT_APPENDED,
@@ -77,7 +77,7 @@ public final class CommandBatcher implements AutoCloseable {
   /**
    * Creates a batcher.
    *
-   * @param broken called on a fatal failure
+   * @param onFailure called on a fatal failure
    */
   public CommandBatcher(
       String shard,
@@ -86,20 +86,20 @@ public final class CommandBatcher implements AutoCloseable {
       LogClock clock,
       InternalCommands internalCommands,
       EntryLog log,
-      Consumer<Throwable> broken) {
+      Consumer<Throwable> onFailure) {
     this.bounds = bounds;
     this.queue = new CommandQueue(bounds);
-    this.linger = new BatchLinger(queue::commands, time);
+    this.linger = new BatchLinger(queue::size, time);
     this.time = time;
     this.clock = clock;
     this.internalCommands = internalCommands;
-    this.broken = broken;
+    this.onFailure = onFailure;
     this.replyDispatcher = new ReplyDispatcher(shard, queue, time);
     this.inFlight = new InFlightBatches(shard, log, replyDispatcher, this::wake);
     this.thread = Thread.ofPlatform().name(shard + "-batcher").daemon().unstarted(this::run);
   }
 
-  public void observe(ShardObserver other) {
+  public void setObserver(ShardObserver other) {
     observer = other;
   }
 
@@ -115,35 +115,40 @@ public final class CommandBatcher implements AutoCloseable {
   /**
    * Queues a request.
    *
-   * @param home completes the future, and must accept tasks without blocking; null for the
+   * @param executor completes the future, and must accept tasks without blocking; null for the
    *     batcher's reply thread
    */
   public CompletableFuture<Reply> submit(
-      byte[] command, CommandTrace trace, CancellationCheck wanted, @Nullable Executor home) {
+      byte[] command, CommandTrace trace, CancellationCheck wanted, @Nullable Executor executor) {
     CompletableFuture<Reply> caller = new CompletableFuture<>();
-    ShardException refusal =
+    ShardException rejection =
         accepting && leading
             ? queue.offer(
-                new Waiting(
-                    command, caller, replyDispatcher.orOwn(home), trace, wanted, time.nanos()))
-            : ReplyDispatcher.unavailable();
-    if (refusal != null) {
-      caller.completeExceptionally(refusal);
+                new QueuedCommand(
+                    command,
+                    caller,
+                    replyDispatcher.executorOrDefault(executor),
+                    trace,
+                    wanted,
+                    time.nanos()))
+            : ReplyDispatcher.unavailableError();
+    if (rejection != null) {
+      caller.completeExceptionally(rejection);
       return caller;
     }
     if (!accepting) {
-      refuseQueued();
-    } else if (home == null) {
-      wakeForRoom();
+      rejectQueued();
+    } else if (executor == null) {
+      wakeIfSlotFree();
     } else {
       // Behind all other requests that have come to an event loop together with this one.
-      home.execute(this::wakeForRoom);
+      executor.execute(this::wakeIfSlotFree);
     }
     return caller;
   }
 
   /** Called once this node leads and has applied all earlier entries. */
-  public void leads() {
+  public void onLeadershipGained() {
     leadershipIsNew = true;
     leading = true;
     wake();
@@ -153,13 +158,13 @@ public final class CommandBatcher implements AutoCloseable {
    * Called on loss of leadership. Queued commands are rejected, to be sent to the next leader.
    * Entries in flight may still be applied.
    */
-  public void follows() {
+  public void onLeadershipLost() {
     leading = false;
     wake();
   }
 
   /** Fails all waiting requests and rejects new ones, because the log no longer responds. */
-  public void abandon() {
+  public void abortRequests() {
     abandoned = true;
     accepting = false;
     wake();
@@ -170,7 +175,7 @@ public final class CommandBatcher implements AutoCloseable {
     return firstLeadership;
   }
 
-  public boolean takesRequests() {
+  public boolean acceptsRequests() {
     return accepting && leading && !leadershipIsNew;
   }
 
@@ -186,8 +191,8 @@ public final class CommandBatcher implements AutoCloseable {
   }
 
   /** Stamps entries with the median of these wall clocks and this machine's. */
-  public void follow(VoterClocks others) {
-    clock.follow(others);
+  public void setVoterClocks(VoterClocks others) {
+    clock.setVoterClocks(others);
   }
 
   /** Whether nothing is queued or in flight. */
@@ -212,20 +217,20 @@ public final class CommandBatcher implements AutoCloseable {
   }
 
   /** An entry is committed and about to be applied. */
-  public void committed(long callId) {
+  public void onCommitted(long callId) {
     Batch batch = inFlight.get(callId);
     if (batch != null) {
-      batch.committed();
+      batch.markCommitted();
     }
   }
 
   /** Frees the slot of an applied entry, and sends its replies. */
-  public void applied(long callId, AppliedShard.Entry entry, CausalToken token) {
+  public void onApplied(long callId, AppliedShard.Entry entry, CausalToken token) {
     Batch batch = inFlight.get(callId);
     long tookNanos = batch == null ? 0 : time.nanos() - batch.submittedNanos();
     // While other entries are in flight, this thread has them to apply.
     boolean waits =
-        batch != null && inFlight.size() == 1 && linger.open(batch.callers(), tookNanos);
+        batch != null && inFlight.size() == 1 && linger.tryOpen(batch.callerCount(), tookNanos);
     inFlight.remove(callId);
     if (!waits) {
       submitOrWake();
@@ -251,7 +256,7 @@ public final class CommandBatcher implements AutoCloseable {
    * the work itself. Returns false if there is none, or that thread holds the lock.
    */
   private boolean submitNext() {
-    if (!running || !turn.tryLock()) {
+    if (!running || !submitLock.tryLock()) {
       return false;
     }
     try {
@@ -261,46 +266,46 @@ public final class CommandBatcher implements AutoCloseable {
       }
       return next != null;
     } finally {
-      turn.unlock();
+      submitLock.unlock();
     }
   }
 
   private void run() {
     try {
-      work();
+      runLoop();
     } catch (RuntimeException | Error e) {
-      broken.accept(e);
-      answerAll();
+      onFailure.accept(e);
+      failAll();
     }
   }
 
-  private void work() {
+  private void runLoop() {
     while (running) {
       boolean submitted;
-      turn.lock();
+      submitLock.lock();
       try {
-        submitted = takeTurn();
+        submitted = runOnce();
       } finally {
-        turn.unlock();
+        submitLock.unlock();
       }
       if (!submitted) {
-        nap();
+        park();
       }
     }
   }
 
   /** Does all work that is due; returns whether an entry was submitted. */
-  private boolean takeTurn() {
+  private boolean runOnce() {
     if (abandoned) {
-      answerAll();
+      failAll();
     }
     long now = time.nanos();
     if (leadershipIsNew) {
       beginLeadership();
     } else if (!leading) {
-      refuseQueued();
+      rejectQueued();
     }
-    giveUpOnLate(now);
+    failTimedOut(now);
     Batch batch = nextBatch(now);
     if (batch != null) {
       submit(batch);
@@ -319,7 +324,7 @@ public final class CommandBatcher implements AutoCloseable {
     firstLeadership.complete(null);
   }
 
-  private boolean hasRoom() {
+  private boolean canSubmit() {
     return leading
         && !leadershipIsNew
         && !abandoned
@@ -328,28 +333,28 @@ public final class CommandBatcher implements AutoCloseable {
   }
 
   private @Nullable Batch nextBatch(long now) {
-    if (!hasRoom()) {
+    if (!canSubmit()) {
       return null;
     }
-    List<Waiting> commands = takeWanted();
+    List<QueuedCommand> commands = takeUncancelled();
     long logMillis = clock.logMillis();
-    byte[] own = internalCommands.checkpoint(logMillis);
+    byte[] own = internalCommands.checkpointIfDue(logMillis);
     if (own == null && commands.isEmpty()) {
-      own = internalCommands.tick(logMillis);
+      own = internalCommands.tickIfDue(logMillis);
     }
     if (own != null) {
-      commands.addFirst(Waiting.own(own, now));
+      commands.addFirst(QueuedCommand.internal(own, now));
     }
     return commands.isEmpty() ? null : new Batch(nextCallId++, now, commands, time);
   }
 
-  private List<Waiting> takeWanted() {
-    List<Waiting> commands = queue.takeBatch();
+  private List<QueuedCommand> takeUncancelled() {
+    List<QueuedCommand> commands = queue.takeBatch();
     commands.removeIf(
         command -> {
           boolean wanted = command.isWanted();
           if (!wanted) {
-            replyDispatcher.refuse(command, new LapsedException());
+            replyDispatcher.reject(command, new LapsedException());
           }
           return !wanted;
         });
@@ -360,43 +365,43 @@ public final class CommandBatcher implements AutoCloseable {
   private void submit(Batch batch) {
     inFlight.add(batch);
     entriesSubmitted++;
-    commandsSubmitted += batch.callers();
-    observer.entrySubmitted(batch.callers());
-    long logMillis = internalCommands.stamp(clock.logMillis());
-    inFlight.appendToLog(batch, batch.entry(logMillis, internalCommands.stampWall()));
+    commandsSubmitted += batch.callerCount();
+    observer.entrySubmitted(batch.callerCount());
+    long logMillis = internalCommands.stampLogTime(clock.logMillis());
+    inFlight.appendToLog(batch, batch.encodeEntry(logMillis, internalCommands.stampWallTime()));
   }
 
-  private void giveUpOnLate(long now) {
+  private void failTimedOut(long now) {
     long oldest = now - Duration.ofMillis(bounds.answerMillis()).toNanos();
     inFlight.failOlderThan(oldest);
-    Waiting late;
+    QueuedCommand late;
     while ((late = queue.takeOlderThan(oldest)) != null) {
-      replyDispatcher.refuse(late, queue.overloaded());
+      replyDispatcher.reject(late, queue.rejectOverloaded());
     }
   }
 
   /** Fails queued requests as not executed, and those in flight with an unknown outcome. */
-  private void answerAll() {
+  private void failAll() {
     accepting = false;
-    refuseQueued();
+    rejectQueued();
     inFlight.failAndRemoveAll();
   }
 
-  private void refuseQueued() {
-    Waiting left;
+  private void rejectQueued() {
+    QueuedCommand left;
     while ((left = queue.poll()) != null) {
-      replyDispatcher.refuse(left, ReplyDispatcher.unavailable());
+      replyDispatcher.reject(left, ReplyDispatcher.unavailableError());
     }
   }
 
-  private void nap() {
+  private void park() {
     idle.set(true);
     if (running && !leadershipIsNew) {
-      if (!hasRoom()) {
-        LockSupport.parkNanos(this, LONGEST_NAP_NANOS);
+      if (!canSubmit()) {
+        LockSupport.parkNanos(this, MAX_PARK_NANOS);
       } else if (queue.isEmpty()) {
         long untilTick = internalCommands.nanosUntilTick(clock.logMillis());
-        LockSupport.parkNanos(this, Math.min(LONGEST_NAP_NANOS, untilTick));
+        LockSupport.parkNanos(this, Math.min(MAX_PARK_NANOS, untilTick));
       }
     }
     idle.set(false);
@@ -411,8 +416,8 @@ public final class CommandBatcher implements AutoCloseable {
   /**
    * While the maximum number of entries is in flight, the next applied entry triggers the batch.
    */
-  private void wakeForRoom() {
-    if (inFlight.size() < bounds.entriesInFlight() && !linger.takes()) {
+  private void wakeIfSlotFree() {
+    if (inFlight.size() < bounds.entriesInFlight() && !linger.signalArrival()) {
       wake();
     }
   }
@@ -421,7 +426,7 @@ public final class CommandBatcher implements AutoCloseable {
   @Override
   public void close() {
     accepting = false;
-    refuseQueued();
+    rejectQueued();
     long deadline = time.nanos() + CLOSE_NANOS;
     while (leading && !abandoned && !inFlight.isEmpty() && time.nanos() - deadline < 0) {
       LockSupport.parkNanos(this, Duration.ofMillis(1).toNanos());

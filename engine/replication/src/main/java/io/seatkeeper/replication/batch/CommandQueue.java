@@ -4,7 +4,7 @@ import io.seatkeeper.replication.CommandTooLargeException;
 import io.seatkeeper.replication.NodeConfig.Batching;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.ShardOverloadedException;
-import io.seatkeeper.replication.batch.Batch.Waiting;
+import io.seatkeeper.replication.batch.Batch.QueuedCommand;
 import io.seatkeeper.replication.entry.EntryFormat;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,18 +23,18 @@ public final class CommandQueue {
   private static final long RETRY_AFTER_MILLIS = 1000;
 
   private final Batching bounds;
-  private final PriorityLanes<Waiting> waiting = new PriorityLanes<>();
+  private final PriorityLanes<QueuedCommand> waiting = new PriorityLanes<>();
   private final AtomicInteger queued = new AtomicInteger();
-  private final AtomicInteger unanswered = new AtomicInteger();
+  private final AtomicInteger pending = new AtomicInteger();
   private final AtomicLong queuedBytes = new AtomicLong();
-  private final LongAdder refused = new LongAdder();
+  private final LongAdder rejected = new LongAdder();
 
   CommandQueue(Batching bounds) {
     this.bounds = bounds;
   }
 
   /** Enqueues a request; returns the rejection, or null on success. */
-  @Nullable ShardException offer(Waiting command) {
+  @Nullable ShardException offer(QueuedCommand command) {
     int length = command.bytes().length;
     if (EntryFormat.HEADER_BYTES + EntryFormat.BYTES_PER_COMMAND + length > bounds.batchBytes()) {
       return new CommandTooLargeException(
@@ -44,31 +44,34 @@ public final class CommandQueue {
               + bounds.batchBytes()
               + ". Split it into several requests.");
     }
-    int most = command.begins() ? open(bounds.queueCommands()) : bounds.queueCommands();
-    if (unanswered.incrementAndGet() > most) {
-      unanswered.decrementAndGet();
-      return overloaded();
+    int max =
+        command.startsPurchase()
+            ? newPurchaseLimit(bounds.queueCommands())
+            : bounds.queueCommands();
+    if (pending.incrementAndGet() > max) {
+      pending.decrementAndGet();
+      return rejectOverloaded();
     }
     if (queuedBytes.addAndGet(length) > bounds.queueBytes()) {
       queuedBytes.addAndGet(-length);
-      unanswered.decrementAndGet();
-      return overloaded();
+      pending.decrementAndGet();
+      return rejectOverloaded();
     }
     queued.incrementAndGet();
-    waiting.add(command, command.begins());
+    waiting.add(command, command.startsPurchase());
     return null;
   }
 
   /** The part of a capacity that is open to requests that start a purchase. */
-  static int open(int places) {
+  static int newPurchaseLimit(int places) {
     return places - places / 4;
   }
 
   /** Takes what fits into one entry, starting with requests that complete a purchase. */
-  List<Waiting> takeBatch() {
-    List<Waiting> taken = new ArrayList<>();
+  List<QueuedCommand> takeBatch() {
+    List<QueuedCommand> taken = new ArrayList<>();
     long left = (long) bounds.batchBytes() - EntryFormat.HEADER_BYTES;
-    Waiting next;
+    QueuedCommand next;
     while ((next = takeUpTo(left)) != null) {
       left -= entryBytes(next);
       taken.add(next);
@@ -76,25 +79,25 @@ public final class CommandQueue {
     return taken;
   }
 
-  private @Nullable Waiting takeUpTo(long bytes) {
+  private @Nullable QueuedCommand takeUpTo(long bytes) {
     return takeIf(head -> entryBytes(head) <= bytes);
   }
 
-  private static long entryBytes(Waiting command) {
+  private static long entryBytes(QueuedCommand command) {
     return (long) EntryFormat.BYTES_PER_COMMAND + command.bytes().length;
   }
 
   /** Takes one that has waited since before {@code nanos}. */
-  @Nullable Waiting takeOlderThan(long nanos) {
+  @Nullable QueuedCommand takeOlderThan(long nanos) {
     return takeIf(head -> head.enqueuedNanos() - nanos < 0);
   }
 
-  @Nullable Waiting poll() {
+  @Nullable QueuedCommand poll() {
     return takeIf(_ -> true);
   }
 
-  private @Nullable Waiting takeIf(Predicate<Waiting> test) {
-    Waiting head = waiting.takeIf(test);
+  private @Nullable QueuedCommand takeIf(Predicate<QueuedCommand> test) {
+    QueuedCommand head = waiting.takeIf(test);
     if (head != null) {
       queued.decrementAndGet();
       queuedBytes.addAndGet(-head.bytes().length);
@@ -106,11 +109,11 @@ public final class CommandQueue {
     return waiting.isEmpty();
   }
 
-  void answered(int callers) {
-    unanswered.addAndGet(-callers);
+  void releaseSlots(int callers) {
+    pending.addAndGet(-callers);
   }
 
-  public int commands() {
+  public int size() {
     return queued.get();
   }
 
@@ -118,12 +121,12 @@ public final class CommandQueue {
     return queuedBytes.get();
   }
 
-  public long refused() {
-    return refused.sum();
+  public long rejectedCount() {
+    return rejected.sum();
   }
 
-  ShardOverloadedException overloaded() {
-    refused.increment();
+  ShardOverloadedException rejectOverloaded() {
+    rejected.increment();
     return new ShardOverloadedException(
         "Too many requests are waiting. Retry in a second with the same idempotency key.",
         RETRY_AFTER_MILLIS);

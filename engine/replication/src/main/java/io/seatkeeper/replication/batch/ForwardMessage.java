@@ -37,7 +37,7 @@ public final class ForwardMessage {
    *
    * @param contexts a trace context for each command; mostly empty
    */
-  public record Ask(String group, List<byte[]> commands, List<String> contexts) {
+  public record ForwardRequest(String group, List<byte[]> commands, List<String> contexts) {
     public byte[] toBytes() {
       PeerWriter writer = new PeerWriter().text(group).list(commands, PeerWriter::bytes);
       List<Integer> traced =
@@ -51,15 +51,15 @@ public final class ForwardMessage {
       return writer.toBytes();
     }
 
-    public static Ask of(byte[] message) {
+    public static ForwardRequest decode(byte[] message) {
       PeerReader reader = new PeerReader(message);
       String group = reader.text();
       List<byte[]> commands = reader.list(PeerReader::bytes);
-      return new Ask(group, commands, contexts(reader, commands.size()));
+      return new ForwardRequest(group, commands, readContexts(reader, commands.size()));
     }
 
     /** Unreadable contexts are dropped: the commands matter more. */
-    private static List<String> contexts(PeerReader reader, int commands) {
+    private static List<String> readContexts(PeerReader reader, int commands) {
       List<String> contexts = new ArrayList<>(Collections.nCopies(commands, ""));
       try {
         if (reader.hasMore()) {
@@ -80,32 +80,32 @@ public final class ForwardMessage {
     }
   }
 
-  public static byte[] answers(List<LeaderForwarder.Answer> answers) {
+  public static byte[] encodeResponses(List<LeaderForwarder.Response> answers) {
     return new PeerWriter().list(answers, ForwardMessage::write).toBytes();
   }
 
-  private static void write(PeerWriter writer, LeaderForwarder.Answer answer) {
+  private static void write(PeerWriter writer, LeaderForwarder.Response answer) {
     switch (answer) {
-      case LeaderForwarder.Replied(Reply reply) ->
+      case LeaderForwarder.Success(Reply reply) ->
           writer
               .number(REPLIED)
               .number(reply.index())
               .number(reply.logMillis())
               .bytes(OutcomeCodec.encode(reply.outcome()))
-              .yes(reply.repeated())
+              .bool(reply.repeated())
               .text(reply.token().toString());
-      case LeaderForwarder.NotReplied(ShardOverloadedException why) ->
-          writer.number(OVERLOADED).text(words(why)).number(why.retryAfterMillis());
-      case LeaderForwarder.NotReplied(ShardUnavailableException why) ->
-          writer.number(UNAVAILABLE).text(words(why));
-      case LeaderForwarder.NotReplied(CommandTooLargeException why) ->
-          writer.number(TOO_LARGE).text(words(why));
-      case LeaderForwarder.NotReplied(ShardException why) ->
-          writer.number(UNKNOWN).text(words(why));
+      case LeaderForwarder.Failure(ShardOverloadedException why) ->
+          writer.number(OVERLOADED).text(messageOf(why)).number(why.retryAfterMillis());
+      case LeaderForwarder.Failure(ShardUnavailableException why) ->
+          writer.number(UNAVAILABLE).text(messageOf(why));
+      case LeaderForwarder.Failure(CommandTooLargeException why) ->
+          writer.number(TOO_LARGE).text(messageOf(why));
+      case LeaderForwarder.Failure(ShardException why) ->
+          writer.number(UNKNOWN).text(messageOf(why));
     }
   }
 
-  private static String words(ShardException why) {
+  private static String messageOf(ShardException why) {
     return String.valueOf(why.getMessage());
   }
 
@@ -113,22 +113,22 @@ public final class ForwardMessage {
    * Decodes one response for each command. If the message is unreadable, all outcomes are unknown:
    * the commands may have been executed.
    */
-  public static List<LeaderForwarder.Answer> answers(byte[] message, int commands) {
+  public static List<LeaderForwarder.Response> decodeResponses(byte[] message, int commands) {
     try {
-      List<LeaderForwarder.Answer> answers = new PeerReader(message).list(ForwardMessage::read);
+      List<LeaderForwarder.Response> answers = new PeerReader(message).list(ForwardMessage::read);
       if (answers.size() == commands) {
         return answers;
       }
     } catch (PeerRefusedException | UnreadableException | CausalTokenException unreadable) {
-      return unknown(commands, String.valueOf(unreadable.getMessage()));
+      return unknownOutcomes(commands, String.valueOf(unreadable.getMessage()));
     }
-    return unknown(commands, "it does not have one part per request");
+    return unknownOutcomes(commands, "it does not have one part per request");
   }
 
-  private static List<LeaderForwarder.Answer> unknown(int commands, String why) {
+  private static List<LeaderForwarder.Response> unknownOutcomes(int commands, String why) {
     return Collections.nCopies(
         commands,
-        new LeaderForwarder.NotReplied(
+        new LeaderForwarder.Failure(
             new OutcomeUnknownException(
                 "The leader's response cannot be read ("
                     + why
@@ -136,22 +136,22 @@ public final class ForwardMessage {
                     + " key.")));
   }
 
-  private static LeaderForwarder.Answer read(PeerReader reader) {
+  private static LeaderForwarder.Response read(PeerReader reader) {
     long kind = reader.number();
     if (kind == REPLIED) {
-      return new LeaderForwarder.Replied(
+      return new LeaderForwarder.Success(
           new Reply(
               reader.number(),
               reader.number(),
-              outcome(reader.bytes()),
-              reader.yes(),
+              decodeOutcome(reader.bytes()),
+              reader.bool(),
               CausalToken.parse(reader.text())));
     }
     String words = reader.text();
     if (kind == OVERLOADED) {
-      return new LeaderForwarder.NotReplied(new ShardOverloadedException(words, reader.number()));
+      return new LeaderForwarder.Failure(new ShardOverloadedException(words, reader.number()));
     }
-    return new LeaderForwarder.NotReplied(
+    return new LeaderForwarder.Failure(
         kind == UNAVAILABLE
             ? new ShardUnavailableException(words)
             : kind == TOO_LARGE
@@ -159,7 +159,7 @@ public final class ForwardMessage {
                 : new OutcomeUnknownException(words));
   }
 
-  private static Outcome outcome(byte[] bytes) {
+  private static Outcome decodeOutcome(byte[] bytes) {
     return OutcomeCodec.decode(bytes, 0, bytes.length);
   }
 }

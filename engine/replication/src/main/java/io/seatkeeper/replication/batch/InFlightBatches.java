@@ -1,8 +1,8 @@
 package io.seatkeeper.replication.batch;
 
 import io.seatkeeper.replication.OutcomeUnknownException;
+import io.seatkeeper.replication.batch.CommandBatcher.AppendResult;
 import io.seatkeeper.replication.batch.CommandBatcher.EntryLog;
-import io.seatkeeper.replication.batch.CommandBatcher.Fate;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -57,19 +57,19 @@ final class InFlightBatches {
         append(batch.callId(), entry)
             .whenComplete(
                 (fate, failure) -> {
-                  if (fate != Fate.APPLIED) {
+                  if (fate != AppendResult.APPLIED) {
                     batches.remove(batch.callId());
                     slotFreed.run();
                     replyDispatcher.fail(
                         batch,
-                        fate == Fate.NOT_APPENDED
-                            ? ReplyDispatcher.unavailable()
-                            : ReplyDispatcher.unknown());
+                        fate == AppendResult.NOT_APPENDED
+                            ? ReplyDispatcher.unavailableError()
+                            : ReplyDispatcher.outcomeUnknown());
                   }
                 });
   }
 
-  private CompletableFuture<Fate> append(long callId, byte[] entry) {
+  private CompletableFuture<AppendResult> append(long callId, byte[] entry) {
     try {
       return log.append(callId, entry);
     } catch (RuntimeException e) {
@@ -78,7 +78,7 @@ final class InFlightBatches {
           .addKeyValue("shard", shard)
           .setCause(e)
           .log("Could not submit entry {} to the log", callId);
-      return CompletableFuture.completedFuture(Fate.UNKNOWN);
+      return CompletableFuture.completedFuture(AppendResult.UNKNOWN);
     }
   }
 
@@ -98,7 +98,7 @@ final class InFlightBatches {
   void failAndRemoveAll() {
     for (Batch batch : List.copyOf(batches.values())) {
       batches.remove(batch.callId());
-      replyDispatcher.fail(batch, ReplyDispatcher.unknown());
+      replyDispatcher.fail(batch, ReplyDispatcher.outcomeUnknown());
     }
   }
 

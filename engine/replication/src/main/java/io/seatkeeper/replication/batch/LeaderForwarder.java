@@ -33,19 +33,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaderForwarder implements AutoCloseable {
   private static final int CALLS_AT_ONCE = 2;
-  private static final long LONGEST_NAP_NANOS = Duration.ofMillis(20).toNanos();
+  private static final long MAX_PARK_NANOS = Duration.ofMillis(20).toNanos();
   private static final long PAUSE_NANOS = Duration.ofMillis(10).toNanos();
-  private static final long NOBODY_LEADS_MILLIS = 4_000;
+  private static final long NO_LEADER_MILLIS = 4_000;
 
   private final String shard;
   private final NodeConfig.Batching bounds;
   private final Supplier<@Nullable Leader> leaders;
   private final LongSupplier nanoTime;
-  private final PriorityLanes<Ask> waiting = new PriorityLanes<>();
+  private final PriorityLanes<PendingCommand> waiting = new PriorityLanes<>();
   private final Set<Call> calls = ConcurrentHashMap.newKeySet();
-  private final AtomicInteger unanswered = new AtomicInteger();
-  private final AtomicLong unansweredBytes = new AtomicLong();
-  private final LongAdder refused = new LongAdder();
+  private final AtomicInteger pendingCount = new AtomicInteger();
+  private final AtomicLong pendingBytes = new AtomicLong();
+  private final LongAdder rejected = new LongAdder();
   private final AtomicBoolean idle = new AtomicBoolean();
   private final Thread thread;
   private long ledNanos;
@@ -53,27 +53,27 @@ public final class LeaderForwarder implements AutoCloseable {
   private volatile long pausedUntilNanos;
 
   /** A shard's leader, and the transport to it. */
-  public record Leader(String id, Carrier carryOut) {}
+  public record Leader(String id, Transport transport) {}
 
   @FunctionalInterface
-  public interface Carrier {
+  public interface Transport {
     /**
      * Completes with a response for each command, in order, or exceptionally if the outcome is
      * unknown.
      *
      * @param contexts a context for the leader's {@link CommandTrace.Source} for each command
      */
-    CompletableFuture<List<Answer>> carry(List<byte[]> commands, List<String> contexts);
+    CompletableFuture<List<Response>> forward(List<byte[]> commands, List<String> contexts);
   }
 
   /** The leader's response to one command: a reply or a failure. */
-  public sealed interface Answer {}
+  public sealed interface Response {}
 
-  public record Replied(Reply reply) implements Answer {}
+  public record Success(Reply reply) implements Response {}
 
-  public record NotReplied(ShardException why) implements Answer {}
+  public record Failure(ShardException error) implements Response {}
 
-  private static final class Ask {
+  private static final class PendingCommand {
     final byte[] command;
     final boolean repeatable;
     final boolean begins;
@@ -83,7 +83,7 @@ public final class LeaderForwarder implements AutoCloseable {
     final CompletableFuture<Reply> caller = new CompletableFuture<>();
     volatile boolean uncertain;
 
-    Ask(
+    PendingCommand(
         byte[] command,
         boolean repeatable,
         boolean uncertain,
@@ -92,7 +92,7 @@ public final class LeaderForwarder implements AutoCloseable {
         long enqueuedNanos) {
       this.command = command;
       this.repeatable = repeatable;
-      this.begins = PriorityLanes.isBeginning(command);
+      this.begins = PriorityLanes.startsPurchase(command);
       this.wanted = wanted;
       this.hop = hop;
       this.uncertain = uncertain;
@@ -101,7 +101,7 @@ public final class LeaderForwarder implements AutoCloseable {
   }
 
   /** Commands under way to one leader. */
-  private record Call(String leader, List<Ask> asks, AtomicBoolean settled) {}
+  private record Call(String leader, List<PendingCommand> batch, AtomicBoolean settled) {}
 
   /**
    * Creates a forwarder.
@@ -138,41 +138,45 @@ public final class LeaderForwarder implements AutoCloseable {
       boolean uncertain,
       CommandTrace trace,
       CancellationCheck wanted) {
-    CommandTrace.Hop hop = trace.forwarded(shard);
-    Ask ask = new Ask(command, repeatable, uncertain, wanted, hop, nanoTime.getAsLong());
-    int commands = unanswered.incrementAndGet();
-    long bytes = unansweredBytes.addAndGet(command.length);
-    int most = ask.begins ? CommandQueue.open(bounds.queueCommands()) : bounds.queueCommands();
-    if (commands > most || bytes > bounds.queueBytes()) {
-      refused.increment();
+    CommandTrace.Hop hop = trace.startForwarding(shard);
+    PendingCommand pending =
+        new PendingCommand(command, repeatable, uncertain, wanted, hop, nanoTime.getAsLong());
+    int commands = pendingCount.incrementAndGet();
+    long bytes = pendingBytes.addAndGet(command.length);
+    int max =
+        pending.begins
+            ? CommandQueue.newPurchaseLimit(bounds.queueCommands())
+            : bounds.queueCommands();
+    if (commands > max || bytes > bounds.queueBytes()) {
+      rejected.increment();
       fail(
-          ask,
+          pending,
           uncertain
-              ? unknown()
+              ? outcomeUnknown()
               : new ShardOverloadedException(
                   "Too many requests are waiting. Retry in a second with the same idempotency key.",
                   1000));
-      return ask.caller;
+      return pending.caller;
     }
-    line(ask);
+    enqueue(pending);
     wake();
     if (!running) {
       failAll();
     }
-    return ask.caller;
+    return pending.caller;
   }
 
-  public int unanswered() {
-    return unanswered.get();
+  public int pendingCount() {
+    return pendingCount.get();
   }
 
-  public long unansweredBytes() {
-    return unansweredBytes.get();
+  public long pendingBytes() {
+    return pendingBytes.get();
   }
 
   /** Commands rejected because too many were waiting. */
-  public long refused() {
-    return refused.sum();
+  public long rejectedCount() {
+    return rejected.sum();
   }
 
   /** Called when the leader may have changed. */
@@ -188,23 +192,23 @@ public final class LeaderForwarder implements AutoCloseable {
       long now = nanoTime.getAsLong();
       Leader leader = leaders.get();
       ledNanos = leader == null ? ledNanos : now;
-      giveUpOnLate(now);
-      giveUpOnOtherLeaders(leader);
+      failTimedOut(now);
+      abortStaleCalls(leader);
       boolean may = leader != null && calls.size() < CALLS_AT_ONCE && now - pausedUntilNanos >= 0;
-      List<Ask> asks = may ? takeBatch() : List.of();
-      if (leader == null || asks.isEmpty()) {
-        nap();
+      List<PendingCommand> batch = may ? takeBatch() : List.of();
+      if (leader == null || batch.isEmpty()) {
+        park();
       } else {
-        send(leader, asks);
+        send(leader, batch);
       }
     }
     failAll();
   }
 
-  private List<Ask> takeBatch() {
-    List<Ask> taken = new ArrayList<>();
+  private List<PendingCommand> takeBatch() {
+    List<PendingCommand> taken = new ArrayList<>();
     long left = bounds.batchBytes();
-    Ask next;
+    PendingCommand next;
     while ((next = takeUpTo(taken.isEmpty() ? Long.MAX_VALUE : left)) != null) {
       if (next.uncertain || next.wanted.isWanted()) {
         left -= next.command.length;
@@ -216,103 +220,105 @@ public final class LeaderForwarder implements AutoCloseable {
     return taken;
   }
 
-  private @Nullable Ask takeUpTo(long bytes) {
+  private @Nullable PendingCommand takeUpTo(long bytes) {
     return waiting.takeIf(head -> head.command.length <= bytes);
   }
 
-  private void line(Ask ask) {
-    waiting.add(ask, ask.begins);
+  private void enqueue(PendingCommand pending) {
+    waiting.add(pending, pending.begins);
   }
 
-  private void send(Leader leader, List<Ask> asks) {
-    Call call = new Call(leader.id(), asks, new AtomicBoolean());
+  private void send(Leader leader, List<PendingCommand> batch) {
+    Call call = new Call(leader.id(), batch, new AtomicBoolean());
     calls.add(call);
-    List<byte[]> commands = new ArrayList<>(asks.size());
-    List<String> contexts = new ArrayList<>(asks.size());
-    for (Ask ask : asks) {
-      ask.hop.left(leader.id());
-      commands.add(ask.command);
-      contexts.add(ask.hop.context());
+    List<byte[]> commands = new ArrayList<>(batch.size());
+    List<String> contexts = new ArrayList<>(batch.size());
+    for (PendingCommand pending : batch) {
+      pending.hop.onSent(leader.id());
+      commands.add(pending.command);
+      contexts.add(pending.hop.context());
     }
     var _ =
         leader
-            .carryOut()
-            .carry(commands, contexts)
+            .transport()
+            .forward(commands, contexts)
             .whenComplete(
-                (answers, failure) -> {
-                  if (settle(call)) {
-                    if (failure == null && answers.size() == asks.size()) {
-                      finish(asks, answers);
+                (responses, failure) -> {
+                  if (trySettle(call)) {
+                    if (failure == null && responses.size() == batch.size()) {
+                      handleResponses(batch, responses);
                     } else {
-                      leaderIsLost(asks, failure);
+                      onLeaderLost(batch, failure);
                     }
                     wake();
                   }
                 });
   }
 
-  private boolean settle(Call call) {
+  private boolean trySettle(Call call) {
     calls.remove(call);
     return call.settled().compareAndSet(false, true);
   }
 
-  private void finish(List<Ask> asks, List<Answer> answers) {
-    for (int position = 0; position < asks.size(); position++) {
-      Ask ask = asks.get(position);
-      switch (answers.get(position)) {
-        case Replied replied -> {
-          answered(ask, true);
-          ask.caller.complete(replied.reply());
+  private void handleResponses(List<PendingCommand> batch, List<Response> responses) {
+    for (int position = 0; position < batch.size(); position++) {
+      PendingCommand pending = batch.get(position);
+      switch (responses.get(position)) {
+        case Success replied -> {
+          releaseSlot(pending, true);
+          pending.caller.complete(replied.reply());
         }
-        case NotReplied refused -> refused(ask, refused.why());
+        case Failure refused -> retryOrFail(pending, refused.error());
       }
     }
   }
 
-  private void refused(Ask ask, ShardException why) {
+  private void retryOrFail(PendingCommand pending, ShardException why) {
     if (why instanceof ShardUnavailableException) {
-      pause();
-      line(ask);
-    } else if (why instanceof OutcomeUnknownException && ask.repeatable) {
-      ask.uncertain = true;
-      pause();
-      line(ask);
+      backOff();
+      enqueue(pending);
+    } else if (why instanceof OutcomeUnknownException && pending.repeatable) {
+      pending.uncertain = true;
+      backOff();
+      enqueue(pending);
     } else {
-      fail(ask, why instanceof ShardOverloadedException && ask.uncertain ? unknown() : why);
+      fail(
+          pending,
+          why instanceof ShardOverloadedException && pending.uncertain ? outcomeUnknown() : why);
     }
   }
 
-  private void leaderIsLost(List<Ask> asks, @Nullable Throwable failure) {
-    pause();
+  private void onLeaderLost(List<PendingCommand> batch, @Nullable Throwable failure) {
+    backOff();
     Throwable cause =
         failure instanceof java.util.concurrent.CompletionException ? failure.getCause() : failure;
     boolean certain =
         cause instanceof PeerUnreachableException silent ? !silent.wasSent() : cause != null;
-    for (Ask ask : asks) {
-      ask.uncertain |= !certain;
-      if (ask.uncertain && !ask.repeatable) {
-        fail(ask, unknown());
+    for (PendingCommand pending : batch) {
+      pending.uncertain |= !certain;
+      if (pending.uncertain && !pending.repeatable) {
+        fail(pending, outcomeUnknown());
       } else {
-        line(ask);
+        enqueue(pending);
       }
     }
   }
 
-  private void giveUpOnOtherLeaders(@Nullable Leader leader) {
+  private void abortStaleCalls(@Nullable Leader leader) {
     if (leader == null) {
       return;
     }
     for (Call call : calls) {
-      if (!call.leader().equals(leader.id()) && settle(call)) {
-        leaderIsLost(call.asks(), null);
+      if (!call.leader().equals(leader.id()) && trySettle(call)) {
+        onLeaderLost(call.batch(), null);
       }
     }
   }
 
-  private void giveUpOnLate(long now) {
-    Ask late;
-    while ((late = waiting.takeIf(head -> isLate(head, now))) != null) {
-      fail(late, late.uncertain ? unknown() : nobodyLeads());
+  private void failTimedOut(long now) {
+    PendingCommand late;
+    while ((late = waiting.takeIf(head -> isTimedOut(head, now))) != null) {
+      fail(late, late.uncertain ? outcomeUnknown() : noLeaderError());
     }
   }
 
@@ -320,58 +326,58 @@ public final class LeaderForwarder implements AutoCloseable {
    * Commands wait out an election, which takes a second or two. After a longer time without a
    * leader they are rejected at once, because they use capacity that other shards' requests need.
    */
-  private boolean isLate(Ask ask, long now) {
-    if (ask.uncertain) {
-      return now - ask.enqueuedNanos > Duration.ofMillis(bounds.answerMillis()).toNanos();
+  private boolean isTimedOut(PendingCommand pending, long now) {
+    if (pending.uncertain) {
+      return now - pending.enqueuedNanos > Duration.ofMillis(bounds.answerMillis()).toNanos();
     }
-    long patience = Math.min(bounds.answerMillis(), NOBODY_LEADS_MILLIS);
-    long leaderless = Math.max(now - ask.enqueuedNanos, now - ledNanos);
-    return leaderless > Duration.ofMillis(patience).toNanos();
+    long timeout = Math.min(bounds.answerMillis(), NO_LEADER_MILLIS);
+    long leaderless = Math.max(now - pending.enqueuedNanos, now - ledNanos);
+    return leaderless > Duration.ofMillis(timeout).toNanos();
   }
 
-  private void fail(Ask ask, ShardException why) {
-    answered(ask, false);
-    ask.caller.completeExceptionally(why);
+  private void fail(PendingCommand pending, ShardException why) {
+    releaseSlot(pending, false);
+    pending.caller.completeExceptionally(why);
   }
 
-  private void answered(Ask ask, boolean replied) {
-    ask.hop.ended(replied);
-    unanswered.decrementAndGet();
-    unansweredBytes.addAndGet(-ask.command.length);
+  private void releaseSlot(PendingCommand pending, boolean replied) {
+    pending.hop.onEnded(replied);
+    pendingCount.decrementAndGet();
+    pendingBytes.addAndGet(-pending.command.length);
   }
 
-  private void pause() {
+  private void backOff() {
     pausedUntilNanos = nanoTime.getAsLong() + PAUSE_NANOS;
   }
 
-  private void nap() {
+  private void park() {
     idle.set(true);
     if (running) {
       LockSupport.parkNanos(
-          this, waiting.isEmpty() && calls.isEmpty() ? 5 * LONGEST_NAP_NANOS : LONGEST_NAP_NANOS);
+          this, waiting.isEmpty() && calls.isEmpty() ? 5 * MAX_PARK_NANOS : MAX_PARK_NANOS);
     }
     idle.set(false);
   }
 
   private void failAll() {
     for (Call call : calls) {
-      if (settle(call)) {
-        call.asks().forEach(ask -> fail(ask, unknown()));
+      if (trySettle(call)) {
+        call.batch().forEach(pending -> fail(pending, outcomeUnknown()));
       }
     }
-    Ask left;
+    PendingCommand left;
     while ((left = waiting.takeIf(_ -> true)) != null) {
-      fail(left, left.uncertain ? unknown() : nobodyLeads());
+      fail(left, left.uncertain ? outcomeUnknown() : noLeaderError());
     }
   }
 
-  private static ShardUnavailableException nobodyLeads() {
+  private static ShardUnavailableException noLeaderError() {
     return new ShardUnavailableException(
         "The shard has no leader; nothing was executed. Retry in a second with the same idempotency"
             + " key.");
   }
 
-  private static OutcomeUnknownException unknown() {
+  private static OutcomeUnknownException outcomeUnknown() {
     return new OutcomeUnknownException(
         "The shard's leader was lost before it responded: the request may or may not have been"
             + " executed. Retry with the same idempotency key.");

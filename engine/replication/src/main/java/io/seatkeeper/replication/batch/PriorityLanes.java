@@ -17,8 +17,8 @@ final class PriorityLanes<T> {
   private final Queue<T> beginning = new ConcurrentLinkedQueue<>();
   private final List<Queue<T>> inOrder = List.of(finishing, beginning);
 
-  static boolean isBeginning(byte[] command) {
-    return CommandCodec.holds(command);
+  static boolean startsPurchase(byte[] command) {
+    return CommandCodec.isHoldRequest(command);
   }
 
   void add(T member, boolean begins) {
@@ -27,13 +27,13 @@ final class PriorityLanes<T> {
 
   /** Removes the first head of a lane that passes a test; null if neither does. */
   @Nullable T takeIf(Predicate<T> test) {
-    for (Queue<T> line : inOrder) {
-      T head = line.peek();
+    for (Queue<T> lane : inOrder) {
+      T head = lane.peek();
       while (head != null && test.test(head)) {
-        if (line.remove(head)) {
+        if (lane.remove(head)) {
           return head;
         }
-        head = line.peek();
+        head = lane.peek();
       }
     }
     return null;

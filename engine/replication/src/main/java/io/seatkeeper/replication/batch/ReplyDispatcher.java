@@ -5,7 +5,7 @@ import io.seatkeeper.replication.OutcomeUnknownException;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.ShardUnavailableException;
-import io.seatkeeper.replication.batch.Batch.Waiting;
+import io.seatkeeper.replication.batch.Batch.QueuedCommand;
 import io.seatkeeper.replication.state.AppliedShard;
 import io.seatkeeper.replication.time.TimeSource;
 import java.util.concurrent.CompletableFuture;
@@ -35,26 +35,26 @@ final class ReplyDispatcher implements AutoCloseable {
     replyThread.start();
   }
 
-  Executor orOwn(@Nullable Executor home) {
-    return home == null ? replyThread : home;
+  Executor executorOrDefault(@Nullable Executor executor) {
+    return executor == null ? replyThread : executor;
   }
 
   void complete(Batch batch, AppliedShard.Entry entry, CausalToken token) {
-    if (batch.settle()) {
-      batch.applied();
-      answer(batch, () -> batch.complete(shard, entry, token, queue));
+    if (batch.trySettle()) {
+      batch.markApplied();
+      dispatch(batch, () -> batch.complete(shard, entry, token, queue));
     }
   }
 
   /** Fails a batch's callers, unless they already have their replies. */
-  void fail(Batch batch, ShardException answer) {
-    if (batch.settle()) {
-      answer(batch, () -> batch.fail(shard, answer, queue));
+  void fail(Batch batch, ShardException failure) {
+    if (batch.trySettle()) {
+      dispatch(batch, () -> batch.fail(shard, failure, queue));
     }
   }
 
   /** Tracing may be slow, so it stays off the log's thread. */
-  private void answer(Batch batch, Runnable answers) {
+  private void dispatch(Batch batch, Runnable answers) {
     if (batch.isTraced()) {
       replyThread.execute(answers);
     } else {
@@ -63,27 +63,27 @@ final class ReplyDispatcher implements AutoCloseable {
   }
 
   /** Fails a command that was not executed. */
-  void refuse(Waiting command, ShardException answer) {
+  void reject(QueuedCommand command, ShardException failure) {
     CompletableFuture<Reply> caller = command.caller();
     if (caller != null) {
       command.traceQueued(shard, time.nanos());
       command
-          .home()
+          .executor()
           .execute(
               () -> {
-                caller.completeExceptionally(answer);
-                queue.answered(1);
+                caller.completeExceptionally(failure);
+                queue.releaseSlots(1);
               });
     }
   }
 
-  static ShardUnavailableException unavailable() {
+  static ShardUnavailableException unavailableError() {
     return new ShardUnavailableException(
         "The shard is not accepting requests; nothing was executed. Retry in a second with the same"
             + " idempotency key.");
   }
 
-  static OutcomeUnknownException unknown() {
+  static OutcomeUnknownException outcomeUnknown() {
     return new OutcomeUnknownException(
         "The log did not report the request's outcome. Retry with the same idempotency key.");
   }

@@ -15,12 +15,12 @@ import org.slf4j.LoggerFactory;
 final class ReplyThread implements Executor, AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(ReplyThread.class);
 
-  private final BlockingQueue<Runnable> answers = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Runnable> replies = new LinkedBlockingQueue<>();
   private final Thread thread;
   private volatile boolean ended;
 
   /** Marks the end of the queue. */
-  private enum Last implements Runnable {
+  private enum EndMarker implements Runnable {
     ANSWER;
 
     @Override
@@ -38,45 +38,45 @@ final class ReplyThread implements Executor, AutoCloseable {
   }
 
   @Override
-  public void execute(Runnable answer) {
-    answers.add(answer);
+  public void execute(Runnable reply) {
+    replies.add(reply);
     if (ended) {
-      answerLeft();
+      deliverRemaining();
     }
   }
 
   private void run() {
     try {
-      for (Runnable answer = answers.take(); answer != Last.ANSWER; answer = answers.take()) {
-        answer(answer);
+      for (Runnable reply = replies.take(); reply != EndMarker.ANSWER; reply = replies.take()) {
+        deliver(reply);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private static void answer(Runnable answer) {
+  private static void deliver(Runnable reply) {
     try {
-      answer.run();
+      reply.run();
     } catch (RuntimeException e) {
       LOGGER.error("A caller's reply callback failed", e);
     }
   }
 
   /** Delivers replies that were queued after closing; each is taken by exactly one thread. */
-  private void answerLeft() {
+  private void deliverRemaining() {
     Runnable left;
-    while ((left = answers.poll()) != null) {
-      answer(left);
+    while ((left = replies.poll()) != null) {
+      deliver(left);
     }
   }
 
   /** Delivers the remaining replies and stops the thread. */
   @Override
   public void close() {
-    answers.add(Last.ANSWER);
+    replies.add(EndMarker.ANSWER);
     Threads.join(thread);
     ended = true;
-    answerLeft();
+    deliverRemaining();
   }
 }

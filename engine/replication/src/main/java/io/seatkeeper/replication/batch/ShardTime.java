@@ -15,14 +15,14 @@ public final class ShardTime {
   private final AppliedShard applied;
   private final CommandBatcher batcher;
   private final TimeSource time;
-  private volatile @Nullable Heard heard;
+  private volatile @Nullable LeaderReport lastReport;
   private volatile PeerLivenessWindow fresh = PeerLivenessWindow.EXPIRED;
-  private volatile @Nullable Heard led;
+  private volatile @Nullable LeaderReport ownLastTime;
 
   /** A leader's report, with the request and response times on this process's monotonic clock. */
-  private record Heard(long logMillis, long appliedIndex, long askedNanos, long heardNanos) {
+  private record LeaderReport(long logMillis, long appliedIndex, long askedNanos, long heardNanos) {
     /** A lower bound of the leader's time, for as long as it leads. */
-    long leastLogMillisAt(long nowNanos) {
+    long minLogMillisAt(long nowNanos) {
       return logMillis + (nowNanos - heardNanos) / 1_000_000;
     }
 
@@ -30,7 +30,7 @@ public final class ShardTime {
      * An upper bound of the leader's time, which was read after the request and rounded down. An
      * underestimate would make deadlines expire early.
      */
-    long logMillisAt(long nowNanos) {
+    long maxLogMillisAt(long nowNanos) {
       return logMillis + 1 + (nowNanos - askedNanos) / 1_000_000;
     }
   }
@@ -49,17 +49,17 @@ public final class ShardTime {
     }
     // Until it hears of the next leader, a node that has led goes by its own time: the next one's
     // runs on from what is applied, and so from no more than that.
-    Heard own = led;
-    Heard last = own == null ? heard : own;
-    return Math.max(last == null ? 0 : last.logMillisAt(time.nanos()), applied.logMillis());
+    LeaderReport own = ownLastTime;
+    LeaderReport last = own == null ? lastReport : own;
+    return Math.max(last == null ? 0 : last.maxLogMillisAt(time.nanos()), applied.logMillis());
   }
 
   /** The current time; errs low on a follower. */
-  public long leastLogMillis() {
-    Heard last = heard;
+  public long minLogMillis() {
+    LeaderReport last = lastReport;
     return batcher.isLeading()
         ? ownLogMillis()
-        : Math.max(last == null ? 0 : last.leastLogMillisAt(time.nanos()), applied.logMillis());
+        : Math.max(last == null ? 0 : last.minLogMillisAt(time.nanos()), applied.logMillis());
   }
 
   private long ownLogMillis() {
@@ -74,33 +74,34 @@ public final class ShardTime {
    * @param askedNanos the time of the request, on this process's monotonic clock
    * @param valid for how long the response counts as recent
    */
-  public void heard(long logMillis, long appliedIndex, long askedNanos, PeerLivenessWindow valid) {
-    heard = new Heard(logMillis, appliedIndex, askedNanos, time.nanos());
+  public void onLeaderReport(
+      long logMillis, long appliedIndex, long askedNanos, PeerLivenessWindow valid) {
+    lastReport = new LeaderReport(logMillis, appliedIndex, askedNanos, time.nanos());
     fresh = valid;
-    led = null;
+    ownLastTime = null;
   }
 
   /** Starts the time from an estimate, unless it is running. */
-  public void estimate(long logMillis) {
-    if (heard == null) {
-      heard = new Heard(logMillis, applied.index(), time.nanos(), time.nanos());
+  public void startFromEstimate(long logMillis) {
+    if (lastReport == null) {
+      lastReport = new LeaderReport(logMillis, applied.index(), time.nanos(), time.nanos());
     }
   }
 
   /** Call this before the batcher gives up leadership. */
-  public void follows() {
+  public void onLeadershipLost() {
     if (batcher.isLeading()) {
       long nowNanos = time.nanos();
-      led = new Heard(ownLogMillis(), applied.index(), nowNanos, nowNanos);
+      ownLastTime = new LeaderReport(ownLogMillis(), applied.index(), nowNanos, nowNanos);
     }
   }
 
   /**
    * The applied index that the leader recently reported; -1 if this node leads or has no report.
    */
-  public long leadersIndex() {
+  public long leaderAppliedIndex() {
     boolean recent = fresh.isValid();
-    Heard last = heard;
+    LeaderReport last = lastReport;
     return batcher.isLeading() || last == null || !recent ? -1 : last.appliedIndex();
   }
 }

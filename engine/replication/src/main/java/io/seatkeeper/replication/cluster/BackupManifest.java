@@ -42,7 +42,7 @@ public record BackupManifest(
     files = Map.copyOf(files);
   }
 
-  static Path place(Path root, String group) {
+  static Path logFolder(Path root, String group) {
     return root.resolve(group);
   }
 
@@ -55,8 +55,8 @@ public record BackupManifest(
       Path root, String cluster, long incarnation, int shards, Map<String, SnapshotId> snapshots)
       throws IOException {
     BackupManifest manifest =
-        new BackupManifest(cluster, incarnation, shards, snapshots, hashes(root));
-    String text = manifest.text();
+        new BackupManifest(cluster, incarnation, shards, snapshots, hashFiles(root));
+    String text = manifest.toText();
     DurableFiles.replace(
         root.resolve(NAME), (text + "check " + sha256(text) + "\n").getBytes(UTF_8));
     return manifest;
@@ -67,7 +67,7 @@ public record BackupManifest(
    *
    * @throws StorageException naming a missing, changed or extra file
    */
-  public static BackupManifest verified(Path root) throws IOException {
+  public static BackupManifest readAndVerify(Path root) throws IOException {
     Path file = root.resolve(NAME);
     if (!Files.isRegularFile(file)) {
       throw new StorageException(
@@ -81,7 +81,7 @@ public record BackupManifest(
           file + " is damaged: its checksum does not match. Use another backup.");
     }
     BackupManifest manifest = parse(file, text.substring(0, check));
-    Map<String, String> found = hashes(root);
+    Map<String, String> found = hashFiles(root);
     for (Map.Entry<String, String> entry : manifest.files().entrySet()) {
       String hash = found.remove(entry.getKey());
       if (hash == null || !hash.equals(entry.getValue())) {
@@ -99,7 +99,7 @@ public record BackupManifest(
     return manifest;
   }
 
-  private String text() {
+  private String toText() {
     List<String> lines = new ArrayList<>();
     lines.add(FORMAT);
     lines.add("cluster " + cluster);
@@ -136,7 +136,7 @@ public record BackupManifest(
         files);
   }
 
-  private static Map<String, String> hashes(Path root) throws IOException {
+  private static Map<String, String> hashFiles(Path root) throws IOException {
     Map<String, String> hashes = new TreeMap<>();
     try (Stream<Path> files = Files.walk(root)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -150,7 +150,7 @@ public record BackupManifest(
   }
 
   private static String sha256(Path file) throws IOException {
-    MessageDigest digest = digest();
+    MessageDigest digest = newDigest();
     try (InputStream in = Files.newInputStream(file)) {
       byte[] buffer = new byte[64 * 1024];
       for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
@@ -161,10 +161,10 @@ public record BackupManifest(
   }
 
   private static String sha256(String text) {
-    return HexFormat.of().formatHex(digest().digest(text.getBytes(UTF_8)));
+    return HexFormat.of().formatHex(newDigest().digest(text.getBytes(UTF_8)));
   }
 
-  private static MessageDigest digest() {
+  private static MessageDigest newDigest() {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {

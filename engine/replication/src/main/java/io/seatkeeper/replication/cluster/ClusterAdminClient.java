@@ -38,12 +38,12 @@ public final class ClusterAdminClient {
   /**
    * A node as this one sees it.
    *
-   * @param hello its latest status
+   * @param status its latest status
    * @param self whether it is this node
-   * @param answers whether that status is recent
+   * @param reachable whether that status is recent
    * @param silentMillis the age of that status
    */
-  public record Seen(PeerStatus hello, boolean self, boolean answers, long silentMillis) {}
+  public record KnownNode(PeerStatus status, boolean self, boolean reachable, long silentMillis) {}
 
   /** Produces reports on this node, in a format that the upper layers define. */
   @FunctionalInterface
@@ -74,34 +74,34 @@ public final class ClusterAdminClient {
     this.peerMonitor = peerMonitor;
     this.own = own;
     this.members = members;
-    this.router = new OperatorCommandRouter(this::ask, time);
-    service.handle(PeerMethod.REPORT, this::report);
+    this.router = new OperatorCommandRouter(this::callNode, time);
+    service.register(PeerMethod.REPORT, this::handleReport);
   }
 
-  public void onReport(Reporter makesReports) {
+  public void setReporter(Reporter makesReports) {
     reporter = makesReports;
   }
 
   /** This node and every other that is a member or reachable, with its latest status. */
-  public List<Seen> nodes() {
-    List<Seen> seen = new ArrayList<>();
-    seen.add(new Seen(own.get(), true, true, 0));
+  public List<KnownNode> nodes() {
+    List<KnownNode> seen = new ArrayList<>();
+    seen.add(new KnownNode(own.get(), true, true, 0));
     List<String> known = members.get().stream().map(PeerStatus.Peer::id).toList();
 
-    for (Neighbour neighbour : peerMonitor.all()) {
-      PeerStatus hello = neighbour.hello();
+    for (Neighbour neighbour : peerMonitor.knownPeers()) {
+      PeerStatus hello = neighbour.status();
       boolean ours = hello.cluster().equals(cluster);
       if (ours && (neighbour.isFresh() || known.contains(hello.node()))) {
-        long silentMillis = neighbour.fresh().ageNanos() / 1_000_000;
-        seen.add(new Seen(hello, false, neighbour.isFresh(), silentMillis));
+        long silentMillis = neighbour.liveness().ageNanos() / 1_000_000;
+        seen.add(new KnownNode(hello, false, neighbour.isFresh(), silentMillis));
       }
     }
     return seen;
   }
 
   /** Members that this process has never heard of. */
-  public List<PeerStatus.Peer> unheard() {
-    List<String> heard = nodes().stream().map(seen -> seen.hello().node()).toList();
+  public List<PeerStatus.Peer> neverSeenMembers() {
+    List<String> heard = nodes().stream().map(seen -> seen.status().node()).toList();
     Map<String, PeerStatus.Peer> unheard = new HashMap<>();
     for (PeerStatus.Peer member : members.get()) {
       if (!heard.contains(member.id())) {
@@ -117,14 +117,14 @@ public final class ClusterAdminClient {
    * @return the reports by their nodes' ids; a node that does not respond, or is of a build that
    *     makes no reports, is left out
    */
-  public Map<String, byte[]> reports(String subject, int amount, long deadlineMillis) {
+  public Map<String, byte[]> fetchReports(String subject, int amount, long deadlineMillis) {
     byte[] request = new PeerWriter().text(subject).number(amount).toBytes();
     Map<String, CompletableFuture<byte[]>> asked = new HashMap<>();
-    for (Seen node : nodes()) {
-      if (!node.self() && node.answers()) {
+    for (KnownNode node : nodes()) {
+      if (!node.self() && node.reachable()) {
         asked.put(
-            node.hello().node(),
-            peers.call(node.hello().address(), PeerMethod.REPORT, request, deadlineMillis));
+            node.status().node(),
+            peers.call(node.status().address(), PeerMethod.REPORT, request, deadlineMillis));
       }
     }
     Map<String, byte[]> reports = new HashMap<>();
@@ -149,8 +149,8 @@ public final class ClusterAdminClient {
    * @throws io.seatkeeper.replication.peer.PeerUnreachableException when the leader does not
    *     respond
    */
-  public void transfer(String shard, String node) {
-    router.transfer(answering(), shard, node);
+  public void transferLeadership(String shard, String node) {
+    router.transferLeadership(reachableNodes(), shard, node);
   }
 
   /**
@@ -160,7 +160,7 @@ public final class ClusterAdminClient {
    * @throws io.seatkeeper.replication.peer.PeerUnreachableException when the call gets no response
    */
   public void drain(String node, boolean draining) {
-    router.drain(answering(), node, draining);
+    router.drain(reachableNodes(), node, draining);
   }
 
   /**
@@ -168,24 +168,24 @@ public final class ClusterAdminClient {
    *
    * @throws PeerRefusedException when the step is not safe now
    */
-  public void execute(PlacementStep step) {
-    router.execute(this::answering, step);
+  public void executeStep(PlacementStep step) {
+    router.executeStep(this::reachableNodes, step);
   }
 
   /** The latest status of every reachable node, this one first. */
-  public List<PeerStatus> answering() {
-    return nodes().stream().filter(Seen::answers).map(Seen::hello).toList();
+  public List<PeerStatus> reachableNodes() {
+    return nodes().stream().filter(KnownNode::reachable).map(KnownNode::status).toList();
   }
 
   /** Calls to this node bypass the network: it may be unable to reach its own address. */
-  private CompletableFuture<byte[]> ask(
+  private CompletableFuture<byte[]> callNode(
       PeerStatus node, PeerMethod method, byte[] request, long deadlineMillis) {
     return node.node().equals(own.get().node())
-        ? service.ask(method, request)
+        ? service.callLocally(method, request)
         : peers.call(node.address(), method, request, deadlineMillis);
   }
 
-  private CompletableFuture<byte[]> report(byte[] request) {
+  private CompletableFuture<byte[]> handleReport(byte[] request) {
     Reporter makesReports = reporter;
     if (makesReports == null) {
       throw new PeerRefusedException("The node is starting. Try again in a second.");

@@ -62,20 +62,20 @@ public final class ClusterBackup {
   static BackupManifest take(ClusterSetup cluster, Path target) throws IOException {
     List<PeerStatus> nodes = cluster.hellos();
     PeerChannels peers = cluster.peers();
-    announce(peers, nodes, true);
+    announceRunning(peers, nodes, true);
     try {
       awaitMoves(cluster);
       BackupManifest manifest = copy(peers, nodes, cluster::placements, target);
-      tell(peers, nodes);
+      notifyFinished(peers, nodes);
       return manifest;
     } finally {
-      announce(peers, nodes, false);
+      announceRunning(peers, nodes, false);
     }
   }
 
   /** A node that misses this may move a group, which the backup detects. */
-  private static void announce(PeerChannels peers, List<PeerStatus> nodes, boolean running) {
-    byte[] request = new PeerWriter().yes(running).toBytes();
+  private static void announceRunning(PeerChannels peers, List<PeerStatus> nodes, boolean running) {
+    byte[] request = new PeerWriter().bool(running).toBytes();
     nodes.stream()
         .map(node -> peers.call(node.address(), PeerMethod.BACKUP_RUNNING, request, NOTICE_MILLIS))
         .toList()
@@ -95,7 +95,7 @@ public final class ClusterBackup {
   }
 
   /** Nodes report the time of the last backup; one that misses this call reports an older time. */
-  private static void tell(PeerChannels peers, List<PeerStatus> nodes) {
+  private static void notifyFinished(PeerChannels peers, List<PeerStatus> nodes) {
     List<CompletableFuture<byte[]>> told =
         nodes.stream()
             .map(
@@ -127,10 +127,10 @@ public final class ClusterBackup {
       Supplier<List<ShardPlacementView>> placements,
       Path target)
       throws IOException {
-    refuseFilled(target);
+    requireEmpty(target);
     List<ShardPlacementView> before = placements.get();
-    refuseMoves(before, before);
-    make(target);
+    requireNoMoves(before, before);
+    createTarget(target);
     PeerStatus first = nodes.getFirst();
     // A node that has just joined may not have begun the log of personal data.
     List<String> logs =
@@ -150,7 +150,7 @@ public final class ClusterBackup {
 
   private static void requireConsistent(
       List<ShardPlacementView> before, List<ShardPlacementView> after, Set<String> copied) {
-    refuseMoves(before, after);
+    requireNoMoves(before, after);
     if (!after.stream().map(ShardPlacementView::shard).allMatch(copied::contains)) {
       throw new PeerRefusedException(
           "A shard was added during the backup, which was not finished. Try again.");
@@ -158,7 +158,8 @@ public final class ClusterBackup {
   }
 
   /** A move that was begun and given up meanwhile counts too: a shard may show it frozen. */
-  private static void refuseMoves(List<ShardPlacementView> before, List<ShardPlacementView> after) {
+  private static void requireNoMoves(
+      List<ShardPlacementView> before, List<ShardPlacementView> after) {
     Map<String, Long> epochs = new TreeMap<>();
     before.forEach(each -> epochs.put(each.group(), each.lastEpoch()));
     for (ShardPlacementView each : after) {
@@ -177,14 +178,14 @@ public final class ClusterBackup {
    *
    * @throws PeerRefusedException when it does not lead one, or a group moves
    */
-  public static Map<String, SnapshotId> snapshots(List<Replica> replicas)
+  public static Map<String, SnapshotId> takeSnapshots(List<Replica> replicas)
       throws IOException, InterruptedException {
     Replica catalogue = replicas.getFirst();
     List<ShardPlacementView> before = catalogue.shard().read(ShardView::placements);
-    refuseMoves(before, before);
+    requireNoMoves(before, before);
     Map<String, SnapshotId> snapshots = new TreeMap<>();
     for (Replica replica : replicas.reversed()) {
-      if (replica.isBegun()) {
+      if (replica.hasLog()) {
         snapshots.put(replica.group(), replica.snapshotNow());
       }
     }
@@ -196,16 +197,16 @@ public final class ClusterBackup {
    * Copies a single-node cluster that runs on this machine.
    *
    * @param data its data directory
-   * @param wanted a manifest with the node's identity and the result of {@link #snapshots}, but no
-   *     files
+   * @param wanted a manifest with the node's identity and the result of {@link #takeSnapshots}, but
+   *     no files
    * @param target an empty directory, or none yet
    */
   public static BackupManifest copyDirectory(Path data, BackupManifest wanted, Path target)
       throws IOException {
-    prepare(target);
+    prepareTarget(target);
     for (Map.Entry<String, SnapshotId> log : wanted.snapshots().entrySet()) {
-      Path from = DataDirectory.place(data, log.getKey());
-      Path place = BackupManifest.place(target, log.getKey());
+      Path from = DataDirectory.groupFolder(data, log.getKey());
+      Path place = BackupManifest.logFolder(target, log.getKey());
       DurableFiles.createDirectories(place);
       Files.copy(
           from.resolve("snapshots").resolve(log.getValue().fileName()), place.resolve(SNAPSHOT));
@@ -222,26 +223,26 @@ public final class ClusterBackup {
    *
    * @throws StorageException when it is not empty
    */
-  public static void prepare(Path target) throws IOException {
-    refuseFilled(target);
-    make(target);
+  public static void prepareTarget(Path target) throws IOException {
+    requireEmpty(target);
+    createTarget(target);
   }
 
   public static Path snapshotFile(Path backup, String log) {
-    return BackupManifest.place(backup, log).resolve(SNAPSHOT);
+    return BackupManifest.logFolder(backup, log).resolve(SNAPSHOT);
   }
 
   /** The folder with a log's audit logs and archives. */
   public static Path auditFolder(Path backup, String log) {
-    return BackupManifest.place(backup, log).resolve(AUDIT);
+    return BackupManifest.logFolder(backup, log).resolve(AUDIT);
   }
 
-  private static void make(Path target) throws IOException {
+  private static void createTarget(Path target) throws IOException {
     DurableFiles.createDirectories(target.toAbsolutePath().resolveSibling(""));
-    PrivateFolder.forBackup(target);
+    PrivateFolder.createForBackup(target);
   }
 
-  private static void refuseFilled(Path target) throws IOException {
+  private static void requireEmpty(Path target) throws IOException {
     if (!DurableFiles.isMissingOrEmpty(target)) {
       throw new StorageException(target + " is not empty. Choose another directory.");
     }
@@ -273,10 +274,10 @@ public final class ClusterBackup {
     if (download == null) {
       throw new IOException("The leader of " + group + " lost its snapshot. Try again.");
     }
-    Path place = BackupManifest.place(target, group);
+    Path place = BackupManifest.logFolder(target, group);
     DurableFiles.createDirectories(place);
-    download.snapshotTo(place.resolve(SNAPSHOT));
-    download.auditTo(place.resolve(AUDIT));
+    download.downloadSnapshot(place.resolve(SNAPSHOT));
+    download.downloadAuditLogs(place.resolve(AUDIT));
     return download.snapshot();
   }
 
@@ -291,31 +292,35 @@ public final class ClusterBackup {
   }
 
   /** The same with a last step, without which the directory stays uninitialised. */
-  public static NodeIdentity restore(Path backup, Path dataDirectory, DataDirectory.Filling finish)
-      throws IOException {
-    BackupManifest manifest = BackupManifest.verified(backup);
+  public static NodeIdentity restore(
+      Path backup, Path dataDirectory, DataDirectory.Populator finish) throws IOException {
+    BackupManifest manifest = BackupManifest.readAndVerify(backup);
     NodeIdentity identity =
         NodeIdentity.restored(manifest.shards(), UUID.fromString(manifest.cluster()));
-    for (String group : identity.groups()) {
+    for (String group : identity.salesLogs()) {
       if (!manifest.snapshots().containsKey(group)) {
         throw new StorageException(backup + " has no data for the log " + group + ".");
       }
     }
     Predicate<String> copied = manifest.snapshots()::containsKey;
     List<String> logs = identity.logs(copied).stream().filter(copied).toList();
-    DataDirectory.found(
+    DataDirectory.initialise(
         dataDirectory,
         identity,
         directory -> {
           for (String group : logs) {
-            fill(BackupManifest.place(backup, group), manifest, directory.create(group), identity);
+            restoreLog(
+                BackupManifest.logFolder(backup, group),
+                manifest,
+                directory.createGroup(group),
+                identity);
           }
           finish.fill(directory);
         });
     return identity;
   }
 
-  private static void fill(
+  private static void restoreLog(
       Path from, BackupManifest manifest, RaftGroupDirectory directory, NodeIdentity identity)
       throws IOException {
     SnapshotStore store = SnapshotStore.open(directory.snapshots());
@@ -326,7 +331,7 @@ public final class ClusterBackup {
     // The new log's terms begin anew, below none of its own.
     SnapshotId snapshot = new SnapshotId(0, backedUp.index());
     try (SnapshotFile.Reader reader = new SnapshotFile.Reader(from.resolve(SNAPSHOT))) {
-      byte[] head = reader.next();
+      byte[] head = reader.nextFrame();
       if (head == null || ByteBuffer.wrap(head).getLong() != manifest.incarnation()) {
         throw new StorageException(
             from
@@ -336,8 +341,8 @@ public final class ClusterBackup {
       store.write(
           snapshot,
           sink -> {
-            sink.frame(SnapshotContents.head(identity.incarnation(), snapshot));
-            for (byte[] frame = reader.next(); frame != null; frame = reader.next()) {
+            sink.frame(SnapshotContents.encodeHeader(identity.incarnation(), snapshot));
+            for (byte[] frame = reader.nextFrame(); frame != null; frame = reader.nextFrame()) {
               sink.frame(frame);
             }
           });

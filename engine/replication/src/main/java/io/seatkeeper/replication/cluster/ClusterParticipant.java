@@ -55,10 +55,10 @@ public final class ClusterParticipant implements AutoCloseable {
   private final HungDiskDetector disk;
   private final RaftMemberRpcClient calls;
   private final MembershipTask admission;
-  private final DiskRollbackDetector ages;
+  private final DiskRollbackDetector rollbackDetector;
   private final Map<String, String> callers = new ConcurrentHashMap<>();
   private final ClusterAdminClient clusterAdminClient;
-  private final QuorumTracker votes;
+  private final QuorumTracker quorumTracker;
   private final ProcessLoad load;
   private volatile boolean draining;
   private volatile @Nullable Mover mover;
@@ -71,7 +71,7 @@ public final class ClusterParticipant implements AutoCloseable {
       Supplier<List<Replica>> replicas,
       PeerChannels peers,
       PeerService service,
-      DiskRollbackDetector ages,
+      DiskRollbackDetector rollbackDetector,
       MembershipStep.Listener steps) {
     this.identity = identity;
     this.cluster = Objects.requireNonNull(config.cluster());
@@ -79,15 +79,18 @@ public final class ClusterParticipant implements AutoCloseable {
     this.load = new ProcessLoad(time::nanos);
     this.replicas = replicas;
     this.peers = peers;
-    this.ages = ages;
+    this.rollbackDetector = rollbackDetector;
     PeerStatusRequest self =
         new PeerStatusRequest(
             identity.cluster().toString(), identity.node().toString(), cluster.address());
-    this.peerMonitor = new PeerMonitor(peers, self, this::others, config.scheduler(), this::heard);
-    this.votes = new QuorumTracker(identity, cluster, replicas, peerMonitor, ages::nameOf);
-    this.calls = raft.members();
+    this.peerMonitor =
+        new PeerMonitor(peers, self, this::peerAddresses, config.scheduler(), this::onPeerStatus);
+    this.quorumTracker =
+        new QuorumTracker(identity, cluster, replicas, peerMonitor, rollbackDetector::nameOf);
+    this.calls = raft.rpcClient();
     this.admission =
-        new MembershipTask(identity, cluster, replicas, peers, peerMonitor, this::others, time);
+        new MembershipTask(
+            identity, cluster, replicas, peers, peerMonitor, this::peerAddresses, time);
     Supplier<List<RaftGroupMember>> groups =
         () -> replicas.get().stream().map(Replica::member).toList();
     this.controller =
@@ -96,7 +99,7 @@ public final class ClusterParticipant implements AutoCloseable {
             cluster,
             groups,
             peerMonitor,
-            ages::nameOf,
+            rollbackDetector::nameOf,
             this::topology,
             config.scheduler(),
             steps);
@@ -112,22 +115,22 @@ public final class ClusterParticipant implements AutoCloseable {
             this::hello,
             this::members,
             time);
-    service.handle(PeerMethod.HELLO, this::answerHello);
-    service.handleAside(PeerMethod.DRAIN, request -> drain(new PeerReader(request)));
-    service.handleAside(PeerMethod.MOVE, request -> move(new PeerReader(request)));
+    service.register(PeerMethod.HELLO, this::handleStatusRequest);
+    service.registerBlocking(PeerMethod.DRAIN, request -> handleDrain(new PeerReader(request)));
+    service.registerBlocking(PeerMethod.MOVE, request -> handleMove(new PeerReader(request)));
     new LogRpcHandler(
             identity, replicas, controller, removal, new FeatureVersionSwitch(peers, this::hello))
-        .answerAt(service);
+        .registerWith(service);
   }
 
   public void start() {
-    followClocks();
+    updateVoterClocks();
     peerMonitor.start();
     controller.start();
     disk.start();
   }
 
-  public ClusterAdminClient operator() {
+  public ClusterAdminClient adminClient() {
     return clusterAdminClient;
   }
 
@@ -136,7 +139,7 @@ public final class ClusterParticipant implements AutoCloseable {
   }
 
   /** The number of members of the catalogue's log, including non-voters. */
-  public int size() {
+  public int memberCount() {
     return replicas.get().getFirst().member().peers().size();
   }
 
@@ -144,23 +147,23 @@ public final class ClusterParticipant implements AutoCloseable {
   public void handOverAll() {
     // Others that stop, too, are not to hand theirs to this node.
     openedNanos = null;
-    controller.handOverAll();
+    controller.transferLeaderships();
   }
 
   public PeerStatus hello() {
-    return hello(PeerStatus.Ages.UNSAID);
+    return hello(PeerStatus.Ages.UNKNOWN);
   }
 
   private PeerStatus hello(PeerStatus.Ages said) {
     List<PeerStatus.Log> logs = new ArrayList<>();
     for (Replica replica : replicas.get()) {
-      if (!replica.isBegun()) {
+      if (!replica.hasLog()) {
         continue;
       }
       try {
         RaftServer.Division division = replica.member().division();
         DivisionInfo info = division.getInfo();
-        AppliedShard.Reached reached = replica.applied().reached();
+        AppliedShard.IndexAndHash reached = replica.appliedState().indexAndHash();
         logs.add(
             new PeerStatus.Log(
                 replica.group(),
@@ -171,7 +174,7 @@ public final class ClusterParticipant implements AutoCloseable {
                 replica.shard().logMillis(),
                 info.getLeaderId() == null ? "" : info.getLeaderId().toString(),
                 replica.member().peers(),
-                replica.applied().readLog(StateMachineProgressView::behaviourVersion)));
+                replica.appliedState().readState(StateMachineProgressView::behaviourVersion)));
       } catch (IOException e) {
         LOGGER.debug("{} is not open yet", replica.group(), e);
       }
@@ -187,9 +190,9 @@ public final class ClusterParticipant implements AutoCloseable {
         cluster.votes(),
         draining,
         time.millis(),
-        clocks(),
+        peerClocks(),
         logs,
-        NodeBuildInfo.own(),
+        NodeBuildInfo.current(),
         disk.isTrusted(),
         said,
         openMillis(),
@@ -200,7 +203,7 @@ public final class ClusterParticipant implements AutoCloseable {
             Runtime.getRuntime().maxMemory()));
   }
 
-  public void opened() {
+  public void markOpen() {
     openedNanos = time.nanos();
   }
 
@@ -209,13 +212,13 @@ public final class ClusterParticipant implements AutoCloseable {
     return opened == null ? 0 : 1 + (time.nanos() - opened) / 1_000_000;
   }
 
-  private List<PeerStatus.Clock> clocks() {
-    return peerMonitor.all().stream()
+  private List<PeerStatus.Clock> peerClocks() {
+    return peerMonitor.knownPeers().stream()
         .filter(Neighbour::isFresh)
         .map(
             other ->
                 new PeerStatus.Clock(
-                    other.hello().name(),
+                    other.status().name(),
                     other.clockOffsetMillis(),
                     (other.roundTripMillis() + 1) / 2))
         .toList();
@@ -227,7 +230,7 @@ public final class ClusterParticipant implements AutoCloseable {
    */
   public Map<String, Long> clockOffsets() {
     Map<String, Long> offsets = new TreeMap<>();
-    for (PeerStatus.Clock clock : clocks()) {
+    for (PeerStatus.Clock clock : peerClocks()) {
       long sure = Math.max(0, Math.abs(clock.offsetMillis()) - clock.errorMillis());
       offsets.put(clock.node(), clock.offsetMillis() < 0 ? -sure : sure);
     }
@@ -237,16 +240,16 @@ public final class ClusterParticipant implements AutoCloseable {
   /** The name of a node by its id; the id itself if the name is unknown. */
   public String nameOf(String node) {
     String own = identity.node().toString();
-    String name = node.equals(own) ? cluster.name() : ages.nameOf(node);
+    String name = node.equals(own) ? cluster.name() : rollbackDetector.nameOf(node);
     return name.isEmpty() ? node : name;
   }
 
-  public List<QuorumStatus> votes() {
-    return votes.all();
+  public List<QuorumStatus> quorumStatuses() {
+    return quorumTracker.statuses();
   }
 
   private Topology topology() {
-    return TopologyReader.read(clusterAdminClient.answering());
+    return TopologyReader.read(clusterAdminClient.reachableNodes());
   }
 
   /** The largest failure that the cluster survives, as this node sees it. */
@@ -256,7 +259,7 @@ public final class ClusterParticipant implements AutoCloseable {
 
   /** Whether this node's wall clock agrees, within a second, with those of a majority. */
   public boolean isClockTrusted() {
-    List<PeerStatus.Clock> clocks = clocks();
+    List<PeerStatus.Clock> clocks = peerClocks();
     long agreeing =
         clocks.stream()
             .filter(
@@ -266,31 +269,31 @@ public final class ClusterParticipant implements AutoCloseable {
     return 2 * (agreeing + 1) > replicas.get().getFirst().member().peers().size();
   }
 
-  private CompletableFuture<byte[]> answerHello(byte[] question) {
-    PeerStatusRequest caller = PeerStatusRequest.of(question);
+  private CompletableFuture<byte[]> handleStatusRequest(byte[] question) {
+    PeerStatusRequest caller = PeerStatusRequest.decode(question);
     if (caller != null
         && caller.cluster().equals(identity.cluster().toString())
         && members().stream().anyMatch(member -> member.id().equals(caller.node()))) {
       callers.put(caller.node(), caller.address());
     }
     return CompletableFuture.completedFuture(
-        hello(ages.toldTo(caller == null ? "" : caller.node())).toBytes());
+        hello(rollbackDetector.agesReportedTo(caller == null ? "" : caller.node())).toBytes());
   }
 
   /**
    * All known addresses of other nodes, from any source, so that a node that has moved is found.
    */
-  private Collection<String> others() {
+  private Collection<String> peerAddresses() {
     Set<String> addresses = new LinkedHashSet<>(cluster.seeds());
     addresses.addAll(callers.values());
     replicas
         .get()
         .forEach(
             replica -> replica.member().peers().forEach(peer -> addresses.add(peer.address())));
-    for (Neighbour known : peerMonitor.all()) {
-      addresses.add(known.hello().address());
+    for (Neighbour known : peerMonitor.knownPeers()) {
+      addresses.add(known.status().address());
       known
-          .hello()
+          .status()
           .groups()
           .forEach(log -> log.peers().forEach(peer -> addresses.add(peer.address())));
     }
@@ -299,16 +302,16 @@ public final class ClusterParticipant implements AutoCloseable {
     return addresses;
   }
 
-  private void heard(
+  private void onPeerStatus(
       PeerStatus status, long askedNanos, PeerLivenessWindow sinceAsked, boolean again) {
-    if (!isOwn(status)) {
+    if (!isSameCluster(status)) {
       // Another cluster stands where one of this one's nodes stood: its log times say nothing here.
       return;
     }
-    ages.heard(status);
-    calls.reach(RaftNode.peer(status.node(), status.address()), again);
-    admission.ask();
-    followClocks();
+    rollbackDetector.onPeerStatus(status);
+    calls.updateAddress(RaftNode.peer(status.node(), status.address()), again);
+    admission.requestMembership();
+    updateVoterClocks();
     for (PeerStatus.Log log : status.groups()) {
       if (log.leads()) {
         for (Replica replica : replicas.get()) {
@@ -316,19 +319,19 @@ public final class ClusterParticipant implements AutoCloseable {
             replica
                 .shard()
                 .time()
-                .heard(log.logMillis(), log.appliedIndex(), askedNanos, sinceAsked);
+                .onLeaderReport(log.logMillis(), log.appliedIndex(), askedNanos, sinceAsked);
           }
         }
       }
     }
   }
 
-  private void followClocks() {
-    replicas.get().forEach(replica -> replica.batcher().follow(voterClocks(replica)));
+  private void updateVoterClocks() {
+    replicas.get().forEach(replica -> replica.batcher().setVoterClocks(voterClocks(replica)));
   }
 
   private VoterClocks voterClocks(Replica replica) {
-    List<VoterClocks.Heard> heard = new ArrayList<>();
+    List<VoterClocks.Reading> heard = new ArrayList<>();
     int unheard = 0;
     for (PeerStatus.Peer peer : replica.member().peers()) {
       if (peer.voter() && !peer.id().equals(identity.node().toString())) {
@@ -343,7 +346,7 @@ public final class ClusterParticipant implements AutoCloseable {
     return new VoterClocks(heard, unheard);
   }
 
-  private boolean isOwn(PeerStatus status) {
+  private boolean isSameCluster(PeerStatus status) {
     return status.cluster().equals(identity.cluster().toString());
   }
 
@@ -352,23 +355,23 @@ public final class ClusterParticipant implements AutoCloseable {
     return admission.isMember();
   }
 
-  public void askForAdmission() {
-    admission.ask();
+  public void requestMembership() {
+    admission.requestMembership();
   }
 
-  public String whatIsMissing() {
-    return admission.whatIsMissing();
+  public String describeStartupWait() {
+    return admission.describeStartupWait();
   }
 
   public boolean isDraining() {
     return draining;
   }
 
-  private byte[] drain(PeerReader request) {
-    draining = request.yes();
+  private byte[] handleDrain(PeerReader request) {
+    draining = request.bool();
     if (draining) {
       LOGGER.info("Draining: this node is transferring its leaderships and reports not ready");
-      controller.handOverAll();
+      controller.transferLeaderships();
     } else {
       LOGGER.info("Draining has ended");
     }
@@ -386,11 +389,11 @@ public final class ClusterParticipant implements AutoCloseable {
     void move(String group, String toShard) throws InterruptedException;
   }
 
-  public void onMove(Mover carriesOut) {
+  public void setMover(Mover carriesOut) {
     mover = carriesOut;
   }
 
-  private byte[] move(PeerReader request) throws InterruptedException {
+  private byte[] handleMove(PeerReader request) throws InterruptedException {
     Mover carriesOut = mover;
     if (carriesOut == null) {
       throw new PeerRefusedException("The node is starting. Try again in a second.");

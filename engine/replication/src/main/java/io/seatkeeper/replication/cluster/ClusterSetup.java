@@ -59,7 +59,7 @@ public final class ClusterSetup implements AutoCloseable {
     this.config = config;
     this.cluster = Objects.requireNonNull(config.cluster(), "a standalone node needs no setup");
     this.tls = PeerTls.open(cluster);
-    this.peers = new PeerChannels(tls == null ? null : tls.client());
+    this.peers = new PeerChannels(tls == null ? null : tls.clientContext());
     this.router =
         new OperatorCommandRouter(
             (node, method, request, deadlineMillis) ->
@@ -67,7 +67,7 @@ public final class ClusterSetup implements AutoCloseable {
             config.time());
   }
 
-  public String name() {
+  public String nodeName() {
     return cluster.name();
   }
 
@@ -75,8 +75,8 @@ public final class ClusterSetup implements AutoCloseable {
     return config.dataDirectory();
   }
 
-  public boolean isNodes() {
-    return DataDirectory.isNodes(config.dataDirectory());
+  public boolean isInitialised() {
+    return DataDirectory.isInitialised(config.dataDirectory());
   }
 
   /**
@@ -87,7 +87,7 @@ public final class ClusterSetup implements AutoCloseable {
    */
   public NodeIdentity init(int shards) {
     NodeIdentity identity = NodeIdentity.founder(shards);
-    DataDirectory.found(config.dataDirectory(), identity);
+    DataDirectory.initialise(config.dataDirectory(), identity);
     return identity;
   }
 
@@ -96,7 +96,7 @@ public final class ClusterSetup implements AutoCloseable {
    *
    * @throws IOException when the peer port cannot be bound
    */
-  public EmptySeeds emptySeeds() throws IOException {
+  public EmptySeeds openEmptySeedsCheck() throws IOException {
     return new EmptySeeds(cluster, peers, tls);
   }
 
@@ -108,7 +108,7 @@ public final class ClusterSetup implements AutoCloseable {
    * @throws StorageException when the directory is not empty or cannot be written
    */
   public NodeIdentity join() {
-    List<PeerStatus> answers = SupersededClusterCheck.without(peers, hellos());
+    List<PeerStatus> answers = SupersededClusterCheck.withoutSuperseded(peers, hellos());
     PeerStatus first = answers.getFirst();
     for (PeerStatus other : answers) {
       if (!other.cluster().equals(first.cluster()) || other.incarnation() != first.incarnation()) {
@@ -127,8 +127,8 @@ public final class ClusterSetup implements AutoCloseable {
             UUID.fromString(first.cluster()),
             first.incarnation(),
             first.shards(),
-            SupersededClusterCheck.replacedBy(peers, first.address()));
-    DataDirectory.found(config.dataDirectory(), identity);
+            SupersededClusterCheck.clusterReplacedBy(peers, first.address()));
+    DataDirectory.initialise(config.dataDirectory(), identity);
     return identity;
   }
 
@@ -140,24 +140,24 @@ public final class ClusterSetup implements AutoCloseable {
    * @throws StorageException when it was not shut down cleanly, or is in use; nothing was changed
    * @throws PeerRefusedException when its cluster has a leader, so that the node can rejoin
    */
-  public NodeIdentity moved(boolean putBack) throws IOException {
+  public NodeIdentity confirmMoved(boolean putBack) throws IOException {
     Path place = config.dataDirectory();
     try (DataDirectory directory = DataDirectory.openMember(place)) {
       if (!putBack
-          && directory.stop().read().map(Stop::reason).orElse(null) != StopReason.ORDERLY) {
+          && directory.stopFile().read().map(Stop::reason).orElse(null) != StopReason.ORDERLY) {
         throw new StorageException(
             place
                 + " is not from a node that shut down cleanly: it may lack acknowledged entries."
                 + " Move the directory again after 'seatkeeper serve' has exited cleanly, or start"
                 + " with an empty one.");
       }
-      if (RestoredDiskHandler.isLed(this, directory.identity())) {
+      if (RestoredDiskHandler.clusterHasLeader(this, directory.identity())) {
         throw new PeerRefusedException(
             "The cluster is running without this node, so this copy is out of date. Start the node:"
                 + " it will join as a new node.");
       }
-      directory.outdateCopies();
-      directory.knownAges().forget();
+      directory.invalidateCopies();
+      directory.peerAges().clearAges();
       return directory.identity();
     }
   }
@@ -176,12 +176,13 @@ public final class ClusterSetup implements AutoCloseable {
     PeerUnreachableException unreachable = null;
     List<String> reasons = new ArrayList<>();
     Map<String, CompletableFuture<byte[]>> asked = new HashMap<>();
-    addresses.forEach(address -> asked.put(address, ask(address)));
+    addresses.forEach(address -> asked.put(address, requestStatus(address)));
     for (int at = 0; at < addresses.size(); at++) {
       try {
         PeerStatus status =
-            PeerStatus.of(
-                OperatorCommandRouter.answer(asked.computeIfAbsent(addresses.get(at), this::ask)));
+            PeerStatus.decode(
+                OperatorCommandRouter.awaitResponse(
+                    asked.computeIfAbsent(addresses.get(at), this::requestStatus)));
         answers.add(status);
         for (PeerStatus.Log log : status.groups()) {
           for (PeerStatus.Peer peer : log.peers()) {
@@ -214,12 +215,12 @@ public final class ClusterSetup implements AutoCloseable {
    * @param nodes tried in order
    * @return empty if all are starting or do not support the subject
    */
-  public Optional<byte[]> report(List<PeerStatus> nodes, String subject) {
+  public Optional<byte[]> fetchReport(List<PeerStatus> nodes, String subject) {
     byte[] request = new PeerWriter().text(subject).number(0).toBytes();
     for (PeerStatus node : nodes) {
       try {
         return Optional.of(
-            OperatorCommandRouter.answer(
+            OperatorCommandRouter.awaitResponse(
                 peers.call(node.address(), PeerMethod.REPORT, request, REPORT_MILLIS)));
       } catch (PeerUnreachableException | PeerRefusedException e) {
         LOGGER.debug("{} did not report on {}", node.name(), subject, e);
@@ -236,7 +237,7 @@ public final class ClusterSetup implements AutoCloseable {
     return peers;
   }
 
-  private CompletableFuture<byte[]> ask(String address) {
+  private CompletableFuture<byte[]> requestStatus(String address) {
     return peers.call(address, PeerMethod.HELLO, new byte[0], HELLO_MILLIS);
   }
 
@@ -254,12 +255,12 @@ public final class ClusterSetup implements AutoCloseable {
    * Removes a node permanently: a caught-up node gets its vote, and it stops.
    *
    * @param name the node's name, or its id
-   * @param heir the name of the node that must get its votes; empty for any that has caught up
+   * @param successor the name of the node that must get its votes; empty for any that has caught up
    * @throws PeerRefusedException when the reachable voters are no majority without it, or the
    *     successor has not caught up; safe to retry
    */
-  public void remove(String name, String heir) {
-    router.remove(this::hellos, name, heir);
+  public void removeNode(String name, String successor) {
+    router.removeNode(this::hellos, name, successor);
   }
 
   /**
@@ -291,8 +292,8 @@ public final class ClusterSetup implements AutoCloseable {
    * @param name the node's name
    * @throws PeerRefusedException when that is not possible, saying why
    */
-  public void transfer(String shard, String name) {
-    router.transfer(hellos(), shard, name);
+  public void transferLeadership(String shard, String name) {
+    router.transferLeadership(hellos(), shard, name);
   }
 
   /**
@@ -301,7 +302,7 @@ public final class ClusterSetup implements AutoCloseable {
    * @throws PeerRefusedException when that is not possible, saying why
    */
   public void move(String group, String toShard) {
-    OperatorCommandRouter.answer(
+    OperatorCommandRouter.awaitResponse(
         peers.call(
             catalogueLeader(),
             PeerMethod.MOVE,
@@ -318,10 +319,10 @@ public final class ClusterSetup implements AutoCloseable {
     for (PeerStatus node : hellos()) {
       for (PeerStatus.Log log : node.groups()) {
         if (log.group().equals(shard) && log.leads()) {
-          if (!node.build().knows(version)) {
-            throw new PeerRefusedException(FeatureVersionSwitch.unknownTo(node, version));
+          if (!node.build().supportsVersion(version)) {
+            throw new PeerRefusedException(FeatureVersionSwitch.unsupportedMessage(node, version));
           }
-          OperatorCommandRouter.answer(
+          OperatorCommandRouter.awaitResponse(
               peers.call(
                   node.address(),
                   PeerMethod.BEHAVIOUR,
@@ -345,7 +346,7 @@ public final class ClusterSetup implements AutoCloseable {
    */
   public void preferRegion(String log, String region) {
     byte[] request = new PeerWriter().text(log).text(region).toBytes();
-    OperatorCommandRouter.answer(
+    OperatorCommandRouter.awaitResponse(
         peers.call(catalogueLeader(), PeerMethod.PREFER_REGION, request, GROUPS_MILLIS));
   }
 
@@ -357,7 +358,7 @@ public final class ClusterSetup implements AutoCloseable {
   public List<String> addShards(int count) {
     byte[] request = new PeerWriter().number(count).toBytes();
     byte[] response =
-        OperatorCommandRouter.answer(
+        OperatorCommandRouter.awaitResponse(
             peers.call(catalogueLeader(), PeerMethod.ADD_SHARDS, request, MOVE_MILLIS));
     return new PeerReader(response).list(PeerReader::text);
   }
@@ -373,8 +374,8 @@ public final class ClusterSetup implements AutoCloseable {
 
   /** Fetches the groups' placements from the catalogue's leader. */
   public List<ShardPlacementView> placements() {
-    return ShardPlacementsMessage.of(
-        OperatorCommandRouter.answer(
+    return ShardPlacementsMessage.decode(
+        OperatorCommandRouter.awaitResponse(
             peers.call(catalogueLeader(), PeerMethod.GROUPS, new byte[0], GROUPS_MILLIS)));
   }
 

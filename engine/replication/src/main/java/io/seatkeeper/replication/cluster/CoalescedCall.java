@@ -9,51 +9,51 @@ import org.jspecify.annotations.Nullable;
  * call is in flight waits for the next one, so that no result is older than its request.
  */
 final class CoalescedCall<T> {
-  private final Supplier<CompletableFuture<T>> question;
-  private @Nullable CompletableFuture<T> underWay;
+  private final Supplier<CompletableFuture<T>> query;
+  private @Nullable CompletableFuture<T> inFlight;
   private @Nullable CompletableFuture<T> next;
 
-  CoalescedCall(Supplier<CompletableFuture<T>> question) {
-    this.question = question;
+  CoalescedCall(Supplier<CompletableFuture<T>> query) {
+    this.query = query;
   }
 
   /** Completes with the result of a call that starts no earlier than now. */
-  CompletableFuture<T> ask() {
-    CompletableFuture<T> answer;
+  CompletableFuture<T> call() {
+    CompletableFuture<T> result;
     synchronized (this) {
-      if (underWay != null) {
-        answer = next == null ? new CompletableFuture<>() : next;
-        next = answer;
-        return answer;
+      if (inFlight != null) {
+        result = next == null ? new CompletableFuture<>() : next;
+        next = result;
+        return result;
       }
-      answer = new CompletableFuture<>();
-      underWay = answer;
+      result = new CompletableFuture<>();
+      inFlight = result;
     }
-    begin(answer);
-    return answer;
+    startCall(result);
+    return result;
   }
 
-  private void begin(CompletableFuture<T> answer) {
+  private void startCall(CompletableFuture<T> result) {
     var _ =
-        question
+        query
             .get()
             .whenComplete(
                 (value, failure) -> {
-                  CompletableFuture<T> following = goOn();
+                  CompletableFuture<T> following = promoteNextCall();
                   if (following != null) {
-                    begin(following);
+                    startCall(following);
                   }
                   if (failure == null) {
-                    answer.complete(value);
+                    result.complete(value);
                   } else {
-                    answer.completeExceptionally(failure);
+                    result.completeExceptionally(failure);
                   }
                 });
   }
 
-  private synchronized @Nullable CompletableFuture<T> goOn() {
-    underWay = next;
+  private synchronized @Nullable CompletableFuture<T> promoteNextCall() {
+    inFlight = next;
     next = null;
-    return underWay;
+    return inFlight;
   }
 }

@@ -11,24 +11,24 @@ final class DiskProbation {
   static final long STEADY_MILLIS = 500;
 
   private static final long FIRST_NANOS = Duration.ofSeconds(10).toNanos();
-  private static final long LONGEST_NANOS = Duration.ofMinutes(5).toNanos();
+  private static final long MAX_NANOS = Duration.ofMinutes(5).toNanos();
 
-  private long trialNanos;
+  private long probationNanos;
   private long steadySinceNanos;
 
-  synchronized void stoodStill(long nowNanos) {
+  synchronized void recordStall(long nowNanos) {
     steadySinceNanos = nowNanos;
   }
 
   /** Records a loss of leadership to a stall. Simultaneous losses in several logs count once. */
-  synchronized void failed(long nowNanos) {
-    if (isGiven(nowNanos)) {
-      trialNanos = trialNanos == 0 ? FIRST_NANOS : Math.min(2 * trialNanos, LONGEST_NANOS);
+  synchronized void recordFailure(long nowNanos) {
+    if (isTrusted(nowNanos)) {
+      probationNanos = probationNanos == 0 ? FIRST_NANOS : Math.min(2 * probationNanos, MAX_NANOS);
     }
     steadySinceNanos = nowNanos;
   }
 
-  synchronized boolean isGiven(long nowNanos) {
-    return trialNanos == 0 || nowNanos - steadySinceNanos >= trialNanos;
+  synchronized boolean isTrusted(long nowNanos) {
+    return probationNanos == 0 || nowNanos - steadySinceNanos >= probationNanos;
   }
 }

@@ -27,19 +27,19 @@ import org.slf4j.LoggerFactory;
  */
 public final class DiskRollbackDetector implements VoteSendPreconditions.Step {
   private static final Logger LOGGER = LoggerFactory.getLogger(DiskRollbackDetector.class);
-  private static final long KEEP_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final long SAVE_NANOS = Duration.ofSeconds(10).toNanos();
 
   /** Peers are polled twice a second, with a timeout of one second. */
-  private static final long HEAR_NANOS = Duration.ofSeconds(2).toNanos();
+  private static final long TIMEOUT_NANOS = Duration.ofSeconds(2).toNanos();
 
   private final DataDirectory directory;
   private final NodeHealth health;
   private final Function<RaftGroupId, List<String>> voters;
-  private final PeerAgesFile known;
-  private final Set<String> heard = new HashSet<>();
+  private final PeerAgesFile peerAges;
+  private final Set<String> responded = new HashSet<>();
   private final long ageAtStart;
   private final TimeSource time;
-  private long keptNanos;
+  private long savedNanos;
 
   /**
    * @param voters the ids of a log's voters
@@ -52,10 +52,10 @@ public final class DiskRollbackDetector implements VoteSendPreconditions.Step {
     this.directory = directory;
     this.health = health;
     this.voters = voters;
-    this.known = directory.knownAges();
+    this.peerAges = directory.peerAges();
     this.ageAtStart = directory.age();
     this.time = time;
-    this.keptNanos = time.nanos() - KEEP_NANOS;
+    this.savedNanos = time.nanos() - SAVE_NANOS;
   }
 
   public static DiskRollbackDetector of(
@@ -77,8 +77,8 @@ public final class DiskRollbackDetector implements VoteSendPreconditions.Step {
         time);
   }
 
-  PeerStatus.Ages toldTo(String node) {
-    return new PeerStatus.Ages(ageFor(node), known.of(node));
+  PeerStatus.Ages agesReportedTo(String node) {
+    return new PeerStatus.Ages(ageFor(node), peerAges.ageOf(node));
   }
 
   /**
@@ -86,39 +86,39 @@ public final class DiskRollbackDetector implements VoteSendPreconditions.Step {
    * rollback. So a peer gets the age at startup until it has responded once.
    */
   private long ageFor(String node) {
-    synchronized (heard) {
-      return heard.contains(node) ? directory.age() : ageAtStart;
+    synchronized (responded) {
+      return responded.contains(node) ? directory.age() : ageAtStart;
     }
   }
 
   /** A node's last known name, also from an earlier process; empty if unknown. */
   String nameOf(String node) {
-    return known.nameOf(node);
+    return peerAges.nameOf(node);
   }
 
-  void heard(PeerStatus status) {
-    known.heard(status.node(), status.ages().own());
-    known.called(status.node(), status.name());
-    if (status.ages().askers() > ageFor(status.node())) {
-      endOldLife(status.name());
+  void onPeerStatus(PeerStatus status) {
+    peerAges.recordAge(status.node(), status.ages().own());
+    peerAges.recordName(status.node(), status.name());
+    if (status.ages().requester() > ageFor(status.node())) {
+      failAfterRollback(status.name());
     }
-    synchronized (heard) {
-      heard.add(status.node());
-      heard.notifyAll();
+    synchronized (responded) {
+      responded.add(status.node());
+      responded.notifyAll();
     }
   }
 
-  private synchronized void endOldLife(String witness) {
+  private synchronized void failAfterRollback(String witness) {
     if (health.isBroken()) {
       return;
     }
     try {
-      directory.disown();
+      directory.markAsCopy();
     } catch (IOException e) {
       LOGGER.warn(
           "Could not retire the data directory; the next start will detect the rollback again", e);
     }
-    health.breaks(
+    health.failNode(
         StopReason.LOG,
         "This node's disk was rolled back to an earlier state: "
             + witness
@@ -130,15 +130,15 @@ public final class DiskRollbackDetector implements VoteSendPreconditions.Step {
   @Override
   public void beforeVote(RaftGroupId log) throws IOException {
     List<String> all = voters.apply(log);
-    long deadline = time.nanos() + HEAR_NANOS;
-    synchronized (heard) {
-      while (all.stream().filter(heard::contains).count() < all.size() / 2) {
+    long deadline = time.nanos() + TIMEOUT_NANOS;
+    synchronized (responded) {
+      while (all.stream().filter(responded::contains).count() < all.size() / 2) {
         long left = Duration.ofNanos(deadline - time.nanos()).toMillis();
         if (left <= 0) {
           throw new IOException("too few peers have confirmed this node's state");
         }
         try {
-          heard.wait(left);
+          responded.wait(left);
         } catch (InterruptedException e) {
           Thread.currentThread().interrupt();
           throw new IOException("interrupted", e);
@@ -151,14 +151,14 @@ public final class DiskRollbackDetector implements VoteSendPreconditions.Step {
   }
 
   /** Saves the peers' data for the next start: names at once, ages periodically. */
-  public void keep() {
+  public void savePeerAges() {
     long now = time.nanos();
-    if (now - keptNanos < KEEP_NANOS && !known.hasNewNames()) {
+    if (now - savedNanos < SAVE_NANOS && !peerAges.hasNewNames()) {
       return;
     }
-    keptNanos = now;
+    savedNanos = now;
     try {
-      known.write();
+      peerAges.write();
     } catch (IOException e) {
       LOGGER.warn("Could not save the peers' names and ages: {}", NodeHealth.rootMessage(e));
     }

@@ -59,31 +59,31 @@ final class FeatureVersionSwitch {
         asked.put(member, peers.call(member.address(), PeerMethod.HELLO, new byte[0], ASK_MILLIS));
       }
     }
-    known(own.get(), version);
-    asked.forEach((member, answer) -> known(hello(group, member, answer), version));
+    requireSupport(own.get(), version);
+    asked.forEach((member, answer) -> requireSupport(awaitStatus(group, member, answer), version));
     submit(replica, version);
     LOGGER.info("{} is now at feature version {}", group, version);
   }
 
-  private static void known(PeerStatus node, int version) {
-    if (!node.build().knows(version)) {
-      throw new PeerRefusedException(unknownTo(node, version));
+  private static void requireSupport(PeerStatus node, int version) {
+    if (!node.build().supportsVersion(version)) {
+      throw new PeerRefusedException(unsupportedMessage(node, version));
     }
   }
 
-  static String unknownTo(PeerStatus node, int version) {
+  static String unsupportedMessage(PeerStatus node, int version) {
     String what =
-        node.build().equals(NodeBuildInfo.UNSAID)
+        node.build().equals(NodeBuildInfo.UNKNOWN)
             ? "does not report which feature versions its build supports"
             : "supports feature versions only up to " + node.build().behaviour();
     return "%s (%s) %s, so nothing was switched to %d. Upgrade it first, then try again."
         .formatted(node.name(), node.address(), what, version);
   }
 
-  private static PeerStatus hello(
+  private static PeerStatus awaitStatus(
       String group, PeerStatus.Peer member, CompletableFuture<byte[]> answer) {
     try {
-      PeerStatus status = PeerStatus.of(answer.join());
+      PeerStatus status = PeerStatus.decode(answer.join());
       if (status.node().equals(member.id())) {
         return status;
       }

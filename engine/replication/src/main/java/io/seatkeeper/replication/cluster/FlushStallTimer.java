@@ -14,7 +14,7 @@ final class FlushStallTimer {
    * @param appended the last index appended
    * @return the length of the current stall; 0 if no write is pending
    */
-  long stillMillis(long flushed, long appended, long nowNanos) {
+  long stalledMillis(long flushed, long appended, long nowNanos) {
     if (flushed != flushedIndex || flushed >= appended) {
       flushedIndex = flushed;
       sinceNanos = nowNanos;

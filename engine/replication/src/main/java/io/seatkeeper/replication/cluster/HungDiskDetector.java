@@ -37,7 +37,7 @@ final class HungDiskDetector implements AutoCloseable {
   /** A disk works no faster when the node's time is advanced. */
   private static final TimeSource DISK_TIME = TimeSource.SYSTEM;
 
-  private final Map<RaftGroupMember, FlushStallTimer> paces = new HashMap<>();
+  private final Map<RaftGroupMember, FlushStallTimer> timers = new HashMap<>();
   private final Supplier<List<RaftGroupMember>> groups;
   private final PeerMonitor peerMonitor;
   private final DiskProbation probation = new DiskProbation();
@@ -45,7 +45,7 @@ final class HungDiskDetector implements AutoCloseable {
   private final long hungMillis;
   private final TimeSource time;
   private final ScheduledTask task;
-  private long lookedNanos;
+  private long checkedNanos;
 
   HungDiskDetector(
       Supplier<List<RaftGroupMember>> groups,
@@ -56,50 +56,50 @@ final class HungDiskDetector implements AutoCloseable {
     this.peerMonitor = peerMonitor;
     this.hungMillis = hungMillis;
     this.time = time;
-    this.task = new Scheduler(DISK_TIME).unstarted(() -> INTERVAL, "disk-watch", this::lookAtAll);
+    this.task = new Scheduler(DISK_TIME).newTask(() -> INTERVAL, "disk-watch", this::checkAllLogs);
   }
 
   void start() {
-    lookedNanos = DISK_TIME.nanos();
+    checkedNanos = DISK_TIME.nanos();
     task.start();
   }
 
   /** Whether the disk is reliable enough for this node to lead. */
   boolean isTrusted() {
-    return probation.isGiven(time.nanos());
+    return probation.isTrusted(time.nanos());
   }
 
-  private void lookAtAll() {
-    if (DISK_TIME.nanos() - lookedNanos > PAUSED_NANOS) {
+  private void checkAllLogs() {
+    if (DISK_TIME.nanos() - checkedNanos > PAUSED_NANOS) {
       // This process stood still, and knows nothing of its disk.
-      paces.clear();
+      timers.clear();
     }
     for (RaftGroupMember group : groups.get()) {
-      look(group, paces.computeIfAbsent(group, _ -> new FlushStallTimer()));
+      checkLog(group, timers.computeIfAbsent(group, _ -> new FlushStallTimer()));
     }
     boolean trusted = isTrusted();
-    paces.keySet().forEach(group -> group.letOthersLead(!trusted));
-    lookedNanos = DISK_TIME.nanos();
+    timers.keySet().forEach(group -> group.setAvoidsLeading(!trusted));
+    checkedNanos = DISK_TIME.nanos();
   }
 
-  private void look(RaftGroupMember group, FlushStallTimer timer) {
+  private void checkLog(RaftGroupMember group, FlushStallTimer timer) {
     try {
       RaftServer.Division division = group.division();
       long flushed = division.getRaftLog().getFlushIndex();
       TermIndex last = division.getRaftLog().getLastEntryTermIndex();
       long now = time.nanos();
       long stillMillis =
-          timer.stillMillis(flushed, last == null ? flushed : last.getIndex(), DISK_TIME.nanos());
+          timer.stalledMillis(flushed, last == null ? flushed : last.getIndex(), DISK_TIME.nanos());
       if (stillMillis >= DiskProbation.STEADY_MILLIS) {
-        probation.stoodStill(now);
+        probation.recordStall(now);
       }
       if (stillMillis >= hungMillis && last != null && division.getInfo().isLeader()) {
-        List<RaftPeer> ready = group.votersWith(last.getIndex());
+        List<RaftPeer> ready = group.votersWithEntry(last.getIndex());
         if (2 * ready.size() > group.members().getCurrentPeers().size() && handingOver.add(group)) {
-          probation.failed(now);
-          group.letOthersLead(true);
+          probation.recordFailure(now);
+          group.setAvoidsLeading(true);
           // The library may wait for the disk itself.
-          Thread.startVirtualThread(() -> handOver(group, ready));
+          Thread.startVirtualThread(() -> transferLeadership(group, ready));
         }
       }
     } catch (IOException | IllegalStateException e) {
@@ -107,9 +107,9 @@ final class HungDiskDetector implements AutoCloseable {
     }
   }
 
-  private void handOver(RaftGroupMember group, List<RaftPeer> ready) {
+  private void transferLeadership(RaftGroupMember group, List<RaftPeer> ready) {
     try {
-      RaftPeerId next = best(ready).getId();
+      RaftPeerId next = bestSuccessor(ready).getId();
       LOGGER
           .atWarn()
           .addKeyValue("shard", group.group())
@@ -118,7 +118,9 @@ final class HungDiskDetector implements AutoCloseable {
                   + " transferring leadership to {}. Check the disk.",
               group.group(),
               next);
-      group.transfer(next, TRANSFER_MILLIS).get(2 * TRANSFER_MILLIS, TimeUnit.MILLISECONDS);
+      group
+          .transferLeadership(next, TRANSFER_MILLIS)
+          .get(2 * TRANSFER_MILLIS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (Exception e) {
@@ -135,16 +137,16 @@ final class HungDiskDetector implements AutoCloseable {
   }
 
   /** Prefers a reachable node that has a trusted disk and is not draining. */
-  private RaftPeer best(List<RaftPeer> ready) {
-    return ready.stream().filter(this::isFit).findFirst().orElse(ready.getFirst());
+  private RaftPeer bestSuccessor(List<RaftPeer> ready) {
+    return ready.stream().filter(this::canLead).findFirst().orElse(ready.getFirst());
   }
 
-  private boolean isFit(RaftPeer peer) {
+  private boolean canLead(RaftPeer peer) {
     Neighbour neighbour = peerMonitor.byId(peer.getId().toString());
     return neighbour != null
         && neighbour.isFresh()
-        && neighbour.hello().diskTrusted()
-        && !neighbour.hello().draining();
+        && neighbour.status().diskTrusted()
+        && !neighbour.status().draining();
   }
 
   @Override

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeoutException;
 
 /** Readers that wait until a log index has been applied. */
 final class IndexWaiters {
-  private final int mostWaiters;
+  private final int maxWaiters;
   private final Executor readers;
   private final PriorityQueue<Waiter> waiters =
       new PriorityQueue<>(Comparator.comparingLong(Waiter::index));
@@ -26,23 +26,23 @@ final class IndexWaiters {
   /**
    * @param readers runs the waiters' callbacks, to keep them off the apply thread
    */
-  IndexWaiters(int mostWaiters, Executor readers) {
-    this.mostWaiters = mostWaiters;
+  IndexWaiters(int maxWaiters, Executor readers) {
+    this.maxWaiters = maxWaiters;
     this.readers = readers;
   }
 
-  /** Completes once {@link #reached} is called with the index or a later one. */
+  /** Completes once {@link #releaseUpTo} is called with the index or a later one. */
   CompletableFuture<Void> await(long index, Duration bound) {
     CompletableFuture<Void> reached = new CompletableFuture<>();
     Waiter waiter = new Waiter(index, reached);
     synchronized (waiters) {
-      if (waiters.size() >= mostWaiters) {
+      if (waiters.size() >= maxWaiters) {
         return CompletableFuture.failedFuture(
             new ShardOverloadedException(
                 "Too many reads are waiting. Try again in a second.", 1000));
       }
       waiters.add(waiter);
-      noteLowest();
+      updateLowestIndex();
     }
     // The timeout ends when the index is reached, however long the reader then waits for a thread.
     return reached
@@ -51,12 +51,12 @@ final class IndexWaiters {
         .exceptionallyCompose(
             failure -> {
               remove(waiter);
-              return CompletableFuture.failedFuture(answer(failure));
+              return CompletableFuture.failedFuture(translateFailure(failure));
             });
   }
 
   /** Everything up to an index has been applied. */
-  void reached(long index) {
+  void releaseUpTo(long index) {
     if (index < lowestIndex) {
       return;
     }
@@ -66,7 +66,7 @@ final class IndexWaiters {
       while ((next = waiters.peek()) != null && next.index() <= index) {
         released.add(waiters.remove());
       }
-      noteLowest();
+      updateLowestIndex();
     }
     for (Waiter waiter : released) {
       waiter.reached().complete(null);
@@ -76,16 +76,16 @@ final class IndexWaiters {
   private void remove(Waiter waiter) {
     synchronized (waiters) {
       waiters.remove(waiter);
-      noteLowest();
+      updateLowestIndex();
     }
   }
 
-  private void noteLowest() {
+  private void updateLowestIndex() {
     Waiter next = waiters.peek();
     lowestIndex = next == null ? Long.MAX_VALUE : next.index();
   }
 
-  private static Throwable answer(Throwable failure) {
+  private static Throwable translateFailure(Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()

@@ -35,7 +35,7 @@ final class LeaderRpcHandler {
   private final CommandTrace.Source traces;
   private final Supplier<RaftGroupMember> member;
   private final Supplier<byte[]> tick;
-  private final CoalescedCall<Long> confirmation = new CoalescedCall<>(this::confirm);
+  private final CoalescedCall<Long> confirmation = new CoalescedCall<>(this::confirmLeadership);
 
   /**
    * Creates the handler for one shard.
@@ -66,43 +66,43 @@ final class LeaderRpcHandler {
     }
     String id = leader.getId().toString();
     return member.get().isSelf(leader)
-        ? batcher.isLeading() ? new LeaderForwarder.Leader(id, this::carryOut) : null
+        ? batcher.isLeading() ? new LeaderForwarder.Leader(id, this::executeCommands) : null
         : new LeaderForwarder.Leader(
-            id, (commands, contexts) -> send(leader.getAddress(), commands, contexts));
+            id, (commands, contexts) -> forwardCommands(leader.getAddress(), commands, contexts));
   }
 
-  private CompletableFuture<List<LeaderForwarder.Answer>> send(
+  private CompletableFuture<List<LeaderForwarder.Response>> forwardCommands(
       String address, List<byte[]> commands, List<String> contexts) {
     return peers()
         .call(
             address,
             PeerMethod.FORWARD,
-            new ForwardMessage.Ask(group, commands, contexts).toBytes(),
+            new ForwardMessage.ForwardRequest(group, commands, contexts).toBytes(),
             FORWARD_MILLIS)
-        .thenApply(answer -> ForwardMessage.answers(answer, commands.size()));
+        .thenApply(answer -> ForwardMessage.decodeResponses(answer, commands.size()));
   }
 
   /** Executes forwarded commands, if this node leads. */
-  CompletableFuture<List<LeaderForwarder.Answer>> carryOut(
+  CompletableFuture<List<LeaderForwarder.Response>> executeCommands(
       List<byte[]> commands, List<String> contexts) {
-    List<CompletableFuture<LeaderForwarder.Answer>> answers = new ArrayList<>(commands.size());
+    List<CompletableFuture<LeaderForwarder.Response>> answers = new ArrayList<>(commands.size());
     for (int position = 0; position < commands.size(); position++) {
       String context = contexts.get(position);
-      CommandTrace trace = context.isEmpty() ? CommandTrace.NONE : traces.continued(context);
+      CommandTrace trace = context.isEmpty() ? CommandTrace.NONE : traces.continueTrace(context);
       answers.add(
           batcher
               .submit(commands.get(position), trace, CancellationCheck.ALWAYS, null)
               .handle(
                   (reply, failure) ->
                       failure == null
-                          ? new LeaderForwarder.Replied(reply)
-                          : new LeaderForwarder.NotReplied(worded(failure))));
+                          ? new LeaderForwarder.Success(reply)
+                          : new LeaderForwarder.Failure(toShardException(failure))));
     }
     return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
         .thenApply(_ -> answers.stream().map(CompletableFuture::join).toList());
   }
 
-  private static ShardException worded(Throwable failure) {
+  private static ShardException toShardException(Throwable failure) {
     return failure instanceof ShardException known
         ? known
         : new OutcomeUnknownException(
@@ -112,14 +112,14 @@ final class LeaderRpcHandler {
   }
 
   /** Fetches the read index from the leader, which first confirms its leadership. */
-  CompletableFuture<Long> acknowledgedIndex() {
+  CompletableFuture<Long> fetchReadIndex() {
     RaftPeer leader = member.get().leader();
     if (leader == null) {
       return CompletableFuture.failedFuture(
           new ShardUnavailableException("The shard has no leader. Try again in a second."));
     }
     return member.get().isSelf(leader)
-        ? confirmedIndex()
+        ? confirmReadIndex()
         : peers()
             .call(
                 leader.getAddress(),
@@ -137,8 +137,8 @@ final class LeaderRpcHandler {
   }
 
   /** Returns the read index after a confirmation of leadership that starts no earlier than now. */
-  CompletableFuture<Long> confirmedIndex() {
-    return confirmation.ask();
+  CompletableFuture<Long> confirmReadIndex() {
+    return confirmation.call();
   }
 
   /**
@@ -148,7 +148,7 @@ final class LeaderRpcHandler {
    * <p>Ratis can confirm leadership without an entry, but reuses an earlier confirmation at the
    * same index. A leader that was paused and replaced meanwhile would serve stale reads.
    */
-  private CompletableFuture<Long> confirm() {
+  private CompletableFuture<Long> confirmLeadership() {
     return batcher
         .submit(tick.get())
         .orTimeout(READ_MILLIS, TimeUnit.MILLISECONDS)

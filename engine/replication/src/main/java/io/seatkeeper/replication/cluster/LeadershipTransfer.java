@@ -61,10 +61,12 @@ final class LeadershipTransfer {
             "No voter of " + group + " has the id " + target + ". See 'admin members'.");
       }
       RaftClientReply reply =
-          member.transfer(id, timeoutMillis).get(2 * timeoutMillis, TimeUnit.MILLISECONDS);
+          member
+              .transferLeadership(id, timeoutMillis)
+              .get(2 * timeoutMillis, TimeUnit.MILLISECONDS);
       if (!reply.isSuccess()) {
         throw new PeerRefusedException(
-            "The leadership of " + group + " was not transferred: " + reason(reply));
+            "The leadership of " + group + " was not transferred: " + failureReason(reply));
       }
       LOGGER
           .atInfo()
@@ -79,19 +81,19 @@ final class LeadershipTransfer {
     }
   }
 
-  private static String reason(RaftClientReply reply) {
+  private static String failureReason(RaftClientReply reply) {
     return reply.getException() == null
         ? "no reason given"
         : NodeHealth.rootMessage(reply.getException());
   }
 
   /** Hands every leadership to a caught-up voter; used before a node stops. */
-  void handOverAll() {
-    groups.get().forEach(this::handOver);
+  void transferAll() {
+    groups.get().forEach(this::transferToBestVoter);
   }
 
   /** Transfers a log to a caught-up voter, preferably one that has warmed up. */
-  void handOver(RaftGroupMember member) {
+  void transferToBestVoter(RaftGroupMember member) {
     try {
       if (!member.isOpen() || !member.division().getInfo().isLeader()) {
         return;
@@ -103,12 +105,12 @@ final class LeadershipTransfer {
         }
       }
       List<RaftPeer> warm =
-          able.stream().filter(voter -> openMillis(voter) >= PeerStatus.WARM_MILLIS).toList();
+          able.stream().filter(voter -> uptimeMillis(voter) >= PeerStatus.WARM_MILLIS).toList();
       if (!warm.isEmpty()) {
         RaftPeer next = warm.get(groups.get().indexOf(member) % warm.size());
         transfer(member, next.getId().toString(), HAND_OVER_MILLIS);
       } else if (!able.isEmpty()) {
-        able.sort(Comparator.comparingLong(this::openMillis));
+        able.sort(Comparator.comparingLong(this::uptimeMillis));
         transfer(member, able.getLast().getId().toString(), HAND_OVER_MILLIS);
       }
     } catch (IOException | PeerRefusedException e) {
@@ -123,7 +125,7 @@ final class LeadershipTransfer {
   }
 
   /** Makes a transfer that can wait: only if the target is certain to take over at once. */
-  void rebalance(RaftGroupMember member, String target) throws IOException {
+  void transferIfCaughtUp(RaftGroupMember member, String target) throws IOException {
     RaftPeer voter = member.members().getPeer(RaftPeerId.valueOf(target));
     if (voter == null || !canLead(member, voter)) {
       throw new PeerRefusedException(target + " has not caught up with " + member.group() + ".");
@@ -131,23 +133,25 @@ final class LeadershipTransfer {
     transfer(member, target, HAND_OVER_MILLIS);
   }
 
-  private long openMillis(RaftPeer peer) {
+  private long uptimeMillis(RaftPeer peer) {
     Neighbour neighbour = peerMonitor.byId(peer.getId().toString());
-    return neighbour == null ? 0 : neighbour.hello().openMillis();
+    return neighbour == null ? 0 : neighbour.status().openMillis();
   }
 
   private boolean canLead(RaftGroupMember member, RaftPeer peer) throws IOException {
     Neighbour neighbour = peerMonitor.byId(peer.getId().toString());
     return neighbour != null
-        && neighbour.hello().diskTrusted()
+        && neighbour.status().diskTrusted()
         && isCaughtUp(member, peer)
         && isInSync(member, peer);
   }
 
   /** Whether a voter responds to the log's messages and has nearly all entries. */
   boolean isInSync(RaftGroupMember member, RaftPeer peer) throws IOException {
-    return member.isAnsweredBy(peer.getId().toString())
-        && member.votersWith(Math.max(0, appliedIndex(member) - CAUGHT_UP_ENTRIES)).contains(peer);
+    return member.isResponsive(peer.getId().toString())
+        && member
+            .votersWithEntry(Math.max(0, appliedIndex(member) - CAUGHT_UP_ENTRIES))
+            .contains(peer);
   }
 
   /** Whether the node is open, reachable, not draining and nearly up to date. */
@@ -155,12 +159,12 @@ final class LeadershipTransfer {
     Neighbour neighbour = peerMonitor.byId(peer.getId().toString());
     if (neighbour == null
         || !neighbour.isFresh()
-        || neighbour.hello().draining()
-        || neighbour.hello().openMillis() == 0) {
+        || neighbour.status().draining()
+        || neighbour.status().openMillis() == 0) {
       return false;
     }
     long applied = appliedIndex(member);
-    for (PeerStatus.Log log : neighbour.hello().groups()) {
+    for (PeerStatus.Log log : neighbour.status().groups()) {
       if (log.group().equals(member.group())) {
         return applied - log.appliedIndex() <= CAUGHT_UP_ENTRIES || applied < 0;
       }

@@ -52,7 +52,7 @@ public final class LocalShard implements Shard {
   private static final long EPOCH = 1;
 
   /** The lag, in entries, up to which a replica counts as caught up. */
-  public static final long LITTLE_BEHIND = 200;
+  public static final long MAX_READY_LAG = 200;
 
   private final String group;
   private final long incarnation;
@@ -70,13 +70,13 @@ public final class LocalShard implements Shard {
   private final IndexWaiters waiters;
   private final LogEventDispatcher events;
   private volatile boolean closed;
-  private volatile @Nullable LatestIndex latest;
+  private volatile @Nullable ReadIndexSource latest;
   private volatile BooleanSupplier onlyVoter = () -> false;
   private volatile boolean caughtUp;
 
   /** Supplies the read index, as confirmed by the leader. */
-  interface LatestIndex {
-    CompletableFuture<Long> confirmed();
+  interface ReadIndexSource {
+    CompletableFuture<Long> fetch();
   }
 
   LocalShard(
@@ -93,7 +93,7 @@ public final class LocalShard implements Shard {
       Supplier<ShardAuditLogs> audit,
       Function<Shard, ShardArchives> archivesOf,
       NodeHealth health,
-      int mostWaiters) {
+      int maxWaiters) {
     this.group = group;
     this.incarnation = incarnation;
     this.directory = directory;
@@ -106,7 +106,7 @@ public final class LocalShard implements Shard {
     this.snapshots = snapshots;
     this.audit = audit;
     this.health = health;
-    this.waiters = new IndexWaiters(mostWaiters, Thread::startVirtualThread);
+    this.waiters = new IndexWaiters(maxWaiters, Thread::startVirtualThread);
     this.events =
         new LogEventDispatcher(
             audit, waiters, batcher, forwarder, time, this::tokenAt, Math.max(0, applied.index()));
@@ -124,8 +124,8 @@ public final class LocalShard implements Shard {
   }
 
   @Override
-  public long leastLogMillis() {
-    return time.leastLogMillis();
+  public long minLogMillis() {
+    return time.minLogMillis();
   }
 
   @Override
@@ -133,33 +133,37 @@ public final class LocalShard implements Shard {
       Request request,
       CommandTrace trace,
       CancellationCheck cancellationCheck,
-      @Nullable Executor home) {
-    return archives.loader().submit(request, () -> send(request, trace, cancellationCheck, home));
+      @Nullable Executor executor) {
+    return archives
+        .loader()
+        .submit(request, () -> send(request, trace, cancellationCheck, executor));
   }
 
   private CompletableFuture<Reply> send(
       Request request,
       CommandTrace trace,
       CancellationCheck cancellationCheck,
-      @Nullable Executor home) {
+      @Nullable Executor executor) {
     if (health.isBroken()) {
-      return CompletableFuture.failedFuture(closedNow());
+      return CompletableFuture.failedFuture(stoppingError());
     }
-    Reply taken = whyTaken(request);
+    Reply taken = rejectIfTaken(request);
     if (taken != null) {
       return CompletableFuture.completedFuture(taken);
     }
     byte[] command = states.encode(request);
     LeaderForwarder others = forwarder;
     if (others == null) {
-      return batcher.submit(command, trace, cancellationCheck, home);
+      return batcher.submit(command, trace, cancellationCheck, executor);
     }
     boolean repeatable = request.key() != null;
     return batcher.isLeading()
         ? batcher
-            .submit(command, trace, cancellationCheck, home)
+            .submit(command, trace, cancellationCheck, executor)
             .exceptionallyCompose(
-                failure -> again(others, command, repeatable, trace, cancellationCheck, failure))
+                failure ->
+                    retryOnNextLeader(
+                        others, command, repeatable, trace, cancellationCheck, failure))
         : others.submit(command, repeatable, false, trace, cancellationCheck);
   }
 
@@ -167,19 +171,19 @@ public final class LocalShard implements Shard {
    * Rejects a request for taken seats without a log entry. Only a sole voter may do so: elsewhere
    * the state may be older than what another leader has acknowledged.
    */
-  private @Nullable Reply whyTaken(Request request) {
-    if (!applied.isOftenTaken() || !batcher.takesRequests() || !onlyVoter.getAsBoolean()) {
+  private @Nullable Reply rejectIfTaken(Request request) {
+    if (!applied.isContended() || !batcher.acceptsRequests() || !onlyVoter.getAsBoolean()) {
       return null;
     }
-    AppliedShard.Taken taken = applied.whyTaken(time.logMillis(), request);
+    AppliedShard.EarlyRejection taken = applied.rejectIfTaken(time.logMillis(), request);
     return taken == null
         ? null
         : new Reply(
-            taken.index(), taken.logMillis(), taken.refusal(), false, tokenAt(taken.index()));
+            taken.index(), taken.logMillis(), taken.rejection(), false, tokenAt(taken.index()));
   }
 
   /** Forwards a command that failed because this node lost leadership. */
-  private CompletableFuture<Reply> again(
+  private CompletableFuture<Reply> retryOnNextLeader(
       LeaderForwarder others,
       byte[] command,
       boolean repeatable,
@@ -200,21 +204,21 @@ public final class LocalShard implements Shard {
   }
 
   /** Reads any kind of state machine, also the personal data log's. */
-  public <T> T readLog(Function<? super StateMachineProgressView, ? extends T> reader) {
+  public <T> T readState(Function<? super StateMachineProgressView, ? extends T> reader) {
     requireOpen();
-    return applied.readLog(reader);
+    return applied.readState(reader);
   }
 
   private void requireOpen() {
     if (closed || health.isBroken()) {
-      throw closedNow();
+      throw stoppingError();
     }
   }
 
   @Override
-  public @Nullable Refused whyRefused(Command command) {
-    Refused refused = applied.whyRefused(command);
-    String archive = ArchiveLoader.neededBy(refused);
+  public @Nullable Refused findRejection(Command command) {
+    Refused refused = applied.findRejection(command);
+    String archive = ArchiveLoader.archiveNeededBy(refused);
     if (archive == null) {
       return refused;
     }
@@ -223,7 +227,7 @@ public final class LocalShard implements Shard {
     } catch (CompletionException e) {
       throw e.getCause() instanceof ShardException failure ? failure : e;
     }
-    return applied.whyRefused(command);
+    return applied.findRejection(command);
   }
 
   @Override
@@ -234,7 +238,7 @@ public final class LocalShard implements Shard {
 
   @Override
   public int damagedArchives() {
-    return archives.damaged();
+    return archives.damagedCount();
   }
 
   public ShardArchives archives() {
@@ -244,36 +248,36 @@ public final class LocalShard implements Shard {
   @Override
   public @Nullable PlacementGroupExport export(String placementGroup, long epoch) {
     if (closed || health.isBroken()) {
-      throw closedNow();
+      throw stoppingError();
     }
-    return applied.export(placementGroup, epoch);
+    return applied.exportGroup(placementGroup, epoch);
   }
 
   @Override
   public CompletableFuture<Void> await(CausalToken token, Duration bound) {
     try {
-      if (isSatisfied(token)) {
+      if (hasReached(token)) {
         return CompletableFuture.completedFuture(null);
       }
     } catch (CausalTokenException e) {
       return CompletableFuture.failedFuture(e);
     }
     CompletableFuture<Void> reached = waiters.await(token.index(), bound);
-    waiters.reached(applied.index());
+    waiters.releaseUpTo(applied.index());
     return reached;
   }
 
   @Override
   public CompletableFuture<Void> awaitLatest(Duration bound) {
-    LatestIndex source = latest;
+    ReadIndexSource source = latest;
     return source == null
         ? CompletableFuture.completedFuture(null)
         : source
-            .confirmed()
+            .fetch()
             .thenCompose(index -> await(new CausalToken(incarnation, group, EPOCH, index), bound));
   }
 
-  private boolean isSatisfied(CausalToken token) {
+  private boolean hasReached(CausalToken token) {
     return token.satisfiedBy(incarnation, group, EPOCH, applied.index());
   }
 
@@ -283,10 +287,10 @@ public final class LocalShard implements Shard {
   }
 
   @Override
-  public void observe(ShardObserver observer) {
-    batcher.observe(observer);
-    applied.observe(observer);
-    snapshots.observe(observer);
+  public void setObserver(ShardObserver observer) {
+    batcher.setObserver(observer);
+    applied.setObserver(observer);
+    snapshots.setObserver(observer);
   }
 
   @Override
@@ -307,14 +311,14 @@ public final class LocalShard implements Shard {
         leader ? clock.peekWallMillis() : applied.wallMillis(),
         leader,
         isReady(),
-        batcher.queue().commands() + (forwarder == null ? 0 : forwarder.unanswered()),
-        batcher.queue().bytes() + (forwarder == null ? 0 : forwarder.unansweredBytes()),
+        batcher.queue().size() + (forwarder == null ? 0 : forwarder.pendingCount()),
+        batcher.queue().bytes() + (forwarder == null ? 0 : forwarder.pendingBytes()),
         batcher.entriesInFlight(),
         batcher.entriesSubmitted(),
         batcher.commandsSubmitted(),
-        batcher.queue().refused() + (forwarder == null ? 0 : forwarder.refused()),
+        batcher.queue().rejectedCount() + (forwarder == null ? 0 : forwarder.rejectedCount()),
         snapshot == null ? 0 : snapshot.index(),
-        directory.promisedIndex(),
+        directory.durableIndex(),
         applied.retryMemoryUse(),
         clock.wallClockJumps());
   }
@@ -330,7 +334,7 @@ public final class LocalShard implements Shard {
   }
 
   /** The latest applied entry other than a tick, of which followers hear late. */
-  public CausalToken lastWrite() {
+  public CausalToken lastWriteToken() {
     return tokenAt(events.writtenIndex());
   }
 
@@ -343,21 +347,21 @@ public final class LocalShard implements Shard {
    * Connects the shard to its log.
    *
    * @param source null for a standalone node
-   * @param teller notifies followers that an index is committed
+   * @param notifier notifies followers that an index is committed
    * @param alone whether this node has the log's only vote
    */
-  void join(@Nullable LatestIndex source, LongConsumer teller, BooleanSupplier alone) {
+  void attachToLog(@Nullable ReadIndexSource source, LongConsumer notifier, BooleanSupplier alone) {
     this.latest = source;
-    events.setCommitNotifier(teller);
+    events.setCommitNotifier(notifier);
     this.onlyVoter = alone;
   }
 
   /** Continues the time of a log without a leader from a peer's estimate. */
   public void estimateTime(long logMillis) {
-    time.estimate(logMillis);
+    time.startFromEstimate(logMillis);
   }
 
-  LogEventDispatcher events() {
+  LogEventDispatcher eventDispatcher() {
     return events;
   }
 
@@ -381,13 +385,13 @@ public final class LocalShard implements Shard {
       return false;
     }
     if (batcher.isLeading()) {
-      if (!batcher.takesRequests()) {
+      if (!batcher.acceptsRequests()) {
         return false;
       }
       caughtUp = true;
       return true;
     }
-    long leaders = time.leadersIndex();
+    long leaders = time.leaderAppliedIndex();
     if (leaders < 0) {
       return false;
     }
@@ -395,7 +399,7 @@ public final class LocalShard implements Shard {
     if (lacking <= 0) {
       caughtUp = true;
     }
-    return caughtUp && lacking <= LITTLE_BEHIND;
+    return caughtUp && lacking <= MAX_READY_LAG;
   }
 
   void close() {
@@ -409,7 +413,7 @@ public final class LocalShard implements Shard {
     return new CausalToken(incarnation, group, EPOCH, index);
   }
 
-  private static ShardUnavailableException closedNow() {
+  private static ShardUnavailableException stoppingError() {
     return new ShardUnavailableException(
         "The node is stopping; nothing was executed. Retry with the same idempotency key when it is"
             + " back.");

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Passes a log's applied entries and leader changes on to the audit logs, listeners, waiting
  * readers and callers. Callers get their replies last.
  */
-final class LogEventDispatcher implements ShardStateMachine.EntryFollower {
+final class LogEventDispatcher implements ShardStateMachine.LogListener {
   private final Supplier<ShardAuditLogs> audit;
   private final IndexWaiters waiters;
   private final CommandBatcher batcher;
@@ -30,7 +30,7 @@ final class LogEventDispatcher implements ShardStateMachine.EntryFollower {
   private final LongFunction<CausalToken> tokens;
   private final ListenerSet listeners = new ListenerSet();
   private final AtomicLong leaderChanges = new AtomicLong();
-  private volatile LongConsumer tellFollowers = _ -> {};
+  private volatile LongConsumer commitNotifier = _ -> {};
   private volatile long writtenIndex;
 
   LogEventDispatcher(
@@ -55,7 +55,7 @@ final class LogEventDispatcher implements ShardStateMachine.EntryFollower {
   }
 
   void setCommitNotifier(LongConsumer notifier) {
-    tellFollowers = notifier;
+    commitNotifier = notifier;
   }
 
   /** The index of the last applied entry other than a tick. */
@@ -69,46 +69,46 @@ final class LogEventDispatcher implements ShardStateMachine.EntryFollower {
   }
 
   @Override
-  public void committed(long ownCallId) {
-    batcher.committed(ownCallId);
+  public void onCommitted(long ownCallId) {
+    batcher.onCommitted(ownCallId);
   }
 
   @Override
-  public void applied(AppliedShard.Entry entry, @Nullable Long ownCallId) {
+  public void onApplied(AppliedShard.Entry entry, @Nullable Long ownCallId) {
     boolean tick = isTick(entry);
     if (!tick) {
       writtenIndex = entry.index();
     }
-    entry.deleted().forEach(audit.get()::keep);
+    entry.deleted().forEach(audit.get()::saveDeletedEvent);
     audit.get().append(entry.index(), entry.logMillis(), entry.wallMillis(), entry.changes());
     listeners.onEntry(entry.index(), entry.logMillis(), entry.wallMillis(), entry.changes());
-    waiters.reached(entry.index());
+    waiters.releaseUpTo(entry.index());
     if (ownCallId != null) {
-      batcher.applied(ownCallId, entry, tokens.apply(entry.index()));
+      batcher.onApplied(ownCallId, entry, tokens.apply(entry.index()));
       if (batcher.isIdle() && !tick) {
-        tellFollowers.accept(entry.index());
+        commitNotifier.accept(entry.index());
       }
     }
   }
 
   private static boolean isTick(AppliedShard.Entry entry) {
-    return entry.applied().stream().allMatch(applied -> applied.outcome() instanceof Ticked);
+    return entry.results().stream().allMatch(applied -> applied.outcome() instanceof Ticked);
   }
 
   @Override
-  public void passed(long index) {
-    waiters.reached(index);
+  public void onEntrySkipped(long index) {
+    waiters.releaseUpTo(index);
   }
 
   /** The whole state was replaced as of an index. */
-  void replaced(long index) {
+  void onStateReplaced(long index) {
     writtenIndex = index;
     listeners.onReplaced(index);
-    waiters.reached(index);
+    waiters.releaseUpTo(index);
   }
 
   @Override
-  public void leaderChanged(boolean known) {
+  public void onLeaderChanged(boolean known) {
     if (known) {
       leaderChanges.incrementAndGet();
     }
@@ -118,13 +118,13 @@ final class LogEventDispatcher implements ShardStateMachine.EntryFollower {
   }
 
   @Override
-  public void leads() {
-    batcher.leads();
+  public void onLeadershipGained() {
+    batcher.onLeadershipGained();
   }
 
   @Override
-  public void follows() {
-    time.follows();
-    batcher.follows();
+  public void onLeadershipLost() {
+    time.onLeadershipLost();
+    batcher.onLeadershipLost();
   }
 }

@@ -25,54 +25,62 @@ record LogRpcHandler(
     MembershipController membership,
     NodeRemoval removal,
     FeatureVersionSwitch behaviours) {
-  void answerAt(PeerService service) {
-    service.handleAside(PeerMethod.ADMIT, request -> admit(new PeerReader(request)));
-    service.handleAside(PeerMethod.REMOVE, request -> remove(new PeerReader(request)));
-    service.handleAside(PeerMethod.TRANSFER, request -> transfer(new PeerReader(request)));
-    service.handleAside(PeerMethod.PLACE, request -> place(new PeerReader(request)));
-    service.handleAside(PeerMethod.BEHAVIOUR, request -> switchBehaviour(new PeerReader(request)));
-    service.handleAside(PeerMethod.GROUPS, _ -> groups());
-    service.handle(PeerMethod.FORWARD, this::forward);
-    service.handle(PeerMethod.READ_INDEX, this::readIndex);
-    service.handleAside(PeerMethod.SNAPSHOT, this::writeSnapshot);
-    service.handleAside(PeerMethod.LIST_SNAPSHOT, request -> replicaOf(request).courier().list());
-    service.handleAside(PeerMethod.FETCH, request -> replicaOf(request).courier().piece(request));
-    service.handleAside(PeerMethod.STORE_ARCHIVE, request -> storeArchive(new PeerReader(request)));
+  void registerWith(PeerService service) {
+    service.registerBlocking(PeerMethod.ADMIT, request -> addMember(new PeerReader(request)));
+    service.registerBlocking(PeerMethod.REMOVE, request -> removeMember(new PeerReader(request)));
+    service.registerBlocking(
+        PeerMethod.TRANSFER, request -> transferLeadership(new PeerReader(request)));
+    service.registerBlocking(
+        PeerMethod.PLACE, request -> executePlacementStep(new PeerReader(request)));
+    service.registerBlocking(
+        PeerMethod.BEHAVIOUR, request -> switchBehaviour(new PeerReader(request)));
+    service.registerBlocking(PeerMethod.GROUPS, _ -> listPlacements());
+    service.register(PeerMethod.FORWARD, this::executeForwarded);
+    service.register(PeerMethod.READ_INDEX, this::readIndex);
+    service.registerBlocking(PeerMethod.SNAPSHOT, this::writeSnapshot);
+    service.registerBlocking(
+        PeerMethod.LIST_SNAPSHOT, request -> replicaOf(request).snapshotTransfer().listFiles());
+    service.registerBlocking(
+        PeerMethod.FETCH, request -> replicaOf(request).snapshotTransfer().readChunk(request));
+    service.registerBlocking(
+        PeerMethod.STORE_ARCHIVE, request -> storeArchive(new PeerReader(request)));
   }
 
-  private byte[] admit(PeerReader request) {
+  private byte[] addMember(PeerReader request) {
     String group = request.text();
     if (!request.text().equals(identity.cluster().toString())) {
       throw new PeerRefusedException(
           "The node belongs to another cluster. Give it an empty data directory and join it.");
     }
     RaftPeer peer = RaftNode.peer(request.text(), request.text());
-    removal.refuse(group, peer);
-    boolean mayVote = request.yes();
+    removal.rejectIfRemoved(group, peer);
+    boolean mayVote = request.bool();
     int knows = request.hasMore() ? (int) request.number() : Integer.MAX_VALUE;
-    membership.alone(
+    membership.runExclusively(
         () -> {
-          int needed = replica(group).applied().readLog(StateMachineProgressView::behaviourVersion);
+          int needed =
+              replica(group).appliedState().readState(StateMachineProgressView::behaviourVersion);
           if (knows < needed) {
             throw new PeerRefusedException(
                 "%s is at feature version %d, but the node's build supports only up to %d: start the"
                         .formatted(group, needed, knows)
                     + " node with a newer build.");
           }
-          membership.admit(group, peer, mayVote);
+          membership.addMember(group, peer, mayVote);
         });
     return new byte[0];
   }
 
-  private byte[] remove(PeerReader request) {
-    return removal.carryOut(replica(request.text()).member(), request);
+  private byte[] removeMember(PeerReader request) {
+    return removal.execute(replica(request.text()).member(), request);
   }
 
   private byte[] switchBehaviour(PeerReader request) throws IOException {
     Replica replica = replica(request.text());
     int version = (int) request.number();
     replica.member().requireLeading();
-    membership.alone(() -> behaviours.switchTo(replica, replica.member().peers(), version));
+    membership.runExclusively(
+        () -> behaviours.switchTo(replica, replica.member().peers(), version));
     return new byte[0];
   }
 
@@ -86,37 +94,37 @@ record LogRpcHandler(
     return new byte[0];
   }
 
-  private byte[] groups() {
+  private byte[] listPlacements() {
     return ShardPlacementsMessage.toBytes(
         replicas.get().getFirst().shard().read(ShardView::placements));
   }
 
-  private byte[] transfer(PeerReader request) {
-    membership.transfer(request.text(), request.text());
+  private byte[] transferLeadership(PeerReader request) {
+    membership.transferLeadership(request.text(), request.text());
     return new byte[0];
   }
 
-  private byte[] place(PeerReader request) throws IOException {
+  private byte[] executePlacementStep(PeerReader request) throws IOException {
     String log = request.text();
-    membership.execute(
-        request.yes()
+    membership.executeStep(
+        request.bool()
             ? new PlacementStep.MoveVoter(log, request.text(), request.text())
             : new PlacementStep.TransferLeader(log, request.text()));
     return new byte[0];
   }
 
-  private CompletableFuture<byte[]> forward(byte[] request) {
-    ForwardMessage.Ask ask = ForwardMessage.Ask.of(request);
+  private CompletableFuture<byte[]> executeForwarded(byte[] request) {
+    ForwardMessage.ForwardRequest ask = ForwardMessage.ForwardRequest.decode(request);
     return replica(ask.group())
-        .leaderCalls()
-        .carryOut(ask.commands(), ask.contexts())
-        .thenApply(ForwardMessage::answers);
+        .leaderRpcHandler()
+        .executeCommands(ask.commands(), ask.contexts())
+        .thenApply(ForwardMessage::encodeResponses);
   }
 
   private CompletableFuture<byte[]> readIndex(byte[] request) {
     return replicaOf(request)
-        .leaderCalls()
-        .confirmedIndex()
+        .leaderRpcHandler()
+        .confirmReadIndex()
         .thenApply(index -> new PeerWriter().number(index).toBytes());
   }
 

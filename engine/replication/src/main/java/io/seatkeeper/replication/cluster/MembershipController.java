@@ -76,8 +76,8 @@ final class MembershipController implements AutoCloseable {
     this.steps = steps;
     this.startedNanos = time.nanos();
     this.task =
-        scheduler.unstarted(
-            () -> INTERVAL, "membership", () -> this.groups.get().forEach(this::attend));
+        scheduler.newTask(
+            () -> INTERVAL, "membership", () -> this.groups.get().forEach(this::reconcile));
   }
 
   void start() {
@@ -90,7 +90,7 @@ final class MembershipController implements AutoCloseable {
    *
    * @throws PeerRefusedException when this node does not lead the log, or the change did not happen
    */
-  synchronized void admit(String group, RaftPeer peer, boolean votes) {
+  synchronized void addMember(String group, RaftPeer peer, boolean votes) {
     if (!task.isAlive()) {
       throw new PeerRefusedException("This node is starting. Try again in a second.");
     }
@@ -98,14 +98,14 @@ final class MembershipController implements AutoCloseable {
     try {
       member.requireLeading();
       // Whoever is taken in fetches a snapshot from where the members say that this node is.
-      locate(member);
+      refreshAddresses(member);
       RaftMembers members = RaftMembers.of(member.members());
       if (members.find(peer.getId()) == null) {
         boolean votesNow = votes && members.voters().size() < cluster.voters();
         (votesNow ? members.voters() : members.listeners()).add(peer);
-        change(member, members, "adds member " + peer.getId() + " at " + peer.getAddress());
-      } else if (members.locate(peer)) {
-        move(member, members);
+        changeMembers(member, members, "adds member " + peer.getId() + " at " + peer.getAddress());
+      } else if (members.updateAddress(peer)) {
+        commitAddresses(member, members);
       }
     } catch (IOException e) {
       throw new PeerRefusedException("The log " + group + " is not open here: " + e.getMessage());
@@ -113,7 +113,7 @@ final class MembershipController implements AutoCloseable {
   }
 
   /** Runs work during which the membership must not change. */
-  synchronized void alone(Runnable work) {
+  synchronized void runExclusively(Runnable work) {
     work.run();
   }
 
@@ -122,16 +122,17 @@ final class MembershipController implements AutoCloseable {
    *
    * @throws PeerRefusedException when this node does not lead it, or it could not be handed over
    */
-  void transfer(String group, String target) {
+  void transferLeadership(String group, String target) {
     leadership.transfer(member(group), target);
   }
 
   /** Executes a step of the planner, if this node leads its log and the step is still safe. */
-  synchronized void execute(PlacementStep step) throws IOException {
+  synchronized void executeStep(PlacementStep step) throws IOException {
     RaftGroupMember member = member(step.log());
     member.requireLeading();
     switch (step) {
-      case PlacementStep.TransferLeader transfer -> leadership.rebalance(member, transfer.to());
+      case PlacementStep.TransferLeader transfer ->
+          leadership.transferIfCaughtUp(member, transfer.to());
       case PlacementStep.MoveVoter move -> moveVoter(member, move);
     }
   }
@@ -140,7 +141,7 @@ final class MembershipController implements AutoCloseable {
     RaftMembers members = RaftMembers.of(member.members());
     RaftPeer from = member.members().getPeer(RaftPeerId.valueOf(move.from()));
     RaftPeer to = members.find(RaftPeerId.valueOf(move.to()));
-    boolean safe = promotable(member, members).contains(to) && member.isAnsweredBy(move.to());
+    boolean safe = promotablePeers(member, members).contains(to) && member.isResponsive(move.to());
     for (RaftPeer voter : members.voters()) {
       safe &= member.isSelf(voter) || leadership.isInSync(member, voter);
     }
@@ -149,12 +150,12 @@ final class MembershipController implements AutoCloseable {
           "The members of " + move.log() + " have changed, or one of them has not caught up.");
     }
     promote(member, to, from, "to balance the cluster");
-    admit(move.log(), from, false);
+    addMember(move.log(), from, false);
   }
 
   /** Hands every leadership to a caught-up voter; used before a node stops. */
-  void handOverAll() {
-    leadership.handOverAll();
+  void transferLeaderships() {
+    leadership.transferAll();
   }
 
   private RaftGroupMember member(String group) {
@@ -167,51 +168,56 @@ final class MembershipController implements AutoCloseable {
   }
 
   /** Updates the members' addresses; returns whether any had changed. Voters keep their votes. */
-  private synchronized boolean locate(RaftGroupMember member) throws IOException {
+  private synchronized boolean refreshAddresses(RaftGroupMember member) throws IOException {
     RaftMembers members = RaftMembers.of(member.members());
-    boolean moved = members.locate(node.self());
+    boolean moved = members.updateAddress(node.self());
     for (RaftPeer peer : members.all()) {
       Neighbour neighbour = peerMonitor.byId(peer.getId().toString());
       if (neighbour != null && neighbour.isFresh()) {
         moved |=
-            members.locate(RaftNode.peer(peer.getId().toString(), neighbour.hello().address()));
+            members.updateAddress(
+                RaftNode.peer(peer.getId().toString(), neighbour.status().address()));
       }
     }
     if (moved) {
-      move(member, members);
-    } else if (members.isHalfMoved()) {
-      change(member, members, "completes the update of its members' addresses");
+      commitAddresses(member, members);
+    } else if (members.isAddressChangePending()) {
+      changeMembers(member, members, "completes the update of its members' addresses");
     }
     return moved;
   }
 
-  private void move(RaftGroupMember member, RaftMembers members) throws IOException {
-    change(member, members, members.isHalfMoved() ? 0 : 1, "updates its members' addresses");
+  private void commitAddresses(RaftGroupMember member, RaftMembers members) throws IOException {
+    changeMembers(
+        member,
+        members,
+        members.isAddressChangePending() ? 0 : 1,
+        "updates its members' addresses");
     RaftMembers moved = RaftMembers.of(member.members());
-    if (moved.isHalfMoved()) {
-      change(member, moved, "completes the update of its members' addresses");
+    if (moved.isAddressChangePending()) {
+      changeMembers(member, moved, "completes the update of its members' addresses");
     }
   }
 
   /** Changes a log's members, unless they have changed since the decision. */
-  void change(RaftGroupMember member, RaftMembers members, String what) throws IOException {
-    change(member, members, 0, what);
+  void changeMembers(RaftGroupMember member, RaftMembers members, String what) throws IOException {
+    changeMembers(member, members, 0, what);
   }
 
-  private synchronized void change(
+  private synchronized void changeMembers(
       RaftGroupMember member, RaftMembers decided, int priority, String what) throws IOException {
-    decided.locate(node.self());
-    RaftMembers members = decided.ranked(priority);
+    decided.updateAddress(node.self());
+    RaftMembers members = decided.withPriority(priority);
     LOGGER.atInfo().addKeyValue("shard", member.group()).log("{} {}", member.group(), what);
-    steps.done(member.group(), MembershipStep.DECIDED);
+    steps.onStep(member.group(), MembershipStep.DECIDED);
     Throwable failure;
     try {
       CompletableFuture<RaftClientReply> changing =
-          member.change(members.decidedFor(), members.voters(), members.listeners());
-      steps.done(member.group(), MembershipStep.ASKED);
+          member.changeMembers(members.baseConfiguration(), members.voters(), members.listeners());
+      steps.onStep(member.group(), MembershipStep.ASKED);
       RaftClientReply reply = changing.get(CHANGE_SECONDS, TimeUnit.SECONDS);
       if (reply.isSuccess()) {
-        steps.done(member.group(), MembershipStep.CHANGED);
+        steps.onStep(member.group(), MembershipStep.CHANGED);
         return;
       }
       failure = reply.getException();
@@ -221,10 +227,10 @@ final class MembershipController implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new PeerRefusedException("This node is stopping.");
     }
-    if (failure != null && NodeHealth.root(failure) instanceof IllegalStateException) {
+    if (failure != null && NodeHealth.rootCause(failure) instanceof IllegalStateException) {
       // Elected in the middle of a change, the library keeps a sender for whom that change let
       // go, and then cannot take it in again. A leader that was elected afterwards can.
-      leadership.handOver(member);
+      leadership.transferToBestVoter(member);
     }
     throw new PeerRefusedException(
         "The members of "
@@ -233,10 +239,12 @@ final class MembershipController implements AutoCloseable {
             + (failure == null ? "no reason given" : NodeHealth.rootMessage(failure)));
   }
 
-  private void attend(RaftGroupMember member) {
+  private void reconcile(RaftGroupMember member) {
     try {
-      if (member.isOpen() && member.division().getInfo().isLeaderReady() && !locate(member)) {
-        repair(member);
+      if (member.isOpen()
+          && member.division().getInfo().isLeaderReady()
+          && !refreshAddresses(member)) {
+        replaceMissingVoter(member);
         removeSuperseded(member);
       }
     } catch (IOException | PeerRefusedException e) {
@@ -251,41 +259,46 @@ final class MembershipController implements AutoCloseable {
    * Promotes a non-voter if a voter is missing. A node that replaces a lost voter is promoted at
    * once, because another failure could cost the majority.
    */
-  private synchronized void repair(RaftGroupMember member) throws IOException {
+  private synchronized void replaceMissingVoter(RaftGroupMember member) throws IOException {
     RaftMembers members = RaftMembers.of(member.members());
-    List<RaftPeer> ready = promotable(member, members);
+    List<RaftPeer> ready = promotablePeers(member, members);
     if (ready.isEmpty()) {
       return;
     }
-    List<SilentVoter> others = silences(member, members.voters());
+    List<SilentVoter> others = measureSilences(member, members.voters());
     for (RaftPeer follower : ready) {
       RaftPeer replaced =
-          SilentVoter.succeededBy(others, follower, names.apply(follower.getId().toString()))
+          SilentVoter.findReplacedBy(others, follower, names.apply(follower.getId().toString()))
               .orElse(null);
       if (replaced != null) {
         promote(member, follower, replaced, "which it replaces");
         return;
       }
     }
-    RaftPeer lost = SilentVoter.lost(others, cluster.repairAfterMillis()).orElse(null);
+    RaftPeer lost = SilentVoter.findLost(others, cluster.repairAfterMillis()).orElse(null);
     boolean room = members.voters().size() < cluster.voters();
     if (lost != null || room) {
-      promote(member, best(member, ready, lost), lost, "which has been unreachable for too long");
+      promote(
+          member,
+          bestReplacement(member, ready, lost),
+          lost,
+          "which has been unreachable for too long");
     }
   }
 
   /** A wiped node rejoins with a new id. Where its old id had no vote, no repair removes that. */
   private synchronized void removeSuperseded(RaftGroupMember member) throws IOException {
     RaftMembers members = RaftMembers.of(member.members());
-    for (SilentVoter old : silences(member, members.listeners())) {
+    for (SilentVoter old : measureSilences(member, members.listeners())) {
       for (RaftPeer other : members.all()) {
         String id = other.getId().toString();
         boolean self = member.isSelf(other);
-        if (old.isSucceededBy(other, self ? cluster.name() : names.apply(id))
+        if (old.isReplacedBy(other, self ? cluster.name() : names.apply(id))
             && !other.equals(old.peer())
-            && (self || member.isAnsweredBy(id))) {
+            && (self || member.isResponsive(id))) {
           members.remove(old.peer().getId());
-          change(member, members, "removes " + old.peer().getId() + ", which " + id + " replaces");
+          changeMembers(
+              member, members, "removes " + old.peer().getId() + ", which " + id + " replaces");
           return;
         }
       }
@@ -293,13 +306,13 @@ final class MembershipController implements AutoCloseable {
   }
 
   /** The non-voters that may vote and have caught up. */
-  private List<RaftPeer> promotable(RaftGroupMember member, RaftMembers members)
+  private List<RaftPeer> promotablePeers(RaftGroupMember member, RaftMembers members)
       throws IOException {
     List<RaftPeer> ready = new ArrayList<>();
     for (RaftPeer follower : members.listeners()) {
       Neighbour neighbour = peerMonitor.byId(follower.getId().toString());
       if (neighbour != null
-          && neighbour.hello().votes()
+          && neighbour.status().votes()
           && leadership.isCaughtUp(member, follower)) {
         ready.add(follower);
       }
@@ -307,7 +320,8 @@ final class MembershipController implements AutoCloseable {
     return ready;
   }
 
-  private RaftPeer best(RaftGroupMember member, List<RaftPeer> ready, @Nullable RaftPeer leaving) {
+  private RaftPeer bestReplacement(
+      RaftGroupMember member, List<RaftPeer> ready, @Nullable RaftPeer leaving) {
     Comparator<String> order =
         new PlacementPlanner(topology.get(), Map.of())
             .replacementOrder(member.group(), leaving == null ? "" : leaving.getId().toString());
@@ -327,7 +341,7 @@ final class MembershipController implements AutoCloseable {
       throws IOException {
     RaftMembers without = RaftMembers.of(member.members());
     without.remove(follower.getId());
-    change(member, without, "removes " + follower.getId() + " to add it again as a voter");
+    changeMembers(member, without, "removes " + follower.getId() + " to add it again as a voter");
     RaftMembers with = RaftMembers.of(member.members());
     with.remove(follower.getId());
     with.voters().add(follower);
@@ -336,38 +350,38 @@ final class MembershipController implements AutoCloseable {
       with.remove(lost.getId());
       what += " of " + lost.getId() + ", " + why;
     }
-    change(member, with, what);
+    changeMembers(member, with, what);
   }
 
   /**
    * Removes a member permanently, and gives its vote to a caught-up non-voter.
    *
-   * @param heir the node that must get the vote; null for any, if there is one
+   * @param successor the node that must get the vote; null for any, if there is one
    */
-  synchronized void letGo(RaftGroupMember member, RaftPeer leaving, @Nullable RaftPeer heir)
-      throws IOException {
+  synchronized void removeMember(
+      RaftGroupMember member, RaftPeer leaving, @Nullable RaftPeer successor) throws IOException {
     RaftMembers members = RaftMembers.of(member.members());
-    if (members.votes(leaving.getId())) {
-      List<RaftPeer> ready = promotable(member, members);
+    if (members.isVoter(leaving.getId())) {
+      List<RaftPeer> ready = promotablePeers(member, members);
       // Where the heir has a vote already, any other node keeps the number of voters up.
-      if (heir != null && !members.votes(heir.getId())) {
-        ready.removeIf(follower -> !follower.getId().equals(heir.getId()));
+      if (successor != null && !members.isVoter(successor.getId())) {
+        ready.removeIf(follower -> !follower.getId().equals(successor.getId()));
         if (ready.isEmpty()) {
           throw new PeerRefusedException(
               "The new node has not caught up with " + member.group() + " yet. Try again later.");
         }
       }
       if (!ready.isEmpty()) {
-        promote(member, best(member, ready, leaving), leaving, "which is leaving");
+        promote(member, bestReplacement(member, ready, leaving), leaving, "which is leaving");
         return;
       }
     }
     members.remove(leaving.getId());
-    change(member, members, "removes " + leaving.getId() + " permanently");
+    changeMembers(member, members, "removes " + leaving.getId() + " permanently");
   }
 
   /** The silence of each of some members, other than this node. */
-  private List<SilentVoter> silences(RaftGroupMember member, List<RaftPeer> peers)
+  private List<SilentVoter> measureSilences(RaftGroupMember member, List<RaftPeer> peers)
       throws IOException {
     Map<RaftPeerId, Long> logMillis = member.silentMillis();
     long now = time.nanos();
@@ -376,7 +390,7 @@ final class MembershipController implements AutoCloseable {
       if (!member.isSelf(voter)) {
         String id = voter.getId().toString();
         Neighbour neighbour = peerMonitor.byId(id);
-        long heardNanos = neighbour == null ? startedNanos : neighbour.heardNanos();
+        long heardNanos = neighbour == null ? startedNanos : neighbour.receivedNanos();
         others.add(
             new SilentVoter(
                 voter,

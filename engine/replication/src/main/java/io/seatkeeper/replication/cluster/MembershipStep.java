@@ -14,6 +14,6 @@ public enum MembershipStep {
   public interface Listener {
     Listener NONE = (_, _) -> {};
 
-    void done(String group, MembershipStep step);
+    void onStep(String group, MembershipStep step);
   }
 }

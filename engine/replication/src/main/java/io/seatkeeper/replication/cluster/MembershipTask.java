@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class MembershipTask {
   private static final Logger LOGGER = LoggerFactory.getLogger(MembershipTask.class);
   private static final long ADMIT_MILLIS = 35_000;
-  private static final long ASK_AGAIN_NANOS = 300_000_000;
+  private static final long RETRY_NANOS = 300_000_000;
 
   private final NodeIdentity identity;
   private final ClusterConfig cluster;
@@ -32,8 +32,8 @@ final class MembershipTask {
   private final PeerMonitor peerMonitor;
   private final Supplier<Collection<String>> others;
   private final TimeSource time;
-  private long nextAskNanos;
-  private CompletableFuture<Void> asked = CompletableFuture.completedFuture(null);
+  private long nextRequestNanos;
+  private CompletableFuture<Void> pendingRequest = CompletableFuture.completedFuture(null);
 
   /**
    * @param others the addresses at which other nodes are looked for
@@ -53,7 +53,7 @@ final class MembershipTask {
     this.peerMonitor = peerMonitor;
     this.others = others;
     this.time = time;
-    this.nextAskNanos = time.nanos();
+    this.nextRequestNanos = time.nanos();
   }
 
   /** Whether every sales log has this node as a member, at its address. */
@@ -64,11 +64,11 @@ final class MembershipTask {
   /** By this node's own log and, as that may be behind, by its leader's. */
   private boolean isMemberOf(Replica replica) {
     List<PeerStatus.Peer> members = replica.member().peers();
-    boolean alone = identity.founder() && members.size() == 1;
-    return alone || (isAmong(members) && !isDenied(replica.group()));
+    boolean alone = identity.isFounder() && members.size() == 1;
+    return alone || (containsSelf(members) && !isOmittedByLeader(replica.group()));
   }
 
-  private boolean isAmong(List<PeerStatus.Peer> members) {
+  private boolean containsSelf(List<PeerStatus.Peer> members) {
     return members.stream()
         .anyMatch(
             peer ->
@@ -77,11 +77,11 @@ final class MembershipTask {
   }
 
   /** Whether the log's leader does not list this node as a member. */
-  private boolean isDenied(String group) {
-    for (Neighbour neighbour : peerMonitor.all()) {
-      for (PeerStatus.Log log : neighbour.hello().groups()) {
-        if (leads(neighbour, log, group)) {
-          return !isAmong(log.peers());
+  private boolean isOmittedByLeader(String group) {
+    for (Neighbour neighbour : peerMonitor.knownPeers()) {
+      for (PeerStatus.Log log : neighbour.status().groups()) {
+        if (isLeaderOf(neighbour, log, group)) {
+          return !containsSelf(log.peers());
         }
       }
     }
@@ -89,42 +89,42 @@ final class MembershipTask {
   }
 
   private @Nullable String leaderOf(String group) {
-    for (Neighbour neighbour : peerMonitor.all()) {
-      for (PeerStatus.Log log : neighbour.hello().groups()) {
-        if (leads(neighbour, log, group)) {
-          return neighbour.hello().address();
+    for (Neighbour neighbour : peerMonitor.knownPeers()) {
+      for (PeerStatus.Log log : neighbour.status().groups()) {
+        if (isLeaderOf(neighbour, log, group)) {
+          return neighbour.status().address();
         }
       }
     }
     return null;
   }
 
-  private boolean leads(Neighbour neighbour, PeerStatus.Log log, String group) {
+  private boolean isLeaderOf(Neighbour neighbour, PeerStatus.Log log, String group) {
     return neighbour.isFresh()
         && log.group().equals(group)
         && log.leads()
-        && neighbour.hello().cluster().equals(identity.cluster().toString());
+        && neighbour.status().cluster().equals(identity.cluster().toString());
   }
 
   /**
    * Requests membership of the logs that lack this node, one at a time. Also needed after startup,
    * because a repair removes unreachable members.
    */
-  synchronized void ask() {
-    if (!asked.isDone() || time.nanos() - nextAskNanos < 0) {
+  synchronized void requestMembership() {
+    if (!pendingRequest.isDone() || time.nanos() - nextRequestNanos < 0) {
       return;
     }
-    nextAskNanos = time.nanos() + ASK_AGAIN_NANOS;
+    nextRequestNanos = time.nanos() + RETRY_NANOS;
     for (Replica replica : replicas.get()) {
-      String leader = !replica.isBegun() || isMemberOf(replica) ? null : leaderOf(replica.group());
+      String leader = !replica.hasLog() || isMemberOf(replica) ? null : leaderOf(replica.group());
       if (leader != null) {
-        asked = ask(leader, replica.group());
+        pendingRequest = requestMembership(leader, replica.group());
         return;
       }
     }
   }
 
-  private CompletableFuture<Void> ask(String leader, String group) {
+  private CompletableFuture<Void> requestMembership(String leader, String group) {
     return peers
         .call(
             leader,
@@ -134,8 +134,8 @@ final class MembershipTask {
                 .text(identity.cluster().toString())
                 .text(identity.node().toString())
                 .text(cluster.address())
-                .yes(cluster.votes())
-                .number(NodeBuildInfo.own().behaviour())
+                .bool(cluster.votes())
+                .number(NodeBuildInfo.current().behaviour())
                 .toBytes(),
             ADMIT_MILLIS)
         .handle(
@@ -154,7 +154,7 @@ final class MembershipTask {
   }
 
   /** Describes what the startup is waiting for. */
-  String whatIsMissing() {
+  String describeStartupWait() {
     List<String> missing = new ArrayList<>();
     for (Replica replica : replicas.get()) {
       if (!replica.isServed()) {
@@ -167,21 +167,24 @@ final class MembershipTask {
       }
     }
     List<PeerStatus> heard =
-        peerMonitor.all().stream().filter(Neighbour::isFresh).map(Neighbour::hello).toList();
+        peerMonitor.knownPeers().stream()
+            .filter(Neighbour::isFresh)
+            .map(Neighbour::status)
+            .toList();
     return String.join(", ", missing)
         + "; "
         + (heard.isEmpty()
             ? "no other node responds. "
                 + others.get().stream()
-                    .map(peerMonitor::whySilent)
+                    .map(peerMonitor::lastFailure)
                     .collect(Collectors.joining("; "))
                 + ". If their addresses have changed, add one of them to cluster.seeds"
-            : whoAnswers(identity, heard));
+            : describeResponders(identity, heard));
   }
 
   /** Nodes of another cluster never help: after a restore an old directory waits for them. */
-  static String whoAnswers(NodeIdentity identity, List<PeerStatus> heard) {
-    long own = heard.stream().filter(hello -> hello.isOf(identity)).count();
+  static String describeResponders(NodeIdentity identity, List<PeerStatus> heard) {
+    long own = heard.stream().filter(hello -> hello.isInClusterOf(identity)).count();
     return own > 0
         ? own + " other nodes respond"
         : "the nodes that respond belong to another cluster. To join them, start this node with an"

@@ -53,20 +53,20 @@ final class NodeRemoval {
    * @throws PeerRefusedException when no majority of the other voters is reachable, or this node
    *     does not lead the log
    */
-  byte[] carryOut(RaftGroupMember member, PeerReader order) {
-    String node = order.text();
-    String heir = order.text();
-    boolean onlyAsks = order.yes();
+  byte[] execute(RaftGroupMember member, PeerReader request) {
+    String node = request.text();
+    String successor = request.text();
+    boolean dryRun = request.bool();
     String[] found = {""};
-    controller.alone(
+    controller.runExclusively(
         () -> {
           try {
             member.requireLeading();
             RaftMembers members = RaftMembers.of(member.members());
-            RaftPeer leaving = named(members.all(), node);
+            RaftPeer leaving = findMember(members.all(), node);
             if (leaving != null) {
               found[0] = leaving.getId().toString();
-              remove(member, members, leaving, heir, onlyAsks);
+              remove(member, members, leaving, successor, dryRun);
             }
           } catch (IOException e) {
             throw new PeerRefusedException(
@@ -77,30 +77,35 @@ final class NodeRemoval {
   }
 
   private void remove(
-      RaftGroupMember member, RaftMembers members, RaftPeer leaving, String heir, boolean onlyAsks)
+      RaftGroupMember member,
+      RaftMembers members,
+      RaftPeer leaving,
+      String successor,
+      boolean dryRun)
       throws IOException {
-    RaftPeer next = heir.isEmpty() ? null : named(members.all(), heir);
-    if (!heir.isEmpty() && next == null) {
+    RaftPeer next = successor.isEmpty() ? null : findMember(members.all(), successor);
+    if (!successor.isEmpty() && next == null) {
       throw new PeerRefusedException(
-          heir
+          successor
               + " is not a member of "
               + member.group()
               + " yet. Join it, start it, and try again.");
     }
     requireMajority(member, members, leaving);
-    if (!VersionedFeature.PAPERS.isIn(catalogue.shard().read(ShardView::behaviourVersion))) {
+    if (!VersionedFeature.DOCUMENTS.isEnabledAt(
+        catalogue.shard().read(ShardView::behaviourVersion))) {
       throw new PeerRefusedException(
           "The cluster's feature version is too old to record removed nodes. See 'admin"
               + " behaviour'.");
     }
-    if (!onlyAsks) {
+    if (!dryRun) {
       if (member.isSelf(leaving)) {
         throw new PeerRefusedException(
             "No other node can lead " + member.group() + " now. Try again later.");
       }
       new ClusterDocuments(catalogue.shard())
           .store(REMOVED + leaving.getId(), leaving.getAddress());
-      controller.letGo(member, leaving, next);
+      controller.removeMember(member, leaving, next);
     }
   }
 
@@ -108,7 +113,8 @@ final class NodeRemoval {
   private void requireMajority(RaftGroupMember member, RaftMembers members, RaftPeer leaving) {
     List<RaftPeer> others =
         members.voters().stream().filter(voter -> !voter.getId().equals(leaving.getId())).toList();
-    long living = others.stream().filter(voter -> member.isSelf(voter) || isHeard(voter)).count();
+    long living =
+        others.stream().filter(voter -> member.isSelf(voter) || isReachable(voter)).count();
     if (2 * living <= others.size()) {
       throw new PeerRefusedException(
           "Without this node only %d of %d voters of %s would respond, which is not a majority. Start"
@@ -117,13 +123,13 @@ final class NodeRemoval {
     }
   }
 
-  private boolean isHeard(RaftPeer peer) {
+  private boolean isReachable(RaftPeer peer) {
     Neighbour neighbour = peerMonitor.byId(peer.getId().toString());
     return neighbour != null && neighbour.isFresh();
   }
 
   /** Finds a member by its id or its name, which a lost node and its successor may share. */
-  private @Nullable RaftPeer named(List<RaftPeer> members, String node) {
+  private @Nullable RaftPeer findMember(List<RaftPeer> members, String node) {
     for (RaftPeer member : members) {
       if (member.getId().toString().equals(node)) {
         return member;
@@ -136,12 +142,14 @@ final class NodeRemoval {
     if (called.size() > 1) {
       throw new PeerRefusedException(
           "Several members are named %s. Specify one by its id: %s."
-              .formatted(node, String.join(", ", called.stream().map(NodeRemoval::text).toList())));
+              .formatted(
+                  node,
+                  String.join(", ", called.stream().map(NodeRemoval::describePeer).toList())));
     }
     return called.isEmpty() ? null : called.getFirst();
   }
 
-  private static String text(RaftPeer peer) {
+  private static String describePeer(RaftPeer peer) {
     return peer.getId() + " at " + peer.getAddress();
   }
 
@@ -150,7 +158,7 @@ final class NodeRemoval {
    *
    * @throws PeerRefusedException when it was removed
    */
-  void refuse(String group, RaftPeer peer) {
+  void rejectIfRemoved(String group, RaftPeer peer) {
     String id = peer.getId().toString();
     if (new ClusterDocuments(catalogue.shard()).read(REMOVED).containsKey(id)) {
       if (group.equals(DataDirectory.MAIN)) {

@@ -16,9 +16,9 @@ import java.util.function.Supplier;
 /**
  * Routes each operator command to the node that must handle it.
  *
- * @param way how a node is asked
+ * @param transport how a node is asked
  */
-record OperatorCommandRouter(Way way, TimeSource time) {
+record OperatorCommandRouter(Transport transport, TimeSource time) {
   private static final long TRANSFER_MILLIS = 10_000;
   private static final long DRAIN_MILLIS = 30_000;
   private static final long MEMBERSHIP_MILLIS = 90_000;
@@ -26,8 +26,8 @@ record OperatorCommandRouter(Way way, TimeSource time) {
   private static final long PAUSE_NANOS = 200_000_000;
 
   @FunctionalInterface
-  interface Way {
-    CompletableFuture<byte[]> ask(
+  interface Transport {
+    CompletableFuture<byte[]> call(
         PeerStatus node, PeerMethod method, byte[] request, long deadlineMillis);
   }
 
@@ -38,13 +38,13 @@ record OperatorCommandRouter(Way way, TimeSource time) {
    * @param name the node's name
    * @throws PeerRefusedException when that is not possible, saying why
    */
-  void transfer(List<PeerStatus> nodes, String shard, String name) {
-    PeerStatus target = named(nodes, name);
+  void transferLeadership(List<PeerStatus> nodes, String shard, String name) {
+    PeerStatus target = nodeNamed(nodes, name);
     for (PeerStatus node : nodes) {
       for (PeerStatus.Log log : node.groups()) {
         if (log.group().equals(shard) && log.leads()) {
           byte[] request = new PeerWriter().text(shard).text(target.node()).toBytes();
-          answer(way.ask(node, PeerMethod.TRANSFER, request, TRANSFER_MILLIS));
+          awaitResponse(transport.call(node, PeerMethod.TRANSFER, request, TRANSFER_MILLIS));
           return;
         }
       }
@@ -56,14 +56,18 @@ record OperatorCommandRouter(Way way, TimeSource time) {
   }
 
   /** Asks the leader of a log to execute a step of the planner. */
-  void execute(Supplier<List<PeerStatus>> look, PlacementStep step) {
+  void executeStep(Supplier<List<PeerStatus>> statuses, PlacementStep step) {
     PeerWriter request = new PeerWriter().text(step.log());
     switch (step) {
-      case PlacementStep.MoveVoter move -> request.yes(true).text(move.from()).text(move.to());
-      case PlacementStep.TransferLeader transfer -> request.yes(false).text(transfer.to());
+      case PlacementStep.MoveVoter move -> request.bool(true).text(move.from()).text(move.to());
+      case PlacementStep.TransferLeader transfer -> request.bool(false).text(transfer.to());
     }
-    answer(
-        way.ask(leader(look, step.log()), PeerMethod.PLACE, request.toBytes(), MEMBERSHIP_MILLIS));
+    awaitResponse(
+        transport.call(
+            awaitLeader(statuses, step.log()),
+            PeerMethod.PLACE,
+            request.toBytes(),
+            MEMBERSHIP_MILLIS));
   }
 
   /**
@@ -72,20 +76,20 @@ record OperatorCommandRouter(Way way, TimeSource time) {
    * @throws PeerRefusedException when no such node responds
    */
   void drain(List<PeerStatus> nodes, String name, boolean draining) {
-    byte[] request = new PeerWriter().yes(draining).toBytes();
-    answer(way.ask(named(nodes, name), PeerMethod.DRAIN, request, DRAIN_MILLIS));
+    byte[] request = new PeerWriter().bool(draining).toBytes();
+    awaitResponse(transport.call(nodeNamed(nodes, name), PeerMethod.DRAIN, request, DRAIN_MILLIS));
   }
 
   /**
    * Removes a node permanently: from every log, the catalogue last.
    *
-   * @param look supplies the reachable nodes
+   * @param statuses supplies the reachable nodes
    * @param name the node's name or id
-   * @param heir the name of the node that must get its votes; empty for any that has caught up
+   * @param successor the name of the node that must get its votes; empty for any that has caught up
    * @throws PeerRefusedException when that is not possible, saying why
    */
-  void remove(Supplier<List<PeerStatus>> look, String name, String heir) {
-    List<PeerStatus> nodes = look.get();
+  void removeNode(Supplier<List<PeerStatus>> statuses, String name, String successor) {
+    List<PeerStatus> nodes = statuses.get();
     List<String> logs =
         nodes.stream()
             .flatMap(node -> node.groups().stream())
@@ -95,7 +99,7 @@ record OperatorCommandRouter(Way way, TimeSource time) {
     boolean answers = nodes.stream().anyMatch(node -> node.name().equals(name));
     String id = "";
     for (String log : logs) {
-      String found = remove(look, log, name, heir, true);
+      String found = removeNode(statuses, log, name, successor, true);
       id = found.isEmpty() ? id : found;
     }
     if (id.isEmpty()) {
@@ -107,7 +111,7 @@ record OperatorCommandRouter(Way way, TimeSource time) {
     }
     try {
       for (String log : logs.reversed()) {
-        remove(look, log, id, heir, false);
+        removeNode(statuses, log, id, successor, false);
       }
     } catch (PeerRefusedException e) {
       if (answers) {
@@ -117,19 +121,25 @@ record OperatorCommandRouter(Way way, TimeSource time) {
     }
   }
 
-  private String remove(
-      Supplier<List<PeerStatus>> look, String log, String node, String heir, boolean onlyAsks) {
-    byte[] request = new PeerWriter().text(log).text(node).text(heir).yes(onlyAsks).toBytes();
+  private String removeNode(
+      Supplier<List<PeerStatus>> statuses,
+      String log,
+      String node,
+      String successor,
+      boolean dryRun) {
+    byte[] request = new PeerWriter().text(log).text(node).text(successor).bool(dryRun).toBytes();
     return new PeerReader(
-            answer(way.ask(leader(look, log), PeerMethod.REMOVE, request, MEMBERSHIP_MILLIS)))
+            awaitResponse(
+                transport.call(
+                    awaitLeader(statuses, log), PeerMethod.REMOVE, request, MEMBERSHIP_MILLIS)))
         .text();
   }
 
   /** Waits for a log's leader, because a transfer may be in progress. */
-  private PeerStatus leader(Supplier<List<PeerStatus>> look, String log) {
+  private PeerStatus awaitLeader(Supplier<List<PeerStatus>> statuses, String log) {
     long began = time.nanos();
     while (time.nanos() - began < LEADER_NANOS) {
-      for (PeerStatus node : look.get()) {
+      for (PeerStatus node : statuses.get()) {
         if (node.groups().stream().anyMatch(its -> its.group().equals(log) && its.leads())) {
           return node;
         }
@@ -139,7 +149,7 @@ record OperatorCommandRouter(Way way, TimeSource time) {
     throw new PeerRefusedException("No node leads " + log + " now. See 'admin shards'.");
   }
 
-  private static PeerStatus named(List<PeerStatus> nodes, String name) {
+  private static PeerStatus nodeNamed(List<PeerStatus> nodes, String name) {
     for (PeerStatus node : nodes) {
       if (node.name().equals(name)) {
         return node;
@@ -149,7 +159,7 @@ record OperatorCommandRouter(Way way, TimeSource time) {
   }
 
   /** Waits for a response, and unwraps a peer's failure. */
-  static byte[] answer(CompletableFuture<byte[]> call) {
+  static byte[] awaitResponse(CompletableFuture<byte[]> call) {
     try {
       return call.join();
     } catch (CompletionException e) {

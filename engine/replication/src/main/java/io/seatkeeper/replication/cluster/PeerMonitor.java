@@ -30,7 +30,7 @@ final class PeerMonitor implements AutoCloseable {
   private final PeerChannels peers;
   private final PeerStatusRequest self;
   private final Supplier<Collection<String>> addresses;
-  private final Listener heard;
+  private final Listener listener;
   private final TimeSource time;
   private final Map<String, Neighbour> byAddress = new ConcurrentHashMap<>();
   private final Map<String, String> failures = new ConcurrentHashMap<>();
@@ -41,23 +41,23 @@ final class PeerMonitor implements AutoCloseable {
    *
    * @param clockOffsetMillis how far its wall clock is ahead of this node's
    * @param roundTripMillis bounds the error of the offset
-   * @param heardNanos the time of receipt, on this process's monotonic clock
-   * @param fresh started on receipt
+   * @param receivedNanos the time of receipt, on this process's monotonic clock
+   * @param liveness started on receipt
    */
   record Neighbour(
-      PeerStatus hello,
+      PeerStatus status,
       long clockOffsetMillis,
       long roundTripMillis,
-      long heardNanos,
-      PeerLivenessWindow fresh) {
+      long receivedNanos,
+      PeerLivenessWindow liveness) {
     boolean isFresh() {
-      return fresh.isValid();
+      return liveness.isValid();
     }
 
     /** Its wall clock, read at some point between request and response. */
-    VoterClocks.Heard clock() {
-      return new VoterClocks.Heard(
-          hello.wallMillis() + roundTripMillis / 2, heardNanos, (roundTripMillis + 1) / 2);
+    VoterClocks.Reading clock() {
+      return new VoterClocks.Reading(
+          status.wallMillis() + roundTripMillis / 2, receivedNanos, (roundTripMillis + 1) / 2);
     }
   }
 
@@ -71,7 +71,7 @@ final class PeerMonitor implements AutoCloseable {
      * @param sinceAsked started at the request
      * @param again whether the node had been unreachable
      */
-    void heard(PeerStatus hello, long askedNanos, PeerLivenessWindow sinceAsked, boolean again);
+    void onStatus(PeerStatus status, long askedNanos, PeerLivenessWindow sinceAsked, boolean again);
   }
 
   PeerMonitor(
@@ -79,13 +79,13 @@ final class PeerMonitor implements AutoCloseable {
       PeerStatusRequest self,
       Supplier<Collection<String>> addresses,
       Scheduler scheduler,
-      Listener heard) {
+      Listener listener) {
     this.peers = peers;
     this.self = self;
     this.addresses = addresses;
-    this.heard = heard;
+    this.listener = listener;
     this.time = scheduler.time();
-    this.task = scheduler.unstarted(() -> INTERVAL, "neighbours", this::askAll);
+    this.task = scheduler.newTask(() -> INTERVAL, "neighbours", this::pollAll);
   }
 
   void start() {
@@ -93,30 +93,30 @@ final class PeerMonitor implements AutoCloseable {
   }
 
   /** The latest status of every peer that has ever responded. */
-  List<Neighbour> all() {
+  List<Neighbour> knownPeers() {
     return List.copyOf(byAddress.values());
   }
 
   /** A node's latest status, from any address; null if it has never responded. */
   @Nullable Neighbour byId(String node) {
     return byAddress.values().stream()
-        .filter(neighbour -> neighbour.hello().node().equals(node))
-        .reduce((one, other) -> one.heardNanos() - other.heardNanos() > 0 ? one : other)
+        .filter(neighbour -> neighbour.status().node().equals(node))
+        .reduce((one, other) -> one.receivedNanos() - other.receivedNanos() > 0 ? one : other)
         .orElse(null);
   }
 
   /** The reason why the last poll of an address failed, without a final full stop. */
-  String whySilent(String address) {
+  String lastFailure(String address) {
     return failures.getOrDefault(address, "The node at " + address + " has not responded yet");
   }
 
-  private void askAll() {
+  private void pollAll() {
     for (String address : new ArrayList<>(addresses.get())) {
-      ask(address);
+      poll(address);
     }
   }
 
-  private void ask(String address) {
+  private void poll(String address) {
     PeerLivenessWindow sinceAsked = PeerLivenessWindow.startingNow(FRESH);
     long askedNanos = time.nanos();
     long askedMillis = time.millis();
@@ -124,7 +124,9 @@ final class PeerMonitor implements AutoCloseable {
         peers
             .call(address, PeerMethod.HELLO, self.toBytes(), DEADLINE_MILLIS)
             .thenAccept(
-                answer -> note(address, PeerStatus.of(answer), askedNanos, askedMillis, sinceAsked))
+                answer ->
+                    recordStatus(
+                        address, PeerStatus.decode(answer), askedNanos, askedMillis, sinceAsked))
             .exceptionally(
                 failure -> {
                   Throwable cause = failure.getCause() == null ? failure : failure.getCause();
@@ -138,9 +140,9 @@ final class PeerMonitor implements AutoCloseable {
                 });
   }
 
-  private void note(
+  private void recordStatus(
       String address,
-      PeerStatus hello,
+      PeerStatus status,
       long askedNanos,
       long askedMillis,
       PeerLivenessWindow sinceAsked) {
@@ -150,25 +152,25 @@ final class PeerMonitor implements AutoCloseable {
       return;
     }
     long roundTripMillis = (now - askedNanos) / NANOS_PER_MILLI;
-    long offset = hello.wallMillis() - (askedMillis + roundTripMillis / 2);
+    long offset = status.wallMillis() - (askedMillis + roundTripMillis / 2);
     failures.remove(address);
-    Neighbour before = byId(hello.node());
+    Neighbour before = byId(status.node());
     boolean again = before != null && !before.isFresh();
     byAddress.put(
         address,
-        new Neighbour(hello, offset, roundTripMillis, now, PeerLivenessWindow.startingNow(FRESH)));
-    forgetWhereItWas(hello);
-    heard.heard(hello, askedNanos, sinceAsked, again);
+        new Neighbour(status, offset, roundTripMillis, now, PeerLivenessWindow.startingNow(FRESH)));
+    evictOldAddresses(status);
+    listener.onStatus(status, askedNanos, sinceAsked, again);
   }
 
   /** Otherwise a node that has moved would also appear as an unreachable one. */
-  private void forgetWhereItWas(PeerStatus hello) {
+  private void evictOldAddresses(PeerStatus status) {
     byAddress
         .values()
         .removeIf(
             known ->
-                known.hello().node().equals(hello.node())
-                    && !known.hello().address().equals(hello.address()));
+                known.status().node().equals(status.node())
+                    && !known.status().address().equals(status.address()));
   }
 
   @Override

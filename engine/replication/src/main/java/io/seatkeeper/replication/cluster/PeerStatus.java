@@ -50,7 +50,7 @@ public record PeerStatus(
     long openMillis,
     @Nullable Profile profile) {
   /** The uptime assumed for builds that do not report it, so that they count as warmed up. */
-  static final long OPEN_UNSAID = Long.MAX_VALUE;
+  static final long OPEN_UNKNOWN = Long.MAX_VALUE;
 
   /** A node that has been open for less is still slow, because its code is being compiled. */
   public static final long WARM_MILLIS = 30_000;
@@ -90,8 +90,8 @@ public record PeerStatus(
         groups,
         build,
         true,
-        Ages.UNSAID,
-        OPEN_UNSAID,
+        Ages.UNKNOWN,
+        OPEN_UNKNOWN,
         null);
   }
 
@@ -125,10 +125,10 @@ public record PeerStatus(
    * Ages of data directories; see {@link io.seatkeeper.replication.storage.DataDirectory#age}.
    *
    * @param own the node's own
-   * @param askers the caller's, as the node last knew it; 0 if unknown
+   * @param requester the caller's, as the node last knew it; 0 if unknown
    */
-  public record Ages(long own, long askers) {
-    static final Ages UNSAID = new Ages(0, 0);
+  public record Ages(long own, long requester) {
+    static final Ages UNKNOWN = new Ages(0, 0);
   }
 
   /**
@@ -179,7 +179,7 @@ public record PeerStatus(
   public record Peer(String id, String address, boolean voter) {}
 
   /** Whether the node has the same cluster and incarnation as an identity. */
-  boolean isOf(NodeIdentity identity) {
+  boolean isInClusterOf(NodeIdentity identity) {
     return cluster.equals(identity.cluster().toString()) && incarnation == identity.incarnation();
   }
 
@@ -193,8 +193,8 @@ public record PeerStatus(
             .text(name)
             .text(region)
             .text(address)
-            .yes(votes)
-            .yes(draining)
+            .bool(votes)
+            .bool(draining)
             .number(wallMillis)
             .list(
                 clocks,
@@ -204,9 +204,9 @@ public record PeerStatus(
             .text(build.version())
             .number(build.behaviour())
             .list(groups, (to, log) -> to.number(log.behaviour()))
-            .yes(diskTrusted)
+            .bool(diskTrusted)
             .number(ages.own())
-            .number(ages.askers())
+            .number(ages.requester())
             .number(openMillis);
     if (profile != null) {
       writer
@@ -227,14 +227,15 @@ public record PeerStatus(
         .number(log.stateHash())
         .number(log.logMillis())
         .text(log.leader())
-        .list(log.peers(), (to, peer) -> to.text(peer.id()).text(peer.address()).yes(peer.voter()));
+        .list(
+            log.peers(), (to, peer) -> to.text(peer.id()).text(peer.address()).bool(peer.voter()));
   }
 
   /**
    * Decodes a status. Builds from before feature versions end it after the logs; fields that newer
    * builds append are ignored.
    */
-  public static PeerStatus of(byte[] message) {
+  public static PeerStatus decode(byte[] message) {
     PeerReader reader = new PeerReader(message);
     PeerStatus old =
         new PeerStatus(
@@ -245,12 +246,12 @@ public record PeerStatus(
             reader.text(),
             reader.text(),
             reader.text(),
-            reader.yes(),
-            reader.yes(),
+            reader.bool(),
+            reader.bool(),
             reader.number(),
             reader.list(from -> new Clock(from.text(), from.number(), from.number())),
             reader.list(PeerStatus::readLog),
-            NodeBuildInfo.UNSAID);
+            NodeBuildInfo.UNKNOWN);
     return reader.hasMore() ? old.readBuild(reader) : old;
   }
 
@@ -279,9 +280,9 @@ public record PeerStatus(
         clocks,
         logs,
         build,
-        !reader.hasMore() || reader.yes(),
-        reader.hasMore() ? new Ages(reader.number(), reader.number()) : Ages.UNSAID,
-        reader.hasMore() ? reader.number() : OPEN_UNSAID,
+        !reader.hasMore() || reader.bool(),
+        reader.hasMore() ? new Ages(reader.number(), reader.number()) : Ages.UNKNOWN,
+        reader.hasMore() ? reader.number() : OPEN_UNKNOWN,
         reader.hasMore() ? Profile.read(reader) : null);
   }
 
@@ -294,7 +295,7 @@ public record PeerStatus(
         reader.number(),
         reader.number(),
         reader.text(),
-        reader.list(from -> new Peer(from.text(), from.text(), from.yes())),
+        reader.list(from -> new Peer(from.text(), from.text(), from.bool())),
         0);
   }
 }

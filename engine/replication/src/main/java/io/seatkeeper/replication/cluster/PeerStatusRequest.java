@@ -28,7 +28,7 @@ public record PeerStatusRequest(String cluster, String node, String address) {
    *
    * @throws PeerRefusedException when the sender is malformed
    */
-  static @Nullable PeerStatusRequest of(byte[] question) {
+  static @Nullable PeerStatusRequest decode(byte[] question) {
     PeerReader reader = new PeerReader(question);
     try {
       return reader.hasMore()

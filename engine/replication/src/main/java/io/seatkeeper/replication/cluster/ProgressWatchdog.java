@@ -26,13 +26,13 @@ public final class ProgressWatchdog implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(ProgressWatchdog.class);
   private static final long MAX_EVERY_MILLIS = 1_000;
 
-  private final Map<Replica, Watched> all = new HashMap<>();
+  private final Map<Replica, WatchedLog> all = new HashMap<>();
   private final BooleanSupplier member;
   private final NodeHealth health;
   private final ScheduledTask task;
 
   /** A log with a counter for each of the four kinds of stall. */
-  private record Watched(
+  private record WatchedLog(
       Replica replica,
       StallCounter applying,
       StallCounter writing,
@@ -45,7 +45,7 @@ public final class ProgressWatchdog implements AutoCloseable {
    * @param leaders the applied index that the leader recently reported; -1 if this node leads or
    *     has no such report
    */
-  record Look(long applied, long committed, long flushed, long appended, long leaders) {}
+  record Indexes(long applied, long committed, long flushed, long appended, long leaders) {}
 
   /**
    * Creates a watchdog.
@@ -55,17 +55,17 @@ public final class ProgressWatchdog implements AutoCloseable {
   public ProgressWatchdog(
       Supplier<List<Replica>> replicas,
       BooleanSupplier member,
-      Patience patience,
+      Patience timeouts,
       NodeHealth health) {
     this.member = member;
     this.health = health;
-    long everyMillis = Math.clamp(patience.stuckMillis() / 5, 1, MAX_EVERY_MILLIS);
+    long everyMillis = Math.clamp(timeouts.stuckMillis() / 5, 1, MAX_EVERY_MILLIS);
     Duration interval = Duration.ofMillis(everyMillis);
-    long stuckLooks = patience.stuckMillis() / everyMillis;
-    long standstillLooks = patience.standstillMillis() / everyMillis;
-    Function<Replica, Watched> watch =
+    long stuckLooks = timeouts.stuckMillis() / everyMillis;
+    long standstillLooks = timeouts.standstillMillis() / everyMillis;
+    Function<Replica, WatchedLog> watch =
         replica ->
-            new Watched(
+            new WatchedLog(
                 replica,
                 new StallCounter(stuckLooks),
                 new StallCounter(stuckLooks),
@@ -74,26 +74,30 @@ public final class ProgressWatchdog implements AutoCloseable {
     // Real time: a run for each advance of the node's time would count a short wait as a long one.
     this.task =
         new Scheduler(TimeSource.SYSTEM)
-            .unstarted(
+            .newTask(
                 () -> interval,
                 "progress",
-                () -> replicas.get().forEach(each -> look(all.computeIfAbsent(each, watch))));
+                () ->
+                    replicas
+                        .get()
+                        .forEach(each -> checkProgress(all.computeIfAbsent(each, watch))));
   }
 
   public void start() {
     task.start();
   }
 
-  private void look(Watched watched) {
+  private void checkProgress(WatchedLog watched) {
     Replica replica = watched.replica();
     try {
-      Look now = look(replica.member().division(), replica.applied()::index, replica);
-      boolean replacing = replica.isReplacing();
+      Indexes now =
+          readIndexes(replica.member().division(), replica.appliedState()::index, replica);
+      boolean replacing = replica.isInstallingSnapshot();
       String log = "The log " + replica.group();
       if (watched
           .applying()
-          .isTooLong(now.applied(), !replacing && now.applied() < now.committed())) {
-        health.breaks(
+          .checkStalled(now.applied(), !replacing && now.applied() < now.committed())) {
+        health.failNode(
             StopReason.STUCK,
             log
                 + " has stalled at applied entry "
@@ -102,8 +106,8 @@ public final class ProgressWatchdog implements AutoCloseable {
                 + now.committed()
                 + " is committed. Restart the node; report it if it stalls there again.",
             null);
-      } else if (watched.writing().isTooLong(now.flushed(), now.flushed() < now.appended())) {
-        health.breaks(
+      } else if (watched.writing().checkStalled(now.flushed(), now.flushed() < now.appended())) {
+        health.failNode(
             StopReason.DISK,
             log
                 + " is flushed only up to entry "
@@ -112,13 +116,13 @@ public final class ProgressWatchdog implements AutoCloseable {
             null);
       } else if (watched
           .following()
-          .isTooLong(
+          .checkStalled(
               now.applied(),
               !replacing
                   && now.applied() < now.leaders()
                   && replica.isServed()
                   && member.getAsBoolean())) {
-        health.breaks(
+        health.failNode(
             StopReason.STUCK,
             log
                 + " has stalled at entry "
@@ -129,11 +133,11 @@ public final class ProgressWatchdog implements AutoCloseable {
             null);
       } else if (watched
           .electing()
-          .isTooLong(
-              replica.member().votesAskedFor(),
-              replica.member().division().getInfo().isCandidate() && replica.member().votes())) {
+          .checkStalled(
+              replica.member().voteRequestCount(),
+              replica.member().division().getInfo().isCandidate() && replica.member().isVoter())) {
         // The library gives up for good where it cannot write a vote down.
-        health.breaks(
+        health.failNode(
             StopReason.DISK,
             log
                 + " has no leader, and this node's own vote cannot be written. Free up disk space"
@@ -146,18 +150,19 @@ public final class ProgressWatchdog implements AutoCloseable {
     }
   }
 
-  private static Look look(RaftServer.Division division, LongSupplier applied, Replica replica) {
+  private static Indexes readIndexes(
+      RaftServer.Division division, LongSupplier applied, Replica replica) {
     RaftLog log = division.getRaftLog();
     // What is applied is read first: it must not seem to be behind what came between.
     long appliedIndex = applied.getAsLong();
     long flushed = log.getFlushIndex();
     TermIndex last = log.getLastEntryTermIndex();
-    return new Look(
+    return new Indexes(
         appliedIndex,
         log.getLastCommittedIndex(),
         flushed,
         last == null ? flushed : last.getIndex(),
-        replica.shard().time().leadersIndex());
+        replica.shard().time().leaderAppliedIndex());
   }
 
   @Override

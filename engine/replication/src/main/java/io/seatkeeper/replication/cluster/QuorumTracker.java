@@ -39,43 +39,45 @@ final class QuorumTracker {
   }
 
   /** Every log that has begun somewhere, as far as this node knows. */
-  List<QuorumStatus> all() {
+  List<QuorumStatus> statuses() {
     List<QuorumStatus> all = new ArrayList<>();
     for (Replica replica : replicas.get()) {
       if (replica.isPending()) {
         continue;
       }
-      List<PeerStatus.Log> heard = heardOf(replica.group());
-      Optional<PeerStatus.Log> leader = newest(heard.stream().filter(PeerStatus.Log::leads));
+      List<PeerStatus.Log> heard = peerReportsOf(replica.group());
+      Optional<PeerStatus.Log> leader =
+          withHighestTerm(heard.stream().filter(PeerStatus.Log::leads));
       if (replica.batcher().isLeading()) {
-        all.add(of(replica, true, replica.member().peers()));
+        all.add(statusOf(replica, true, replica.member().peers()));
       } else if (leader.isPresent()) {
-        all.add(of(replica, true, leader.get().peers()));
-      } else if (replica.isBegun()) {
-        all.add(of(replica, false, replica.member().peers()));
+        all.add(statusOf(replica, true, leader.get().peers()));
+      } else if (replica.hasLog()) {
+        all.add(statusOf(replica, false, replica.member().peers()));
       } else {
         // It has begun elsewhere: this node lacks its vote there, whoever leads.
-        newest(heard.stream()).ifPresent(log -> all.add(of(replica, false, log.peers())));
+        withHighestTerm(heard.stream())
+            .ifPresent(log -> all.add(statusOf(replica, false, log.peers())));
       }
     }
     return all;
   }
 
-  private List<PeerStatus.Log> heardOf(String group) {
-    return peerMonitor.all().stream()
+  private List<PeerStatus.Log> peerReportsOf(String group) {
+    return peerMonitor.knownPeers().stream()
         .filter(Neighbour::isFresh)
-        .map(Neighbour::hello)
-        .filter(hello -> hello.isOf(identity))
+        .map(Neighbour::status)
+        .filter(hello -> hello.isInClusterOf(identity))
         .flatMap(hello -> hello.groups().stream())
         .filter(log -> log.group().equals(group))
         .toList();
   }
 
-  private static Optional<PeerStatus.Log> newest(Stream<PeerStatus.Log> logs) {
+  private static Optional<PeerStatus.Log> withHighestTerm(Stream<PeerStatus.Log> logs) {
     return logs.max(Comparator.comparingLong(PeerStatus.Log::term));
   }
 
-  private QuorumStatus of(Replica replica, boolean led, List<PeerStatus.Peer> peers) {
+  private QuorumStatus statusOf(Replica replica, boolean led, List<PeerStatus.Peer> peers) {
     List<Member> voters = new ArrayList<>();
     List<Member> followers = new ArrayList<>();
     for (PeerStatus.Peer peer : peers) {
@@ -85,11 +87,12 @@ final class QuorumTracker {
     voters.sort(byName);
     followers.sort(byName);
     QuorumStatus status = new QuorumStatus(replica.group(), led, voters, followers, null);
-    return new QuorumStatus(replica.group(), led, voters, followers, awaited(replica, status));
+    return new QuorumStatus(
+        replica.group(), led, voters, followers, describeAwaitedVote(replica, status));
   }
 
   private Member member(PeerStatus.Peer peer) {
-    if (isOwn(peer.id())) {
+    if (isSelf(peer.id())) {
       return new Member(cluster.name(), peer.id(), cluster.address(), true);
     }
     Neighbour neighbour = peerMonitor.byId(peer.id());
@@ -97,42 +100,42 @@ final class QuorumTracker {
     return new Member(names.apply(peer.id()), peer.id(), peer.address(), heard);
   }
 
-  private boolean isOwn(String node) {
+  private boolean isSelf(String node) {
     return node.equals(identity.node().toString());
   }
 
-  private @Nullable String awaited(Replica replica, QuorumStatus status) {
+  private @Nullable String describeAwaitedVote(Replica replica, QuorumStatus status) {
     String log = replica.group();
-    if (cluster.votes() && status.voters().stream().anyMatch(voter -> isOwn(voter.id()))) {
-      return replica.member().votesForGood()
+    if (cluster.votes() && status.voters().stream().anyMatch(voter -> isSelf(voter.id()))) {
+      return replica.member().isCommittedVoter()
           ? null
           : "This node's vote in " + log + " does not count yet.";
     }
     boolean room = status.voters().size() < cluster.voters();
-    boolean replaces = status.missing().stream().anyMatch(this::isReplaced);
+    boolean replaces = status.missingVoters().stream().anyMatch(this::isReplacedBySelf);
     // Only a spare node waits for any lost vote. Otherwise one failure would leave no node ready.
     boolean standsIn =
-        !status.missing().isEmpty()
-            && replicas.get().stream().noneMatch(each -> each.member().votesForGood());
+        !status.missingVoters().isEmpty()
+            && replicas.get().stream().noneMatch(each -> each.member().isCommittedVoter());
     if (!cluster.votes() || !(room || replaces || standsIn)) {
       return null;
     }
-    if (!status.led()) {
+    if (!status.hasLeader()) {
       return "No node leads " + log + ", so this node cannot become a voter in it.";
     }
-    if (!replica.isBegun() || !replica.shard().status().ready()) {
+    if (!replica.hasLog() || !replica.shard().status().ready()) {
       return "This node will become a voter in " + log + " once it has caught up.";
     }
     return room || replaces
         ? "This node will become a voter in " + log + " shortly."
-        : status.missing().getFirst().called()
+        : status.missingVoters().getFirst().displayName()
             + ", a voter of "
             + log
             + ", is not responding. This node takes over its vote if it stays unreachable, or"
             + " immediately with 'seatkeeper admin replace'.";
   }
 
-  private boolean isReplaced(Member missing) {
+  private boolean isReplacedBySelf(Member missing) {
     return missing.name().equals(cluster.name()) || missing.address().equals(cluster.address());
   }
 }

@@ -2,7 +2,7 @@ package io.seatkeeper.replication.cluster;
 
 import io.seatkeeper.replication.archive.ArchivePeers;
 import io.seatkeeper.replication.batch.CommandBatcher;
-import io.seatkeeper.replication.batch.CommandBatcher.Fate;
+import io.seatkeeper.replication.batch.CommandBatcher.AppendResult;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.raft.RaftNode;
 import io.seatkeeper.replication.raft.RaftSettings;
@@ -70,7 +70,7 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
   }
 
   /** Ratis's id for this node in the group. */
-  public String libraryName() {
+  public String ratisMemberId() {
     return RaftGroupMemberId.valueOf(node.server().getId(), groupId).toString();
   }
 
@@ -79,8 +79,8 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
   }
 
   /** The number of vote requests that this node has sent. */
-  long votesAskedFor() {
-    return node.votesAskedFor(group);
+  long voteRequestCount() {
+    return node.voteRequestCount(group);
   }
 
   /** Whether the log has begun here, and is open. */
@@ -117,7 +117,7 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
   }
 
   /** Waits until the log is fully flushed and has been idle for a moment. */
-  void awaitRest() throws IOException {
+  void awaitLogIdle() throws IOException {
     RaftLog log = division().getRaftLog();
     long next = log.getNextIndex();
     int restingLooks = 0;
@@ -148,7 +148,7 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
           node.server()
               .installSnapshot(
                   InstallSnapshotRequestProto.newBuilder()
-                      .setServerRequest(toItself(leader))
+                      .setServerRequest(headerToSelf(leader))
                       .setLeaderTerm(info.getCurrentTerm())
                       .setNotification(
                           InstallSnapshotRequestProto.NotificationProto.newBuilder()
@@ -218,17 +218,17 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
   }
 
   /** Whether a node responds to Raft messages; false unless this node leads. */
-  boolean isAnsweredBy(String node) {
+  boolean isResponsive(String node) {
     try {
       long silent = silentMillis().getOrDefault(RaftPeerId.valueOf(node), Long.MAX_VALUE);
-      return silent < RaftSettings.UNHEARD_MILLIS;
+      return silent < RaftSettings.UNRESPONSIVE_MILLIS;
     } catch (IOException e) {
       return false;
     }
   }
 
   /** The other voters that have an entry on their disks, where this node leads. */
-  List<RaftPeer> votersWith(long index) throws IOException {
+  List<RaftPeer> votersWithEntry(long index) throws IOException {
     DivisionInfo info = division().getInfo();
     List<ServerRpcProto> followers = info.getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
     long[] matches = info.getFollowerMatchIndices();
@@ -248,11 +248,11 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
   }
 
   /** Sets whether this node avoids elections for as long as another node leads. */
-  void letOthersLead(boolean let) {
+  void setAvoidsLeading(boolean let) {
     othersLead = let;
   }
 
-  public boolean letsOthersLead() {
+  public boolean avoidsLeading() {
     return othersLead;
   }
 
@@ -265,7 +265,7 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
   }
 
   /** Whether this node is a voter; during a membership change, in the new configuration. */
-  public boolean votes() throws IOException {
+  public boolean isVoter() throws IOException {
     return members().getCurrentPeers().stream().anyMatch(this::isSelf);
   }
 
@@ -273,13 +273,13 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
    * Whether this node knows its vote to be committed. Until a membership change is committed, the
    * old voters count too, and losing another of them may cost the majority.
    */
-  public boolean votesForGood() {
+  public boolean isCommittedVoter() {
     try {
       RaftServer.Division division = division();
       RaftConfiguration members = division.getRaftConf();
       // Each new leader writes the members down again, which decides nothing.
       voteDecided =
-          votes()
+          isVoter()
               && (voteDecided
                   || (members.getPreviousPeers().isEmpty()
                       && members.getLogEntryIndex()
@@ -293,7 +293,7 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
 
   /** Whether the log's voters are known, and this node is not one of them. */
   public boolean isNonVoter() throws IOException {
-    return !members().getCurrentPeers().isEmpty() && !votes();
+    return !members().getCurrentPeers().isEmpty() && !isVoter();
   }
 
   /** Resumes or pauses this node's elections. */
@@ -313,7 +313,7 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
    * candidate indefinitely. A synthetic vote request in a new term makes this node a follower
    * again. It claims an empty log, so it gets no vote.
    */
-  public void missLeaderAgain() throws IOException {
+  public void restartElectionTimer() throws IOException {
     DivisionInfo info = division().getInfo();
     Optional<RaftPeer> another =
         members().getCurrentPeers().stream().filter(peer -> !isSelf(peer)).findAny();
@@ -321,7 +321,7 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
       node.server()
           .requestVote(
               RequestVoteRequestProto.newBuilder()
-                  .setServerRequest(toItself(another.get().getId()))
+                  .setServerRequest(headerToSelf(another.get().getId()))
                   .setCandidateTerm(info.getCurrentTerm() + 1)
                   .setCandidateLastEntry(TermIndex.INITIAL_VALUE.toProto())
                   .build());
@@ -329,7 +329,7 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
   }
 
   /** The header of a synthetic request to this node from another one. */
-  public RaftRpcRequestProto toItself(RaftPeerId from) {
+  public RaftRpcRequestProto headerToSelf(RaftPeerId from) {
     return RaftRpcRequestProto.newBuilder()
         .setRequestorId(from.toByteString())
         .setReplyId(node.server().getId().toByteString())
@@ -352,10 +352,10 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
   }
 
   @Override
-  public CompletableFuture<Fate> append(long callId, byte[] entry) {
+  public CompletableFuture<AppendResult> append(long callId, byte[] entry) {
     try {
       if (!division().getInfo().isLeader()) {
-        return CompletableFuture.completedFuture(Fate.NOT_APPENDED);
+        return CompletableFuture.completedFuture(AppendResult.NOT_APPENDED);
       }
       RaftClientRequest request =
           RaftClientRequest.newBuilder()
@@ -365,7 +365,7 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
               .setCallId(callId)
               .setType(RaftClientRequest.writeRequestType())
               .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(entry)))
-              .setRepliedCallIds(takeReplied())
+              .setRepliedCallIds(takeRepliedCallIds())
               .build();
       return submit(request)
           .handle(
@@ -373,16 +373,16 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
                 if (reply != null) {
                   repliedCallIds.add(callId);
                 }
-                return fateOf(reply, failure);
+                return appendResultOf(reply, failure);
               });
     } catch (IOException e) {
-      return CompletableFuture.completedFuture(Fate.UNKNOWN);
+      return CompletableFuture.completedFuture(AppendResult.UNKNOWN);
     }
   }
 
   /** Notifies followers of a commit that no later entry will announce. Only on the leader. */
-  void tellCommitted(long index) {
-    node.tellCommitted(groupId, index);
+  void notifyCommitted(long index) {
+    node.notifyCommitted(groupId, index);
   }
 
   /**
@@ -390,7 +390,7 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
    *
    * @param decidedFor the expected current members; the change is rejected if they differ
    */
-  CompletableFuture<RaftClientReply> change(
+  CompletableFuture<RaftClientReply> changeMembers(
       RaftConfiguration decidedFor, Collection<RaftPeer> voters, Collection<RaftPeer> listeners)
       throws IOException {
     SetConfigurationRequest.Arguments arguments =
@@ -409,7 +409,7 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
   }
 
   /** Hands the leadership over, where this node leads; the target needs the highest priority. */
-  CompletableFuture<RaftClientReply> transfer(RaftPeerId target, long timeoutMillis)
+  CompletableFuture<RaftClientReply> transferLeadership(RaftPeerId target, long timeoutMillis)
       throws IOException {
     return node.server()
         .transferLeadershipAsync(
@@ -429,7 +429,7 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
         : node.server().submitClientRequestAsync(request);
   }
 
-  private List<Long> takeReplied() {
+  private List<Long> takeRepliedCallIds() {
     List<Long> taken = new ArrayList<>(4);
     Long callId;
     while ((callId = repliedCallIds.poll()) != null) {
@@ -439,13 +439,13 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
   }
 
   /** After a loss of leadership, the outcome of submitted entries is unknown. */
-  private static Fate fateOf(RaftClientReply reply, Throwable failure) {
+  private static AppendResult appendResultOf(RaftClientReply reply, Throwable failure) {
     if (failure == null && reply.isSuccess()) {
-      return Fate.APPLIED;
+      return AppendResult.APPLIED;
     }
     Throwable cause = failure == null ? reply.getException() : failure;
     return cause instanceof LeaderNotReadyException || cause instanceof LeaderSteppingDownException
-        ? Fate.NOT_APPENDED
-        : Fate.UNKNOWN;
+        ? AppendResult.NOT_APPENDED
+        : AppendResult.UNKNOWN;
   }
 }

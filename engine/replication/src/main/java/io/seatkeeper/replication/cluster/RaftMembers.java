@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The voters and non-voting members of a log, which are changed together.
  *
- * @param decidedFor the members as they were when this was decided
+ * @param baseConfiguration the members as they were when this was decided
  */
-record RaftMembers(RaftConfiguration decidedFor, List<RaftPeer> voters, List<RaftPeer> listeners) {
+record RaftMembers(
+    RaftConfiguration baseConfiguration, List<RaftPeer> voters, List<RaftPeer> listeners) {
   static RaftMembers of(RaftConfiguration now) {
     return new RaftMembers(
         now,
@@ -35,7 +36,7 @@ record RaftMembers(RaftConfiguration decidedFor, List<RaftPeer> voters, List<Raf
     return null;
   }
 
-  boolean votes(RaftPeerId id) {
+  boolean isVoter(RaftPeerId id) {
     return voters.stream().anyMatch(voter -> voter.getId().equals(id));
   }
 
@@ -46,7 +47,7 @@ record RaftMembers(RaftConfiguration decidedFor, List<RaftPeer> voters, List<Raf
   }
 
   /** Updates a member's address; returns whether it changed. */
-  boolean locate(RaftPeer peer) {
+  boolean updateAddress(RaftPeer peer) {
     RaftPeer known = find(peer.getId());
     if (known == null || known.getAddress().equals(peer.getAddress())) {
       return false;
@@ -57,7 +58,7 @@ record RaftMembers(RaftConfiguration decidedFor, List<RaftPeer> voters, List<Raf
   }
 
   /** Whether the last address change was interrupted before its second step. */
-  boolean isHalfMoved() {
+  boolean isAddressChangePending() {
     return voters.stream().anyMatch(peer -> peer.getPriority() != 0);
   }
 
@@ -67,11 +68,12 @@ record RaftMembers(RaftConfiguration decidedFor, List<RaftPeer> voters, List<Raf
    * <p>Ratis ignores a change of address, but not one of priority. So both change together, and a
    * second change resets the priority.
    */
-  RaftMembers ranked(int priority) {
-    return new RaftMembers(decidedFor, ranked(voters, priority), ranked(listeners, priority));
+  RaftMembers withPriority(int priority) {
+    return new RaftMembers(
+        baseConfiguration, withPriority(voters, priority), withPriority(listeners, priority));
   }
 
-  private static List<RaftPeer> ranked(List<RaftPeer> peers, int priority) {
+  private static List<RaftPeer> withPriority(List<RaftPeer> peers, int priority) {
     return new ArrayList<>(
         peers.stream()
             .map(peer -> RaftPeer.newBuilder(peer).setPriority(priority).build())

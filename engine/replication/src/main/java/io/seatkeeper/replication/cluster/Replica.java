@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Replica {
   private static final long SNAPSHOT_NANOS = 60_000_000_000L;
-  private static final int SNAPSHOT_LOOKS = 50;
+  private static final int SNAPSHOT_POLLS = 50;
   private static final long SNAPSHOT_PAUSE_MILLIS = 10;
 
   private final String group;
@@ -88,8 +88,8 @@ public final class Replica {
       NodeHealth health)
       throws IOException {
     this.group = directory.group();
-    this.founding = identity.groups().contains(group);
-    this.pending = !founding && sells();
+    this.founding = identity.salesLogs().contains(group);
+    this.pending = !founding && isSalesLog();
     this.directory = directory;
     this.health = health;
     this.time = config.time();
@@ -102,10 +102,10 @@ public final class Replica {
     if (newest != null) {
       directory.adoptAudit(newest.index());
     }
-    SnapshotContents.Restored restored =
+    SnapshotContents.RestoredState restored =
         newest == null
-            ? contents.nothing()
-            : StartupIntegrityCheck.load(store, contents, newest, logStart);
+            ? contents.emptyState()
+            : StartupIntegrityCheck.loadSnapshot(store, contents, newest, logStart);
     ArchivePeers archivePeers = new ArchivePeers(group, peers, () -> member().archiveMembers());
     ArchiveStore archives = ArchiveStore.open(directory.audit(), archivePeers);
     this.applied = new AppliedShard(restored, archives, time::nanos);
@@ -122,9 +122,9 @@ public final class Replica {
             clock,
             new InternalCommands(config.upkeep(), clock, applied, states::encode),
             (callId, entry) -> member().append(callId, entry),
-            this::batcherBroke);
+            this::onBatcherFailure);
     this.leaderRpcHandler =
-        new LeaderRpcHandler(group, batcher, peers, traces, this::member, this::tick);
+        new LeaderRpcHandler(group, batcher, peers, traces, this::member, this::encodeTick);
     this.shard =
         new LocalShard(
             group,
@@ -152,8 +152,8 @@ public final class Replica {
             health,
             config.batching().queueCommands());
     LogTruncationWatcher replaced = new LogTruncationWatcher(directory, health);
-    replaced.appliedBefore(directory.appliedBefore(audit.get().lastIndexBefore()));
-    LogEventDispatcher events = shard.events();
+    replaced.setAppliedBeforeStart(directory.recordAppliedIndex(audit.get().lastIndexAtOpen()));
+    LogEventDispatcher events = shard.eventDispatcher();
     this.installer =
         new SnapshotInstaller(
             this::member, peers, transfer, snapshots, applied, audit, events, health);
@@ -162,13 +162,13 @@ public final class Replica {
   }
 
   /** Ties the replica to its log, before that is opened. */
-  public void join(RaftGroupMember itsMember) {
+  public void attachToLog(RaftGroupMember itsMember) {
     this.member = itsMember;
     if (peers == null) {
-      shard.join(null, _ -> {}, () -> true);
+      shard.attachToLog(null, _ -> {}, () -> true);
     } else {
-      shard.join(
-          leaderRpcHandler::acknowledgedIndex, itsMember::tellCommitted, itsMember::isOnlyVoter);
+      shard.attachToLog(
+          leaderRpcHandler::fetchReadIndex, itsMember::notifyCommitted, itsMember::isOnlyVoter);
     }
   }
 
@@ -181,11 +181,11 @@ public final class Replica {
   }
 
   /** Retains entries that are not backed up yet, as long as the disk has space. */
-  public void keepLogFor(LongSupplier copiedIndex) {
-    snapshots.keepLogFor(new LogRetentionHold(copiedIndex, directory.log(), time));
+  public void retainLogForBackup(LongSupplier copiedIndex) {
+    snapshots.setRetentionHold(new LogRetentionHold(copiedIndex, directory.log(), time));
   }
 
-  public boolean sells() {
+  public boolean isSalesLog() {
     return !group.equals(NodeIdentity.PEOPLE);
   }
 
@@ -196,7 +196,7 @@ public final class Replica {
 
   /** Whether it is a sales log that this node serves: a node that starts waits for those. */
   public boolean isServed() {
-    return sells() && !pending;
+    return isSalesLog() && !pending;
   }
 
   public void markServed() {
@@ -204,7 +204,7 @@ public final class Replica {
   }
 
   /** Whether the log is there; added shards and the personal data log begin later. */
-  public boolean isBegun() {
+  public boolean hasLog() {
     return founding || member().isOpen();
   }
 
@@ -219,10 +219,10 @@ public final class Replica {
    * @return false while a snapshot, possibly an old one, is being installed
    */
   public boolean dropUnfinishedSnapshot() throws IOException {
-    if (isReplacing()) {
+    if (isInstallingSnapshot()) {
       return false;
     }
-    Files.deleteIfExists(snapshots.store().incoming());
+    Files.deleteIfExists(snapshots.store().incomingFile());
     return true;
   }
 
@@ -230,13 +230,13 @@ public final class Replica {
    * Whether the disk has no log entry or snapshot older than an index. Ratis's start index is not
    * enough, because it deletes the files later.
    */
-  public boolean isCleanFrom(long index) throws IOException {
+  public boolean isPurgedBefore(long index) throws IOException {
     SnapshotId oldest = snapshots.store().oldest();
     return index == 0
         || (oldest != null
             && oldest.index() >= index
             && member().division().getRaftLog().getStartIndex() >= index
-            && LogVerifier.oldestFile(directory.log()) >= index);
+            && LogVerifier.oldestSegmentStart(directory.log()) >= index);
   }
 
   public LocalShard shard() {
@@ -251,12 +251,12 @@ public final class Replica {
     return stateMachine;
   }
 
-  LeaderRpcHandler leaderCalls() {
+  LeaderRpcHandler leaderRpcHandler() {
     return leaderRpcHandler;
   }
 
-  SnapshotTransfer courier() {
-    shard.archives().copying();
+  SnapshotTransfer snapshotTransfer() {
+    shard.archives().postponeDeletions();
     return transfer;
   }
 
@@ -264,7 +264,7 @@ public final class Replica {
     return snapshots.store();
   }
 
-  public AppliedShard applied() {
+  public AppliedShard appliedState() {
     return applied;
   }
 
@@ -273,14 +273,14 @@ public final class Replica {
   }
 
   /** Advances the durable marker to the last entry that is both applied and on disk. */
-  public void promise() throws IOException {
-    if (!isBegun()) {
+  public void advanceDurableMarker() throws IOException {
+    if (!hasLog()) {
       return;
     }
     long flushed = member().flushedIndex();
     SnapshotId newest = snapshots.store().newest();
     long covered = newest == null ? -1 : newest.index();
-    directory.promise(Math.min(applied.index(), Math.max(flushed, covered)));
+    directory.markDurable(Math.min(applied.index(), Math.max(flushed, covered)));
   }
 
   /**
@@ -288,19 +288,19 @@ public final class Replica {
    * Only on the leader.
    */
   SnapshotId snapshotNow() throws IOException, InterruptedException {
-    shard.archives().copying();
+    shard.archives().postponeDeletions();
     long deadline = time.nanos() + SNAPSHOT_NANOS;
     long from = -1;
     while (time.nanos() - deadline < 0) {
       snapshots.request();
       try {
-        Reply reply = batcher.submit(tick()).get();
+        Reply reply = batcher.submit(encodeTick()).get();
         from = from < 0 ? reply.index() : from;
       } catch (ExecutionException e) {
         throw new PeerRefusedException(
             "This node does not lead " + group + ". Try again: " + NodeHealth.rootMessage(e));
       }
-      for (int look = 0; look < SNAPSHOT_LOOKS; look++) {
+      for (int look = 0; look < SNAPSHOT_POLLS; look++) {
         SnapshotId newest = snapshots.store().newest();
         if (newest != null && newest.index() >= from) {
           return newest;
@@ -311,17 +311,17 @@ public final class Replica {
     throw new PeerRefusedException("No snapshot of " + group + " was written in time. Try again.");
   }
 
-  private byte[] tick() {
+  private byte[] encodeTick() {
     return states.encode(Request.unkeyed(new Tick()));
   }
 
   /** Whether a snapshot is being downloaded or installed. */
-  boolean isReplacing() {
+  boolean isInstallingSnapshot() {
     return installer.isFetching() || stateMachine.getLifeCycleState() != LifeCycle.State.RUNNING;
   }
 
-  private void batcherBroke(Throwable failure) {
-    health.breaks(
+  private void onBatcherFailure(Throwable failure) {
+    health.failNode(
         StopReason.LOG,
         "The node cannot submit requests to the log: "
             + failure
@@ -332,7 +332,7 @@ public final class Replica {
   public void start() {
     batcher.start();
     shard.start();
-    if (sells()) {
+    if (isSalesLog()) {
       shard.archives().start();
     }
   }
@@ -343,7 +343,7 @@ public final class Replica {
   }
 
   public void writeSnapshot() {
-    if (isBegun()) {
+    if (hasLog()) {
       snapshots.writeNow(applied);
     }
   }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads this node's replication status. Only {@link #replicaStatus} takes a shard's lock. */
 public final class ReplicationStatusReader {
   /** Spans several heartbeats. */
-  private static final long REACHABLE_MILLIS = 2 * RaftSettings.UNHEARD_MILLIS;
+  private static final long REACHABLE_MILLIS = 2 * RaftSettings.UNRESPONSIVE_MILLIS;
 
   private final Supplier<List<Replica>> replicas;
   private final UnaryOperator<String> names;
@@ -42,11 +42,11 @@ public final class ReplicationStatusReader {
     this.names = names;
   }
 
-  public List<ShardReplicationStatus> all() {
-    return replicas.get().stream().filter(Replica::isBegun).map(this::of).toList();
+  public List<ShardReplicationStatus> readAll() {
+    return replicas.get().stream().filter(Replica::hasLog).map(this::statusOf).toList();
   }
 
-  private ShardReplicationStatus of(Replica replica) {
+  private ShardReplicationStatus statusOf(Replica replica) {
     OptionalLong snapshot = snapshotWallMillis(replica);
     boolean known = false;
     Leadership leadership = null;
@@ -54,25 +54,30 @@ public final class ReplicationStatusReader {
       // The library keeps the name of a leader that is gone where this node has no vote.
       known =
           replica.member().leader() != null
-              && (replica.batcher().isLeading() || replica.shard().time().leadersIndex() >= 0);
+              && (replica.batcher().isLeading()
+                  || replica.shard().time().leaderAppliedIndex() >= 0);
       leadership = replica.batcher().isLeading() ? leadership(replica.member()) : null;
     } catch (IOException e) {
       // The log is not open: nobody is known, and nothing is led.
     }
     return new ShardReplicationStatus(
-        replica.group(), known, replica.shard().events().leaderChanges(), snapshot, leadership);
+        replica.group(),
+        known,
+        replica.shard().eventDispatcher().leaderChanges(),
+        snapshot,
+        leadership);
   }
 
   public static ReplicaStatus replicaStatus(Replica replica) throws IOException {
     RaftServer.Division division = replica.member().division();
     DivisionInfo info = division.getInfo();
     TermIndex last = division.getRaftLog().getLastEntryTermIndex();
-    AppliedShard.Reached reached = replica.applied().reached();
+    AppliedShard.IndexAndHash reached = replica.appliedState().indexAndHash();
     SnapshotId snapshot = replica.snapshotStore().newest();
     return new ReplicaStatus(
         replica.group(),
         replica.member().role(),
-        replica.member().votes(),
+        replica.member().isVoter(),
         info.getCurrentTerm(),
         info.getLeaderId() == null ? "" : info.getLeaderId().toString(),
         last == null ? reached.index() : Math.max(last.getIndex(), reached.index()),
@@ -125,7 +130,7 @@ public final class ReplicationStatusReader {
       own = id.equals(division.getId()) ? info.getCommitIndex() : own;
     }
     List<Lag> lags = new ArrayList<>();
-    for (Map.Entry<String, RaftPeerId> named : named(followers, names).entrySet()) {
+    for (Map.Entry<String, RaftPeerId> named : followersByName(followers, names).entrySet()) {
       long lag = Math.max(0, own - committed.getOrDefault(named.getValue(), 0L));
       lags.add(new Lag(named.getKey(), lag));
     }
@@ -138,7 +143,7 @@ public final class ReplicationStatusReader {
    *
    * @param silentMillis how long ago each follower responded
    */
-  static Map<String, RaftPeerId> named(
+  static Map<String, RaftPeerId> followersByName(
       Map<RaftPeerId, Long> silentMillis, UnaryOperator<String> names) {
     List<RaftPeerId> latestFirst = new ArrayList<>(silentMillis.keySet());
     latestFirst.sort(

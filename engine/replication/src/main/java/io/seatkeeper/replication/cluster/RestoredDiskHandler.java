@@ -25,24 +25,24 @@ import org.slf4j.LoggerFactory;
 public final class RestoredDiskHandler {
   private static final Logger LOGGER = LoggerFactory.getLogger(RestoredDiskHandler.class);
   private static final long AGAIN_MILLIS = 1_000;
-  private static final long WORD_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private RestoredDiskHandler() {}
 
   /** A step before each vote, which makes earlier copies of the directory detectable as stale. */
-  public static VoteSendPreconditions.Step outdating(DataDirectory directory) {
+  public static VoteSendPreconditions.Step markerRenewalStep(DataDirectory directory) {
     NodeIdentity identity = directory.identity();
     return log -> {
       for (String group : directory.logs()) {
         if (identity.groupId(group).equals(log.getUuid())) {
-          directory.group(group).outdateCopies();
+          directory.group(group).invalidateCopies();
         }
       }
     };
   }
 
   /** The directory that the node starts with: the same, or a new node's. */
-  public static DataDirectory settle(NodeConfig config, DataDirectory directory)
+  public static DataDirectory resetIfCopied(NodeConfig config, DataDirectory directory)
       throws IOException {
     if (!directory.isCopy()) {
       return directory;
@@ -62,8 +62,8 @@ public final class RestoredDiskHandler {
             + " move this node to ext4, XFS or Btrfs before you restart another node.",
         place,
         directory.fileSystem());
-    awaitSale(config, directory.identity());
-    DataDirectory anew = directory.beginAnew();
+    awaitLeader(config, directory.identity());
+    DataDirectory anew = directory.resetAsNewNode();
     LOGGER.warn(
         "This is now node {}. The previous contents of {} are in its set-aside folder; delete that"
             + " when it is no longer needed.",
@@ -73,12 +73,12 @@ public final class RestoredDiskHandler {
   }
 
   /** Waits until the cluster has a leader, which takes a majority of the other nodes. */
-  private static void awaitSale(NodeConfig config, NodeIdentity identity) {
-    long nextWordNanos = config.time().nanos();
+  private static void awaitLeader(NodeConfig config, NodeIdentity identity) {
+    long nextLogNanos = config.time().nanos();
     try (ClusterSetup cluster = new ClusterSetup(config)) {
-      while (!isLed(cluster, identity)) {
-        if (config.time().nanos() - nextWordNanos >= 0) {
-          nextWordNanos = config.time().nanos() + WORD_NANOS;
+      while (!clusterHasLeader(cluster, identity)) {
+        if (config.time().nanos() - nextLogNanos >= 0) {
+          nextLogNanos = config.time().nanos() + LOG_INTERVAL_NANOS;
           LOGGER.warn(
               "Waiting for a majority of the other nodes; this node's log stays closed until then."
                   + " If the whole cluster was shut down cleanly and moved, stop all nodes and run"
@@ -93,7 +93,7 @@ public final class RestoredDiskHandler {
     }
   }
 
-  static boolean isLed(ClusterSetup cluster, NodeIdentity identity) {
+  static boolean clusterHasLeader(ClusterSetup cluster, NodeIdentity identity) {
     List<PeerStatus> nodes;
     try {
       nodes = cluster.hellos();
@@ -101,7 +101,7 @@ public final class RestoredDiskHandler {
       return false;
     }
     return nodes.stream()
-        .filter(node -> node.isOf(identity))
+        .filter(node -> node.isInClusterOf(identity))
         .flatMap(node -> node.groups().stream())
         .anyMatch(PeerStatus.Log::leads);
   }

@@ -9,12 +9,12 @@ import java.util.List;
 /** Encodes the shards of placement groups for another node. */
 final class ShardPlacementsMessage {
   /** Keeps the message far below the maximum response size. */
-  private static final int MOST = 50_000;
+  private static final int MAX_PLACEMENTS = 50_000;
 
   private ShardPlacementsMessage() {}
 
   static byte[] toBytes(List<ShardPlacementView> placements) {
-    int count = Math.min(placements.size(), MOST);
+    int count = Math.min(placements.size(), MAX_PLACEMENTS);
     PeerWriter writer = new PeerWriter().number(count);
     for (ShardPlacementView each : placements.subList(0, count)) {
       String movingTo = each.movingTo();
@@ -29,7 +29,7 @@ final class ShardPlacementsMessage {
     return writer.toBytes();
   }
 
-  static List<ShardPlacementView> of(byte[] bytes) {
+  static List<ShardPlacementView> decode(byte[] bytes) {
     PeerReader reader = new PeerReader(bytes);
     long count = reader.number();
     List<ShardPlacementView> placements = new ArrayList<>();

@@ -18,12 +18,12 @@ record SilentVoter(RaftPeer peer, String name, long heardMillis, long logMillis)
   private static final long PRESENT_MILLIS = 3_000;
 
   /** The shorter of the two silences: one failing channel proves nothing. */
-  private long millis() {
+  private long silentMillis() {
     return Math.min(heardMillis, logMillis);
   }
 
-  private boolean isPresent() {
-    return millis() < PRESENT_MILLIS;
+  private boolean isReachable() {
+    return silentMillis() < PRESENT_MILLIS;
   }
 
   /**
@@ -32,13 +32,13 @@ record SilentVoter(RaftPeer peer, String name, long heardMillis, long logMillis)
    *
    * @param others all voters but the leader
    */
-  static Optional<RaftPeer> succeededBy(
+  static Optional<RaftPeer> findReplacedBy(
       List<SilentVoter> others, RaftPeer follower, String followersName) {
-    return longestSilent(others, other -> other.isSucceededBy(follower, followersName));
+    return longestSilent(others, other -> other.isReplacedBy(follower, followersName));
   }
 
-  boolean isSucceededBy(RaftPeer other, String othersName) {
-    return !isPresent()
+  boolean isReplacedBy(RaftPeer other, String othersName) {
+    return !isReachable()
         && (peer.getAddress().equals(other.getAddress())
             || (!name.isEmpty() && name.equals(othersName)));
   }
@@ -48,8 +48,8 @@ record SilentVoter(RaftPeer peer, String name, long heardMillis, long logMillis)
    *
    * @param others all voters but the leader
    */
-  static Optional<RaftPeer> lost(List<SilentVoter> others, long repairAfterMillis) {
-    return longestSilent(others, other -> other.millis() > repairAfterMillis);
+  static Optional<RaftPeer> findLost(List<SilentVoter> others, long repairAfterMillis) {
+    return longestSilent(others, other -> other.silentMillis() > repairAfterMillis);
   }
 
   /**
@@ -58,12 +58,12 @@ record SilentVoter(RaftPeer peer, String name, long heardMillis, long logMillis)
    */
   private static Optional<RaftPeer> longestSilent(
       List<SilentVoter> others, Predicate<SilentVoter> which) {
-    long present = others.stream().filter(SilentVoter::isPresent).count() + 1;
+    long present = others.stream().filter(SilentVoter::isReachable).count() + 1;
     return 2 * present <= others.size() + 1
         ? Optional.empty()
         : others.stream()
             .filter(which)
-            .max(Comparator.comparingLong(SilentVoter::millis))
+            .max(Comparator.comparingLong(SilentVoter::silentMillis))
             .map(SilentVoter::peer);
   }
 }

@@ -54,17 +54,17 @@ final class SnapshotInstaller implements ShardStateMachine.Restorer {
   }
 
   @Override
-  public @Nullable SnapshotId fetch(String leaderAddress) throws IOException {
+  public @Nullable SnapshotId fetchSnapshot(String leaderAddress) throws IOException {
     fetching = true;
     try {
       // The library forgets what is on its way to the disk when a snapshot takes the log's place:
       // later entries would wait for it for ever.
-      member.get().awaitRest();
+      member.get().awaitLogIdle();
       SnapshotId fetched =
-          transfer.fetch(Objects.requireNonNull(peers), leaderAddress, this::isHere);
+          transfer.fetch(Objects.requireNonNull(peers), leaderAddress, this::isAlreadyCovered);
       if (fetched != null) {
         snapshots.verify(fetched);
-        snapshots.store().adopt(fetched, snapshots.store().incoming());
+        snapshots.store().adopt(fetched, snapshots.store().incomingFile());
       }
       return fetched;
     } finally {
@@ -77,7 +77,7 @@ final class SnapshotInstaller implements ShardStateMachine.Restorer {
    * one, and may have the entries without knowing that they are committed. Installing it would then
    * discard the entries after it.
    */
-  private boolean isHere(SnapshotId snapshot) {
+  private boolean isAlreadyCovered(SnapshotId snapshot) {
     try {
       return snapshot.index() <= applied.index()
           || member
@@ -96,9 +96,9 @@ final class SnapshotInstaller implements ShardStateMachine.Restorer {
    * need this node would stall. So this node repeats the offer itself.
    */
   @Override
-  public void awaitUse(TermIndex firstInLeadersLog, CountDownLatch isUsed) {
+  public void awaitInstalled(TermIndex firstInLeadersLog, CountDownLatch isUsed) {
     try {
-      while (!isUsed.await(RaftSettings.UNHEARD_MILLIS, TimeUnit.MILLISECONDS)
+      while (!isUsed.await(RaftSettings.UNRESPONSIVE_MILLIS, TimeUnit.MILLISECONDS)
           && !health.isBroken()
           && !health.isClosing()) {
         member.get().offerSnapshot(firstInLeadersLog);
@@ -110,10 +110,10 @@ final class SnapshotInstaller implements ShardStateMachine.Restorer {
 
   @Override
   public void restore() throws IOException {
-    SnapshotContents.Restored restored = snapshots.reload(applied);
+    SnapshotContents.RestoredState restored = snapshots.reload(applied);
     if (restored != null) {
       audit.replace(restored);
-      events.replaced(restored.after().index());
+      events.onStateReplaced(restored.after().index());
     }
   }
 }

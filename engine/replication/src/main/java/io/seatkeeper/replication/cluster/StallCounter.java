@@ -5,28 +5,28 @@ package io.seatkeeper.replication.cluster;
  * than time, so that a paused process merely misses checks.
  */
 final class StallCounter {
-  private final long mostLooks;
-  private long place = Long.MIN_VALUE;
-  private long looks;
+  private final long maxChecks;
+  private long position = Long.MIN_VALUE;
+  private long checks;
 
-  StallCounter(long mostLooks) {
-    this.mostLooks = Math.max(1, mostLooks);
+  StallCounter(long maxChecks) {
+    this.maxChecks = Math.max(1, maxChecks);
   }
 
   /**
    * Records one check.
    *
-   * @param newPlace the current position
+   * @param newPosition the current position
    * @param waiting whether work is pending
    * @return whether the stall has exceeded the limit
    */
-  boolean isTooLong(long newPlace, boolean waiting) {
-    if (!waiting || newPlace != place) {
-      place = newPlace;
-      looks = 0;
+  boolean checkStalled(long newPosition, boolean waiting) {
+    if (!waiting || newPosition != position) {
+      position = newPosition;
+      checks = 0;
       return false;
     }
-    looks++;
-    return looks >= mostLooks;
+    checks++;
+    return checks >= maxChecks;
   }
 }

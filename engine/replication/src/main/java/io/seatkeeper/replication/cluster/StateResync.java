@@ -75,8 +75,8 @@ public final class StateResync {
         return false;
       }
       new SnapshotContents(directory.identity().incarnation(), states.apply(group))
-          .verify(store.incoming(), fetched);
-      store.adopt(fetched, store.incoming());
+          .verify(store.incomingFile(), fetched);
+      store.adopt(fetched, store.incomingFile());
       LOGGER.info("{}: copied the state from {}, as of entry {}", group, leader, fetched.index());
       return true;
     } catch (IOException
@@ -95,7 +95,7 @@ public final class StateResync {
     NodeIdentity identity = directory.identity();
     for (PeerStatus node : cluster.hellos()) {
       for (PeerStatus.Log log : node.groups()) {
-        if (node.isOf(identity) && log.group().equals(group) && log.leads()) {
+        if (node.isInClusterOf(identity) && log.group().equals(group) && log.leads()) {
           return node.address();
         }
       }

@@ -32,7 +32,7 @@ public final class SupersededClusterCheck implements AutoCloseable {
   private static final long PAUSE_MILLIS = 1_000;
 
   private final UUID cluster;
-  private final CountDownLatch asked = new CountDownLatch(1);
+  private final CountDownLatch firstPoll = new CountDownLatch(1);
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile @Nullable String successor;
 
@@ -41,18 +41,18 @@ public final class SupersededClusterCheck implements AutoCloseable {
   }
 
   /** Responds with the id of the cluster that this node's cluster replaced. */
-  public static CompletableFuture<byte[]> answer(NodeIdentity identity) {
+  public static CompletableFuture<byte[]> replacedClusterResponse(NodeIdentity identity) {
     UUID replaces = identity.replaces();
     return CompletableFuture.completedFuture(
         new PeerWriter().text(replaces == null ? "" : replaces.toString()).toBytes());
   }
 
   /** Polls a starting node's seeds until the check is closed. */
-  public static SupersededClusterCheck lookFor(NodeConfig config, NodeIdentity identity) {
+  public static SupersededClusterCheck start(NodeConfig config, NodeIdentity identity) {
     SupersededClusterCheck clusterCheck = new SupersededClusterCheck(identity.cluster());
     ClusterConfig itsCluster = config.cluster();
     if (itsCluster == null) {
-      clusterCheck.asked.countDown();
+      clusterCheck.firstPoll.countDown();
     } else {
       List<String> others =
           itsCluster.seeds().stream().filter(seed -> !seed.equals(itsCluster.address())).toList();
@@ -65,17 +65,17 @@ public final class SupersededClusterCheck implements AutoCloseable {
     try (ClusterSetup setup = new ClusterSetup(config)) {
       do {
         Map<String, CompletableFuture<@Nullable UUID>> answers = new HashMap<>();
-        others.forEach(other -> answers.put(other, ask(setup.peers(), other)));
+        others.forEach(other -> answers.put(other, fetchReplacedCluster(setup.peers(), other)));
         answers.forEach(
             (other, replaced) -> successor = cluster.equals(replaced.join()) ? other : successor);
-        asked.countDown();
+        firstPoll.countDown();
       } while (successor == null && !closed.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS));
     } catch (NodeStartException _) {
       // Its certificates are not right, as the start itself says.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      asked.countDown();
+      firstPoll.countDown();
     }
   }
 
@@ -84,10 +84,10 @@ public final class SupersededClusterCheck implements AutoCloseable {
    *
    * @throws NodeStartException when the node's cluster was superseded
    */
-  public void refuse() {
+  public void throwIfSuperseded() {
     String found = successor;
     if (found != null) {
-      throw NodeStartException.hopeless(
+      throw NodeStartException.permanent(
           StopReason.LOG,
           "This node's cluster ("
               + cluster
@@ -101,16 +101,16 @@ public final class SupersededClusterCheck implements AutoCloseable {
   /**
    * Waits until every seed has been polled once, which takes a few seconds at most.
    *
-   * @throws NodeStartException as {@link #refuse}
+   * @throws NodeStartException as {@link #throwIfSuperseded}
    */
-  public void refuseAtLast() {
+  public void awaitAndVerify() {
     try {
-      asked.await();
+      firstPoll.await();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new NodeStartException("The start was interrupted.", e);
     }
-    refuse();
+    throwIfSuperseded();
   }
 
   @Override
@@ -119,13 +119,13 @@ public final class SupersededClusterCheck implements AutoCloseable {
   }
 
   /** Removes the nodes whose cluster was superseded by that of another listed node. */
-  static List<PeerStatus> without(PeerChannels peers, List<PeerStatus> nodes) {
+  static List<PeerStatus> withoutSuperseded(PeerChannels peers, List<PeerStatus> nodes) {
     if (nodes.stream().map(PeerStatus::cluster).distinct().count() == 1) {
       return nodes;
     }
     Set<String> givenUp =
         nodes.stream()
-            .map(node -> replacedBy(peers, node.address()))
+            .map(node -> clusterReplacedBy(peers, node.address()))
             .filter(Objects::nonNull)
             .map(UUID::toString)
             .collect(Collectors.toSet());
@@ -133,11 +133,12 @@ public final class SupersededClusterCheck implements AutoCloseable {
   }
 
   /** The cluster that a node's cluster replaced; null for none. */
-  static @Nullable UUID replacedBy(PeerChannels peers, String address) {
-    return ask(peers, address).join();
+  static @Nullable UUID clusterReplacedBy(PeerChannels peers, String address) {
+    return fetchReplacedCluster(peers, address).join();
   }
 
-  private static CompletableFuture<@Nullable UUID> ask(PeerChannels peers, String address) {
+  private static CompletableFuture<@Nullable UUID> fetchReplacedCluster(
+      PeerChannels peers, String address) {
     return peers
         .call(address, PeerMethod.REPLACES, new byte[0], ANSWER_MILLIS)
         .handle(

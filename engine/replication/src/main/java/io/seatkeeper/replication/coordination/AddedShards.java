@@ -22,7 +22,7 @@ public record AddedShards(Map<String, InitialVoters> announced, Map<String, Long
   static final String ACTIVATED = "log/active.";
 
   /** The first record counts where two leaders wrote one each. */
-  public static AddedShards in(ShardView catalogue) {
+  public static AddedShards readFrom(ShardView catalogue) {
     Map<String, InitialVoters> announced = new TreeMap<>();
     for (StoredDocument document : ClusterDocuments.oldestFirst(catalogue, ANNOUNCED)) {
       announced.putIfAbsent(
@@ -39,8 +39,8 @@ public record AddedShards(Map<String, InitialVoters> announced, Map<String, Long
 
   /** The shards on which placement groups may be put. */
   public static List<Shard> acceptingEvents(ShardRouter router) {
-    List<Shard> shards = router.ofEvents();
-    AddedShards added = router.catalogue().read(AddedShards::in);
+    List<Shard> shards = router.eventShards();
+    AddedShards added = router.catalogue().read(AddedShards::readFrom);
     return shards.stream().filter(shard -> !added.awaitsActivation(shard.name())).toList();
   }
 

@@ -14,7 +14,7 @@ import org.apache.ratis.protocol.RaftPeer;
  */
 public record InitialVoters(String text) {
   /** The catalogue's own voters. */
-  public static InitialVoters like(Replica catalogue, NodeIdentity identity) {
+  public static InitialVoters fromCatalogue(Replica catalogue, NodeIdentity identity) {
     return new InitialVoters(
         catalogue.member().peers().stream()
             .filter(PeerStatus.Peer::voter)
@@ -27,7 +27,7 @@ public record InitialVoters(String text) {
   }
 
   /** False in a restored cluster, which inherits the records of the one that was backed up. */
-  public boolean areOf(NodeIdentity identity) {
+  public boolean belongToClusterOf(NodeIdentity identity) {
     return text.startsWith(header(identity));
   }
 

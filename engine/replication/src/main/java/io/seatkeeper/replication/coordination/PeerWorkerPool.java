@@ -52,7 +52,7 @@ public final class PeerWorkerPool implements WorkerPool {
   private final PeerChannels peers;
   private final Supplier<List<Replica>> replicas;
   private final TimeSource time;
-  private final Map<String, PeerService.Work> handlers = new ConcurrentHashMap<>();
+  private final Map<String, PeerService.BlockingHandler> handlers = new ConcurrentHashMap<>();
   private final Map<Worker, Long> suspendedNanos = new ConcurrentHashMap<>();
   private final Deque<String> chosen = new ArrayDeque<>();
 
@@ -66,17 +66,17 @@ public final class PeerWorkerPool implements WorkerPool {
     this.peers = peers;
     this.replicas = replicas;
     this.time = time;
-    service.handleAside(PeerMethod.DELEGATE, this::work);
+    service.registerBlocking(PeerMethod.DELEGATE, this::runDelegatedWork);
   }
 
   @Override
-  public void handle(String kind, PeerService.Work work) {
+  public void registerHandler(String kind, PeerService.BlockingHandler work) {
     handlers.put(kind, work);
   }
 
   @Override
   public synchronized Optional<Worker> leastBusy(String kind) {
-    List<PeerStatus> nodes = cluster.answering();
+    List<PeerStatus> nodes = cluster.reachableNodes();
     PeerStatus self = nodes.getFirst();
     PeerStatus best =
         nodes.stream()
@@ -97,7 +97,7 @@ public final class PeerWorkerPool implements WorkerPool {
 
   @Override
   public Optional<Worker> leaderOf(String log, String kind) {
-    return cluster.answering().stream()
+    return cluster.reachableNodes().stream()
         .skip(1)
         .filter(node -> !isSuspended(node, kind))
         .filter(
@@ -116,9 +116,9 @@ public final class PeerWorkerPool implements WorkerPool {
         * (1 + WEIGHT_OF_CHOICE * Collections.frequency(chosen, node.node()));
   }
 
-  private byte[] work(byte[] message) throws Exception {
+  private byte[] runDelegatedWork(byte[] message) throws Exception {
     PeerReader request = new PeerReader(message);
-    PeerService.Work handler = handlers.get(request.text());
+    PeerService.BlockingHandler handler = handlers.get(request.text());
     if (handler == null) {
       throw new PeerRefusedException("The node is starting.");
     }
@@ -134,7 +134,7 @@ public final class PeerWorkerPool implements WorkerPool {
         throw notCaughtUp(token);
       }
     }
-    return handler.answer(request.bytes());
+    return handler.handleCall(request.bytes());
   }
 
   private static PeerRefusedException notCaughtUp(CausalToken token) {
@@ -151,7 +151,7 @@ public final class PeerWorkerPool implements WorkerPool {
       byte[] message =
           new PeerWriter()
               .text(kind)
-              .list(pool.logs(), (to, log) -> to.text(log.lastWrite().toString()))
+              .list(pool.logs(), (to, log) -> to.text(log.lastWriteToken().toString()))
               .bytes(request)
               .toBytes();
       try {
@@ -174,7 +174,8 @@ public final class PeerWorkerPool implements WorkerPool {
         try {
           return call.get(1, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
-          if (pool.cluster.answering().stream().noneMatch(node -> node.address().equals(address))) {
+          if (pool.cluster.reachableNodes().stream()
+              .noneMatch(node -> node.address().equals(address))) {
             throw e;
           }
         }

@@ -45,8 +45,8 @@ public final class PlacementController implements AutoCloseable {
     this.preferences = new RegionPreferences(catalogue, cluster);
 
     this.schedule = new PlacementSchedule(scheduler.time()::nanos);
-    this.task = scheduler.unstarted(() -> INTERVAL, "placement", this::run);
-    service.handleAside(PeerMethod.PREFER_REGION, preferences::store);
+    this.task = scheduler.newTask(() -> INTERVAL, "placement", this::run);
+    service.registerBlocking(PeerMethod.PREFER_REGION, preferences::store);
   }
 
   public void start() {
@@ -54,7 +54,7 @@ public final class PlacementController implements AutoCloseable {
   }
 
   /** Sets the test for whether there was a rush within a duration before now. */
-  public void restDuring(Predicate<Duration> rush) {
+  public void pauseDuringRush(Predicate<Duration> rush) {
     rushWithin = rush;
   }
 
@@ -68,19 +68,19 @@ public final class PlacementController implements AutoCloseable {
       schedule.standBy();
       return;
     }
-    List<PeerStatus> nodes = cluster.answering();
+    List<PeerStatus> nodes = cluster.reachableNodes();
     Topology topology = TopologyReader.read(nodes);
     if (schedule.isDue(nodes, topology) && !rushWithin.test(AFTER_RUSH)) {
       try {
-        plan(new PlacementPlanner(topology, preferences.all()));
+        executeNextStep(new PlacementPlanner(topology, preferences.all()));
       } catch (PeerRefusedException | PeerUnreachableException | ShardException e) {
         LOGGER.info("Rebalancing is postponed: {}", e.getMessage());
-        schedule.failed();
+        schedule.onStepFailed();
       }
     }
   }
 
-  private void plan(PlacementPlanner planner) {
+  private void executeNextStep(PlacementPlanner planner) {
     if (planner.equals(converged)) {
       return;
     }
@@ -88,8 +88,8 @@ public final class PlacementController implements AutoCloseable {
     if (step.isEmpty()) {
       converged = planner;
     } else {
-      cluster.execute(step.get());
-      schedule.stepped(planner.topology().after(step.get()));
+      cluster.executeStep(step.get());
+      schedule.onStepDone(planner.topology().after(step.get()));
     }
   }
 

@@ -52,13 +52,13 @@ final class PlacementSchedule {
     return node.votes() && node.openMillis() > 0 && node.openMillis() < PeerStatus.WARM_MILLIS;
   }
 
-  void stepped(Topology result) {
+  void onStepDone(Topology result) {
     expected = result;
     failures = 0;
     pause();
   }
 
-  void failed() {
+  void onStepFailed() {
     failures = Math.min(failures + 1, MAX_DOUBLINGS);
     pause();
   }

@@ -27,7 +27,8 @@ record RegionPreferences(Shard catalogue, ClusterAdminClient cluster) {
     PeerReader request = new PeerReader(message);
     String log = request.text();
     String region = request.text();
-    List<PeerStatus> nodes = cluster.nodes().stream().map(ClusterAdminClient.Seen::hello).toList();
+    List<PeerStatus> nodes =
+        cluster.nodes().stream().map(ClusterAdminClient.KnownNode::status).toList();
     if (TopologyReader.logs(nodes).stream().noneMatch(each -> each.group().equals(log))) {
       throw new PeerRefusedException("There is no shard " + log + ". See 'admin shards'.");
     }
@@ -43,7 +44,7 @@ record RegionPreferences(Shard catalogue, ClusterAdminClient cluster) {
           "No node in region %s may vote. Choose one of: %s."
               .formatted(region, String.join(", ", regions)));
     }
-    if (!VersionedFeature.PAPERS.isIn(catalogue.read(ShardView::behaviourVersion))) {
+    if (!VersionedFeature.DOCUMENTS.isEnabledAt(catalogue.read(ShardView::behaviourVersion))) {
       throw new PeerRefusedException(
           "The cluster's feature version is too old to record this. See 'admin behaviour'.");
     }

@@ -51,19 +51,20 @@ public final class ShardExpansion {
     this.documents = new ClusterDocuments(catalogue.shard());
     this.cluster = cluster;
     this.time = time;
-    service.handleAside(PeerMethod.ADD_SHARDS, this::add);
-    service.handleAside(
+    service.registerBlocking(PeerMethod.ADD_SHARDS, this::add);
+    service.registerBlocking(
         PeerMethod.PENDING_SHARDS,
-        _ -> new PeerWriter().list(pending(), PeerWriter::text).toBytes());
+        _ -> new PeerWriter().list(describePending(), PeerWriter::text).toBytes());
   }
 
   private byte[] add(byte[] request) throws InterruptedException {
     long deadline = time.nanos() + TIMEOUT.toNanos();
     List<String> names = announce(new PeerReader(request).number());
-    while (catalogue.shard().read(AddedShards::in).awaitsActivation(names.getLast())) {
+    while (catalogue.shard().read(AddedShards::readFrom).awaitsActivation(names.getLast())) {
       if (time.nanos() - deadline > 0) {
         throw new PeerRefusedException(
-            String.join(" ", pending()) + " The cluster continues by itself; see 'admin shards'.");
+            String.join(" ", describePending())
+                + " The cluster continues by itself; see 'admin shards'.");
       }
       time.sleep(INTERVAL);
     }
@@ -72,36 +73,37 @@ public final class ShardExpansion {
 
   /** Shards that an interrupted command has announced count towards the number. */
   private synchronized List<String> announce(long count) throws InterruptedException {
-    if (!VersionedFeature.ADDING_SHARDS.isIn(catalogue.shard().read(ShardView::behaviourVersion))) {
+    if (!VersionedFeature.ADDING_SHARDS.isEnabledAt(
+        catalogue.shard().read(ShardView::behaviourVersion))) {
       throw new PeerRefusedException(
           "Adding shards requires feature version %d. Upgrade all nodes, then run 'admin behaviour --switch'."
-              .formatted(VersionedFeature.ADDING_SHARDS.since()));
+              .formatted(VersionedFeature.ADDING_SHARDS.sinceVersion()));
     }
-    AddedShards added = catalogue.shard().read(AddedShards::in);
+    AddedShards added = catalogue.shard().read(AddedShards::readFrom);
     int shards = identity.shards() + added.activated().size();
     if (count < 1 || count > NodeIdentity.MAX_SHARDS - shards) {
       throw new PeerRefusedException(
           "A cluster can have up to %d shards, and this one has %d. Nothing was added."
               .formatted(NodeIdentity.MAX_SHARDS, shards));
     }
-    List<String> absent = notServing(DataDirectory.MAIN);
+    List<String> absent = nodesNotServing(DataDirectory.MAIN);
     if (!absent.isEmpty()) {
       throw new PeerRefusedException(
           "Adding shards requires every node. Start %s, or use 'admin remove'; then try again."
               .formatted(String.join(", ", absent)));
     }
     cluster
-        .answering()
+        .reachableNodes()
         .forEach(node -> requireHeap(node.name(), profileOf(node).heapBytes(), shards + count));
     if (shards == 1) {
       ShardSetup.prepareSoleShard(catalogue.shard());
     }
-    int active = identity.groups(added.activated()::containsKey).size();
-    List<String> names = identity.groups(_ -> true).subList(active, active + (int) count);
+    int active = identity.salesLogs(added.activated()::containsKey).size();
+    List<String> names = identity.salesLogs(_ -> true).subList(active, active + (int) count);
     for (String name : names) {
       if (!added.announced().containsKey(name)) {
         documents.create(
-            AddedShards.ANNOUNCED + name, InitialVoters.like(catalogue, identity).text());
+            AddedShards.ANNOUNCED + name, InitialVoters.fromCatalogue(catalogue, identity).text());
       }
     }
     return names;
@@ -116,12 +118,12 @@ public final class ShardExpansion {
   }
 
   /** A sentence for each shard that is announced and not active. */
-  private List<String> pending() {
-    AddedShards added = catalogue.shard().read(AddedShards::in);
+  private List<String> describePending() {
+    AddedShards added = catalogue.shard().read(AddedShards::readFrom);
     List<String> sentences = new ArrayList<>();
-    for (String name : identity.groups(added.announced()::containsKey)) {
+    for (String name : identity.salesLogs(added.announced()::containsKey)) {
       if (added.awaitsActivation(name)) {
-        List<String> nodes = notServing(name);
+        List<String> nodes = nodesNotServing(name);
         sentences.add(
             "%s does not accept events yet: it is waiting for %s."
                 .formatted(
@@ -133,9 +135,9 @@ public final class ShardExpansion {
 
   /** Activates the announced shards that every node serves, in order. */
   public void activate(AddedShards added) {
-    for (String name : identity.groups(added.announced()::containsKey)) {
+    for (String name : identity.salesLogs(added.announced()::containsKey)) {
       if (added.awaitsActivation(name)) {
-        if (!catalogue.shard().isLedHere() || !notServing(name).isEmpty()) {
+        if (!catalogue.shard().isLedHere() || !nodesNotServing(name).isEmpty()) {
           return;
         }
         documents.create(AddedShards.ACTIVATED + name, name);
@@ -145,13 +147,14 @@ public final class ShardExpansion {
   }
 
   /** The names or addresses of the nodes that do not respond, or do not serve a log yet. */
-  private List<String> notServing(String log) {
-    int ordinal = identity.groups(_ -> true).indexOf(log);
+  private List<String> nodesNotServing(String log) {
+    int ordinal = identity.salesLogs(_ -> true).indexOf(log);
     return Stream.concat(
             cluster.nodes().stream()
-                .filter(node -> !node.answers() || profileOf(node.hello()).servedLogs() <= ordinal)
-                .map(node -> node.hello().name()),
-            cluster.unheard().stream().map(PeerStatus.Peer::address))
+                .filter(
+                    node -> !node.reachable() || profileOf(node.status()).servedLogs() <= ordinal)
+                .map(node -> node.status().name()),
+            cluster.neverSeenMembers().stream().map(PeerStatus.Peer::address))
         .distinct()
         .sorted()
         .toList();

@@ -12,7 +12,7 @@ public interface WorkerPool {
   WorkerPool NONE =
       new WorkerPool() {
         @Override
-        public void handle(String kind, PeerService.Work work) {}
+        public void registerHandler(String kind, PeerService.BlockingHandler work) {}
 
         @Override
         public Optional<Worker> leastBusy(String kind) {
@@ -21,7 +21,7 @@ public interface WorkerPool {
       };
 
   /** Accepts a kind of work. The handler declines a piece with {@link PeerRefusedException}. */
-  void handle(String kind, PeerService.Work work);
+  void registerHandler(String kind, PeerService.BlockingHandler work);
 
   /** The node that should do the next pieces of a kind of work; empty for this one. */
   Optional<Worker> leastBusy(String kind);

@@ -32,22 +32,23 @@ public final class EarlyElection implements AutoCloseable {
   private static final long ANSWER_MILLIS = 400;
 
   /** The system closes a process's sockets one by one, and its last entries may still arrive. */
-  private static final int LOOKS = 12;
+  private static final int MAX_PROBES = 12;
 
   private static final long PAUSE_NANOS = 15_000_000;
 
   private final Map<RaftGroupMember, LeaderSilenceTimer> watches = new ConcurrentHashMap<>();
   private final long timeoutMillis;
   private final PeerChannels peers;
-  private final Set<RaftGroupMember> lookedAt = ConcurrentHashMap.newKeySet();
+  private final Set<RaftGroupMember> probing = ConcurrentHashMap.newKeySet();
   private final CountDownLatch closed = new CountDownLatch(1);
 
   /** Registers the handlers for peers' calls. */
   public EarlyElection(PeerChannels peers, PeerService service, long timeoutMillis) {
     this.peers = peers;
     this.timeoutMillis = timeoutMillis;
-    service.handleAside(PeerMethod.LEADER_GONE, request -> answer(new PeerReader(request)));
-    service.onLostLeader(this::lookForLeaders);
+    service.registerBlocking(
+        PeerMethod.LEADER_GONE, request -> handleLeaderGone(new PeerReader(request)));
+    service.onLostLeader(this::probeLeaders);
   }
 
   /** Starts the leader silence timer for a log. */
@@ -56,47 +57,49 @@ public final class EarlyElection implements AutoCloseable {
     watches.put(member, timer);
     Thread.ofVirtual()
         .name(member.group() + "-silence-watch")
-        .start(() -> timer.watch(closed, followerTerm -> stands(followerTerm, false)));
+        .start(() -> timer.watch(closed, followerTerm -> tryStartElection(followerTerm, false)));
   }
 
   /** Probes the leaders after a connection that carried entries has closed. */
-  private void lookForLeaders() {
+  private void probeLeaders() {
     for (RaftGroupMember member : watches.keySet()) {
-      if (lookedAt.add(member)) {
-        Thread.ofVirtual().name(member.group() + "-early-election").start(() -> look(member));
+      if (probing.add(member)) {
+        Thread.ofVirtual()
+            .name(member.group() + "-early-election")
+            .start(() -> probeUntilSettled(member));
       }
     }
   }
 
-  private void look(RaftGroupMember member) {
+  private void probeUntilSettled(RaftGroupMember member) {
     try {
-      for (int look = 0; look < LOOKS && !isSettled(member); look++) {
+      for (int look = 0; look < MAX_PROBES && !probeAndElect(member); look++) {
         LockSupport.parkNanos(PAUSE_NANOS);
       }
     } catch (IOException | IllegalStateException e) {
       LOGGER.debug("{} is not open", member.group(), e);
     } finally {
-      lookedAt.remove(member);
+      probing.remove(member);
     }
   }
 
   /** Returns true if nothing is left to do: the leader is alive, or an election has begun. */
-  private boolean isSettled(RaftGroupMember member) throws IOException {
+  private boolean probeAndElect(RaftGroupMember member) throws IOException {
     FollowerTerm followerTerm = FollowerTerm.of(member);
     if (followerTerm == null) {
       return true;
     }
-    LeaderPortProbe probe = portOf(followerTerm.leader());
+    LeaderPortProbe probe = probePort(followerTerm.leader());
     return probe == LeaderPortProbe.REFUSES
-        ? stands(followerTerm, true)
+        ? tryStartElection(followerTerm, true)
         : probe == LeaderPortProbe.ANSWERS;
   }
 
-  private LeaderPortProbe portOf(RaftPeer leader) {
+  private LeaderPortProbe probePort(RaftPeer leader) {
     // The first question may have gone over a connection that was just ending.
-    LeaderPortProbe first = LeaderPortProbe.of(leader, peers, ANSWER_MILLIS);
+    LeaderPortProbe first = LeaderPortProbe.probe(leader, peers, ANSWER_MILLIS);
     return first == LeaderPortProbe.UNKNOWN
-        ? LeaderPortProbe.of(leader, peers, ANSWER_MILLIS)
+        ? LeaderPortProbe.probe(leader, peers, ANSWER_MILLIS)
         : first;
   }
 
@@ -106,9 +109,11 @@ public final class EarlyElection implements AutoCloseable {
    *
    * @param refused whether the leader's port refuses connections, rather than being silent
    */
-  private boolean stands(FollowerTerm followerTerm, boolean refused) throws IOException {
-    if (!followerTerm.self().isChosenBeside(survivors(followerTerm, refused), followerTerm.voters())
-        || !followerTerm.stand()) {
+  private boolean tryStartElection(FollowerTerm followerTerm, boolean refused) throws IOException {
+    if (!followerTerm
+            .self()
+            .isBestCandidate(collectWitnesses(followerTerm, refused), followerTerm.voterCount())
+        || !followerTerm.startElection()) {
       return false;
     }
     LOGGER
@@ -123,42 +128,43 @@ public final class EarlyElection implements AutoCloseable {
   }
 
   /** The other voters that also find the leader gone. Builds without this call are left out. */
-  private List<LeaderLossWitness> survivors(FollowerTerm followerTerm, boolean refused) {
+  private List<LeaderLossWitness> collectWitnesses(FollowerTerm followerTerm, boolean refused) {
     byte[] question =
         new PeerWriter()
             .text(followerTerm.member().group())
             .number(followerTerm.term())
-            .yes(refused)
+            .bool(refused)
             .toBytes();
     List<CompletableFuture<Optional<LeaderLossWitness>>> answers =
-        followerTerm.others().stream().map(voter -> survivor(voter, question)).toList();
+        followerTerm.others().stream().map(voter -> queryWitness(voter, question)).toList();
     return answers.stream().flatMap(answer -> answer.join().stream()).toList();
   }
 
-  private CompletableFuture<Optional<LeaderLossWitness>> survivor(RaftPeer voter, byte[] question) {
+  private CompletableFuture<Optional<LeaderLossWitness>> queryWitness(
+      RaftPeer voter, byte[] question) {
     return peers
         .call(voter.getAddress(), PeerMethod.LEADER_GONE, question, ANSWER_MILLIS)
         .handle(
             (answer, failure) ->
                 failure != null || answer.length == 0
                     ? Optional.empty()
-                    : Optional.of(LeaderLossWitness.of(new PeerReader(answer)))
+                    : Optional.of(LeaderLossWitness.decode(new PeerReader(answer)))
                         .filter(said -> said.node().equals(voter.getId().toString())));
   }
 
   /** Responds with this node's claim if it also finds that term's leader gone; otherwise empty. */
-  private byte[] answer(PeerReader question) throws IOException {
+  private byte[] handleLeaderGone(PeerReader question) throws IOException {
     String group = question.text();
     long term = question.number();
     // Only a port that refuses is called for the answer: a silent one would hold it up.
-    boolean refused = question.yes();
+    boolean refused = question.bool();
     for (Map.Entry<RaftGroupMember, LeaderSilenceTimer> watched : watches.entrySet()) {
       RaftGroupMember member = watched.getKey();
       FollowerTerm followerTerm = member.group().equals(group) ? FollowerTerm.of(member) : null;
       if (followerTerm != null
           && followerTerm.term() == term
           && (watched.getValue().isSilent(followerTerm)
-              || (refused && portOf(followerTerm.leader()) == LeaderPortProbe.REFUSES))) {
+              || (refused && probePort(followerTerm.leader()) == LeaderPortProbe.REFUSES))) {
         return followerTerm.self().toBytes();
       }
     }

@@ -31,7 +31,7 @@ public final class ElectionEligibility implements AutoCloseable {
   /** A better candidate is elected within this time, or not at all. */
   private static final long NOBODY_LEADS_NANOS = Duration.ofSeconds(3).toNanos();
 
-  private final Map<RaftGroupMember, Standing> standings = new HashMap<>();
+  private final Map<RaftGroupMember, Candidacy> candidacies = new HashMap<>();
   private final TimeSource time;
   private final ScheduledTask task;
 
@@ -50,7 +50,7 @@ public final class ElectionEligibility implements AutoCloseable {
     }
   }
 
-  private static final class Standing {
+  private static final class Candidacy {
     private final Map<Reason, Boolean> against = new EnumMap<>(Reason.class);
     private long ledNanos;
 
@@ -59,15 +59,15 @@ public final class ElectionEligibility implements AutoCloseable {
      */
     private boolean stands = true;
 
-    private Standing(long nowNanos) {
+    private Candidacy(long nowNanos) {
       this.ledNanos = nowNanos;
     }
 
-    private boolean isAgainst(Reason reason) {
+    private boolean isBlockedBy(Reason reason) {
       return against.getOrDefault(reason, false);
     }
 
-    private boolean mayStand() {
+    private boolean isEligible() {
       return !against.containsValue(true);
     }
   }
@@ -75,32 +75,32 @@ public final class ElectionEligibility implements AutoCloseable {
   public ElectionEligibility(Supplier<List<RaftGroupMember>> groups, Scheduler scheduler) {
     this.time = scheduler.time();
     this.task =
-        scheduler.unstarted(() -> INTERVAL, "candidacy", () -> groups.get().forEach(this::attend));
+        scheduler.newTask(() -> INTERVAL, "candidacy", () -> groups.get().forEach(this::update));
   }
 
   public void start() {
     task.start();
   }
 
-  private void attend(RaftGroupMember group) {
-    Standing standing = standings.computeIfAbsent(group, _ -> new Standing(time.nanos()));
+  private void update(RaftGroupMember group) {
+    Candidacy candidacy = candidacies.computeIfAbsent(group, _ -> new Candidacy(time.nanos()));
     try {
       long now = time.nanos();
       if (group.leader() != null) {
-        standing.ledNanos = now;
+        candidacy.ledNanos = now;
       }
       // Looked at so often that no vote goes and comes back unseen.
-      var _ = group.votesForGood();
-      boolean led = now - standing.ledNanos < NOBODY_LEADS_NANOS;
-      note(group, standing, Reason.VOTE, group.isNonVoter());
-      note(group, standing, Reason.DISK, led && group.letsOthersLead());
-      boolean may = standing.mayStand();
-      if (standing.stands != may) {
+      var _ = group.isCommittedVoter();
+      boolean led = now - candidacy.ledNanos < NOBODY_LEADS_NANOS;
+      updateReason(group, candidacy, Reason.VOTE, group.isNonVoter());
+      updateReason(group, candidacy, Reason.DISK, led && group.avoidsLeading());
+      boolean may = candidacy.isEligible();
+      if (candidacy.stands != may) {
         group.mayBeElected(may);
-        standing.stands = may;
+        candidacy.stands = may;
         if (may) {
           // It may wait for the disk.
-          Thread.startVirtualThread(() -> missLeaderAgain(group));
+          Thread.startVirtualThread(() -> restartElectionTimer(group));
         } else if (group.division().getInfo().isListener()) {
           RatisInternals.makeListenerFollow(group.division());
         }
@@ -110,10 +110,10 @@ public final class ElectionEligibility implements AutoCloseable {
     }
   }
 
-  private static void note(
-      RaftGroupMember group, Standing standing, Reason reason, boolean against) {
-    if (standing.isAgainst(reason) != against) {
-      standing.against.put(reason, against);
+  private static void updateReason(
+      RaftGroupMember group, Candidacy candidacy, Reason reason, boolean against) {
+    if (candidacy.isBlockedBy(reason) != against) {
+      candidacy.against.put(reason, against);
       LOGGER
           .atInfo()
           .addKeyValue("shard", group.group())
@@ -121,9 +121,9 @@ public final class ElectionEligibility implements AutoCloseable {
     }
   }
 
-  private static void missLeaderAgain(RaftGroupMember group) {
+  private static void restartElectionTimer(RaftGroupMember group) {
     try {
-      group.missLeaderAgain();
+      group.restartElectionTimer();
     } catch (IOException e) {
       LOGGER.warn("{} has no leader, and this node cannot stand for election", group.group(), e);
     }

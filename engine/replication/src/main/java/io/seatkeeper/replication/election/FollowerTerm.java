@@ -33,7 +33,7 @@ record FollowerTerm(
       RaftPeer leader = member.leader();
       if (leader == null
           || !division.getInfo().isFollower()
-          || !member.votesForGood()
+          || !member.isCommittedVoter()
           || !member.members().getPreviousPeers().isEmpty()) {
         return null;
       }
@@ -55,16 +55,16 @@ record FollowerTerm(
               last.getTerm(),
               last.getIndex(),
               own.getPriority(),
-              !member.letsOthersLead()));
+              !member.avoidsLeading()));
     }
   }
 
-  int voters() {
+  int voterCount() {
     return others.size() + 2;
   }
 
   /** Starts an election, as in a leadership transfer. Does nothing if this state is out of date. */
-  boolean stand() throws IOException {
+  boolean startElection() throws IOException {
     RaftServer.Division division = member.division();
     synchronized (division) {
       return equals(of(member))
@@ -72,7 +72,7 @@ record FollowerTerm(
               .getRaftServer()
               .startLeaderElection(
                   StartLeaderElectionRequestProto.newBuilder()
-                      .setServerRequest(member.toItself(leader.getId()))
+                      .setServerRequest(member.headerToSelf(leader.getId()))
                       .setLeaderLastEntry(last.toProto())
                       .build())
               .getServerReply()

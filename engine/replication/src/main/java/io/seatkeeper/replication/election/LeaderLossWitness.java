@@ -10,19 +10,19 @@ import java.util.List;
  *
  * @param lastTerm of its log's last entry
  * @param priority with equal logs, nobody gets the vote of a node with a higher one
- * @param stands whether it may be elected
+ * @param eligible whether it may be elected
  */
 record LeaderLossWitness(
-    String node, long lastTerm, long lastIndex, long priority, boolean stands) {
+    String node, long lastTerm, long lastIndex, long priority, boolean eligible) {
   /** Raft's voting rule: no node votes for one that precedes it in this order. */
   private static final Comparator<LeaderLossWitness> BY_CLAIM =
       Comparator.comparingLong(LeaderLossWitness::lastTerm)
           .thenComparingLong(LeaderLossWitness::lastIndex)
           .thenComparingLong(LeaderLossWitness::priority);
 
-  static LeaderLossWitness of(PeerReader said) {
+  static LeaderLossWitness decode(PeerReader reader) {
     return new LeaderLossWitness(
-        said.text(), said.number(), said.number(), said.number(), said.yes());
+        reader.text(), reader.number(), reader.number(), reader.number(), reader.bool());
   }
 
   byte[] toBytes() {
@@ -31,7 +31,7 @@ record LeaderLossWitness(
         .number(lastTerm)
         .number(lastIndex)
         .number(priority)
-        .yes(stands)
+        .bool(eligible)
         .toBytes();
   }
 
@@ -41,11 +41,11 @@ record LeaderLossWitness(
    *
    * @param voters including the leader
    */
-  boolean isChosenBeside(List<LeaderLossWitness> others, int voters) {
+  boolean isBestCandidate(List<LeaderLossWitness> others, int voters) {
     long votes = 1 + others.stream().filter(other -> BY_CLAIM.compare(other, this) <= 0).count();
     Comparator<LeaderLossWitness> order = BY_CLAIM.thenComparing(LeaderLossWitness::node);
-    return stands
+    return eligible
         && 2 * votes > voters
-        && others.stream().noneMatch(other -> other.stands && order.compare(other, this) > 0);
+        && others.stream().noneMatch(other -> other.eligible && order.compare(other, this) > 0);
   }
 }

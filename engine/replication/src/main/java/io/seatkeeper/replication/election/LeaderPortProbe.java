@@ -12,12 +12,12 @@ enum LeaderPortProbe {
   REFUSES,
   UNKNOWN;
 
-  static LeaderPortProbe of(RaftPeer leader, PeerChannels peers, long patienceMillis) {
+  static LeaderPortProbe probe(RaftPeer leader, PeerChannels peers, long timeoutMillis) {
     try {
-      peers.call(leader.getAddress(), PeerMethod.ALIVE, new byte[0], patienceMillis).join();
+      peers.call(leader.getAddress(), PeerMethod.ALIVE, new byte[0], timeoutMillis).join();
       return ANSWERS;
     } catch (CompletionException e) {
-      return e.getCause() instanceof PeerUnreachableException silent && silent.isRefused()
+      return e.getCause() instanceof PeerUnreachableException silent && silent.isConnectionRefused()
           ? REFUSES
           : UNKNOWN;
     }

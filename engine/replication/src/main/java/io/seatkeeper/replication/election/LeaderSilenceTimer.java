@@ -30,8 +30,8 @@ final class LeaderSilenceTimer {
 
   /** Called repeatedly while the leader stays silent. */
   @FunctionalInterface
-  interface Remedy {
-    void attempt(FollowerTerm followerTerm) throws IOException;
+  interface SilenceHandler {
+    void onSilence(FollowerTerm followerTerm) throws IOException;
   }
 
   LeaderSilenceTimer(RaftGroupMember member, PeerChannels peers, long timeoutMillis) {
@@ -46,20 +46,20 @@ final class LeaderSilenceTimer {
   }
 
   /** Runs on the calling thread until the latch is released. */
-  void watch(CountDownLatch end, Remedy remedy) {
+  void watch(CountDownLatch end, SilenceHandler handler) {
     try {
       long pauseMillis;
       do {
-        pauseMillis = lookIfOpen(remedy);
+        pauseMillis = checkIfOpen(handler);
       } while (!end.await(pauseMillis, TimeUnit.MILLISECONDS));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private long lookIfOpen(Remedy remedy) {
+  private long checkIfOpen(SilenceHandler handler) {
     try {
-      return look(remedy);
+      return checkSilence(handler);
     } catch (IOException | IllegalStateException e) {
       LOGGER.debug("{} is not open", member.group(), e);
       return timeoutMillis / 2;
@@ -67,7 +67,7 @@ final class LeaderSilenceTimer {
   }
 
   /** Returns the milliseconds until the next check. */
-  private long look(Remedy remedy) throws IOException {
+  private long checkSilence(SilenceHandler handler) throws IOException {
     long halfMillis = timeoutMillis / 2;
     long silentMillis = silentMillis();
     if (silentMillis < halfMillis) {
@@ -79,14 +79,15 @@ final class LeaderSilenceTimer {
       return halfMillis;
     }
     if (unansweredTerm != followerTerm.term()) {
-      if (LeaderPortProbe.of(followerTerm.leader(), peers, halfMillis) == LeaderPortProbe.ANSWERS) {
+      if (LeaderPortProbe.probe(followerTerm.leader(), peers, halfMillis)
+          == LeaderPortProbe.ANSWERS) {
         return halfMillis / 2;
       }
       unansweredTerm = followerTerm.term();
       return 0;
     }
     if (isSilent(followerTerm)) {
-      remedy.attempt(followerTerm);
+      handler.onSilence(followerTerm);
     }
     return AGAIN_MILLIS;
   }

@@ -61,8 +61,8 @@ public final class DroppedEntriesReport {
   }
 
   private static void read(long index, EntryFormat.Reader batch, List<String> lines) {
-    for (int position = 0; position < batch.commands(); position++) {
-      batch.next();
+    for (int position = 0; position < batch.commandCount(); position++) {
+      batch.nextCommand();
       Command command =
           CommandCodec.decode(batch.bytes(), batch.offset(), batch.length()).command();
       // Others may have secrets in them.

@@ -78,7 +78,7 @@ public final class EntryFormat {
       return wallMillis;
     }
 
-    public int commands() {
+    public int commandCount() {
       return commands;
     }
 
@@ -87,7 +87,7 @@ public final class EntryFormat {
      *
      * @throws UnreadableException when the entry ends before the command does
      */
-    public void next() {
+    public void nextCommand() {
       entry.position(entry.position() + length);
       length = entry.remaining() < BYTES_PER_COMMAND ? -1 : entry.getInt();
       offset = entry.position();

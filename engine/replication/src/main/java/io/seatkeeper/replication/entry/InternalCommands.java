@@ -43,7 +43,7 @@ public final class InternalCommands {
     /** Commands applied so far. */
     long position();
 
-    <T> T readLog(Function<? super StateMachineProgressView, ? extends T> reader);
+    <T> T readState(Function<? super StateMachineProgressView, ? extends T> reader);
   }
 
   public InternalCommands(
@@ -64,19 +64,19 @@ public final class InternalCommands {
   }
 
   /** The log time for the next entry, never less than the last one's. */
-  public long stamp(long logMillis) {
+  public long stampLogTime(long logMillis) {
     stampedLogMillis = Math.max(stampedLogMillis, logMillis);
     return stampedLogMillis;
   }
 
   /** The wall time for the next entry. */
-  public long stampWall() {
+  public long stampWallTime() {
     stampedWallMillis = clock.wallMillis();
     return stampedWallMillis;
   }
 
   /** A checkpoint of the state as it is now, if one is due. */
-  public byte @Nullable [] checkpoint(long logMillis) {
+  public byte @Nullable [] checkpointIfDue(long logMillis) {
     long commands = applied.position() - checkpointPosition;
     boolean due =
         commands >= upkeep.checkpointCommands()
@@ -85,14 +85,14 @@ public final class InternalCommands {
       return null;
     }
     Checkpoint checkpoint =
-        applied.readLog(view -> new Checkpoint(view.position(), view.stateHash()));
+        applied.readState(view -> new Checkpoint(view.position(), view.stateHash()));
     checkpointPosition = checkpoint.position();
     checkpointLogMillis = logMillis;
     return encoder.apply(Request.unkeyed(checkpoint));
   }
 
   /** A tick, if one is due. */
-  public byte @Nullable [] tick(long logMillis) {
+  public byte @Nullable [] tickIfDue(long logMillis) {
     return logMillis >= nextTickLogMillis() ? encoder.apply(Request.unkeyed(new Tick())) : null;
   }
 

@@ -39,7 +39,7 @@ public final class LogClock {
   }
 
   /** Sets the other voters' clocks, for the median. */
-  public synchronized void follow(VoterClocks others) {
+  public synchronized void setVoterClocks(VoterClocks others) {
     voters = others;
   }
 
@@ -51,7 +51,7 @@ public final class LogClock {
     wallAnchorNanos = baseNanos;
     wallAnchorMillis = wallTime.getAsLong();
     if (wallAnchorMillis < wallMillis) {
-      noteJump(wallAnchorMillis - wallMillis);
+      recordJump(wallAnchorMillis - wallMillis);
     }
   }
 
@@ -66,7 +66,7 @@ public final class LogClock {
     long nanos = nanoTime.getAsLong();
     long expected = wallAnchorMillis + (nanos - wallAnchorNanos) / NANOS_PER_MILLI;
     if (Math.abs(now - expected) > JUMP_MILLIS) {
-      noteJump(now - expected);
+      recordJump(now - expected);
     }
     wallAnchorMillis = now;
     wallAnchorNanos = nanos;
@@ -83,7 +83,7 @@ public final class LogClock {
     return wallClockJumps;
   }
 
-  private void noteJump(long millis) {
+  private void recordJump(long millis) {
     wallClockJumps++;
     LOGGER.warn(
         "The machine's wall clock jumped by {} ms. Deadlines are not affected; check the clock's"

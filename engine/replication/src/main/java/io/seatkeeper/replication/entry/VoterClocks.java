@@ -11,9 +11,9 @@ import java.util.concurrent.TimeUnit;
  * and a jump of this node's own wall clock does not affect it.
  *
  * @param others the clocks that were heard
- * @param unheard how many voters were not heard since this node started
+ * @param unknownCount how many voters were not heard since this node started
  */
-public record VoterClocks(List<Heard> others, int unheard) {
+public record VoterClocks(List<Reading> others, int unknownCount) {
   /** For a log without other voters, which uses this node's clock. */
   static final VoterClocks NONE = new VoterClocks(List.of(), 0);
 
@@ -27,7 +27,7 @@ public record VoterClocks(List<Heard> others, int unheard) {
    * @param atNanos the time of the reading, on this process's monotonic clock
    * @param errorMillis the maximum error, in either direction
    */
-  public record Heard(long wallMillis, long atNanos, long errorMillis) {
+  public record Reading(long wallMillis, long atNanos, long errorMillis) {
     /** The extrapolated time; this node's own if the difference is within the error. */
     private long wallMillisNow(long ownMillis, long nowNanos) {
       long ahead = wallMillis + TimeUnit.NANOSECONDS.toMillis(nowNanos - atNanos) - ownMillis;
@@ -42,7 +42,7 @@ public record VoterClocks(List<Heard> others, int unheard) {
    * until a majority's clocks are known.
    */
   long median(long ownMillis, long nowNanos) {
-    long[] all = new long[others.size() + unheard + 1];
+    long[] all = new long[others.size() + unknownCount + 1];
     Arrays.fill(all, Long.MIN_VALUE);
     all[0] = ownMillis;
     for (int at = 0; at < others.size(); at++) {

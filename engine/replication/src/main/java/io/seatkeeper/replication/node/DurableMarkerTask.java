@@ -12,21 +12,21 @@ import java.util.List;
 
 /** Updates the data directory's markers of how far its logs are durable. */
 final class DurableMarkerTask implements AutoCloseable {
-  private final List<Promise> promises;
+  private final List<Marker> markers;
   private final NodeHealth health;
   private final ScheduledTask task;
 
   @FunctionalInterface
-  interface Promise {
+  interface Marker {
     /** Records the last entry that is both applied and on this node's disk. */
     void renew() throws IOException;
   }
 
-  DurableMarkerTask(List<Promise> promises, Upkeep upkeep, Scheduler scheduler, NodeHealth health) {
-    this.promises = List.copyOf(promises);
+  DurableMarkerTask(List<Marker> markers, Upkeep upkeep, Scheduler scheduler, NodeHealth health) {
+    this.markers = List.copyOf(markers);
     this.health = health;
     Duration interval = Duration.ofMillis(upkeep.markerMillis());
-    this.task = scheduler.unstarted(() -> interval, "marker", this::renewOrBreak);
+    this.task = scheduler.newTask(() -> interval, "marker", this::renewOrFailNode);
   }
 
   /**
@@ -38,27 +38,27 @@ final class DurableMarkerTask implements AutoCloseable {
     try {
       renew();
     } catch (IOException | RuntimeException e) {
-      throw new NodeStartException(complaint(e), e);
+      throw new NodeStartException(failureMessage(e), e);
     }
     task.start();
   }
 
   void renew() throws IOException {
-    for (Promise promise : promises) {
-      promise.renew();
+    for (Marker marker : markers) {
+      marker.renew();
     }
   }
 
-  private void renewOrBreak() {
+  private void renewOrFailNode() {
     try {
       renew();
     } catch (IOException | RuntimeException e) {
       task.cancel();
-      health.breaks(StopReason.DISK, complaint(e), e);
+      health.failNode(StopReason.DISK, failureMessage(e), e);
     }
   }
 
-  private static String complaint(Exception failure) {
+  private static String failureMessage(Exception failure) {
     return "The marker in the data directory cannot be written: "
         + NodeHealth.rootMessage(failure)
         + ". Free up disk space or replace the disk, then restart: no acknowledged data is lost.";

@@ -23,7 +23,7 @@ final class LeaderlessReplay {
    * @param nodes the reachable nodes, including this one
    * @return whether the log has no leader, and the replica is recent enough to serve reads
    */
-  static boolean advance(Replica replica, List<PeerStatus> nodes) throws IOException {
+  static boolean applyCommitted(Replica replica, List<PeerStatus> nodes) throws IOException {
     List<PeerStatus.Log> reports =
         nodes.stream()
             .flatMap(node -> node.groups().stream())
@@ -34,7 +34,7 @@ final class LeaderlessReplay {
     }
     RaftServer.Division division = replica.member().division();
     RaftLog log = division.getRaftLog();
-    long committed = replica.directory().promisedIndex();
+    long committed = replica.directory().durableIndex();
     for (PeerStatus.Log report : reports) {
       // A leader's log contains everything that was committed in its term or earlier.
       TermIndex own = log.getTermIndex(Math.min(report.appliedIndex(), log.getFlushIndex()));
@@ -45,8 +45,8 @@ final class LeaderlessReplay {
     log.updateCommitIndex(committed, division.getInfo().getCurrentTerm(), false);
 
     // Any entry of the catalogue may revoke a key.
-    long tolerated = replica.group().equals(DataDirectory.MAIN) ? 0 : LocalShard.LITTLE_BEHIND;
-    long applied = replica.applied().index();
+    long tolerated = replica.group().equals(DataDirectory.MAIN) ? 0 : LocalShard.MAX_READY_LAG;
+    long applied = replica.appliedState().index();
     if (applied < Math.max(1, committed)
         || reports.stream().anyMatch(report -> report.appliedIndex() - applied > tolerated)) {
       return false;

@@ -68,7 +68,7 @@ public final class Node implements AutoCloseable {
   private final @Nullable PlacementController placement;
   private final WorkerPool workers;
   private final @Nullable Stop lastStop;
-  private final PersonalDataLog people;
+  private final PersonalDataLog personalData;
   private final NodeLifecycle lifecycle;
 
   private Node(
@@ -89,17 +89,17 @@ public final class Node implements AutoCloseable {
     ClientId clientId = ClientId.randomId();
     this.tls = PeerTls.open(cluster);
     PeerChannels peers =
-        cluster == null ? null : new PeerChannels(tls == null ? null : tls.client());
+        cluster == null ? null : new PeerChannels(tls == null ? null : tls.clientContext());
     PeerTls.warnIfPlainText(cluster);
     this.logs =
         new NodeLogs(
             directory,
             files -> {
-              ReplicatedState.Factory state = NodeLogs.statesOf(files.group(), states);
+              ReplicatedState.Factory state = NodeLogs.stateFactoryOf(files.group(), states);
               return new Replica(files, identity, config, state, clientId, peers, traces, health);
             });
     Supplier<List<Replica>> replicas = logs::all;
-    health.onBreak(this::abandonCallers);
+    health.onFailure(this::abortRequests);
     PeerService service = new PeerService();
     DiskRollbackDetector ages = DiskRollbackDetector.of(directory, replicas, health, config.time());
     this.raft =
@@ -112,8 +112,8 @@ public final class Node implements AutoCloseable {
             log -> logs.find(log).map(Replica::stateMachine).orElse(null),
             health,
             ages,
-            RestoredDiskHandler.outdating(directory));
-    logs.onEvery(replica -> replica.join(new RaftGroupMember(raft, replica.group())));
+            RestoredDiskHandler.markerRenewalStep(directory));
+    logs.onEveryReplica(replica -> replica.attachToLog(new RaftGroupMember(raft, replica.group())));
     this.participant =
         cluster == null || peers == null
             ? null
@@ -123,14 +123,14 @@ public final class Node implements AutoCloseable {
       this.placement = null;
       this.workers = WorkerPool.NONE;
     } else {
-      ClusterAdminClient admin = participant.operator();
+      ClusterAdminClient admin = participant.adminClient();
       this.placement = new PlacementController(admin, shard(), service, config.scheduler());
       this.workers = new PeerWorkerPool(admin, replicas, peers, service, config.time());
       expansion = new ShardExpansion(identity, logs.catalogue(), admin, service, config.time());
     }
     ShardLoader loader =
         new ShardLoader(identity, logs, raft, expansion, health, config.scheduler());
-    new NodeRpcHandler(directory, health, config.time()).answerAt(service);
+    new NodeRpcHandler(directory, health, config.time()).registerWith(service);
     this.statusReader =
         new ReplicationStatusReader(replicas, participant == null ? id -> id : participant::nameOf);
     ElectionEligibility electionEligibility =
@@ -141,17 +141,18 @@ public final class Node implements AutoCloseable {
             : new EarlyElection(peers, service, cluster.electionTimeoutMillis());
     BooleanSupplier member = participant == null ? () -> true : participant::isMember;
     ProgressWatchdog progress = new ProgressWatchdog(replicas, member, config.patience(), health);
-    this.people =
+    this.personalData =
         new PersonalDataLog(
-            logs.named(NodeIdentity.PEOPLE),
+            logs.replicaNamed(NodeIdentity.PEOPLE),
             new PersonalDataBootstrap(identity, raft, logs.catalogue()),
             config.forgetMillis(),
             config.batching().batchBytes(),
             config.scheduler(),
             health);
-    List<DurableMarkerTask.Promise> promises = List.of(logs::promise, ages::keep);
+    List<DurableMarkerTask.Marker> markers =
+        List.of(logs::advanceDurableMarkers, ages::savePeerAges);
     DurableMarkerTask marker =
-        new DurableMarkerTask(promises, config.upkeep(), config.scheduler(), health);
+        new DurableMarkerTask(markers, config.upkeep(), config.scheduler(), health);
     this.lifecycle =
         new NodeLifecycle(
             config,
@@ -166,7 +167,7 @@ public final class Node implements AutoCloseable {
             election,
             progress,
             placement,
-            people,
+            personalData,
             marker);
   }
 
@@ -227,32 +228,32 @@ public final class Node implements AutoCloseable {
     Node node = null;
     Stop lastStop = null;
     try {
-      directory = RestoredDiskHandler.settle(config, directory);
-      lastStop = PreviousShutdown.take(config, directory, states);
+      directory = RestoredDiskHandler.resetIfCopied(config, directory);
+      lastStop = PreviousShutdown.readAndRecover(config, directory, states);
       try (SupersededClusterCheck clusterCheck =
-          SupersededClusterCheck.lookFor(config, directory.identity())) {
+          SupersededClusterCheck.start(config, directory.identity())) {
         node = new Node(config, health, directory, states, steps, lastStop, traces);
         node.lifecycle.start(clusterCheck);
       }
       return node;
     } catch (IOException | RuntimeException e) {
-      abandon(node, directory, health, lastStop);
+      cleanUpFailedStart(node, directory, health, lastStop);
       throw StartFailure.of(config, e);
     }
   }
 
-  private static void abandon(
+  private static void cleanUpFailedStart(
       @Nullable Node node, DataDirectory directory, NodeHealth health, @Nullable Stop lastStop) {
-    health.closing();
+    health.markClosing();
     try {
-      Stop stop = health.stop().orElse(lastStop);
+      Stop stop = health.fatalStop().orElse(lastStop);
       if (stop != null) {
-        directory.stop().write(stop);
+        directory.stopFile().write(stop);
       }
       if (node == null) {
         directory.close();
       } else {
-        node.lifecycle.release();
+        node.lifecycle.releaseResources();
       }
     } catch (IOException | RuntimeException e) {
       LOGGER.warn("Could not clean up after a failed start", e);
@@ -268,8 +269,8 @@ public final class Node implements AutoCloseable {
     return replica(name).shard();
   }
 
-  public PersonalDataLog people() {
-    return people;
+  public PersonalDataLog personalData() {
+    return personalData;
   }
 
   /** Every sales log of the node, the catalogue's first. */
@@ -307,8 +308,8 @@ public final class Node implements AutoCloseable {
   }
 
   /** The fatal failure; empty while the node is healthy. */
-  public Optional<Stop> stop() {
-    return health.stop();
+  public Optional<Stop> fatalStop() {
+    return health.fatalStop();
   }
 
   /** The reason why the previous process on this directory ended; empty if unknown or none. */
@@ -321,29 +322,29 @@ public final class Node implements AutoCloseable {
     return Optional.ofNullable(tls).map(PeerTls::firstExpiry);
   }
 
-  public List<ShardReplicationStatus> standings() {
-    return statusReader.all();
+  public List<ShardReplicationStatus> replicationStatuses() {
+    return statusReader.readAll();
   }
 
-  public List<QuorumStatus> votes() {
-    return participant == null ? logs.votesAlone() : participant.votes();
+  public List<QuorumStatus> quorumStatuses() {
+    return participant == null ? logs.standaloneQuorums() : participant.quorumStatuses();
   }
 
-  public List<RaftMetric> raftMeters() {
-    return logs.meters().read();
+  public List<RaftMetric> raftMetrics() {
+    return logs.metricsReader().read();
   }
 
   /** The time of the last backup reported to this node, by its clock; 0 for never. */
   public long backupWallMillis() {
-    return directory.backupNote().finishedWallMillis();
+    return directory.lastBackupFile().finishedWallMillis();
   }
 
   public boolean isBackingUp() {
-    return directory.backupNote().isRunning(config.time().millis());
+    return directory.lastBackupFile().isRunning(config.time().millis());
   }
 
-  public void backedUp() throws IOException {
-    directory.backupNote().finished(config.time().millis());
+  public void recordBackup() throws IOException {
+    directory.lastBackupFile().recordFinished(config.time().millis());
   }
 
   /** For tests that inject faults. */
@@ -357,11 +358,11 @@ public final class Node implements AutoCloseable {
   }
 
   public Replica replica(String group) {
-    return logs.named(group);
+    return logs.replicaNamed(group);
   }
 
   /** The status of each open log. */
-  public List<ReplicaStatus> replicas() {
+  public List<ReplicaStatus> replicaStatuses() {
     return logs.statuses();
   }
 
@@ -379,10 +380,10 @@ public final class Node implements AutoCloseable {
   }
 
   /** Fails all waiting requests so that they are retried elsewhere, and lets another node lead. */
-  private void abandonCallers() {
-    logs.all().forEach(replica -> replica.batcher().abandon());
+  private void abortRequests() {
+    logs.all().forEach(replica -> replica.batcher().abortRequests());
     if (participant != null) {
-      raft.closeElsewhere();
+      raft.closeInBackground();
     }
   }
 }

@@ -40,7 +40,7 @@ final class NodeLifecycle {
   private final @Nullable EarlyElection election;
   private final ProgressWatchdog progress;
   private final @Nullable PlacementController placement;
-  private final PersonalDataLog people;
+  private final PersonalDataLog personalData;
   private final DurableMarkerTask marker;
   private final AtomicBoolean closed = new AtomicBoolean();
   private boolean markerStarted;
@@ -59,7 +59,7 @@ final class NodeLifecycle {
       @Nullable EarlyElection election,
       ProgressWatchdog progress,
       @Nullable PlacementController placement,
-      PersonalDataLog people,
+      PersonalDataLog personalData,
       DurableMarkerTask marker) {
     this.config = config;
     this.health = health;
@@ -73,35 +73,35 @@ final class NodeLifecycle {
     this.election = election;
     this.progress = progress;
     this.placement = placement;
-    this.people = people;
+    this.personalData = personalData;
     this.marker = marker;
   }
 
   void start(SupersededClusterCheck clusterCheck) throws IOException {
-    logs.onEvery(Replica::start);
+    logs.onEveryReplica(Replica::start);
     raft.start();
     progress.start();
     if (participant == null) {
-      gate().awaitLeadership();
+      startupGate().awaitLeadership();
     } else {
       startAsMember(participant, clusterCheck);
     }
     if (!markerStarted) {
       startMarker();
     }
-    health.recordsWith(directory.stop()::write);
-    health.opened();
-    people.start();
+    health.setStopRecorder(directory.stopFile()::write);
+    health.markOpen();
+    personalData.start();
     loader.start();
-    Optional.ofNullable(participant).ifPresent(ClusterParticipant::opened);
+    Optional.ofNullable(participant).ifPresent(ClusterParticipant::markOpen);
     Optional.ofNullable(placement).ifPresent(PlacementController::start);
     LOGGER.info(
         "Node {} is open at log index {}",
         directory.identity().node(),
-        logs.catalogue().applied().index());
+        logs.catalogue().appliedState().index());
   }
 
-  private StartupGate gate() {
+  private StartupGate startupGate() {
     return new StartupGate(logs, loader, health, config.time());
   }
 
@@ -112,19 +112,20 @@ final class NodeLifecycle {
 
   private void startAsMember(ClusterParticipant cluster, SupersededClusterCheck clusterCheck)
       throws IOException {
-    if (directory.identity().founder() && !directory.isFormed()) {
+    if (directory.identity().isFounder() && !directory.hasStartedLogs()) {
       // Until its logs have their first entries, it begins anew at its next start. Nobody is taken
       // in before.
-      gate().awaitLeadership();
+      startupGate().awaitLeadership();
     }
     // From here on it may be asked to vote, and must remember that it was.
     startMarker();
     electionEligibility.start();
-    Optional.ofNullable(election).ifPresent(it -> logs.onEvery(log -> it.watch(log.member())));
+    Optional.ofNullable(election)
+        .ifPresent(it -> logs.onEveryReplica(log -> it.watch(log.member())));
     cluster.start();
     Duration timeout =
         Duration.ofMillis(Objects.requireNonNull(config.cluster()).electionTimeoutMillis());
-    gate().awaitMembership(cluster, clusterCheck, timeout);
+    startupGate().awaitMembership(cluster, clusterCheck, timeout);
   }
 
   /** Shuts down gracefully. Does nothing the second time. */
@@ -136,8 +137,8 @@ final class NodeLifecycle {
     if (participant != null && !health.isBroken()) {
       participant.handOverAll();
     }
-    health.closing();
-    people.close();
+    health.markClosing();
+    personalData.close();
     logs.all().forEach(Replica::drain);
     try {
       if (!health.isBroken()) {
@@ -147,9 +148,9 @@ final class NodeLifecycle {
         marker.renew();
       }
       orderly = !health.isBroken();
-      release();
+      releaseResources();
     } catch (IOException e) {
-      health.breaks(
+      health.failNode(
           StopReason.DISK,
           "The data directory "
               + config.dataDirectory()
@@ -161,13 +162,13 @@ final class NodeLifecycle {
   }
 
   /** Stops the components and closes all files, also after a failed start. */
-  void release() throws IOException {
+  void releaseResources() throws IOException {
     closed.set(true);
     Optional.ofNullable(placement).ifPresent(PlacementController::close);
     if (participant != null) {
       participant.close();
     }
-    people.close();
+    personalData.close();
     progress.close();
     electionEligibility.close();
     Optional.ofNullable(election).ifPresent(EarlyElection::close);
@@ -183,7 +184,7 @@ final class NodeLifecycle {
         tls.close();
       }
       if (orderly && !health.isBroken()) {
-        directory.stop().write(new Stop(StopReason.ORDERLY, ""));
+        directory.stopFile().write(new Stop(StopReason.ORDERLY, ""));
       }
       directory.close();
     }

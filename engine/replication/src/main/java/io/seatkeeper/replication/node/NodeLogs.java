@@ -53,7 +53,7 @@ final class NodeLogs {
   }
 
   /** Calls an observer for every replica, present and future. */
-  synchronized void onEvery(Consumer<Replica> observer) {
+  synchronized void onEveryReplica(Consumer<Replica> observer) {
     all.forEach(observer);
     observers.add(observer);
   }
@@ -61,14 +61,14 @@ final class NodeLogs {
   /** The replica of an added shard, created if the node has none yet. */
   synchronized Replica open(String shard) throws IOException {
     if (find(shard).isEmpty()) {
-      Replica replica = factory.load(directory.create(shard));
+      Replica replica = factory.load(directory.createGroup(shard));
       observers.forEach(observer -> observer.accept(replica));
       List<Replica> more = new ArrayList<>(all);
       // The personal data log stays last.
       more.add(more.size() - 1, replica);
       all = List.copyOf(more);
     }
-    return named(shard);
+    return replicaNamed(shard);
   }
 
   List<Replica> all() {
@@ -91,7 +91,7 @@ final class NodeLogs {
     return all.stream().filter(replica -> replica.group().equals(group)).findFirst();
   }
 
-  Replica named(String group) {
+  Replica replicaNamed(String group) {
     return find(group).orElseThrow(() -> new IllegalArgumentException("no shard " + group));
   }
 
@@ -100,17 +100,17 @@ final class NodeLogs {
     return router.shards().stream().allMatch(shard -> shard.status().ready());
   }
 
-  void promise() throws IOException {
+  void advanceDurableMarkers() throws IOException {
     for (Replica replica : all) {
-      replica.promise();
+      replica.advanceDurableMarker();
     }
   }
 
-  static ReplicatedState.Factory statesOf(String group, ReplicatedState.Factory states) {
+  static ReplicatedState.Factory stateFactoryOf(String group, ReplicatedState.Factory states) {
     return group.equals(NodeIdentity.PEOPLE) ? PersonalDataState.FACTORY : states;
   }
 
-  List<QuorumStatus> votesAlone() {
+  List<QuorumStatus> standaloneQuorums() {
     List<QuorumStatus> votes = new ArrayList<>();
     for (Replica replica : all) {
       List<QuorumStatus.Member> self =
@@ -130,7 +130,7 @@ final class NodeLogs {
     List<ReplicaStatus> statuses = new ArrayList<>();
     for (Replica replica : all) {
       try {
-        if (replica.isBegun()) {
+        if (replica.hasLog()) {
           statuses.add(ReplicationStatusReader.replicaStatus(replica));
         }
       } catch (IOException e) {
@@ -140,9 +140,9 @@ final class NodeLogs {
     return statuses;
   }
 
-  RaftMetricsReader meters() {
+  RaftMetricsReader metricsReader() {
     Map<String, String> logs = new HashMap<>();
-    all.forEach(replica -> logs.put(replica.member().libraryName(), replica.group()));
+    all.forEach(replica -> logs.put(replica.member().ratisMemberId(), replica.group()));
     return new RaftMetricsReader(logs);
   }
 }

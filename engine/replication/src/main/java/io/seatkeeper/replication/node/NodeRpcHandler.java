@@ -14,24 +14,29 @@ import java.util.concurrent.CompletableFuture;
 record NodeRpcHandler(DataDirectory directory, NodeHealth health, TimeSource time) {
   private static final byte[] NOTHING = {};
 
-  void answerAt(PeerService service) {
-    service.handle(PeerMethod.BACKED_UP, _ -> directory.backupNote().told(time.millis()));
-    service.handleAside(
+  void registerWith(PeerService service) {
+    service.register(
+        PeerMethod.BACKED_UP, _ -> directory.lastBackupFile().handleBackupNotice(time.millis()));
+    service.registerBlocking(
         PeerMethod.BACKUP_RUNNING,
         request -> {
-          directory.backupNote().runningSince(new PeerReader(request).yes() ? time.millis() : 0);
+          directory
+              .lastBackupFile()
+              .setRunningSince(new PeerReader(request).bool() ? time.millis() : 0);
           return NOTHING;
         });
-    service.handle(PeerMethod.REPLACES, _ -> SupersededClusterCheck.answer(directory.identity()));
-    service.handle(PeerMethod.LEAVE, request -> leave(new PeerReader(request).text()));
+    service.register(
+        PeerMethod.REPLACES,
+        _ -> SupersededClusterCheck.replacedClusterResponse(directory.identity()));
+    service.register(PeerMethod.LEAVE, request -> stopIfRemoved(new PeerReader(request).text()));
   }
 
   /** Stops this node if it is the one that was removed. */
-  private CompletableFuture<byte[]> leave(String node) {
+  private CompletableFuture<byte[]> stopIfRemoved(String node) {
     if (node.equals(directory.identity().node().toString())) {
       Thread.startVirtualThread(
           () ->
-              health.breaks(
+              health.failNode(
                   StopReason.ORDERLY,
                   "This node was removed from its cluster. Its data directory is no longer needed."
                       + " To rejoin, it must join with an empty one.",

@@ -26,10 +26,10 @@ final class PreviousShutdown {
    * Reads the previous stop reason, replaces the state if it cannot be trusted, and records that a
    * process is running.
    */
-  static @Nullable Stop take(
+  static @Nullable Stop readAndRecover(
       NodeConfig config, DataDirectory directory, ReplicatedState.Factory states)
       throws IOException {
-    StopFile file = directory.stop();
+    StopFile file = directory.stopFile();
     Stop last = file.read().orElse(null);
     if (last != null) {
       LOGGER.info(
@@ -39,7 +39,7 @@ final class PreviousShutdown {
     }
     if (last != null && last.reason() == StopReason.HASH_MISMATCH) {
       if (config.cluster() == null) {
-        throw NodeStartException.hopeless(
+        throw NodeStartException.permanent(
             StopReason.HASH_MISMATCH,
             "The state in "
                 + config.dataDirectory()
@@ -48,10 +48,11 @@ final class PreviousShutdown {
                 + last.line());
       }
       try (ClusterSetup cluster = new ClusterSetup(config)) {
-        new StateResync(directory, cluster, group -> NodeLogs.statesOf(group, states)).fetch();
+        new StateResync(directory, cluster, group -> NodeLogs.stateFactoryOf(group, states))
+            .fetch();
       }
     }
-    file.running();
+    file.markRunning();
     return last;
   }
 }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * majority. For each log it takes the most complete copy, up to its last entry.
  */
 public final class QuorumLossRecovery implements AutoCloseable {
-  private final Path place;
+  private final Path dataDirectory;
   private final @Nullable OfflineDataDirectory own;
   private final List<OfflineDataDirectory> survivors;
   private final ReplicatedState.Factory states;
@@ -35,16 +35,16 @@ public final class QuorumLossRecovery implements AutoCloseable {
    * A copy of a log.
    *
    * @param directory the data directory that has it
-   * @param taken whether the new cluster continues from it
+   * @param chosen whether the new cluster continues from it
    */
-  public record Copy(Path directory, LogReplay.Extent extent, boolean taken) {}
+  public record Copy(Path directory, LogReplay.Extent extent, boolean chosen) {}
 
   private QuorumLossRecovery(
-      Path place,
+      Path dataDirectory,
       @Nullable OfflineDataDirectory own,
       List<OfflineDataDirectory> survivors,
       ReplicatedState.Factory states) {
-    this.place = place;
+    this.dataDirectory = dataDirectory;
     this.own = own;
     this.survivors = survivors;
     this.states = states;
@@ -68,7 +68,7 @@ public final class QuorumLossRecovery implements AutoCloseable {
     List<OfflineDataDirectory> survivors = new ArrayList<>();
     try {
       OfflineDataDirectory own = null;
-      if (DataDirectory.isNodes(place)) {
+      if (DataDirectory.isInitialised(place)) {
         own = OfflineDataDirectory.open(place);
         survivors.add(own);
       }
@@ -80,9 +80,9 @@ public final class QuorumLossRecovery implements AutoCloseable {
             place + " is empty. Specify the data directory of a surviving node.");
       }
       requireOneCluster(survivors);
-      refuseIfAlive(setup, survivors.getFirst().identity());
+      requireClusterStopped(setup, survivors.getFirst().identity());
       QuorumLossRecovery recovery = new QuorumLossRecovery(place, own, survivors, states);
-      recovery.compare();
+      recovery.compareCopies();
       return recovery;
     } catch (IOException | RuntimeException e) {
       survivors.forEach(OfflineDataDirectory::close);
@@ -105,7 +105,7 @@ public final class QuorumLossRecovery implements AutoCloseable {
   }
 
   /** Two clusters with the same seats would sell them twice. */
-  private static void refuseIfAlive(ClusterSetup setup, NodeIdentity lost) {
+  private static void requireClusterStopped(ClusterSetup setup, NodeIdentity lost) {
     List<PeerStatus> nodes;
     try {
       nodes = setup.hellos();
@@ -126,10 +126,11 @@ public final class QuorumLossRecovery implements AutoCloseable {
   }
 
   private List<String> logs() {
-    return lost().logs(log -> survivors.stream().anyMatch(each -> each.logs().contains(log)));
+    return lostIdentity()
+        .logs(log -> survivors.stream().anyMatch(each -> each.logs().contains(log)));
   }
 
-  private void compare() throws IOException {
+  private void compareCopies() throws IOException {
     for (String log : logs()) {
       List<LogReplay.Extent> extents = new ArrayList<>();
       for (OfflineDataDirectory survivor : survivors) {
@@ -151,7 +152,9 @@ public final class QuorumLossRecovery implements AutoCloseable {
 
   private LogReplay replay(OfflineDataDirectory survivor, String log) {
     return new LogReplay(
-        survivor.group(log), survivor.identity().incarnation(), NodeLogs.statesOf(log, states));
+        survivor.group(log),
+        survivor.identity().incarnation(),
+        NodeLogs.stateFactoryOf(log, states));
   }
 
   /** The copies of each log that is there, the catalogue's first. */
@@ -160,7 +163,7 @@ public final class QuorumLossRecovery implements AutoCloseable {
   }
 
   /** The cluster that is lost. */
-  public NodeIdentity lost() {
+  public NodeIdentity lostIdentity() {
     return survivors.getFirst().identity();
   }
 
@@ -168,16 +171,16 @@ public final class QuorumLossRecovery implements AutoCloseable {
    * Initialises the data directory as the first node of a new cluster, with a new incarnation. Its
    * previous contents are set aside.
    */
-  public NodeIdentity found() {
-    NodeIdentity next = NodeIdentity.recovered(lost());
-    DataDirectory.Filling filling =
+  public NodeIdentity bootstrapCluster() {
+    NodeIdentity next = NodeIdentity.recovered(lostIdentity());
+    DataDirectory.Populator filling =
         directory -> {
           for (String log : logs()) {
-            directory.create(log);
+            directory.createGroup(log);
           }
           for (Map.Entry<String, List<Copy>> log : copies.entrySet()) {
             for (int at = 0; at < survivors.size(); at++) {
-              if (log.getValue().get(at).taken()) {
+              if (log.getValue().get(at).chosen()) {
                 replay(survivors.get(at), log.getKey())
                     .writeTo(directory.group(log.getKey()), next);
               }
@@ -185,7 +188,7 @@ public final class QuorumLossRecovery implements AutoCloseable {
           }
         };
     if (own == null) {
-      DataDirectory.found(place, next, filling);
+      DataDirectory.initialise(dataDirectory, next, filling);
     } else {
       Objects.requireNonNull(own).replace(next, filling);
     }

@@ -51,42 +51,43 @@ final class ShardLoader implements AutoCloseable {
     this.raft = raft;
     this.expansion = expansion;
     this.health = health;
-    this.task = scheduler.unstarted(() -> INTERVAL, "shard-loader", this::advance);
+    this.task = scheduler.newTask(() -> INTERVAL, "shard-loader", this::loadAddedShards);
   }
 
-  /** Until then, the starting thread calls {@link #advance}. */
+  /** Until then, the starting thread calls {@link #loadAddedShards}. */
   void start() {
     task.start();
   }
 
   /** Whether the node serves every shard that may have events, as far as its catalogue knows. */
   boolean isComplete() {
-    return added().activated().keySet().stream()
+    return addedShards().activated().keySet().stream()
         .map(logs.router()::named)
         .allMatch(shard -> shard != null && ShardSetup.isInitialised(shard));
   }
 
-  private AddedShards added() {
+  private AddedShards addedShards() {
     return logs.catalogue()
-        .applied()
-        .readLog(
+        .appliedState()
+        .readState(
             view ->
                 view instanceof ShardView catalogue
-                        && VersionedFeature.ADDING_SHARDS.isIn(view.behaviourVersion())
-                    ? AddedShards.in(catalogue)
+                        && VersionedFeature.ADDING_SHARDS.isEnabledAt(view.behaviourVersion())
+                    ? AddedShards.readFrom(catalogue)
                     : AddedShards.NONE);
   }
 
   /** Takes the steps that are possible now. */
-  void advance() throws InterruptedException {
+  void loadAddedShards() throws InterruptedException {
     try {
-      AddedShards added = added();
-      List<String> names = identity.groups(added.announced()::containsKey);
-      for (int ordinal = identity.groups().size();
+      AddedShards added = addedShards();
+      List<String> names = identity.salesLogs(added.announced()::containsKey);
+      for (int ordinal = identity.salesLogs().size();
           ordinal < names.size() && !task.isCancelled();
           ordinal++) {
         String name = names.get(ordinal);
-        serve(open(name, Objects.requireNonNull(added.announced().get(name))), ordinal, added);
+        serveWhenReady(
+            open(name, Objects.requireNonNull(added.announced().get(name))), ordinal, added);
       }
       if (expansion != null) {
         expansion.activate(added);
@@ -95,7 +96,7 @@ final class ShardLoader implements AutoCloseable {
       LOGGER.info("Could not set up an added shard; will retry: {}", e.getMessage());
     } catch (IOException e) {
       task.cancel();
-      health.breaks(
+      health.failNode(
           StopReason.DISK,
           "An added shard cannot be opened: "
               + NodeHealth.rootMessage(e)
@@ -106,16 +107,17 @@ final class ShardLoader implements AutoCloseable {
 
   private Replica open(String name, InitialVoters voters) throws IOException {
     Replica replica = logs.open(name);
-    if (!replica.isBegun()) {
+    if (!replica.hasLog()) {
       // The first node of a restored cluster begins every inherited log alone.
-      boolean alone = identity.founder() && !voters.areOf(identity);
-      raft.begin(name, alone ? List.of(raft.self()) : voters.membersFor(identity));
+      boolean alone = identity.isFounder() && !voters.belongToClusterOf(identity);
+      raft.createLog(name, alone ? List.of(raft.self()) : voters.membersFor(identity));
     }
     return replica;
   }
 
   /** Some requests wait for every served shard, so an empty one is served only once it works. */
-  private void serve(Replica replica, int ordinal, AddedShards added) throws InterruptedException {
+  private void serveWhenReady(Replica replica, int ordinal, AddedShards added)
+      throws InterruptedException {
     Shard shard = replica.shard();
     if (shard.isLedHere() && !ShardSetup.isInitialised(shard)) {
       ShardSetup.initialise(shard, ordinal, logs.catalogue().shard());

@@ -12,7 +12,7 @@ import java.nio.file.Path;
  * node has peers.
  */
 final class StartFailure {
-  private static final long LITTLE_ROOM = 16L * 1024 * 1024;
+  private static final long LOW_SPACE_BYTES = 16L * 1024 * 1024;
 
   private StartFailure() {}
 
@@ -20,7 +20,7 @@ final class StartFailure {
     return switch (failure) {
       case NodeStartException worded -> worded;
       case StorageException storage ->
-          new NodeStartException(storage.line(config.cluster() != null), storage);
+          new NodeStartException(storage.operatorMessage(config.cluster() != null), storage);
       case AuditDamagedException audit ->
           new NodeStartException(String.valueOf(audit.getMessage()), audit);
       default ->
@@ -30,7 +30,7 @@ final class StartFailure {
                   + " cannot be opened: "
                   + NodeHealth.rootMessage(failure)
                   + ". "
-                  + room(config.dataDirectory())
+                  + lowSpaceHint(config.dataDirectory())
                   + "Check the disk, or "
                   + (config.cluster() == null
                       ? "restore the whole directory from a backup."
@@ -40,9 +40,9 @@ final class StartFailure {
   }
 
   /** Mentions a nearly full disk, which not every failure reveals. */
-  private static String room(Path directory) {
+  private static String lowSpaceHint(Path directory) {
     long free = directory.toFile().getUsableSpace();
-    return free > LITTLE_ROOM
+    return free > LOW_SPACE_BYTES
         ? ""
         : "Its disk has only " + free / 1024 + " KiB left: free up space. ";
   }

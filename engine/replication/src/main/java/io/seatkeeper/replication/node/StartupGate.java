@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
 /** Blocks a starting node until it may open. */
 record StartupGate(NodeLogs logs, ShardLoader loader, NodeHealth health, TimeSource time) {
   private static final Logger LOGGER = LoggerFactory.getLogger(StartupGate.class);
-  private static final long LOOK_MILLIS = 5;
-  private static final long WORD_NANOS = 5_000_000_000L;
+  private static final long POLL_MILLIS = 5;
+  private static final long LOG_INTERVAL_NANOS = 5_000_000_000L;
 
   /** A log that can elect a leader does so within this many election timeouts of the others. */
   private static final int ELECTION_ROUNDS = 8;
@@ -26,7 +26,7 @@ record StartupGate(NodeLogs logs, ShardLoader loader, NodeHealth health, TimeSou
   void awaitLeadership() {
     while (!isReady()) {
       health.throwIfBroken();
-      advance();
+      loadShardsAndPause();
     }
   }
 
@@ -41,25 +41,25 @@ record StartupGate(NodeLogs logs, ShardLoader loader, NodeHealth health, TimeSou
       throws IOException {
     long electionNanos = ELECTION_ROUNDS * electionTimeout.toNanos();
     long leaderlessNanos = time.nanos() + electionNanos;
-    long nextWordNanos = time.nanos() + WORD_NANOS;
+    long nextLogNanos = time.nanos() + LOG_INTERVAL_NANOS;
     while (!isReady() || !cluster.isMember()) {
       health.throwIfBroken();
-      clusterCheck.refuse();
-      cluster.askForAdmission();
+      clusterCheck.throwIfSuperseded();
+      cluster.requestMembership();
       if (!cluster.isMember()
           || logs.router().shards().stream().noneMatch(log -> log.status().ready())) {
         leaderlessNanos = time.nanos() + electionNanos;
       } else if (time.nanos() - leaderlessNanos > 0 && lacksOnlyLeaders(cluster)) {
-        LOGGER.warn("Serving the other shards while waiting for {}", cluster.whatIsMissing());
+        LOGGER.warn("Serving the other shards while waiting for {}", cluster.describeStartupWait());
         break;
       }
-      advance();
-      if (time.nanos() - nextWordNanos > 0) {
-        nextWordNanos = time.nanos() + WORD_NANOS;
-        LOGGER.info("Waiting for {}", cluster.whatIsMissing());
+      loadShardsAndPause();
+      if (time.nanos() - nextLogNanos > 0) {
+        nextLogNanos = time.nanos() + LOG_INTERVAL_NANOS;
+        LOGGER.info("Waiting for {}", cluster.describeStartupWait());
       }
     }
-    clusterCheck.refuseAtLast();
+    clusterCheck.awaitAndVerify();
   }
 
   /** In this order, because only a catalogue that has caught up lists all shards. */
@@ -68,20 +68,20 @@ record StartupGate(NodeLogs logs, ShardLoader loader, NodeHealth health, TimeSou
   }
 
   private boolean lacksOnlyLeaders(ClusterParticipant cluster) throws IOException {
-    List<PeerStatus> nodes = cluster.operator().answering();
+    List<PeerStatus> nodes = cluster.adminClient().reachableNodes();
     boolean all = true;
     for (Replica replica : logs.all()) {
       if (replica.isServed() && !replica.shard().status().ready()) {
-        all &= LeaderlessReplay.advance(replica, nodes);
+        all &= LeaderlessReplay.applyCommitted(replica, nodes);
       }
     }
     return all && loader.isComplete();
   }
 
-  private void advance() {
+  private void loadShardsAndPause() {
     try {
-      loader.advance();
-      time.sleep(Duration.ofMillis(LOOK_MILLIS));
+      loader.loadAddedShards();
+      time.sleep(Duration.ofMillis(POLL_MILLIS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new NodeStartException("The start was interrupted.", e);

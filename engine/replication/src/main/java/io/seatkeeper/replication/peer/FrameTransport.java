@@ -31,7 +31,7 @@ final class FrameTransport extends SimpleChannelInboundHandler<PeerFrame> implem
    *
    * @param older supplies the fallback transport for an older build
    */
-  static CompletableFuture<PeerTransport> greet(
+  static CompletableFuture<PeerTransport> handshake(
       Channel channel, Listener listener, Supplier<PeerTransport> older) {
     CompletableFuture<PeerTransport> greeted = new CompletableFuture<>();
     Future<?> late =
@@ -41,8 +41,8 @@ final class FrameTransport extends SimpleChannelInboundHandler<PeerFrame> implem
                 () -> greeted.completeExceptionally(new TimeoutException()),
                 GREETING_SECONDS,
                 TimeUnit.SECONDS);
-    channel.pipeline().addLast(new Answer(greeted, listener, older));
-    var _ = channel.writeAndFlush(ProtocolHandshake.call());
+    channel.pipeline().addLast(new HandshakeDecoder(greeted, listener, older));
+    var _ = channel.writeAndFlush(ProtocolHandshake.clientGreeting());
     return greeted.whenComplete(
         (transport, _) -> {
           late.cancel(false);
@@ -64,29 +64,29 @@ final class FrameTransport extends SimpleChannelInboundHandler<PeerFrame> implem
 
   @Override
   protected void channelRead0(ChannelHandlerContext context, PeerFrame answer) {
-    listener.heard(answer);
+    listener.onResponse(answer);
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    listener.ended(hungUp());
+    listener.onClosed(closedError());
   }
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-    listener.ended(failure);
+    listener.onClosed(failure);
   }
 
-  private static IOException hungUp() {
+  private static IOException closedError() {
     return new IOException("it closed the connection");
   }
 
-  private static final class Answer extends ByteToMessageDecoder {
+  private static final class HandshakeDecoder extends ByteToMessageDecoder {
     private final CompletableFuture<PeerTransport> greeted;
     private final Listener listener;
     private final Supplier<PeerTransport> older;
 
-    Answer(
+    HandshakeDecoder(
         CompletableFuture<PeerTransport> greeted,
         Listener listener,
         Supplier<PeerTransport> older) {
@@ -101,7 +101,7 @@ final class FrameTransport extends SimpleChannelInboundHandler<PeerFrame> implem
         in.skipBytes(in.readableBytes());
         return;
       }
-      switch (ProtocolHandshake.ofCalled(in)) {
+      switch (ProtocolHandshake.detectServer(in)) {
         case NOT_KNOWN_YET -> {}
         case FRAMES -> {
           FrameTransport transport = new FrameTransport(context.channel(), listener);
@@ -118,7 +118,7 @@ final class FrameTransport extends SimpleChannelInboundHandler<PeerFrame> implem
     @Override
     public void channelInactive(ChannelHandlerContext context) throws Exception {
       super.channelInactive(context);
-      greeted.completeExceptionally(hungUp());
+      greeted.completeExceptionally(closedError());
     }
 
     @Override

@@ -28,7 +28,7 @@ public final class FreePort {
   }
 
   /** The first free port from this one on. */
-  public static OptionalInt from(int port) {
+  public static OptionalInt firstFrom(int port) {
     return IntStream.rangeClosed(port, MAX_PORT).filter(FreePort::isFree).findFirst();
   }
 

@@ -14,17 +14,19 @@ final class GrpcMethods {
 
   private GrpcMethods() {}
 
-  static MethodDescriptor<byte[], byte[]> of(PeerMethod method) {
+  static MethodDescriptor<byte[], byte[]> descriptorOf(PeerMethod method) {
     return switch (method) {
-      case ENTRIES, HEARTBEAT -> named(LIBRARY + "appendEntries", MethodType.BIDI_STREAMING);
-      case SNAPSHOT_OFFER -> named(LIBRARY + "installSnapshot", MethodType.BIDI_STREAMING);
-      case VOTE -> named(LIBRARY + "requestVote", MethodType.UNARY);
-      case STAND -> named(LIBRARY + "startLeaderElection", MethodType.UNARY);
-      default -> named(OWN + method.name(), MethodType.UNARY);
+      case ENTRIES, HEARTBEAT ->
+          buildDescriptor(LIBRARY + "appendEntries", MethodType.BIDI_STREAMING);
+      case SNAPSHOT_OFFER ->
+          buildDescriptor(LIBRARY + "installSnapshot", MethodType.BIDI_STREAMING);
+      case VOTE -> buildDescriptor(LIBRARY + "requestVote", MethodType.UNARY);
+      case STAND -> buildDescriptor(LIBRARY + "startLeaderElection", MethodType.UNARY);
+      default -> buildDescriptor(OWN + method.name(), MethodType.UNARY);
     };
   }
 
-  private static MethodDescriptor<byte[], byte[]> named(String name, MethodType type) {
+  private static MethodDescriptor<byte[], byte[]> buildDescriptor(String name, MethodType type) {
     return MethodDescriptor.newBuilder(Bytes.INSTANCE, Bytes.INSTANCE)
         .setType(type)
         .setFullMethodName(name)

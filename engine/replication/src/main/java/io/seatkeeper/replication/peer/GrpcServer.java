@@ -64,7 +64,7 @@ final class GrpcServer implements AutoCloseable {
     for (PeerMethod method : PeerMethod.values()) {
       // For older builds a heartbeat is a call without entries.
       if (method != PeerMethod.HEARTBEAT) {
-        MethodDescriptor<byte[], byte[]> named = GrpcMethods.of(method);
+        MethodDescriptor<byte[], byte[]> named = GrpcMethods.descriptorOf(method);
         services
             .computeIfAbsent(named.getServiceName(), ServerServiceDefinition::builder)
             .addMethod(
@@ -97,17 +97,17 @@ final class GrpcServer implements AutoCloseable {
     public void onNext(byte[] request) {
       open =
           open.thenCombine(
-              service.answer(0, method, request), (goesOn, answer) -> goesOn && send(answer));
+              service.respond(0, method, request), (goesOn, answer) -> goesOn && send(answer));
     }
 
     private boolean send(PeerFrame answer) {
-      if (answer.kind() == PeerFrame.ANSWERED) {
+      if (answer.kind() == PeerFrame.OK) {
         answers.onNext(answer.bytes());
         return true;
       }
       Status status =
-          answer.kind() == PeerFrame.REFUSED ? Status.FAILED_PRECONDITION : Status.INTERNAL;
-      answers.onError(status.withDescription(answer.words()).asRuntimeException());
+          answer.kind() == PeerFrame.REJECTED ? Status.FAILED_PRECONDITION : Status.INTERNAL;
+      answers.onError(status.withDescription(answer.text()).asRuntimeException());
       return false;
     }
 

@@ -37,7 +37,8 @@ final class GrpcTransport implements PeerTransport {
 
   @Override
   public void send(int id, PeerMethod method, byte[] request, long deadlineMillis) {
-    PeerThreads.offer(thread, () -> call(id, GrpcMethods.of(method), request, deadlineMillis));
+    PeerThreads.tryExecute(
+        thread, () -> call(id, GrpcMethods.descriptorOf(method), request, deadlineMillis));
   }
 
   private void call(
@@ -50,16 +51,16 @@ final class GrpcTransport implements PeerTransport {
         new ClientCall.Listener<>() {
           @Override
           public void onMessage(byte[] answer) {
-            tell(new PeerFrame(id, PeerFrame.ANSWERED, answer));
+            deliverResponse(new PeerFrame(id, PeerFrame.OK, answer));
             if (stream) {
               // Not earlier: the Raft library does not answer on a stream that has ended.
-              PeerThreads.offer(thread, call::halfClose);
+              PeerThreads.tryExecute(thread, call::halfClose);
             }
           }
 
           @Override
           public void onClose(Status status, Metadata trailers) {
-            closed(id, status);
+            onCallClosed(id, status);
           }
         },
         new Metadata());
@@ -70,20 +71,22 @@ final class GrpcTransport implements PeerTransport {
     }
   }
 
-  private void closed(int id, Status status) {
+  private void onCallClosed(int id, Status status) {
     String words = status.getCode() + ": " + status.getDescription();
     switch (status.getCode()) {
       case OK, DEADLINE_EXCEEDED -> {}
       case FAILED_PRECONDITION ->
-          tell(PeerFrame.saying(id, PeerFrame.REFUSED, String.valueOf(status.getDescription())));
+          deliverResponse(
+              PeerFrame.ofText(id, PeerFrame.REJECTED, String.valueOf(status.getDescription())));
       // It may come back with a newer build: the next connection finds that out.
-      case UNAVAILABLE -> PeerThreads.offer(loop, () -> listener.ended(status.asException()));
-      default -> tell(PeerFrame.saying(id, PeerFrame.FAILED, words));
+      case UNAVAILABLE ->
+          PeerThreads.tryExecute(loop, () -> listener.onClosed(status.asException()));
+      default -> deliverResponse(PeerFrame.ofText(id, PeerFrame.FAILED, words));
     }
   }
 
-  private void tell(PeerFrame answer) {
-    PeerThreads.offer(loop, () -> listener.heard(answer));
+  private void deliverResponse(PeerFrame answer) {
+    PeerThreads.tryExecute(loop, () -> listener.onResponse(answer));
   }
 
   private ManagedChannel channel() {
@@ -100,7 +103,7 @@ final class GrpcTransport implements PeerTransport {
 
   @Override
   public void close() {
-    PeerThreads.offer(
+    PeerThreads.tryExecute(
         thread,
         () -> {
           if (channel != null) {

@@ -32,11 +32,11 @@ final class LegacyGrpcConnectionBridge implements AutoCloseable {
     this.aside = aside;
   }
 
-  ChannelInboundHandlerAdapter relay() {
+  ChannelInboundHandlerAdapter newRelay() {
     return new Relay();
   }
 
-  private synchronized SocketAddress address() {
+  private synchronized SocketAddress ensureServerAddress() {
     try {
       if (closed) {
         throw new ClosedChannelException();
@@ -67,11 +67,11 @@ final class LegacyGrpcConnectionBridge implements AutoCloseable {
     public void handlerAdded(ChannelHandlerContext context) {
       context.channel().config().setAutoRead(false);
       var _ =
-          CompletableFuture.supplyAsync(LegacyGrpcConnectionBridge.this::address, aside)
+          CompletableFuture.supplyAsync(LegacyGrpcConnectionBridge.this::ensureServerAddress, aside)
               .thenAcceptAsync(address -> connect(context, address), context.executor())
               .exceptionally(
                   failure -> {
-                    PeerPort.hangUp(context, failure);
+                    PeerPort.closeConnection(context, failure);
                     return null;
                   });
     }
@@ -82,7 +82,7 @@ final class LegacyGrpcConnectionBridge implements AutoCloseable {
           new Bootstrap()
               .group(caller.eventLoop())
               .channel(LocalChannel.class)
-              .handler(new Back(caller))
+              .handler(new ReturnRelay(caller))
               .connect(address);
       var _ =
           attempt.addListener(
@@ -124,15 +124,15 @@ final class LegacyGrpcConnectionBridge implements AutoCloseable {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-      PeerPort.hangUp(context, failure);
+      PeerPort.closeConnection(context, failure);
     }
   }
 
   /** The server's side. HTTP/2 itself keeps it from sending more than the caller takes. */
-  private static final class Back extends ChannelInboundHandlerAdapter {
+  private static final class ReturnRelay extends ChannelInboundHandlerAdapter {
     private final Channel caller;
 
-    Back(Channel caller) {
+    ReturnRelay(Channel caller) {
       this.caller = caller;
     }
 

@@ -43,28 +43,28 @@ public final class PeerChannels implements AutoCloseable {
       String address, PeerMethod method, byte[] request, long deadlineMillis) {
     PeerConnection.Call call =
         new PeerConnection.Call(method, request, deadlineMillis, new CompletableFuture<>());
-    if (!PeerThreads.offer(threads.loop(), () -> send(address, call))) {
-      refuse(call);
+    if (!PeerThreads.tryExecute(threads.eventLoop(), () -> send(address, call))) {
+      rejectCall(call);
     }
-    return call.answer();
+    return call.response();
   }
 
   private void send(String address, PeerConnection.Call call) {
     if (closed) {
-      threads.aside().execute(() -> refuse(call));
+      threads.blockingExecutor().execute(() -> rejectCall(call));
     } else {
       connection(new Route(address, call.method().lane())).send(call);
     }
   }
 
-  private static void refuse(PeerConnection.Call call) {
-    call.answer().completeExceptionally(new PeerRefusedException("This node is stopping."));
+  private static void rejectCall(PeerConnection.Call call) {
+    call.response().completeExceptionally(new PeerRefusedException("This node is stopping."));
   }
 
   /** Opens the connections that sales need in advance, so that a new leader loses no time. */
-  public void prepare(String address) {
-    PeerThreads.offer(
-        threads.loop(),
+  public void preconnect(String address) {
+    PeerThreads.tryExecute(
+        threads.eventLoop(),
         () -> {
           if (!closed) {
             connection(new Route(address, Lane.LOG));
@@ -76,25 +76,25 @@ public final class PeerChannels implements AutoCloseable {
   /**
    * Closes the connections that carry entries to a peer, if they have been silent for this long.
    */
-  public void hangUpOnEntries(String address, long silentMillis) {
+  public void closeSilentLogLane(String address, long silentMillis) {
     Route entries = new Route(address, Lane.LOG);
-    PeerThreads.offer(
-        threads.loop(),
+    PeerThreads.tryExecute(
+        threads.eventLoop(),
         () ->
-            on(entries::equals).stream()
+            connectionsMatching(entries::equals).stream()
                 .filter(connection -> connection.silentMillis() >= silentMillis)
-                .forEach(connection -> connection.ended(new TimeoutException())));
+                .forEach(connection -> connection.onClosed(new TimeoutException())));
   }
 
   private PeerConnection connection(Route route) {
     PeerConnection known = current.get(route);
-    if (known != null && known.takesCalls()) {
+    if (known != null && known.acceptsCalls()) {
       return known;
     }
     current.values().removeIf(PeerConnection::hasEnded);
     all.keySet().removeIf(PeerConnection::hasEnded);
     PeerConnection fresh =
-        new PeerConnection(route.address(), threads, nanos -> retire(route.address(), nanos));
+        new PeerConnection(route.address(), threads, nanos -> retireSilent(route.address(), nanos));
     current.put(route, fresh);
     all.put(fresh, route);
     fresh.open(dialler);
@@ -102,12 +102,12 @@ public final class PeerChannels implements AutoCloseable {
   }
 
   /** A fault that cuts one connection to a peer has cut them all. */
-  private void retire(String address, long silentSinceNanos) {
-    on(route -> route.address().equals(address))
+  private void retireSilent(String address, long silentSinceNanos) {
+    connectionsMatching(route -> route.address().equals(address))
         .forEach(connection -> connection.retireIfSilentSince(silentSinceNanos));
   }
 
-  private List<PeerConnection> on(Predicate<Route> which) {
+  private List<PeerConnection> connectionsMatching(Predicate<Route> which) {
     return all.entrySet().stream()
         .filter(each -> which.test(each.getValue()))
         .map(Map.Entry::getKey)
@@ -116,11 +116,12 @@ public final class PeerChannels implements AutoCloseable {
 
   @Override
   public void close() {
-    PeerThreads.offer(
-        threads.loop(),
+    PeerThreads.tryExecute(
+        threads.eventLoop(),
         () -> {
           closed = true;
-          on(_ -> true).forEach(each -> each.ended(new IOException("this node is stopping")));
+          connectionsMatching(_ -> true)
+              .forEach(each -> each.onClosed(new IOException("this node is stopping")));
         });
     threads.close();
   }

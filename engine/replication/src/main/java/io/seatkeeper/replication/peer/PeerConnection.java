@@ -25,16 +25,16 @@ final class PeerConnection implements PeerTransport.Listener {
   /** The connection is closed after this much silence. */
   private static final long SILENCE_MILLIS = 15_000;
 
-  private static final long LOOK_MILLIS = 1_000;
+  private static final long CHECK_MILLIS = 1_000;
 
   private final String address;
   private final PeerThreads threads;
   private final LongConsumer silentSince;
-  private final Map<Integer, Waiting> waiting = new LinkedHashMap<>();
+  private final Map<Integer, PendingCall> waiting = new LinkedHashMap<>();
   private CompletableFuture<byte[]> signOfLife = CompletableFuture.completedFuture(new byte[0]);
   private @Nullable PeerTransport peerTransport;
   private int nextId;
-  private long heardNanos;
+  private long receivedNanos;
   private long busySinceNanos;
   private boolean watched;
   private boolean retired;
@@ -42,9 +42,9 @@ final class PeerConnection implements PeerTransport.Listener {
 
   @SuppressWarnings("ArrayRecordComponent")
   record Call(
-      PeerMethod method, byte[] request, long deadlineMillis, CompletableFuture<byte[]> answer) {}
+      PeerMethod method, byte[] request, long deadlineMillis, CompletableFuture<byte[]> response) {}
 
-  private record Waiting(Call call, long askedNanos, Future<?> deadline) {}
+  private record PendingCall(Call call, long askedNanos, Future<?> deadline) {}
 
   /**
    * Creates an unopened connection.
@@ -65,24 +65,24 @@ final class PeerConnection implements PeerTransport.Listener {
             .whenComplete(
                 (made, failure) -> {
                   if (failure == null) {
-                    opened(made);
+                    onConnected(made);
                   } else {
-                    ended(failure);
+                    onClosed(failure);
                   }
                 });
   }
 
-  private void opened(PeerTransport made) {
+  private void onConnected(PeerTransport made) {
     if (ended) {
       made.close();
       return;
     }
     peerTransport = made;
-    heardNanos = TimeSource.SYSTEM.nanos();
-    new LinkedHashMap<>(waiting).forEach((id, one) -> carry(made, id, one.call()));
+    receivedNanos = TimeSource.SYSTEM.nanos();
+    new LinkedHashMap<>(waiting).forEach((id, pending) -> transmit(made, id, pending.call()));
   }
 
-  boolean takesCalls() {
+  boolean acceptsCalls() {
     return !retired && !ended;
   }
 
@@ -96,49 +96,50 @@ final class PeerConnection implements PeerTransport.Listener {
     if (waiting.isEmpty()) {
       busySinceNanos = now;
     }
-    waiting.put(id, new Waiting(call, now, after(call.deadlineMillis(), () -> giveUp(id))));
+    waiting.put(
+        id, new PendingCall(call, now, schedule(call.deadlineMillis(), () -> timeOutCall(id))));
     if (!watched) {
       watched = true;
-      var _ = after(LOOK_MILLIS, this::look);
+      var _ = schedule(CHECK_MILLIS, this::checkLiveness);
     }
     if (peerTransport != null) {
-      carry(peerTransport, id, call);
+      transmit(peerTransport, id, call);
     }
   }
 
-  private static void carry(PeerTransport peerTransport, int id, Call call) {
+  private static void transmit(PeerTransport peerTransport, int id, Call call) {
     peerTransport.send(id, call.method(), call.request(), call.deadlineMillis());
   }
 
   @Override
-  public void heard(PeerFrame answer) {
-    heardNanos = TimeSource.SYSTEM.nanos();
-    Waiting one = waiting.remove(answer.id());
-    if (one == null) {
+  public void onResponse(PeerFrame answer) {
+    receivedNanos = TimeSource.SYSTEM.nanos();
+    PendingCall pending = waiting.remove(answer.id());
+    if (pending == null) {
       return;
     }
-    CompletableFuture<byte[]> caller = one.call().answer();
+    CompletableFuture<byte[]> caller = pending.call().response();
     switch (answer.kind()) {
-      case PeerFrame.ANSWERED -> settle(one, () -> caller.complete(answer.bytes()));
-      case PeerFrame.REFUSED -> fail(one, new PeerRefusedException(answer.words()));
-      default -> fail(one, unreachable(new IOException(answer.words())));
+      case PeerFrame.OK -> completeCall(pending, () -> caller.complete(answer.bytes()));
+      case PeerFrame.REJECTED -> fail(pending, new PeerRefusedException(answer.text()));
+      default -> fail(pending, unreachableError(new IOException(answer.text())));
     }
-    endIfDone();
+    closeIfDrained();
   }
 
-  private void giveUp(int id) {
-    Waiting one = waiting.remove(id);
-    if (one != null) {
-      if (isSilentSince(one.askedNanos())) {
-        silentSince.accept(one.askedNanos());
+  private void timeOutCall(int id) {
+    PendingCall pending = waiting.remove(id);
+    if (pending != null) {
+      if (isSilentSince(pending.askedNanos())) {
+        silentSince.accept(pending.askedNanos());
       }
-      fail(one, unreachable(new TimeoutException()));
-      endIfDone();
+      fail(pending, unreachableError(new TimeoutException()));
+      closeIfDrained();
     }
   }
 
   private boolean isSilentSince(long nanos) {
-    return peerTransport != null && heardNanos - nanos < 0;
+    return peerTransport != null && receivedNanos - nanos < 0;
   }
 
   /**
@@ -148,44 +149,44 @@ final class PeerConnection implements PeerTransport.Listener {
   void retireIfSilentSince(long nanos) {
     if (isSilentSince(nanos)) {
       retired = true;
-      endIfDone();
+      closeIfDrained();
     }
   }
 
-  private void endIfDone() {
+  private void closeIfDrained() {
     if (retired && waiting.isEmpty()) {
-      ended(new ClosedChannelException());
+      onClosed(new ClosedChannelException());
     }
   }
 
   /** The time for which calls have been pending without any response. */
   long silentMillis() {
     long now = TimeSource.SYSTEM.nanos();
-    long unheardNanos = peerTransport == null ? Long.MAX_VALUE : now - heardNanos;
+    long unheardNanos = peerTransport == null ? Long.MAX_VALUE : now - receivedNanos;
     return waiting.isEmpty()
         ? 0
         : TimeUnit.NANOSECONDS.toMillis(Math.min(now - busySinceNanos, unheardNanos));
   }
 
-  private void look() {
+  private void checkLiveness() {
     watched = !waiting.isEmpty();
     if (!watched) {
       return;
     }
     long silentMillis = silentMillis();
     if (silentMillis >= SILENCE_MILLIS) {
-      ended(new TimeoutException());
+      onClosed(new TimeoutException());
       return;
     }
     if (silentMillis >= SIGN_OF_LIFE_MILLIS && signOfLife.isDone()) {
       signOfLife = new CompletableFuture<>();
       send(new Call(PeerMethod.ALIVE, new byte[0], SIGN_OF_LIFE_MILLIS, signOfLife));
     }
-    var _ = after(LOOK_MILLIS, this::look);
+    var _ = schedule(CHECK_MILLIS, this::checkLiveness);
   }
 
   @Override
-  public void ended(Throwable why) {
+  public void onClosed(Throwable why) {
     if (ended) {
       return;
     }
@@ -193,32 +194,32 @@ final class PeerConnection implements PeerTransport.Listener {
     if (peerTransport != null) {
       peerTransport.close();
     }
-    List<Waiting> left = List.copyOf(waiting.values());
+    List<PendingCall> left = List.copyOf(waiting.values());
     waiting.clear();
-    left.forEach(one -> fail(one, unreachable(why)));
+    left.forEach(pending -> fail(pending, unreachableError(why)));
   }
 
-  private void fail(Waiting one, RuntimeException why) {
-    settle(one, () -> one.call().answer().completeExceptionally(why));
+  private void fail(PendingCall pending, RuntimeException why) {
+    completeCall(pending, () -> pending.call().response().completeExceptionally(why));
   }
 
   /** Keeps callers' callbacks off the event loop, except those for entries and heartbeats. */
-  private void settle(Waiting one, Runnable answer) {
-    one.deadline().cancel(false);
-    if (one.call().method().isOfLeader()) {
+  private void completeCall(PendingCall pending, Runnable answer) {
+    pending.deadline().cancel(false);
+    if (pending.call().method().isLeaderAppend()) {
       answer.run();
     } else {
-      threads.aside().execute(answer);
+      threads.blockingExecutor().execute(answer);
     }
   }
 
-  private Future<?> after(long millis, Runnable task) {
-    return threads.loop().schedule(task, millis, TimeUnit.MILLISECONDS);
+  private Future<?> schedule(long millis, Runnable task) {
+    return threads.eventLoop().schedule(task, millis, TimeUnit.MILLISECONDS);
   }
 
-  private PeerUnreachableException unreachable(Throwable why) {
+  private PeerUnreachableException unreachableError(Throwable why) {
     String words =
-        NodeHealth.root(why) instanceof TimeoutException
+        NodeHealth.rootCause(why) instanceof TimeoutException
             ? " in time: it may be busy"
             : ": " + NodeHealth.rootMessage(why);
     return new PeerUnreachableException(

@@ -31,14 +31,14 @@ record PeerDialler(PeerThreads threads, @Nullable SslContext tls) {
    * @return completes on that thread, also where the host is not found
    */
   CompletableFuture<PeerTransport> dial(String address, PeerTransport.Listener listener) {
-    return CompletableFuture.supplyAsync(() -> find(address), threads.aside())
-        .whenCompleteAsync((_, _) -> {}, threads.loop())
+    return CompletableFuture.supplyAsync(() -> resolve(address), threads.blockingExecutor())
+        .whenCompleteAsync((_, _) -> {}, threads.eventLoop())
         .thenCompose(this::connect)
-        .thenCompose(channel -> greet(channel, address, listener));
+        .thenCompose(channel -> handshake(channel, address, listener));
   }
 
   /** Not cached: a restarted node's name may resolve to another address. */
-  private static List<InetSocketAddress> find(String address) {
+  private static List<InetSocketAddress> resolve(String address) {
     int port = ClusterConfig.port(address);
     try {
       return Stream.of(InetAddress.getAllByName(ClusterConfig.host(address)))
@@ -54,7 +54,7 @@ record PeerDialler(PeerThreads threads, @Nullable SslContext tls) {
     CompletableFuture<Channel> connected = new CompletableFuture<>();
     ChannelFuture attempt =
         new Bootstrap()
-            .group(threads.loop())
+            .group(threads.eventLoop())
             .channel(NioSocketChannel.class)
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
             .handler(new ChannelInboundHandlerAdapter())
@@ -73,7 +73,7 @@ record PeerDialler(PeerThreads threads, @Nullable SslContext tls) {
         : connected.exceptionallyCompose(_ -> connect(found.subList(1, found.size())));
   }
 
-  private CompletableFuture<PeerTransport> greet(
+  private CompletableFuture<PeerTransport> handshake(
       Channel channel, String address, PeerTransport.Listener listener) {
     if (tls != null) {
       SslHandler handshake =
@@ -83,7 +83,7 @@ record PeerDialler(PeerThreads threads, @Nullable SslContext tls) {
       handshake.engine().setSSLParameters(parameters);
       channel.pipeline().addLast(handshake);
     }
-    return FrameTransport.greet(
-        channel, listener, () -> new GrpcTransport(address, tls, threads.loop(), listener));
+    return FrameTransport.handshake(
+        channel, listener, () -> new GrpcTransport(address, tls, threads.eventLoop(), listener));
   }
 }

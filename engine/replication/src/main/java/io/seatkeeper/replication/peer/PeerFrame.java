@@ -18,10 +18,10 @@ import org.apache.ratis.thirdparty.io.netty.handler.codec.ByteToMessageDecoder;
 @SuppressWarnings("ArrayRecordComponent")
 record PeerFrame(int id, byte kind, byte[] bytes) {
   /** The payload is the response. */
-  static final byte ANSWERED = 0;
+  static final byte OK = 0;
 
   /** Nothing was executed; the payload is the reason. */
-  static final byte REFUSED = 1;
+  static final byte REJECTED = 1;
 
   /** The outcome is unknown; the payload is the reason. */
   static final byte FAILED = 2;
@@ -30,11 +30,11 @@ record PeerFrame(int id, byte kind, byte[] bytes) {
 
   private static final int HEAD_BYTES = 9;
 
-  static PeerFrame saying(int id, byte kind, String words) {
+  static PeerFrame ofText(int id, byte kind, String words) {
     return new PeerFrame(id, kind, words.getBytes(UTF_8));
   }
 
-  String words() {
+  String text() {
     return new String(bytes, UTF_8);
   }
 
@@ -42,7 +42,7 @@ record PeerFrame(int id, byte kind, byte[] bytes) {
   void writeTo(Channel channel) {
     if (!channel.eventLoop().inEventLoop()) {
       // Memory that is taken and given back on one thread is reused at no cost.
-      PeerThreads.offer(channel.eventLoop(), () -> writeTo(channel));
+      PeerThreads.tryExecute(channel.eventLoop(), () -> writeTo(channel));
     } else if (channel.isActive()) {
       ByteBuf buffer = channel.alloc().ioBuffer(HEAD_BYTES + bytes.length);
       buffer.writeInt(bytes.length).writeInt(id).writeByte(kind).writeBytes(bytes);

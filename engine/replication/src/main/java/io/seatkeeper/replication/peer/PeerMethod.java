@@ -106,12 +106,12 @@ public enum PeerMethod {
   }
 
   /** Whether a leader sends it continuously. Its response is handled on the connection's thread. */
-  boolean isOfLeader() {
+  boolean isLeaderAppend() {
     return this == ENTRIES || this == HEARTBEAT;
   }
 
   /** Whether its handler never waits, and so runs on the connection's thread. */
-  boolean isHandledAtOnce() {
-    return isOfLeader() || this == FORWARD || this == ALIVE;
+  boolean isHandledInline() {
+    return isLeaderAppend() || this == FORWARD || this == ALIVE;
   }
 }

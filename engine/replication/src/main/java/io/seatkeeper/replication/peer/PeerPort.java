@@ -43,10 +43,10 @@ public final class PeerPort implements AutoCloseable {
   public PeerPort(InetSocketAddress address, @Nullable SslContext tls, PeerService service)
       throws IOException {
     this.service = service;
-    this.older = new LegacyGrpcConnectionBridge(service, threads.aside());
+    this.older = new LegacyGrpcConnectionBridge(service, threads.blockingExecutor());
     ChannelFuture bound =
         new ServerBootstrap()
-            .group(threads.loop())
+            .group(threads.eventLoop())
             .channel(NioServerSocketChannel.class)
             .childOption(ChannelOption.SO_KEEPALIVE, true)
             .childHandler(
@@ -56,7 +56,7 @@ public final class PeerPort implements AutoCloseable {
                     if (tls != null) {
                       caller.pipeline().addLast(tls.newHandler(caller.alloc()));
                     }
-                    caller.pipeline().addLast(new Welcome(caller));
+                    caller.pipeline().addLast(new HandshakeDecoder(caller));
                   }
                 })
             .bind(address)
@@ -80,15 +80,15 @@ public final class PeerPort implements AutoCloseable {
   }
 
   /** Logs only at debug level: rejected certificates are logged where they are checked. */
-  static void hangUp(ChannelHandlerContext context, Throwable why) {
+  static void closeConnection(ChannelHandlerContext context, Throwable why) {
     LOGGER.debug("The connection from {} failed", context.channel().remoteAddress(), why);
     var _ = context.close();
   }
 
-  private final class Welcome extends ByteToMessageDecoder {
+  private final class HandshakeDecoder extends ByteToMessageDecoder {
     private final Future<?> late;
 
-    Welcome(Channel caller) {
+    HandshakeDecoder(Channel caller) {
       Runnable hangUp =
           () -> {
             var _ = caller.close();
@@ -98,13 +98,13 @@ public final class PeerPort implements AutoCloseable {
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-      switch (ProtocolHandshake.ofCaller(in)) {
+      switch (ProtocolHandshake.detectClient(in)) {
         case NOT_KNOWN_YET -> {}
         case FRAMES -> {
-          var _ = context.writeAndFlush(ProtocolHandshake.answer());
-          context.pipeline().addLast(new PeerFrame.Reader(), new Answers()).remove(this);
+          var _ = context.writeAndFlush(ProtocolHandshake.serverGreeting());
+          context.pipeline().addLast(new PeerFrame.Reader(), new CallHandler()).remove(this);
         }
-        case GRPC -> context.pipeline().addLast(older.relay()).remove(this);
+        case GRPC -> context.pipeline().addLast(older.newRelay()).remove(this);
         case OTHER -> {
           in.skipBytes(in.readableBytes());
           var _ =
@@ -122,42 +122,42 @@ public final class PeerPort implements AutoCloseable {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-      hangUp(context, failure);
+      closeConnection(context, failure);
     }
   }
 
   /** Handles the calls of one connection, each as soon as it can. */
-  private final class Answers extends SimpleChannelInboundHandler<PeerFrame> {
+  private final class CallHandler extends SimpleChannelInboundHandler<PeerFrame> {
     private boolean ofLeader;
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, PeerFrame call) {
       PeerMethod method = PeerMethod.of(call.kind());
-      ofLeader |= method != null && method.isOfLeader();
+      ofLeader |= method != null && method.isLeaderAppend();
       Runnable answer =
           () -> {
             var _ =
                 service
-                    .answer(call.id(), method, call.bytes())
+                    .respond(call.id(), method, call.bytes())
                     .thenAccept(frame -> frame.writeTo(context.channel()));
           };
-      if (method == null || method.isHandledAtOnce()) {
+      if (method == null || method.isHandledInline()) {
         answer.run();
       } else {
-        threads.aside().execute(answer);
+        threads.blockingExecutor().execute(answer);
       }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
       if (ofLeader) {
-        service.lostLeader();
+        service.notifyLeaderLost();
       }
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-      hangUp(context, failure);
+      closeConnection(context, failure);
     }
   }
 }

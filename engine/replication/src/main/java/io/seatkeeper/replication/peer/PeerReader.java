@@ -23,11 +23,11 @@ public final class PeerReader {
   }
 
   public long number() {
-    return guarded(buffer -> buffer.getLong());
+    return readChecked(buffer -> buffer.getLong());
   }
 
-  public boolean yes() {
-    return guarded(buffer -> buffer.get() != 0);
+  public boolean bool() {
+    return readChecked(buffer -> buffer.get() != 0);
   }
 
   public String text() {
@@ -35,8 +35,8 @@ public final class PeerReader {
   }
 
   public byte[] bytes() {
-    int length = length();
-    return guarded(
+    int length = readLength();
+    return readChecked(
         buffer -> {
           byte[] bytes = new byte[length];
           buffer.get(bytes);
@@ -45,7 +45,7 @@ public final class PeerReader {
   }
 
   public <T> List<T> list(Function<PeerReader, T> one) {
-    int length = length();
+    int length = readLength();
     List<T> values = new ArrayList<>(length);
     for (int at = 0; at < length; at++) {
       values.add(one.apply(this));
@@ -53,23 +53,23 @@ public final class PeerReader {
     return values;
   }
 
-  private int length() {
-    int length = guarded(buffer -> buffer.getInt());
+  private int readLength() {
+    int length = readChecked(buffer -> buffer.getInt());
     if (length < 0 || length > in.remaining()) {
-      throw unreadable();
+      throw malformedError();
     }
     return length;
   }
 
-  private <T> T guarded(Function<ByteBuffer, T> step) {
+  private <T> T readChecked(Function<ByteBuffer, T> step) {
     try {
       return step.apply(in);
     } catch (BufferUnderflowException e) {
-      throw unreadable();
+      throw malformedError();
     }
   }
 
-  private static PeerRefusedException unreadable() {
+  private static PeerRefusedException malformedError() {
     return new PeerRefusedException(
         "The message cannot be read: the nodes run incompatible builds.");
   }

@@ -24,28 +24,28 @@ public final class PeerService {
 
   /** Creates a service that handles only pings. */
   public PeerService() {
-    handle(PeerMethod.ALIVE, _ -> CompletableFuture.completedFuture(new byte[0]));
+    register(PeerMethod.ALIVE, _ -> CompletableFuture.completedFuture(new byte[0]));
   }
 
-  public void handle(PeerMethod method, Handler handler) {
+  public void register(PeerMethod method, Handler handler) {
     handlers.put(method, handler);
   }
 
   /** A handler that may block. */
   @FunctionalInterface
-  public interface Work {
-    byte[] answer(byte[] request) throws Exception;
+  public interface BlockingHandler {
+    byte[] handleCall(byte[] request) throws Exception;
   }
 
   /** Registers a handler that runs on its own virtual thread. */
-  public void handleAside(PeerMethod method, Work work) {
-    handle(
+  public void registerBlocking(PeerMethod method, BlockingHandler work) {
+    register(
         method,
         request ->
             CompletableFuture.supplyAsync(
                 () -> {
                   try {
-                    return work.answer(request);
+                    return work.handleCall(request);
                   } catch (RuntimeException e) {
                     throw e;
                   } catch (Exception e) {
@@ -60,12 +60,12 @@ public final class PeerService {
     leaderLost = listener;
   }
 
-  void lostLeader() {
+  void notifyLeaderLost() {
     leaderLost.run();
   }
 
   /** Calls this node's own handler, as a peer would. */
-  public CompletableFuture<byte[]> ask(PeerMethod method, byte[] request) {
+  public CompletableFuture<byte[]> callLocally(PeerMethod method, byte[] request) {
     Handler handler = handlers.get(method);
     if (handler == null) {
       return CompletableFuture.failedFuture(
@@ -83,23 +83,21 @@ public final class PeerService {
    *
    * @param method null for one that this build does not know
    */
-  CompletableFuture<PeerFrame> answer(int id, @Nullable PeerMethod method, byte[] request) {
+  CompletableFuture<PeerFrame> respond(int id, @Nullable PeerMethod method, byte[] request) {
     if (method == null || !handlers.containsKey(method)) {
       return CompletableFuture.completedFuture(
-          PeerFrame.saying(id, PeerFrame.FAILED, "it is starting, or does not support the method"));
+          PeerFrame.ofText(id, PeerFrame.FAILED, "it is starting, or does not support the method"));
     }
-    return ask(method, request)
+    return callLocally(method, request)
         .handle(
             (bytes, failure) ->
-                failure == null
-                    ? new PeerFrame(id, PeerFrame.ANSWERED, bytes)
-                    : frameOf(id, failure));
+                failure == null ? new PeerFrame(id, PeerFrame.OK, bytes) : errorFrame(id, failure));
   }
 
-  private static PeerFrame frameOf(int id, Throwable failure) {
+  private static PeerFrame errorFrame(int id, Throwable failure) {
     Throwable cause = failure.getCause() == null ? failure : failure.getCause();
     return cause instanceof PeerRefusedException
-        ? PeerFrame.saying(id, PeerFrame.REFUSED, String.valueOf(cause.getMessage()))
-        : PeerFrame.saying(id, PeerFrame.FAILED, cause.toString());
+        ? PeerFrame.ofText(id, PeerFrame.REJECTED, String.valueOf(cause.getMessage()))
+        : PeerFrame.ofText(id, PeerFrame.FAILED, cause.toString());
   }
 }

@@ -20,11 +20,11 @@ final class PeerThreads implements AutoCloseable {
   private static final long END_SECONDS = 5;
 
   private final EventLoopGroup group;
-  private final ExecutorService aside;
+  private final ExecutorService blockingExecutor;
 
   PeerThreads(String name) {
     this.group = new NioEventLoopGroup(1, new DefaultThreadFactory(name, true));
-    this.aside =
+    this.blockingExecutor =
         new ThreadPoolExecutor(
             0,
             Integer.MAX_VALUE,
@@ -36,7 +36,7 @@ final class PeerThreads implements AutoCloseable {
   }
 
   /** Submits a task; returns false if the executor has shut down. */
-  static boolean offer(Executor thread, Runnable task) {
+  static boolean tryExecute(Executor thread, Runnable task) {
     try {
       thread.execute(task);
       return true;
@@ -46,13 +46,13 @@ final class PeerThreads implements AutoCloseable {
   }
 
   /** Reads and writes all connections. */
-  EventLoop loop() {
+  EventLoop eventLoop() {
     return group.next();
   }
 
   /** The executor for blocking work. It accepts tasks even after closing. */
-  Executor aside() {
-    return aside;
+  Executor blockingExecutor() {
+    return blockingExecutor;
   }
 
   /** Closes all connections. */
@@ -61,6 +61,6 @@ final class PeerThreads implements AutoCloseable {
     group
         .shutdownGracefully(0, END_SECONDS, TimeUnit.SECONDS)
         .awaitUninterruptibly(END_SECONDS, TimeUnit.SECONDS);
-    aside.shutdown();
+    blockingExecutor.shutdown();
   }
 }

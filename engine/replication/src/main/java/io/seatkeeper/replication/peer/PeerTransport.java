@@ -4,9 +4,9 @@ package io.seatkeeper.replication.peer;
 interface PeerTransport {
   /** Receives responses, on the connections' thread. */
   interface Listener {
-    void heard(PeerFrame answer);
+    void onResponse(PeerFrame answer);
 
-    void ended(Throwable why);
+    void onClosed(Throwable why);
   }
 
   void send(int id, PeerMethod method, byte[] request, long deadlineMillis);

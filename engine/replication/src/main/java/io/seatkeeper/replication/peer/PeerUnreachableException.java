@@ -26,7 +26,7 @@ public final class PeerUnreachableException extends RuntimeException {
   }
 
   /** Whether the connection was refused, which means that no process listens on the port. */
-  public boolean isRefused() {
+  public boolean isConnectionRefused() {
     for (Throwable cause = getCause(); cause != null; cause = cause.getCause()) {
       if (cause instanceof ConnectException) {
         return !(cause instanceof ConnectTimeoutException);

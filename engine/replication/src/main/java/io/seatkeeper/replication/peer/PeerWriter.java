@@ -19,11 +19,11 @@ public final class PeerWriter {
   }
 
   public PeerWriter number(long value) {
-    return step(() -> out.writeLong(value));
+    return writeUnchecked(() -> out.writeLong(value));
   }
 
-  public PeerWriter yes(boolean value) {
-    return step(() -> out.writeBoolean(value));
+  public PeerWriter bool(boolean value) {
+    return writeUnchecked(() -> out.writeBoolean(value));
   }
 
   public PeerWriter text(String value) {
@@ -32,7 +32,7 @@ public final class PeerWriter {
 
   /** Adds bytes with their length. */
   public PeerWriter bytes(byte[] value) {
-    return step(
+    return writeUnchecked(
         () -> {
           out.writeInt(value.length);
           out.write(value);
@@ -41,12 +41,12 @@ public final class PeerWriter {
 
   /** Adds a list with its length. */
   public <T> PeerWriter list(Collection<T> values, BiConsumer<PeerWriter, T> one) {
-    step(() -> out.writeInt(values.size()));
+    writeUnchecked(() -> out.writeInt(values.size()));
     values.forEach(value -> one.accept(this, value));
     return this;
   }
 
-  private PeerWriter step(Step step) {
+  private PeerWriter writeUnchecked(Step step) {
     try {
       step.run();
       return this;

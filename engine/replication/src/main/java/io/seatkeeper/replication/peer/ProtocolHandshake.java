@@ -25,7 +25,7 @@ final class ProtocolHandshake {
   private static final byte[] ANSWER = "SEAT".getBytes(US_ASCII);
   private static final int SETTINGS_TYPE = 4;
 
-  enum Speech {
+  enum Protocol {
     /** More bytes must come. */
     NOT_KNOWN_YET,
     FRAMES,
@@ -36,40 +36,40 @@ final class ProtocolHandshake {
 
   private ProtocolHandshake() {}
 
-  static ByteBuf call() {
+  static ByteBuf clientGreeting() {
     return Unpooled.wrappedBuffer(CALL);
   }
 
-  static ByteBuf answer() {
+  static ByteBuf serverGreeting() {
     return Unpooled.wrappedBuffer(ANSWER);
   }
 
   /** Detects the client's protocol, and consumes its greeting if it uses frames. */
-  static Speech ofCaller(ByteBuf in) {
-    int same = sameBytes(in, CALL);
+  static Protocol detectClient(ByteBuf in) {
+    int same = commonPrefixLength(in, CALL);
     if (same == CALL.length) {
       in.skipBytes(same);
-      return Speech.FRAMES;
+      return Protocol.FRAMES;
     }
     if (same == in.readableBytes()) {
-      return Speech.NOT_KNOWN_YET;
+      return Protocol.NOT_KNOWN_YET;
     }
-    return same >= HTTP2.length ? Speech.GRPC : Speech.OTHER;
+    return same >= HTTP2.length ? Protocol.GRPC : Protocol.OTHER;
   }
 
   /** Detects the server's protocol, and consumes its greeting if it uses frames. */
-  static Speech ofCalled(ByteBuf in) {
+  static Protocol detectServer(ByteBuf in) {
     if (in.readableBytes() < ANSWER.length) {
-      return Speech.NOT_KNOWN_YET;
+      return Protocol.NOT_KNOWN_YET;
     }
-    if (sameBytes(in, ANSWER) == ANSWER.length) {
+    if (commonPrefixLength(in, ANSWER) == ANSWER.length) {
       in.skipBytes(ANSWER.length);
-      return Speech.FRAMES;
+      return Protocol.FRAMES;
     }
-    return in.getByte(in.readerIndex() + 3) == SETTINGS_TYPE ? Speech.GRPC : Speech.OTHER;
+    return in.getByte(in.readerIndex() + 3) == SETTINGS_TYPE ? Protocol.GRPC : Protocol.OTHER;
   }
 
-  private static int sameBytes(ByteBuf in, byte[] expected) {
+  private static int commonPrefixLength(ByteBuf in, byte[] expected) {
     int most = Math.min(in.readableBytes(), expected.length);
     int same = 0;
     while (same < most && in.getByte(in.readerIndex() + same) == expected[same]) {

@@ -41,23 +41,23 @@ public final class PersonalDataBootstrap {
   /** Whether a catalogue says that its cluster has a personal data log. */
   public static boolean isRecordedIn(ShardView catalogue) {
     return catalogue.workspaces().stream()
-        .anyMatch(each -> catalogue.paper(each.workspace(), NAME) != null);
+        .anyMatch(each -> catalogue.document(each.workspace(), NAME) != null);
   }
 
   /** The catalogue's record of the log's initial voters. */
-  private record Found(
+  private record VoterRecord(
       @Nullable String workspace, long revision, @Nullable InitialVoters members) {}
 
   /** Begins the log, or takes the step towards it that can be taken now. */
-  void tryToBegin() throws InterruptedException, ExecutionException, IOException {
+  void tryCreateLog() throws InterruptedException, ExecutionException, IOException {
     if (!catalogue.shard().status().ready()) {
       return;
     }
-    Found found = catalogue.shard().read(this::look);
+    VoterRecord found = catalogue.shard().read(this::findVoterRecord);
     if (found.members != null) {
-      raft.begin(NodeIdentity.PEOPLE, found.members.membersFor(identity));
+      raft.createLog(NodeIdentity.PEOPLE, found.members.membersFor(identity));
     } else if (found.workspace != null && catalogue.shard().status().leader()) {
-      String members = InitialVoters.like(catalogue, identity).text();
+      String members = InitialVoters.fromCatalogue(catalogue, identity).text();
       catalogue
           .shard()
           .submit(
@@ -75,20 +75,21 @@ public final class PersonalDataBootstrap {
    * The first record counts where two leaders wrote one each. A restored cluster finds the record
    * of the one that was backed up, and replaces it.
    */
-  private Found look(ShardView view) {
+  private VoterRecord findVoterRecord(ShardView view) {
     List<WorkspaceView> workspaces = view.workspaces();
-    if (!VersionedFeature.PEOPLE.isIn(view.behaviourVersion()) || workspaces.isEmpty()) {
-      return new Found(null, 0, null);
+    if (!VersionedFeature.PERSONAL_DATA.isEnabledAt(view.behaviourVersion())
+        || workspaces.isEmpty()) {
+      return new VoterRecord(null, 0, null);
     }
-    List<StoredDocument> papers = ClusterDocuments.oldestFirst(view, NAME);
-    for (StoredDocument document : papers) {
+    List<StoredDocument> documents = ClusterDocuments.oldestFirst(view, NAME);
+    for (StoredDocument document : documents) {
       InitialVoters members = new InitialVoters(ClusterDocuments.textOf(document));
-      if (members.areOf(identity)) {
-        return new Found(document.workspace(), document.revision(), members);
+      if (members.belongToClusterOf(identity)) {
+        return new VoterRecord(document.workspace(), document.revision(), members);
       }
     }
-    return papers.isEmpty()
-        ? new Found(workspaces.getFirst().workspace(), 0, null)
-        : new Found(papers.getFirst().workspace(), papers.getFirst().revision(), null);
+    return documents.isEmpty()
+        ? new VoterRecord(workspaces.getFirst().workspace(), 0, null)
+        : new VoterRecord(documents.getFirst().workspace(), documents.getFirst().revision(), null);
   }
 }

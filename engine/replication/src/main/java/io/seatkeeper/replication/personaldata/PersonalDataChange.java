@@ -27,17 +27,16 @@ public record PersonalDataChange(
   }
 
   /** Erases a record, if it exists. */
-  public static PersonalDataChange forget(
-      String workspace, String kind, String key, long revision) {
+  public static PersonalDataChange erase(String workspace, String kind, String key, long revision) {
     return new PersonalDataChange(workspace, kind, key, revision, 0, Bytes.EMPTY);
   }
 
   /** The command that makes this change, for a log without a node. */
-  public Command command() {
-    return new PersonalDataCommand.Change(List.of(this)).request().command();
+  public Command toCommand() {
+    return new PersonalDataCommand.Change(List.of(this)).toRequest().command();
   }
 
-  boolean forgets() {
+  boolean isErasure() {
     return bytes.length() == 0;
   }
 

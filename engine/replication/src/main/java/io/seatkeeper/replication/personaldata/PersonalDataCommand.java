@@ -42,7 +42,7 @@ sealed interface PersonalDataCommand {
   /** Ends the padding: everything before it must be purged from every disk. */
   record Filled() implements PersonalDataCommand {}
 
-  default Request request() {
+  default Request toRequest() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream to = new DataOutputStream(bytes)) {
       to.writeByte(FORMAT);
@@ -80,8 +80,8 @@ sealed interface PersonalDataCommand {
    * @throws UnknownFormatException when a newer build wrote it
    * @throws UnreadableException when it is none
    */
-  static PersonalDataCommand of(StorePaper paper) {
-    byte[] bytes = paper.bytes().toArray();
+  static PersonalDataCommand decode(StorePaper document) {
+    byte[] bytes = document.bytes().toArray();
     try (DataInputStream from = new DataInputStream(new ByteArrayInputStream(bytes))) {
       int format = from.readUnsignedByte();
       int type = from.readUnsignedByte();
@@ -90,7 +90,7 @@ sealed interface PersonalDataCommand {
             "a personal data command of format " + format + "." + type);
       }
       return switch (type) {
-        case 1 -> new Change(changes(from));
+        case 1 -> new Change(readChanges(from));
         case 2 -> new Fill(from.readBoolean(), from.available());
         default -> new Filled();
       };
@@ -99,7 +99,7 @@ sealed interface PersonalDataCommand {
     }
   }
 
-  private static List<PersonalDataChange> changes(DataInputStream from) throws IOException {
+  private static List<PersonalDataChange> readChanges(DataInputStream from) throws IOException {
     int count = from.readInt();
     List<PersonalDataChange> changes = new ArrayList<>();
     for (int change = 0; change < count; change++) {

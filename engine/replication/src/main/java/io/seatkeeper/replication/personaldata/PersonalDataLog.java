@@ -42,7 +42,7 @@ public final class PersonalDataLog implements AutoCloseable {
   /** The time for which a node serves data without confirming that it knows all erasures. */
   private static final Duration TRUSTED = Duration.ofMinutes(10);
 
-  private static final long LOOK_AGAIN_NANOS = Duration.ofMinutes(2).toNanos();
+  private static final long RECHECK_NANOS = Duration.ofMinutes(2).toNanos();
 
   /** If the disk is not clean after this many snapshots, the log is padded again. */
   private static final int MAX_STEPS = 20;
@@ -54,7 +54,7 @@ public final class PersonalDataLog implements AutoCloseable {
   private final Replica replica;
   private final PersonalDataBootstrap bootstrap;
   private final NodeHealth health;
-  private final long forgetMillis;
+  private final long eraseMillis;
   private final int fillBytes;
   private final TimeSource time;
   private final ScheduledTask task;
@@ -65,23 +65,23 @@ public final class PersonalDataLog implements AutoCloseable {
   private volatile boolean trusted;
 
   /**
-   * @param forgetMillis the maximum time that erased data stays on a disk
+   * @param eraseMillis the maximum time that erased data stays on a disk
    * @param entryBytes the maximum size of a log entry
    */
   public PersonalDataLog(
       Replica replica,
       PersonalDataBootstrap bootstrap,
-      long forgetMillis,
+      long eraseMillis,
       int entryBytes,
       Scheduler scheduler,
       NodeHealth health) {
     this.replica = replica;
     this.bootstrap = bootstrap;
-    this.forgetMillis = forgetMillis;
+    this.eraseMillis = eraseMillis;
     this.fillBytes = Math.min(FILL_BYTES, entryBytes / 2);
     this.health = health;
     this.time = scheduler.time();
-    this.task = scheduler.unstarted(() -> Duration.ofMillis(pauseMillis()), "people", this::run);
+    this.task = scheduler.newTask(() -> Duration.ofMillis(pauseMillis()), "people", this::run);
   }
 
   public void start() {
@@ -104,10 +104,10 @@ public final class PersonalDataLog implements AutoCloseable {
    * @return as {@link Shard#submit}; rejected with {@code PAPER_CHANGED} when a revision is not the
    *     one that was named
    */
-  public CompletableFuture<Reply> change(List<PersonalDataChange> changes) {
+  public CompletableFuture<Reply> submitChanges(List<PersonalDataChange> changes) {
     return isOpen()
-        ? replica.shard().submit(new Change(changes).request())
-        : CompletableFuture.failedFuture(notOpen());
+        ? replica.shard().submit(new Change(changes).toRequest())
+        : CompletableFuture.failedFuture(notOpenError());
   }
 
   /**
@@ -117,9 +117,9 @@ public final class PersonalDataLog implements AutoCloseable {
    */
   public <T> T read(Function<? super PersonalDataView, ? extends T> reader) {
     if (!isOpen()) {
-      throw notOpen();
+      throw notOpenError();
     }
-    return replica.shard().readLog(view -> reader.apply(PersonalDataView.of(view)));
+    return replica.shard().readState(view -> reader.apply(PersonalDataView.of(view)));
   }
 
   /** Waits until {@link #read} reflects a reply. */
@@ -127,7 +127,7 @@ public final class PersonalDataLog implements AutoCloseable {
     return replica.shard().await(reply.token(), bound);
   }
 
-  private static ShardUnavailableException notOpen() {
+  private static ShardUnavailableException notOpenError() {
     return new ShardUnavailableException(
         "This node does not serve personal data yet; nothing was executed. Try again in a few"
             + " seconds. After an upgrade, the operator must first switch the cluster's feature"
@@ -140,7 +140,7 @@ public final class PersonalDataLog implements AutoCloseable {
       return;
     }
     try {
-      look();
+      maintain();
     } catch (ExecutionException | IOException | RuntimeException e) {
       LOGGER.debug("Could not check the personal data log; will retry", e);
     }
@@ -150,34 +150,36 @@ public final class PersonalDataLog implements AutoCloseable {
     if (steps > MAX_STEPS) {
       return CALM_MILLIS;
     }
-    return cleaning || trusted ? Math.clamp(forgetMillis / 4, 10, MAX_EVERY_MILLIS) : SOON_MILLIS;
+    return cleaning || trusted ? Math.clamp(eraseMillis / 4, 10, MAX_EVERY_MILLIS) : SOON_MILLIS;
   }
 
-  private void look() throws InterruptedException, ExecutionException, IOException {
-    if (!replica.isBegun()) {
-      bootstrap.tryToBegin();
+  private void maintain() throws InterruptedException, ExecutionException, IOException {
+    if (!replica.hasLog()) {
+      bootstrap.tryCreateLog();
       return;
     }
     if (!replica.shard().status().ready()) {
       return;
     }
     if (replica.shard().status().leader()) {
-      fillWhenDue();
+      padLogIfDue();
     }
     long now = time.nanos();
-    long cleanFrom = replica.shard().readLog(view -> PersonalDataView.of(view).cleanFrom());
-    if (!trusted || now - cleanNanos > LOOK_AGAIN_NANOS || !replica.isCleanFrom(cleanFrom)) {
+    long cleanFrom =
+        replica.shard().readState(view -> PersonalDataView.of(view).purgeBeforeIndex());
+    if (!trusted || now - cleanNanos > RECHECK_NANOS || !replica.isPurgedBefore(cleanFrom)) {
       PeerLivenessWindow sinceAsked = PeerLivenessWindow.startingNow(TRUSTED);
       replica.shard().awaitLatest(LATEST).get();
-      clean(now, sinceAsked);
+      advancePurge(now, sinceAsked);
     }
   }
 
   /** Takes the next step, if any, towards purging erased data from the disk. */
-  private void clean(long askedNanos, PeerLivenessWindow sinceAsked)
+  private void advancePurge(long askedNanos, PeerLivenessWindow sinceAsked)
       throws InterruptedException, ExecutionException, IOException {
-    long cleanFrom = replica.shard().readLog(view -> PersonalDataView.of(view).cleanFrom());
-    cleaning = !replica.isCleanFrom(cleanFrom);
+    long cleanFrom =
+        replica.shard().readState(view -> PersonalDataView.of(view).purgeBeforeIndex());
+    cleaning = !replica.isPurgedBefore(cleanFrom);
     if (!cleaning) {
       if (!replica.dropUnfinishedSnapshot()) {
         return;
@@ -193,18 +195,18 @@ public final class PersonalDataLog implements AutoCloseable {
     }
   }
 
-  private void fillWhenDue() throws InterruptedException, ExecutionException {
+  private void padLogIfDue() throws InterruptedException, ExecutionException {
     long usedSince =
-        replica.shard().readLog(view -> PersonalDataView.of(view).usedSinceWallMillis());
+        replica.shard().readState(view -> PersonalDataView.of(view).dirtySinceWallMillis());
     boolean due =
-        usedSince != 0 && replica.shard().status().wallMillis() - usedSince >= forgetMillis;
+        usedSince != 0 && replica.shard().status().wallMillis() - usedSince >= eraseMillis;
     if (!due && steps <= MAX_STEPS) {
       return;
     }
     steps = 0;
     long left = RaftSettings.SEGMENT_BYTES + fillBytes;
     for (boolean first = true; left > 0; first = false) {
-      replica.shard().submit(new Fill(first, fillBytes).request()).get();
+      replica.shard().submit(new Fill(first, fillBytes).toRequest()).get();
       left -= fillBytes;
       // A sale may need the same disk meanwhile.
       time.sleep(Duration.ofMillis(FILL_PAUSE_MILLIS));
@@ -212,7 +214,7 @@ public final class PersonalDataLog implements AutoCloseable {
         return;
       }
     }
-    replica.shard().submit(new Filled().request()).get();
+    replica.shard().submit(new Filled().toRequest()).get();
   }
 
   /** Does not wait: the task's pending requests complete when the log closes. */

@@ -28,16 +28,16 @@ public record PersonalDataRecord(
   }
 
   /** The record's part of the state hash. */
-  long term() {
-    long term = mixed(mixed(revision, endsWallMillis), workspace.hashCode());
-    term = mixed(mixed(term, kind.hashCode()), key.hashCode());
+  long hashTerm() {
+    long term = mixHash(mixHash(revision, endsWallMillis), workspace.hashCode());
+    term = mixHash(mixHash(term, kind.hashCode()), key.hashCode());
     for (byte each : bytes.toArray()) {
       term = term * 0x100000001B3L ^ each;
     }
-    return mixed(term, bytes.length());
+    return mixHash(term, bytes.length());
   }
 
-  static long mixed(long one, long other) {
+  static long mixHash(long one, long other) {
     long mixed = (one ^ Long.rotateLeft(other, 29)) * 0x9E3779B97F4A7C15L;
     return mixed ^ mixed >>> 32;
   }

@@ -22,19 +22,19 @@ final class PersonalDataSnapshot {
   private PersonalDataSnapshot() {}
 
   /** An image of the state as it is now, written later. */
-  static FrameWriter of(PersonalDataTable table, Progress progress) {
-    byte[] head = head(progress, table.size());
+  static FrameWriter capture(PersonalDataTable table, Progress progress) {
+    byte[] head = encodeHeader(progress, table.size());
     List<PersonalDataRecord> records = List.copyOf(table.all());
     return sink -> {
       sink.frame(head);
       for (PersonalDataRecord record : records) {
-        sink.frame(frame(record));
+        sink.frame(encodeRecord(record));
       }
     };
   }
 
-  private static byte[] head(Progress progress, int records) {
-    return bytes(
+  private static byte[] encodeHeader(Progress progress, int records) {
+    return encodeFields(
         to -> {
           to.writeInt(FORMAT);
           to.writeInt(progress.behaviour);
@@ -44,14 +44,14 @@ final class PersonalDataSnapshot {
           to.writeLong(progress.wallMillis);
           to.writeLong(progress.fillsFrom);
           to.writeLong(progress.cleanFrom);
-          to.writeLong(progress.usedSinceWallMillis);
-          to.writeLong(progress.usedSinceFillWallMillis);
+          to.writeLong(progress.dirtySinceWallMillis);
+          to.writeLong(progress.dirtySinceFillWallMillis);
           to.writeInt(records);
         });
   }
 
-  private static byte[] frame(PersonalDataRecord record) {
-    return bytes(
+  private static byte[] encodeRecord(PersonalDataRecord record) {
+    return encodeFields(
         to -> {
           to.writeUTF(record.workspace());
           to.writeUTF(record.kind());
@@ -67,7 +67,7 @@ final class PersonalDataSnapshot {
     void writeTo(DataOutputStream to) throws IOException;
   }
 
-  private static byte[] bytes(Fields fields) {
+  private static byte[] encodeFields(Fields fields) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream to = new DataOutputStream(bytes)) {
       fields.writeTo(to);
@@ -79,7 +79,7 @@ final class PersonalDataSnapshot {
 
   static ReplicatedState read(Frames frames) throws IOException {
     Progress progress = new Progress();
-    DataInputStream head = next(frames);
+    DataInputStream head = nextFrame(frames);
     int format = head.readInt();
     if (format != FORMAT) {
       throw new UnknownFormatException("personal data of format " + format);
@@ -94,12 +94,12 @@ final class PersonalDataSnapshot {
     progress.wallMillis = head.readLong();
     progress.fillsFrom = head.readLong();
     progress.cleanFrom = head.readLong();
-    progress.usedSinceWallMillis = head.readLong();
-    progress.usedSinceFillWallMillis = head.readLong();
+    progress.dirtySinceWallMillis = head.readLong();
+    progress.dirtySinceFillWallMillis = head.readLong();
     int records = head.readInt();
     PersonalDataTable table = new PersonalDataTable();
     for (int record = 0; record < records; record++) {
-      DataInputStream from = next(frames);
+      DataInputStream from = nextFrame(frames);
       table.put(
           new PersonalDataRecord(
               from.readUTF(),
@@ -112,7 +112,7 @@ final class PersonalDataSnapshot {
     return new PersonalDataState(table, progress);
   }
 
-  private static DataInputStream next(Frames frames) throws IOException {
+  private static DataInputStream nextFrame(Frames frames) throws IOException {
     byte[] frame = frames.next();
     if (frame == null) {
       throw new UnreadableException("the personal data is truncated");

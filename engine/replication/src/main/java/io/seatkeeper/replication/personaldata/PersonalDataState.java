@@ -34,15 +34,15 @@ import org.jspecify.annotations.Nullable;
  * listeners.
  */
 public final class PersonalDataState implements ReplicatedState {
-  public static final int RECORD_BYTES = 256 * 1024;
+  public static final int MAX_RECORD_BYTES = 256 * 1024;
 
   /** Limited because each node holds all records in memory and in each snapshot. */
-  public static final long ALL_BYTES = 256L * 1024 * 1024;
+  public static final long MAX_TOTAL_BYTES = 256L * 1024 * 1024;
 
-  public static final int RECORDS = 2_000_000;
+  public static final int MAX_RECORDS = 2_000_000;
 
   /** The number of past commands whose hashes a checkpoint can be verified against. */
-  private static final int REACH = 1 << 12;
+  private static final int HASH_HISTORY = 1 << 12;
 
   public static final Factory FACTORY =
       new Factory() {
@@ -64,7 +64,7 @@ public final class PersonalDataState implements ReplicatedState {
 
   private final PersonalDataTable table;
   private final Progress progress;
-  private final long[] pastHashes = new long[REACH];
+  private final long[] pastHashes = new long[HASH_HISTORY];
   private long firstPosition;
 
   /** The log's position, and the progress of purging. */
@@ -73,7 +73,7 @@ public final class PersonalDataState implements ReplicatedState {
     long position;
     long logMillis;
     long wallMillis;
-    int behaviour = VersionedFeature.PEOPLE.since();
+    int behaviour = VersionedFeature.PERSONAL_DATA.sinceVersion();
 
     /** The index at which the current padding began; 0 for none. */
     long fillsFrom;
@@ -82,15 +82,15 @@ public final class PersonalDataState implements ReplicatedState {
     long cleanFrom;
 
     /** The time of the oldest change that is still to be purged; 0 for none. */
-    long usedSinceWallMillis;
+    long dirtySinceWallMillis;
 
     /** The same for changes since the padding began. */
-    long usedSinceFillWallMillis;
+    long dirtySinceFillWallMillis;
 
-    private void used() {
-      usedSinceWallMillis = usedSinceWallMillis == 0 ? wallMillis : usedSinceWallMillis;
-      if (fillsFrom > 0 && usedSinceFillWallMillis == 0) {
-        usedSinceFillWallMillis = wallMillis;
+    private void markDirty() {
+      dirtySinceWallMillis = dirtySinceWallMillis == 0 ? wallMillis : dirtySinceWallMillis;
+      if (fillsFrom > 0 && dirtySinceFillWallMillis == 0) {
+        dirtySinceFillWallMillis = wallMillis;
       }
     }
   }
@@ -109,20 +109,20 @@ public final class PersonalDataState implements ReplicatedState {
     progress.position++;
     progress.logMillis = Math.max(progress.logMillis, logMillis);
     progress.wallMillis = Math.max(progress.wallMillis, wallMillis);
-    if (table.end(progress.wallMillis)) {
-      progress.used();
+    if (table.removeExpired(progress.wallMillis)) {
+      progress.markDirty();
     }
-    Outcome outcome = carryOut(command);
-    pastHashes[(int) (progress.position % REACH)] = hash();
+    Outcome outcome = execute(command);
+    pastHashes[(int) (progress.position % HASH_HISTORY)] = hash();
     return new ApplyResult(outcome, false, List.of());
   }
 
-  private Outcome carryOut(Command command) {
+  private Outcome execute(Command command) {
     return switch (command) {
-      case StorePaper paper -> carryOut(PersonalDataCommand.of(paper));
+      case StorePaper document -> execute(PersonalDataCommand.decode(document));
       case Tick _ -> new Ticked();
       case Checkpoint checkpoint -> {
-        check(checkpoint);
+        validate(checkpoint);
         yield new CheckpointPassed(checkpoint.position());
       }
       case SwitchBehaviour(int version) -> {
@@ -138,14 +138,14 @@ public final class PersonalDataState implements ReplicatedState {
     };
   }
 
-  private Outcome carryOut(PersonalDataCommand command) {
+  private Outcome execute(PersonalDataCommand command) {
     return switch (command) {
       case Change(var changes) -> {
         // What is refused is in the log, too.
-        progress.used();
-        Refused refused = check(changes);
+        progress.markDirty();
+        Refused refused = validate(changes);
         if (refused == null) {
-          changes.forEach(this::carryOut);
+          changes.forEach(this::execute);
         }
         yield refused == null
             ? new PaperStored(PersonalDataCommand.CARRIER, progress.position)
@@ -154,16 +154,16 @@ public final class PersonalDataState implements ReplicatedState {
       case Fill fill -> {
         if (fill.first()) {
           progress.fillsFrom = progress.index;
-          progress.usedSinceFillWallMillis = 0;
+          progress.dirtySinceFillWallMillis = 0;
         }
         yield new Ticked();
       }
       case Filled() -> {
         if (progress.fillsFrom > 0) {
           progress.cleanFrom = progress.fillsFrom;
-          progress.usedSinceWallMillis = progress.usedSinceFillWallMillis;
+          progress.dirtySinceWallMillis = progress.dirtySinceFillWallMillis;
           progress.fillsFrom = 0;
-          progress.usedSinceFillWallMillis = 0;
+          progress.dirtySinceFillWallMillis = 0;
         }
         yield new Ticked();
       }
@@ -171,27 +171,27 @@ public final class PersonalDataState implements ReplicatedState {
   }
 
   /** A rejection names only the record's kind, because its text may be stored elsewhere. */
-  private @Nullable Refused check(List<PersonalDataChange> changes) {
-    long bytes = table.bytes();
+  private @Nullable Refused validate(List<PersonalDataChange> changes) {
+    long bytes = table.totalBytes();
     for (PersonalDataChange change : changes) {
       PersonalDataRecord there = table.get(change.name());
       long revision = there == null ? 0 : there.revision();
       if (change.revision() != PersonalDataChange.ANY_REVISION && change.revision() != revision) {
         return new Refused(Rejection.PAPER_CHANGED, change.kind());
       }
-      if (change.bytes().length() > RECORD_BYTES) {
+      if (change.bytes().length() > MAX_RECORD_BYTES) {
         return new Refused(Rejection.MALFORMED_COMMAND, change.kind());
       }
       bytes += change.bytes().length() - (there == null ? 0 : there.bytes().length());
     }
-    boolean grows = bytes > table.bytes();
-    return grows && (bytes > ALL_BYTES || table.size() + changes.size() > RECORDS)
+    boolean grows = bytes > table.totalBytes();
+    return grows && (bytes > MAX_TOTAL_BYTES || table.size() + changes.size() > MAX_RECORDS)
         ? new Refused(Rejection.TOO_MUCH_STATE, "personal data")
         : null;
   }
 
-  private void carryOut(PersonalDataChange change) {
-    if (change.forgets() || change.endsWallMillis() <= progress.wallMillis) {
+  private void execute(PersonalDataChange change) {
+    if (change.isErasure() || change.endsWallMillis() <= progress.wallMillis) {
       table.remove(change.name());
     } else {
       table.put(
@@ -205,22 +205,22 @@ public final class PersonalDataState implements ReplicatedState {
     }
   }
 
-  private void check(Checkpoint checkpoint) {
+  private void validate(Checkpoint checkpoint) {
     long position = checkpoint.position();
     boolean known =
         position >= firstPosition
             && position < progress.position
-            && position > progress.position - REACH;
-    if (known && pastHashes[(int) (position % REACH)] != checkpoint.stateHash()) {
+            && position > progress.position - HASH_HISTORY;
+    if (known && pastHashes[(int) (position % HASH_HISTORY)] != checkpoint.stateHash()) {
       throw new StateDivergedException(
           "the personal data differs from the leader's after command " + position);
     }
   }
 
   long hash() {
-    long hash = PersonalDataRecord.mixed(table.hash(), progress.position);
-    return PersonalDataRecord.mixed(
-        PersonalDataRecord.mixed(hash, progress.cleanFrom), progress.wallMillis);
+    long hash = PersonalDataRecord.mixHash(table.hash(), progress.position);
+    return PersonalDataRecord.mixHash(
+        PersonalDataRecord.mixHash(hash, progress.cleanFrom), progress.wallMillis);
   }
 
   PersonalDataTable table() {
@@ -237,7 +237,7 @@ public final class PersonalDataState implements ReplicatedState {
   }
 
   @Override
-  public FrameWriter capture() {
-    return PersonalDataSnapshot.of(table, progress);
+  public FrameWriter captureSnapshot() {
+    return PersonalDataSnapshot.capture(table, progress);
   }
 }

@@ -35,7 +35,7 @@ final class PersonalDataTable {
       ending.add(record);
     }
     bytes += record.bytes().length();
-    hash += record.term();
+    hash += record.hashTerm();
   }
 
   /** Whether there was one. */
@@ -47,32 +47,31 @@ final class PersonalDataTable {
     journal.add(name);
     ending.remove(record);
     bytes -= record.bytes().length();
-    hash -= record.term();
+    hash -= record.hashTerm();
     return true;
   }
 
   /** Removes the records that have expired; returns whether there were any. */
-  boolean end(long wallMillis) {
+  boolean removeExpired(long wallMillis) {
     boolean any = false;
-    while (nextEndWallMillis() <= wallMillis) {
+    while (nextExpiryWallMillis() <= wallMillis) {
       any |= remove(ending.first().name());
     }
     return any;
   }
 
   /** The next expiry; {@link Long#MAX_VALUE} for none. */
-  long nextEndWallMillis() {
+  long nextExpiryWallMillis() {
     return ending.isEmpty() ? Long.MAX_VALUE : ending.first().endsWallMillis();
   }
 
   /** The records of a kind whose keys begin with a text, by key. */
-  List<PersonalDataRecord> beginning(String workspace, String kind, String beginning) {
+  List<PersonalDataRecord> withKeyPrefix(String workspace, String kind, String prefix) {
     List<PersonalDataRecord> found = new ArrayList<>();
-    for (PersonalDataRecord record :
-        records.tailMap(new Name(workspace, kind, beginning)).values()) {
+    for (PersonalDataRecord record : records.tailMap(new Name(workspace, kind, prefix)).values()) {
       if (!record.workspace().equals(workspace)
           || !record.kind().equals(kind)
-          || !record.key().startsWith(beginning)) {
+          || !record.key().startsWith(prefix)) {
         break;
       }
       found.add(record);
@@ -92,7 +91,7 @@ final class PersonalDataTable {
     return records.size();
   }
 
-  long bytes() {
+  long totalBytes() {
     return bytes;
   }
 

@@ -24,8 +24,8 @@ public final class PersonalDataView implements StateMachineProgressView {
   }
 
   /** The records of a kind whose keys begin with a text, by key. */
-  public List<PersonalDataRecord> records(String workspace, String kind, String beginning) {
-    return state.table().beginning(workspace, kind, beginning);
+  public List<PersonalDataRecord> records(String workspace, String kind, String prefix) {
+    return state.table().withKeyPrefix(workspace, kind, prefix);
   }
 
   /** The records of all workspaces, by name. */
@@ -34,26 +34,26 @@ public final class PersonalDataView implements StateMachineProgressView {
   }
 
   /** The names of the records that were stored, erased or expired after a cursor. */
-  public Changes<PersonalDataRecord.Name> changed(@Nullable Cursor after) {
-    return state.table().journal().after(after);
+  public Changes<PersonalDataRecord.Name> changedSince(@Nullable Cursor after) {
+    return state.table().journal().changesAfter(after);
   }
 
   public int size() {
     return state.table().size();
   }
 
-  public long bytes() {
-    return state.table().bytes();
+  public long totalBytes() {
+    return state.table().totalBytes();
   }
 
   /** Nothing that is older than this entry may be on a disk. */
-  public long cleanFrom() {
+  public long purgeBeforeIndex() {
     return state.progress().cleanFrom;
   }
 
   /** The time of the oldest change that is still to be purged; 0 for none. */
-  long usedSinceWallMillis() {
-    return state.progress().usedSinceWallMillis;
+  long dirtySinceWallMillis() {
+    return state.progress().dirtySinceWallMillis;
   }
 
   @Override
@@ -99,6 +99,6 @@ public final class PersonalDataView implements StateMachineProgressView {
   /** The leader writes an entry at that time, which expires the record. */
   @Override
   public long nextOpeningWallMillis() {
-    return state.table().nextEndWallMillis();
+    return state.table().nextExpiryWallMillis();
   }
 }

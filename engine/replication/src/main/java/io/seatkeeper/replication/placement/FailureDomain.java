@@ -26,15 +26,15 @@ public enum FailureDomain {
   }
 
   /** Its name in the API. */
-  public String word() {
+  public String apiName() {
     return name().toLowerCase(Locale.ROOT);
   }
 
   /** The largest domain whose loss leaves a majority of all {@code voters}. */
-  static FailureDomain survivedBy(List<Machine> reachable, int voters) {
+  static FailureDomain largestSurvivedBy(List<Machine> reachable, int voters) {
     int spare = reachable.size() - majorityOf(voters);
     return Stream.of(REGION, ZONE, NODE)
-        .filter(domain -> spare > 0 && domain.sizes(reachable).allMatch(size -> size <= spare))
+        .filter(domain -> spare > 0 && domain.nodeCounts(reachable).allMatch(size -> size <= spare))
         .findFirst()
         .orElse(NONE);
   }
@@ -44,7 +44,7 @@ public enum FailureDomain {
   }
 
   /** The number of these nodes in each domain of this kind. */
-  LongStream sizes(List<Machine> nodes) {
+  LongStream nodeCounts(List<Machine> nodes) {
     return nodes.stream()
         .collect(Collectors.groupingBy(this::keyOf, Collectors.counting()))
         .values()

@@ -23,14 +23,16 @@ public record FaultTolerance(FailureDomain current, FailureDomain attainable) {
     FailureDomain current =
         topology.logs().stream()
             .map(
-                log -> FailureDomain.survivedBy(topology.reachableVoters(log), log.voters().size()))
+                log ->
+                    FailureDomain.largestSurvivedBy(
+                        topology.reachableVoters(log), log.voters().size()))
             .min(Comparator.naturalOrder())
             .orElse(FailureDomain.NONE);
     int voters =
         topology.logs().stream()
             .mapToInt(log -> log.voters().size())
             .reduce(Math.min(wantedVoters, candidates.size()), Math::max);
-    FailureDomain best = FailureDomain.survivedBy(mostDiverse(candidates, voters), voters);
+    FailureDomain best = FailureDomain.largestSurvivedBy(mostDiverse(candidates, voters), voters);
     return new FaultTolerance(current, Collections.max(List.of(current, best)));
   }
 

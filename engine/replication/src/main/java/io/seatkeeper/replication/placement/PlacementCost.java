@@ -35,18 +35,18 @@ record PlacementCost(List<Long> terms) implements Comparable<PlacementCost> {
     for (Log other : topology.logs()) {
       if (!other.name().equals(log.name())) {
         boolean sameLeader = other.leader().equals(log.leader());
-        shardsLed += one(sameLeader && other.hasEvents() && log.hasEvents());
-        logsLed += one(sameLeader);
+        shardsLed += oneIf(sameLeader && other.hasEvents() && log.hasEvents());
+        logsLed += oneIf(sameLeader);
         for (String voter : log.voters()) {
-          votes += one(other.voters().contains(voter));
+          votes += oneIf(other.voters().contains(voter));
         }
       }
     }
 
     List<Long> terms = new ArrayList<>(ofConcentration(voters, log.voters().size()).terms);
     terms.add(voters.stream().filter(voter -> !voter.mayVote()).count());
-    terms.add(one(!preferredRegion.isEmpty() && !preferredRegion.equals(region)));
-    terms.addAll(List.of(one(!commitsInRegion), shardsLed, logsLed, votes));
+    terms.add(oneIf(!preferredRegion.isEmpty() && !preferredRegion.equals(region)));
+    terms.addAll(List.of(oneIf(!commitsInRegion), shardsLed, logsLed, votes));
     return new PlacementCost(terms);
   }
 
@@ -55,13 +55,13 @@ record PlacementCost(List<Long> terms) implements Comparable<PlacementCost> {
     int spare = voters - FailureDomain.majorityOf(voters);
     return new PlacementCost(
         List.of(
-            FailureDomain.ZONE.sizes(chosen).map(size -> Math.max(0, size - spare)).sum(),
-            FailureDomain.REGION.sizes(chosen).map(size -> Math.max(0, size - spare)).sum(),
-            FailureDomain.REGION.sizes(chosen).map(size -> size * size).sum(),
-            FailureDomain.ZONE.sizes(chosen).map(size -> size * size).sum()));
+            FailureDomain.ZONE.nodeCounts(chosen).map(size -> Math.max(0, size - spare)).sum(),
+            FailureDomain.REGION.nodeCounts(chosen).map(size -> Math.max(0, size - spare)).sum(),
+            FailureDomain.REGION.nodeCounts(chosen).map(size -> size * size).sum(),
+            FailureDomain.ZONE.nodeCounts(chosen).map(size -> size * size).sum()));
   }
 
-  private static long one(boolean counts) {
+  private static long oneIf(boolean counts) {
     return counts ? 1 : 0;
   }
 

@@ -22,15 +22,15 @@ public record PlacementPlanner(Topology topology, Map<String, String> preferredR
 
   /** The steps that lead to another placement of a log. */
   private record Plan(Log result, List<PlacementStep> steps) {
-    Plan transfer(String to) {
-      return to.equals(result.leader()) ? this : then(new TransferLeader(result.name(), to));
+    Plan withLeader(String to) {
+      return to.equals(result.leader()) ? this : withStep(new TransferLeader(result.name(), to));
     }
 
-    Plan move(String from, String to) {
-      return then(new MoveVoter(result.name(), from, to));
+    Plan withVoterMove(String from, String to) {
+      return withStep(new MoveVoter(result.name(), from, to));
     }
 
-    private Plan then(PlacementStep step) {
+    private Plan withStep(PlacementStep step) {
       return new Plan(result.after(step), Stream.concat(steps.stream(), Stream.of(step)).toList());
     }
   }
@@ -82,7 +82,7 @@ public record PlacementPlanner(Topology topology, Map<String, String> preferredR
   private Stream<Plan> withAnyLeader(Plan plan) {
     return topology.reachableVoters(plan.result).stream()
         .filter(voter -> voter.isEligible() || voter.id().equals(plan.result.leader()))
-        .map(voter -> plan.transfer(voter.id()));
+        .map(voter -> plan.withLeader(voter.id()));
   }
 
   /** A leader cannot give up its vote. That is the only reason for a transfer before a move. */
@@ -95,7 +95,7 @@ public record PlacementPlanner(Topology topology, Map<String, String> preferredR
     return topology.nodes().stream()
         .filter(Machine::isEligible)
         .filter(node -> voters.size() >= MIN_VOTERS_TO_MOVE && !voters.contains(node.id()))
-        .flatMap(node -> leaving.stream().map(from -> plan.move(from, node.id())));
+        .flatMap(node -> leaving.stream().map(from -> plan.withVoterMove(from, node.id())));
   }
 
   private PlacementCost cost(Log log) {

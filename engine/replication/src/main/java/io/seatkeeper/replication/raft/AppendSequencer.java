@@ -23,14 +23,14 @@ import org.apache.ratis.server.protocol.TermIndex;
  */
 final class AppendSequencer {
   private final RaftServer server;
-  private final Map<RaftGroupId, Log> logs = new ConcurrentHashMap<>();
+  private final Map<RaftGroupId, LogState> logs = new ConcurrentHashMap<>();
 
-  private static final class Log {
+  private static final class LogState {
     private final RaftServer.Division division;
     private CompletableFuture<Void> latest = CompletableFuture.completedFuture(null);
     private long end = -1;
 
-    Log(RaftServer.Division division) {
+    LogState(RaftServer.Division division) {
       this.division = division;
     }
   }
@@ -40,21 +40,22 @@ final class AppendSequencer {
   }
 
   /** Takes entries or a heartbeat. */
-  CompletableFuture<AppendEntriesReplyProto> take(AppendEntriesRequestProto request) {
+  CompletableFuture<AppendEntriesReplyProto> submit(AppendEntriesRequestProto request) {
     try {
-      return takeInTurn(request);
+      return appendInOrder(request);
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }
   }
 
-  private CompletableFuture<AppendEntriesReplyProto> takeInTurn(AppendEntriesRequestProto request)
-      throws IOException {
+  private CompletableFuture<AppendEntriesReplyProto> appendInOrder(
+      AppendEntriesRequestProto request) throws IOException {
     List<LogEntryProto> entries = request.getEntriesList();
     if (entries.isEmpty()) {
       return server.appendEntriesAsync(request);
     }
-    Log log = log(RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId()));
+    LogState log =
+        stateOf(RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId()));
     CompletableFuture<Void> written = new CompletableFuture<>();
     CompletableFuture<Void> before;
     boolean comesAgain;
@@ -67,10 +68,11 @@ final class AppendSequencer {
       }
     }
     return comesAgain
-        ? withoutEntries(request)
+        ? appendAsHeartbeat(request)
         : before
-            .thenCompose(_ -> append(withPrevious(request, log.division)))
-            .thenApply(reply -> agreed(reply, entries.getLast().getIndex(), log.division))
+            .thenCompose(_ -> append(withPreviousEntry(request, log.division)))
+            .thenApply(
+                reply -> acceptIfCommitted(reply, entries.getLast().getIndex(), log.division))
             .whenComplete((_, _) -> written.complete(null));
   }
 
@@ -79,7 +81,7 @@ final class AppendSequencer {
    * inconsistency, so without later entries the leader would never learn that this node has them,
    * and never transfer leadership to it.
    */
-  private static AppendEntriesReplyProto agreed(
+  private static AppendEntriesReplyProto acceptIfCommitted(
       AppendEntriesReplyProto reply, long last, RaftServer.Division division) {
     return reply.getResult() == AppendResult.INCONSISTENCY
             && last <= division.getRaftLog().getLastCommittedIndex()
@@ -96,7 +98,7 @@ final class AppendSequencer {
    * resent after a later snapshot, Ratis fails on them every time. Given any previous entry, it
    * reports that it has them, without checking that one.
    */
-  private static AppendEntriesRequestProto withPrevious(
+  private static AppendEntriesRequestProto withPreviousEntry(
       AppendEntriesRequestProto request, RaftServer.Division division) {
     long first = request.getEntries(0).getIndex();
     return request.hasPreviousLog()
@@ -108,11 +110,12 @@ final class AppendSequencer {
             .build();
   }
 
-  private Log log(RaftGroupId group) throws IOException {
+  private LogState stateOf(RaftGroupId group) throws IOException {
     RaftServer.Division division = server.getDivision(group);
     return logs.compute(
         group,
-        (_, known) -> known != null && known.division.equals(division) ? known : new Log(division));
+        (_, known) ->
+            known != null && known.division.equals(division) ? known : new LogState(division));
   }
 
   private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) {
@@ -126,7 +129,7 @@ final class AppendSequencer {
   /**
    * Treats entries whose first copy is still being written as a heartbeat; the leader resends them.
    */
-  private CompletableFuture<AppendEntriesReplyProto> withoutEntries(
+  private CompletableFuture<AppendEntriesReplyProto> appendAsHeartbeat(
       AppendEntriesRequestProto request) throws IOException {
     return server
         .appendEntriesAsync(request.toBuilder().clearEntries().build())

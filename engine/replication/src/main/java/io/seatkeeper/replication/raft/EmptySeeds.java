@@ -26,7 +26,7 @@ public final class EmptySeeds implements AutoCloseable {
   public EmptySeeds(ClusterConfig cluster, PeerChannels peers, @Nullable PeerTls tls)
       throws IOException {
     PeerService service = new PeerService();
-    service.handle(PeerMethod.EMPTY, _ -> CompletableFuture.completedFuture(new byte[0]));
+    service.register(PeerMethod.EMPTY, _ -> CompletableFuture.completedFuture(new byte[0]));
     this.seeds = cluster.seeds().stream().filter(seed -> !seed.equals(cluster.address())).toList();
     this.peers = peers;
     this.port = new MemberNetwork(cluster, peers, service, tls).listen();

@@ -14,8 +14,8 @@ import org.apache.ratis.server.raftlog.RaftLog;
  * does not match, a new round starts after a backoff that grows with each such failure.
  */
 final class FollowerProgress {
-  static final int MAX_UNDER_WAY = 8;
-  private static final long LONGEST_PAUSE_MILLIS = 200;
+  static final int MAX_IN_FLIGHT = 8;
+  private static final long MAX_PAUSE_MILLIS = 200;
 
   /** After a failure, a follower that is silent for this long gets only heartbeats. */
   private static final long GONE_MILLIS = 3_000;
@@ -23,8 +23,8 @@ final class FollowerProgress {
   private final FollowerInfo follower;
   private final LongSupplier nanoTime;
   private long round;
-  private int underWay;
-  private boolean fits;
+  private int inFlight;
+  private boolean matches;
   private boolean offering;
   private long nextPauseMillis = 1;
   private long pausedUntilNanos;
@@ -36,7 +36,7 @@ final class FollowerProgress {
    *
    * @param first the index of its first entry, as {@code last} of its last; -1 for a heartbeat
    */
-  record Sent(long round, long first, long last) {
+  record SentRequest(long round, long first, long last) {
     boolean hasEntries() {
       return first != RaftLog.INVALID_LOG_INDEX;
     }
@@ -48,20 +48,20 @@ final class FollowerProgress {
   }
 
   /** Whether entries or a snapshot offer may be sent now. */
-  boolean mayGoOn() {
+  boolean canSend() {
     paused &= pausedUntilNanos - nanoTime.getAsLong() > 0;
     boolean gone =
         nextPauseMillis > 1 && follower.getLastRpcResponseTime().elapsedTimeMs() > GONE_MILLIS;
-    return !offering && underWay < (fits ? MAX_UNDER_WAY : 1) && !paused && !gone;
+    return !offering && inFlight < (matches ? MAX_IN_FLIGHT : 1) && !paused && !gone;
   }
 
-  boolean hasEntriesUnderWay() {
-    return underWay > 0;
+  boolean hasEntriesInFlight() {
+    return inFlight > 0;
   }
 
   /** Whether the follower has acknowledged everything that was sent. */
-  boolean isAtRest() {
-    return fits && underWay == 0;
+  boolean isIdle() {
+    return matches && inFlight == 0;
   }
 
   /** The remaining backoff; {@link Long#MAX_VALUE} if not paused. */
@@ -71,20 +71,20 @@ final class FollowerProgress {
   }
 
   /** Whether a backoff has begun since the last call, so that a thread must wake at its end. */
-  boolean isPausedAnew() {
+  boolean takeNewPause() {
     boolean anew = pausedAnew;
     pausedAnew = false;
     return anew;
   }
 
-  Sent sent(AppendEntriesRequestProto request) {
+  SentRequest onSent(AppendEntriesRequestProto request) {
     if (request.getEntriesCount() == 0) {
-      return new Sent(round, RaftLog.INVALID_LOG_INDEX, RaftLog.INVALID_LOG_INDEX);
+      return new SentRequest(round, RaftLog.INVALID_LOG_INDEX, RaftLog.INVALID_LOG_INDEX);
     }
-    Sent sent =
-        new Sent(
+    SentRequest sent =
+        new SentRequest(
             round, request.getEntries(0).getIndex(), request.getEntriesList().getLast().getIndex());
-    underWay++;
+    inFlight++;
     follower.increaseNextIndex(sent.last() + 1);
     return sent;
   }
@@ -94,13 +94,13 @@ final class FollowerProgress {
    *
    * @return whether its match index advanced
    */
-  boolean taken(Sent sent, long matchIndex) {
+  boolean onAcknowledged(SentRequest sent, long matchIndex) {
     if (matchIndex < sent.last()) {
       // They came again while their first copy was on its way to the disk.
-      lost(sent);
+      onLost(sent);
     } else if (sent.hasEntries() && sent.round() == round) {
-      underWay--;
-      fits = true;
+      inFlight--;
+      matches = true;
       nextPauseMillis = 1;
     }
     boolean more = follower.updateMatchIndex(matchIndex);
@@ -111,7 +111,7 @@ final class FollowerProgress {
   }
 
   /** The request's outcome is unknown, so its entries are sent again. */
-  void lost(Sent sent) {
+  void onLost(SentRequest sent) {
     if (sent.hasEntries() && sent.round() == round) {
       beginRound(Math.max(sent.first(), follower.getMatchIndex() + 1));
       pause();
@@ -119,7 +119,7 @@ final class FollowerProgress {
   }
 
   /** The follower's log does not match the request's previous entry. */
-  void doesNotFit(Sent sent, long nextIndex) {
+  void onMismatch(SentRequest sent, long nextIndex) {
     if (sent.round() == round) {
       beginRound(nextIndex);
       if (sent.hasEntries()) {
@@ -128,18 +128,18 @@ final class FollowerProgress {
     }
   }
 
-  void offered() {
+  void onSnapshotOffered() {
     offering = true;
   }
 
   /** The follower has no snapshot yet. */
-  void offerNotTaken() {
+  void onOfferNotAccepted() {
     offering = false;
     pause();
   }
 
   /** The follower has a snapshot up to an index. */
-  void hasSnapshot(long index) {
+  void onSnapshotInstalled(long index) {
     offering = false;
     long before = follower.getNextIndex();
     follower.setSnapshotIndex(index);
@@ -152,8 +152,8 @@ final class FollowerProgress {
 
   private void beginRound(long nextIndex) {
     round++;
-    underWay = 0;
-    fits = false;
+    inFlight = 0;
+    matches = false;
     follower.setNextIndex(nextIndex);
   }
 
@@ -161,6 +161,6 @@ final class FollowerProgress {
     pausedUntilNanos = nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(nextPauseMillis);
     paused = true;
     pausedAnew = true;
-    nextPauseMillis = Math.min(2 * nextPauseMillis, LONGEST_PAUSE_MILLIS);
+    nextPauseMillis = Math.min(2 * nextPauseMillis, MAX_PAUSE_MILLIS);
   }
 }

@@ -44,14 +44,14 @@ final class InitialRaftConfiguration {
       storage.initialize();
       DurableFiles.replace(
           storage.getStorageDir().getCurrentDir().toPath().resolve("raft-meta.conf"),
-          entry(members));
+          encodeEntry(members));
     }
     DurableFiles.syncDirectories(next);
     DurableFiles.rename(next, place);
   }
 
   /** The members in Ratis's format. The first leader's entry 0 lists the same ones. */
-  private static byte[] entry(List<RaftPeer> members) {
+  private static byte[] encodeEntry(List<RaftPeer> members) {
     return LogEntryProto.newBuilder()
         .setIndex(0)
         .setConfigurationEntry(

@@ -30,9 +30,9 @@ final class JoiningVoterActivator {
   private JoiningVoterActivator() {}
 
   /** Call this before responding to a vote request. */
-  static void begin(RaftServer server, RequestVoteRequestProto question) throws IOException {
-    RaftRpcRequestProto head = question.getServerRequest();
-    RaftPeerId asker = RaftPeerId.valueOf(head.getRequestorId());
+  static void activate(RaftServer server, RequestVoteRequestProto request) throws IOException {
+    RaftRpcRequestProto head = request.getServerRequest();
+    RaftPeerId candidate = RaftPeerId.valueOf(head.getRequestorId());
     RaftServer.Division log =
         server.getDivision(RaftGroupId.valueOf(head.getRaftGroupId().getId()));
     DivisionInfo info = log.getInfo();
@@ -41,19 +41,21 @@ final class JoiningVoterActivator {
     // The library's own lock keeps term and leader still.
     synchronized (log) {
       if (info.getLifeCycleState() != LifeCycle.State.STARTING
-          || log.getRaftConf().getPeer(asker) == null) {
+          || log.getRaftConf().getPeer(candidate) == null) {
         return;
       }
       leader = info.getLeaderId();
       term = info.getCurrentTerm();
-      var _ = server.appendEntriesAsync(firstWord(head, leader == null ? asker : leader, term));
+      var _ =
+          server.appendEntriesAsync(
+              initialHeartbeat(head, leader == null ? candidate : leader, term));
     }
-    LOGGER.info("{} votes from now on: {} needs its vote", log.getMemberId(), asker);
+    LOGGER.info("{} votes from now on: {} needs its vote", log.getMemberId(), candidate);
     if (leader == null) {
       // The asker need not have led that term, and who did would not be heard in it again. In the
       // next term nobody is known to lead. The asker's log is said to be empty: it gets no vote.
       server.requestVote(
-          question.toBuilder()
+          request.toBuilder()
               .setPreVote(false)
               .setCandidateTerm(term + 1)
               .setCandidateLastEntry(TermIndex.INITIAL_VALUE.toProto())
@@ -62,7 +64,7 @@ final class JoiningVoterActivator {
   }
 
   /** The empty append request with which a leader activates a new member. */
-  private static AppendEntriesRequestProto firstWord(
+  private static AppendEntriesRequestProto initialHeartbeat(
       RaftRpcRequestProto head, RaftPeerId leader, long term) {
     return AppendEntriesRequestProto.newBuilder()
         .setServerRequest(head.toBuilder().setRequestorId(leader.toByteString()))

@@ -16,7 +16,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  */
 final class JointConsensusGate {
   /** After this time, another voter has probably failed, and the commit needs this one. */
-  static final Duration MAX_DELAY = Duration.ofMillis(RaftSettings.UNHEARD_MILLIS);
+  static final Duration MAX_DELAY = Duration.ofMillis(RaftSettings.UNRESPONSIVE_MILLIS);
 
   private final ByteString follower;
   private final LongSupplier nanoTime;
@@ -32,7 +32,7 @@ final class JointConsensusGate {
     for (int at = entries.size() - 1; at >= 0; at--) {
       LogEntryProto entry = entries.get(at);
       if (entry.hasConfigurationEntry()) {
-        return movesVote(entry.getConfigurationEntry()) && isRecent(entry.getIndex());
+        return movesVote(entry.getConfigurationEntry()) && isWithinMaxDelay(entry.getIndex());
       }
     }
     return false;
@@ -40,14 +40,14 @@ final class JointConsensusGate {
 
   private boolean movesVote(RaftConfigurationProto members) {
     return members.getOldPeersCount() == members.getPeersCount()
-        && isAmong(members.getOldPeersList()) != isAmong(members.getPeersList());
+        && includesFollower(members.getOldPeersList()) != includesFollower(members.getPeersList());
   }
 
-  private boolean isAmong(List<RaftPeerProto> voters) {
+  private boolean includesFollower(List<RaftPeerProto> voters) {
     return voters.stream().anyMatch(voter -> voter.getId().equals(follower));
   }
 
-  private boolean isRecent(long index) {
+  private boolean isWithinMaxDelay(long index) {
     if (index != heldIndex) {
       heldIndex = index;
       heldNanos = nanoTime.getAsLong();

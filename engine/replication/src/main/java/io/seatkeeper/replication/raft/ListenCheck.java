@@ -33,14 +33,14 @@ public final class ListenCheck implements AutoCloseable {
    * @param settings the settings to name in the error message
    * @throws ListenException when it cannot be listened on
    */
-  public void take(String host, int port, String settings) throws ListenException {
+  public void reserve(String host, int port, String settings) throws ListenException {
     InetSocketAddress address = new InetSocketAddress(host, port);
     try {
       held.add(listenOnceFreed(address));
     } catch (IOException e) {
       throw new ListenException(
           "Cannot listen on %s:%d: %s. Correct %s, then start again."
-              .formatted(host, port, reason(address), settings),
+              .formatted(host, port, failureReason(address), settings),
           e);
     }
   }
@@ -49,14 +49,14 @@ public final class ListenCheck implements AutoCloseable {
     try {
       return listen(address);
     } catch (IOException e) {
-      if (isNotHere(address) || holds(address)) {
+      if (isNonLocal(address) || hasReserved(address)) {
         throw e;
       }
       return PortReleaseWaiter.listen(address, e, pause);
     }
   }
 
-  private boolean holds(InetSocketAddress address) {
+  private boolean hasReserved(InetSocketAddress address) {
     return held.stream().anyMatch(socket -> socket.getLocalPort() == address.getPort());
   }
 
@@ -72,11 +72,11 @@ public final class ListenCheck implements AutoCloseable {
   }
 
   /** Probes for the cause, because the system's error messages are localised. */
-  private static String reason(InetSocketAddress address) {
+  private static String failureReason(InetSocketAddress address) {
     if (address.isUnresolved()) {
       return "the host name cannot be resolved";
     }
-    if (isNotHere(address)) {
+    if (isNonLocal(address)) {
       return "this machine does not have that address";
     }
     return address.getPort() < FIRST_FREE_FOR_ALL
@@ -84,7 +84,7 @@ public final class ListenCheck implements AutoCloseable {
         : "the port is in use";
   }
 
-  private static boolean isNotHere(InetSocketAddress address) {
+  private static boolean isNonLocal(InetSocketAddress address) {
     if (address.isUnresolved()) {
       return true;
     }

@@ -48,15 +48,15 @@ final class LogReplicator extends LogAppenderBase {
   private final MemberStaging staging;
   private final JointConsensusGate gate;
   private final AtomicLong callIds = new AtomicLong();
-  private final Queue<Runnable> answers = new ConcurrentLinkedQueue<>();
+  private final Queue<Runnable> responses = new ConcurrentLinkedQueue<>();
   private final Semaphore wakes = new Semaphore(0);
 
   /** Guards the progress. Only the replicator's thread blocks on it. */
-  private final ReentrantLock turn = new ReentrantLock();
+  private final ReentrantLock progressLock = new ReentrantLock();
 
   private volatile boolean begun;
-  private volatile long commitToTell = RaftLog.INVALID_LOG_INDEX;
-  private long commitTold = RaftLog.INVALID_LOG_INDEX;
+  private volatile long commitToSend = RaftLog.INVALID_LOG_INDEX;
+  private long commitSent = RaftLog.INVALID_LOG_INDEX;
 
   /**
    * @param running has this sender for as long as it runs
@@ -81,12 +81,13 @@ final class LogReplicator extends LogAppenderBase {
   /** A sole voter leads without requesting votes, so its first entries announce its term. */
   @Override
   public void run() throws InterruptedException, IOException {
-    steps.beforeTerm(getServer().getGroup().getGroupId(), getServer().getInfo().getCurrentTerm());
+    steps.beforeSendingTerm(
+        getServer().getGroup().getGroupId(), getServer().getInfo().getCurrentTerm());
     running.add(this);
     begun = true;
     try {
       while (isRunning()) {
-        long napMillis = takeTurn();
+        long napMillis = runOnce();
         staging.advance();
         getLeaderState().checkHealth(getFollower());
         if (wakes.tryAcquire(napMillis, TimeUnit.MILLISECONDS)) {
@@ -99,44 +100,44 @@ final class LogReplicator extends LogAppenderBase {
   }
 
   /** Does all work that is due; returns the milliseconds until more is. */
-  private long takeTurn() throws IOException {
-    turn.lock();
+  private long runOnce() throws IOException {
+    progressLock.lock();
     try {
-      takeAnswers();
+      handleResponses();
       sendDue(true);
       return Math.clamp(progress.pauseMillis(), 1, Math.max(1, getHeartbeatWaitTimeMs()));
     } finally {
-      turn.unlock();
+      progressLock.unlock();
     }
   }
 
   @Override
   public void notifyLogAppender() {
-    if (!turn.isHeldByCurrentThread() && isRunning() && shouldSendAppendEntries()) {
-      hurry(false);
+    if (!progressLock.isHeldByCurrentThread() && isRunning() && shouldSendAppendEntries()) {
+      sendInlineOrWake(false);
     }
   }
 
   /** Sends the commit index to the follower, unless an entry will carry it. */
-  void tellCommitted(long index) {
-    commitToTell = index;
-    hurry(false);
+  void notifyCommitted(long index) {
+    commitToSend = index;
+    sendInlineOrWake(false);
   }
 
   /** Does the non-blocking work inline, and wakes the replicator's thread for the rest. */
-  private void hurry(boolean withAnswers) {
+  private void sendInlineOrWake(boolean withAnswers) {
     boolean done = false;
-    if (begun && isRunning() && turn.tryLock()) {
+    if (begun && isRunning() && progressLock.tryLock()) {
       try {
         if (withAnswers) {
-          takeAnswers();
+          handleResponses();
         }
         done = sendDue(false);
       } catch (IOException | RuntimeException e) {
         // Mostly the leadership has just ended. If not, the own thread meets the same.
         LOGGER.debug("{} could not send inline; its own thread will retry", this, e);
       } finally {
-        turn.unlock();
+        progressLock.unlock();
       }
     }
     if (!done) {
@@ -144,8 +145,8 @@ final class LogReplicator extends LogAppenderBase {
     }
   }
 
-  private void takeAnswers() {
-    for (Runnable answer = answers.poll(); answer != null; answer = answers.poll()) {
+  private void handleResponses() {
+    for (Runnable answer = responses.poll(); answer != null; answer = responses.poll()) {
       answer.run();
     }
   }
@@ -155,7 +156,7 @@ final class LogReplicator extends LogAppenderBase {
     if (getHeartbeatWaitTimeMs() <= 0) {
       send(newAppendEntriesRequest(callIds.getAndIncrement(), true));
     }
-    while (progress.mayGoOn() && isRunning()) {
+    while (progress.canSend() && isRunning()) {
       long lacking = getRaftLog().getNextIndex() - getFollower().getNextIndex();
       boolean needsSnapshot = shouldInstallSnapshot(true);
       if (!mayWait && (needsSnapshot || lacking > NEAR_ENTRIES)) {
@@ -169,10 +170,10 @@ final class LogReplicator extends LogAppenderBase {
         break;
       }
     }
-    if (commitToTell > commitTold && progress.isAtRest() && !hasAppendEntries()) {
+    if (commitToSend > commitSent && progress.isIdle() && !hasAppendEntries()) {
       send(newAppendEntriesRequest(callIds.getAndIncrement(), true));
     }
-    return !progress.isPausedAnew();
+    return !progress.takeNewPause();
   }
 
   /**
@@ -184,40 +185,40 @@ final class LogReplicator extends LogAppenderBase {
       return;
     }
     boolean heartbeat = request.getEntriesCount() == 0;
-    FollowerProgress.Sent sent = progress.sent(request);
-    commitTold = Math.max(commitTold, request.getLeaderCommit());
+    FollowerProgress.SentRequest sent = progress.onSent(request);
+    commitSent = Math.max(commitSent, request.getLeaderCommit());
     resetHeartbeatTrigger();
     getFollower().updateLastRpcSendTime(heartbeat);
-    await(
+    handleWhenDone(
         calls.call(
             heartbeat ? PeerMethod.HEARTBEAT : PeerMethod.ENTRIES,
             request.getServerRequest(),
             request,
             AppendEntriesReplyProto.parser()),
-        reply -> answered(sent, reply),
-        () -> progress.lost(sent));
+        reply -> onAppendReply(sent, reply),
+        () -> progress.onLost(sent));
   }
 
-  private void answered(FollowerProgress.Sent sent, AppendEntriesReplyProto reply) {
+  private void onAppendReply(FollowerProgress.SentRequest sent, AppendEntriesReplyProto reply) {
     switch (reply.getResult()) {
       case SUCCESS -> {
-        if (progress.taken(sent, reply.getMatchIndex())) {
+        if (progress.onAcknowledged(sent, reply.getMatchIndex())) {
           getLeaderState().onFollowerSuccessAppendEntries(getFollower());
         }
         getLeaderState().onFollowerCommitIndex(getFollower(), reply.getFollowerCommit());
       }
       case INCONSISTENCY ->
-          progress.doesNotFit(
+          progress.onMismatch(
               sent, getNextIndexForInconsistency(sent.first(), reply.getNextIndex()));
       default -> {
-        progress.lost(sent);
-        heardOfTerm(reply.getTerm());
+        progress.onLost(sent);
+        reportFollowerTerm(reply.getTerm());
       }
     }
   }
 
   /** The library takes its own lock for this. */
-  private void heardOfTerm(long term) {
+  private void reportFollowerTerm(long term) {
     Thread.startVirtualThread(() -> onFollowerTerm(term));
   }
 
@@ -227,53 +228,53 @@ final class LogReplicator extends LogAppenderBase {
       return;
     }
     InstallSnapshotRequestProto offer = newInstallSnapshotNotificationRequest(first);
-    progress.offered();
+    progress.onSnapshotOffered();
     getFollower().updateLastRpcSendTime(false);
-    await(
+    handleWhenDone(
         calls.call(
             PeerMethod.SNAPSHOT_OFFER,
             offer.getServerRequest(),
             offer,
             InstallSnapshotReplyProto.parser()),
-        this::offerAnswered,
-        progress::offerNotTaken);
+        this::onSnapshotReply,
+        progress::onOfferNotAccepted);
   }
 
-  private void offerAnswered(InstallSnapshotReplyProto reply) {
+  private void onSnapshotReply(InstallSnapshotReplyProto reply) {
     switch (reply.getResult()) {
       case ALREADY_INSTALLED, SNAPSHOT_INSTALLED -> {
         getFollower().setAttemptedToInstallSnapshot();
-        progress.hasSnapshot(reply.getSnapshotIndex());
+        progress.onSnapshotInstalled(reply.getSnapshotIndex());
         getLeaderState().onFollowerCommitIndex(getFollower(), reply.getSnapshotIndex());
       }
       case SUCCESS, SNAPSHOT_UNAVAILABLE -> {
         getFollower().setAttemptedToInstallSnapshot();
-        progress.offerNotTaken();
+        progress.onOfferNotAccepted();
       }
       case NOT_LEADER -> {
-        progress.offerNotTaken();
-        heardOfTerm(reply.getTerm());
+        progress.onOfferNotAccepted();
+        reportFollowerTerm(reply.getTerm());
       }
-      default -> progress.offerNotTaken();
+      default -> progress.onOfferNotAccepted();
     }
   }
 
   /** Queues a call's response or failure, to be handled under the lock. */
-  private <A> void await(CompletableFuture<A> call, Consumer<A> answered, Runnable lost) {
+  private <A> void handleWhenDone(CompletableFuture<A> call, Consumer<A> answered, Runnable lost) {
     var _ =
         call.whenComplete(
             (answer, failure) -> {
               if (failure == null) {
                 getFollower().updateLastRpcResponseTime();
-                answers.add(() -> answered.accept(answer));
+                responses.add(() -> answered.accept(answer));
               } else {
                 LOGGER.debug("{} got no response", this, failure);
-                answers.add(lost);
+                responses.add(lost);
               }
-              if (turn.isHeldByCurrentThread()) {
+              if (progressLock.isHeldByCurrentThread()) {
                 wakes.release();
               } else {
-                hurry(true);
+                sendInlineOrWake(true);
               }
             });
   }
@@ -310,7 +311,7 @@ final class LogReplicator extends LogAppenderBase {
   /** Heartbeats take another connection, so they name no entry that they might overtake. */
   @Override
   public boolean hasPendingDataRequests() {
-    return progress.hasEntriesUnderWay();
+    return progress.hasEntriesInFlight();
   }
 
   @Override

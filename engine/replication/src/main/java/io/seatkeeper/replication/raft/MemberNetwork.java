@@ -24,7 +24,7 @@ public record MemberNetwork(
         host.isEmpty()
             ? new InetSocketAddress(cluster.port())
             : new InetSocketAddress(host, cluster.port()),
-        tls == null ? null : tls.server(),
+        tls == null ? null : tls.serverContext(),
         service);
   }
 }

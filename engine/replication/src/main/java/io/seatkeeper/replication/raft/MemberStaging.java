@@ -9,7 +9,7 @@ import org.apache.ratis.server.leader.LeaderState;
 record MemberStaging(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
   /** Ratis backdates a new member's last response, which can use up the whole staging timeout. */
   void begin() {
-    if (leader.isFollowerBootstrapping(follower) && !isIn(RaftPeerRole.FOLLOWER)) {
+    if (leader.isFollowerBootstrapping(follower) && !hasRole(RaftPeerRole.FOLLOWER)) {
       follower.updateLastRpcResponseTime();
     }
   }
@@ -18,7 +18,7 @@ record MemberStaging(RaftServer.Division division, LeaderState leader, FollowerI
     if (!leader.isFollowerBootstrapping(follower)) {
       return;
     }
-    if (isIn(RaftPeerRole.LISTENER)) {
+    if (hasRole(RaftPeerRole.LISTENER)) {
       // Ratis does this only for voters, and stops replicating to the rest when a join fails.
       RatisInternals.markCaughtUp(follower);
     } else {
@@ -27,7 +27,7 @@ record MemberStaging(RaftServer.Division division, LeaderState leader, FollowerI
     }
   }
 
-  private boolean isIn(RaftPeerRole role) {
+  private boolean hasRole(RaftPeerRole role) {
     return division.getRaftConf().getPeer(follower.getId(), role) != null;
   }
 }

@@ -58,13 +58,13 @@ final class MemberTransport implements ServerFactory, RaftServerRpc {
     return network;
   }
 
-  RaftMemberRpcClient calls() {
+  RaftMemberRpcClient rpcClient() {
     return calls;
   }
 
   /** Sends the commit index to the followers of a log that this node leads. */
-  void tellCommitted(RaftGroupId log, long index) {
-    sendersOf(log).forEach(sender -> sender.tellCommitted(index));
+  void notifyCommitted(RaftGroupId log, long index) {
+    sendersOf(log).forEach(sender -> sender.notifyCommitted(index));
   }
 
   private Set<LogReplicator> sendersOf(RaftGroupId log) {
@@ -74,7 +74,7 @@ final class MemberTransport implements ServerFactory, RaftServerRpc {
   @Override
   public RaftServerRpc newRaftServerRpc(RaftServer server) {
     RaftRpcHandler made = new RaftRpcHandler(server, steps, logs);
-    made.answerAt(network.service());
+    made.registerWith(network.service());
     handler = made;
     return this;
   }
@@ -103,21 +103,21 @@ final class MemberTransport implements ServerFactory, RaftServerRpc {
 
   @Override
   public void addRaftPeers(Collection<RaftPeer> peers) {
-    calls.know(peers);
+    calls.addMembers(peers);
   }
 
   @Override
   public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
     RaftRpcRequestProto head = request.getServerRequest();
-    steps.beforeQuestion(
+    steps.beforeVoteRequest(
         RaftGroupId.valueOf(head.getRaftGroupId().getId()), request.getCandidateTerm());
-    return calls.ask(PeerMethod.VOTE, head, request, RequestVoteReplyProto.parser());
+    return calls.callAndWait(PeerMethod.VOTE, head, request, RequestVoteReplyProto.parser());
   }
 
   @Override
   public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
       throws IOException {
-    return calls.ask(
+    return calls.callAndWait(
         PeerMethod.STAND,
         request.getServerRequest(),
         request,

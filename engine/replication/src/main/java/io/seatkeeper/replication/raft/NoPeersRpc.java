@@ -38,7 +38,7 @@ public final class NoPeersRpc implements RpcType {
   private record Factory(RpcType type) implements ServerFactory {
     @Override
     public RaftServerRpc newRaftServerRpc(RaftServer server) {
-      return new Silence(type);
+      return new NoOpRpc(type);
     }
 
     @Override
@@ -47,7 +47,7 @@ public final class NoPeersRpc implements RpcType {
     }
   }
 
-  private record Silence(RpcType type) implements RaftServerRpc {
+  private record NoOpRpc(RpcType type) implements RaftServerRpc {
     @Override
     public void start() {}
 
@@ -69,31 +69,31 @@ public final class NoPeersRpc implements RpcType {
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-      throw nobody();
+      throw noPeersError();
     }
 
     @Override
     public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request)
         throws IOException {
-      throw nobody();
+      throw noPeersError();
     }
 
     @Override
     public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request)
         throws IOException {
-      throw nobody();
+      throw noPeersError();
     }
 
     @Override
     public StartLeaderElectionReplyProto startLeaderElection(
         StartLeaderElectionRequestProto request) throws IOException {
-      throw nobody();
+      throw noPeersError();
     }
 
     @Override
     public void close() {}
 
-    private static IOException nobody() {
+    private static IOException noPeersError() {
       return new IOException("a single-node cluster has no peers");
     }
   }

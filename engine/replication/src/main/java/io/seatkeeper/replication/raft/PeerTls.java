@@ -45,11 +45,11 @@ public final class PeerTls implements AutoCloseable {
     }
   }
 
-  public SslContext server() {
+  public SslContext serverContext() {
     return GrpcUtil.buildSslContextForServer(configuration);
   }
 
-  public SslContext client() {
+  public SslContext clientContext() {
     return GrpcUtil.buildSslContextForClient(configuration);
   }
 

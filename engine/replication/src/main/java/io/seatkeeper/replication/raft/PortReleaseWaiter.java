@@ -29,7 +29,7 @@ final class PortReleaseWaiter {
 
   @FunctionalInterface
   interface Pause {
-    void take() throws InterruptedException, IOException;
+    void await() throws InterruptedException, IOException;
   }
 
   static void sleep() throws InterruptedException {
@@ -44,21 +44,21 @@ final class PortReleaseWaiter {
   static ServerSocket listen(InetSocketAddress address, IOException refusal, Pause pause)
       throws IOException {
     for (int tries = 0; tries < MAX_TRIES; tries++) {
-      Listener listener = find(address);
-      if (listener == Listener.ANSWERS) {
+      PortState listener = probePort(address);
+      if (listener == PortState.ANSWERS) {
         break;
       }
-      if (tries == 0 && listener == Listener.SILENT) {
+      if (tries == 0 && listener == PortState.SILENT) {
         LOG.warn("{} is in use, but nothing responds there; retrying for ten seconds", address);
       }
       try {
-        pause.take();
+        pause.await();
         return ListenCheck.listen(address);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new InterruptedIOException("interrupted while waiting for " + address);
       } catch (IOException _) {
-        if (listener == Listener.NONE) {
+        if (listener == PortState.NONE) {
           break;
         }
       }
@@ -66,7 +66,7 @@ final class PortReleaseWaiter {
     throw refusal;
   }
 
-  private enum Listener {
+  private enum PortState {
     /** Nothing listens: if binding still fails, this user lacks the permission. */
     NONE,
     /** The sockets of a killed process still take connections, but nobody reads them. */
@@ -74,17 +74,17 @@ final class PortReleaseWaiter {
     ANSWERS
   }
 
-  private static Listener find(InetSocketAddress address) {
+  private static PortState probePort(InetSocketAddress address) {
     try (Socket socket = new Socket()) {
       socket.connect(address, CONNECT_MILLIS);
       socket.setSoTimeout(ANSWER_MILLIS);
-      return answers(socket) ? Listener.ANSWERS : Listener.SILENT;
+      return responds(socket) ? PortState.ANSWERS : PortState.SILENT;
     } catch (IOException e) {
-      return Listener.NONE;
+      return PortState.NONE;
     }
   }
 
-  private static boolean answers(Socket socket) {
+  private static boolean responds(Socket socket) {
     try {
       socket.getOutputStream().write(QUESTION);
       return socket.getInputStream().read() >= 0;

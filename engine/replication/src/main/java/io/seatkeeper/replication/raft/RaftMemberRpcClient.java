@@ -41,7 +41,7 @@ public final class RaftMemberRpcClient {
   /**
    * Adds addresses from a log's configuration. A member's self-reported address takes precedence.
    */
-  void know(Collection<RaftPeer> members) {
+  void addMembers(Collection<RaftPeer> members) {
     members.forEach(member -> addresses.putIfAbsent(member.getId(), member.getAddress()));
   }
 
@@ -51,15 +51,15 @@ public final class RaftMemberRpcClient {
    * @param wasSilent whether nothing had come from it for a while: entries that were sent meanwhile
    *     are sent again, over a new connection
    */
-  public void reach(RaftPeer member, boolean wasSilent) {
+  public void updateAddress(RaftPeer member, boolean wasSilent) {
     String before = addresses.put(member.getId(), member.getAddress());
     if (before != null && !before.equals(member.getAddress())) {
       LOGGER.info("Node {} is now at {}", member.getId(), member.getAddress());
-      peers.hangUpOnEntries(before, 0);
+      peers.closeSilentLogLane(before, 0);
     } else if (wasSilent) {
-      peers.hangUpOnEntries(member.getAddress(), DEAD_MILLIS);
+      peers.closeSilentLogLane(member.getAddress(), DEAD_MILLIS);
     }
-    peers.prepare(member.getAddress());
+    peers.preconnect(member.getAddress());
   }
 
   /** Sends a message to the member that its header names. */
@@ -74,10 +74,11 @@ public final class RaftMemberRpcClient {
     long deadlineMillis = method == PeerMethod.ENTRIES ? ENTRIES_MILLIS : ANSWER_MILLIS;
     return peers
         .call(address, method, message.toByteArray(), deadlineMillis)
-        .thenApply(bytes -> read(answers, bytes));
+        .thenApply(bytes -> parseMessage(answers, bytes));
   }
 
-  <A> A ask(PeerMethod method, RaftRpcRequestProto head, MessageLite message, Parser<A> answers)
+  <A> A callAndWait(
+      PeerMethod method, RaftRpcRequestProto head, MessageLite message, Parser<A> answers)
       throws IOException {
     try {
       return call(method, head, message, answers).get();
@@ -89,7 +90,7 @@ public final class RaftMemberRpcClient {
     }
   }
 
-  static <M> M read(Parser<M> parser, byte[] bytes) {
+  static <M> M parseMessage(Parser<M> parser, byte[] bytes) {
     try {
       return parser.parseFrom(bytes);
     } catch (InvalidProtocolBufferException e) {

@@ -10,7 +10,8 @@ import org.apache.ratis.rpc.RpcType;
 public final class RaftMemberRpcType implements RpcType {
   private static final String TRANSPORT = "seatkeeper.transport";
 
-  static void use(RaftProperties properties, Parameters parameters, MemberTransport transport) {
+  static void configure(
+      RaftProperties properties, Parameters parameters, MemberTransport transport) {
     properties.set(RaftConfigKeys.Rpc.TYPE_KEY, RaftMemberRpcType.class.getName());
     parameters.put(TRANSPORT, transport, MemberTransport.class);
   }

@@ -27,36 +27,39 @@ public final class RaftMetricsReader {
   private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** Maps a Ratis metric to its exported name. */
-  private record Shown(String component, String metric, String name, String meaning) {}
+  private record Mapping(String component, String metric, String name, String meaning) {}
 
-  private static final List<Shown> SHOWN =
+  private static final List<Mapping> MAPPINGS =
       List.of(
-          log("syncTime", "log_sync_seconds", "Log fsync latency"),
-          log("flushTime", "log_flush_seconds", "Log flush latency, including fsync"),
-          log("appendEntryLatency", "log_append_seconds", "Latency from log append to disk"),
-          log("queueingDelay", "log_queueing_seconds", "Queueing delay of log I/O tasks"),
-          log("purgeLog", "log_purge_seconds", "Duration of log purges"),
-          log("flushCount", "log_flushes", "Log flushes"),
-          log("appendEntryCount", "log_appended_entries", "Entries appended to the log"),
-          log("configLogEntryCount", "log_membership_entries", "Membership configuration entries"),
-          log("cacheHitCount", "log_cache_hits", "Log entry cache hits"),
-          log("cacheMissCount", "log_cache_misses", "Log entry cache misses"),
-          log("dataQueueSize", "log_queue_entries", "Entries waiting to be written"),
-          log("syncBatchSize", "log_sync_entries", "Entries in the last fsync batch"),
-          log("openSegmentSizeInBytes", "log_open_segment_bytes", "Size of the open segment"),
-          log("closedSegmentsNum", "log_closed_segments", "Closed segments not purged yet"),
-          log("closedSegmentsSizeInBytes", "log_closed_segments_bytes", "Size of closed segments"),
-          server(
+          logMetric("syncTime", "log_sync_seconds", "Log fsync latency"),
+          logMetric("flushTime", "log_flush_seconds", "Log flush latency, including fsync"),
+          logMetric("appendEntryLatency", "log_append_seconds", "Latency from log append to disk"),
+          logMetric("queueingDelay", "log_queueing_seconds", "Queueing delay of log I/O tasks"),
+          logMetric("purgeLog", "log_purge_seconds", "Duration of log purges"),
+          logMetric("flushCount", "log_flushes", "Log flushes"),
+          logMetric("appendEntryCount", "log_appended_entries", "Entries appended to the log"),
+          logMetric(
+              "configLogEntryCount", "log_membership_entries", "Membership configuration entries"),
+          logMetric("cacheHitCount", "log_cache_hits", "Log entry cache hits"),
+          logMetric("cacheMissCount", "log_cache_misses", "Log entry cache misses"),
+          logMetric("dataQueueSize", "log_queue_entries", "Entries waiting to be written"),
+          logMetric("syncBatchSize", "log_sync_entries", "Entries in the last fsync batch"),
+          logMetric("openSegmentSizeInBytes", "log_open_segment_bytes", "Size of the open segment"),
+          logMetric("closedSegmentsNum", "log_closed_segments", "Closed segments not purged yet"),
+          logMetric(
+              "closedSegmentsSizeInBytes", "log_closed_segments_bytes", "Size of closed segments"),
+          serverMetric(
               "follower_append_entry_latency",
               "follower_append_seconds",
               "Append request latency on this follower"),
-          server("numPendingRequestInQueue", "pending_entries", "Entries not committed yet"),
-          server("retryCacheEntryCount", "retry_cache_entries", "Entries in the retry cache"),
-          server("numInstallSnapshot", "snapshot_installs", "Snapshots installed from a leader"),
-          server("numResourceLimitHits", "limit_hits", "Entries rejected by resource limits"),
-          election("electionCount", "elections", "Elections started by this node"),
-          election("timeoutCount", "election_timeouts", "Election timeouts on this node"),
-          election("electionTime", "election_seconds", "Duration of this node's elections"));
+          serverMetric("numPendingRequestInQueue", "pending_entries", "Entries not committed yet"),
+          serverMetric("retryCacheEntryCount", "retry_cache_entries", "Entries in the retry cache"),
+          serverMetric(
+              "numInstallSnapshot", "snapshot_installs", "Snapshots installed from a leader"),
+          serverMetric("numResourceLimitHits", "limit_hits", "Entries rejected by resource limits"),
+          electionMetric("electionCount", "elections", "Elections started by this node"),
+          electionMetric("timeoutCount", "election_timeouts", "Election timeouts on this node"),
+          electionMetric("electionTime", "election_seconds", "Duration of this node's elections"));
 
   private final Map<String, String> shards = new HashMap<>();
 
@@ -67,16 +70,16 @@ public final class RaftMetricsReader {
     this.shards.putAll(shards);
   }
 
-  private static Shown log(String metric, String name, String meaning) {
-    return new Shown("log_worker", metric, name, meaning);
+  private static Mapping logMetric(String metric, String name, String meaning) {
+    return new Mapping("log_worker", metric, name, meaning);
   }
 
-  private static Shown server(String metric, String name, String meaning) {
-    return new Shown("server", metric, name, meaning);
+  private static Mapping serverMetric(String metric, String name, String meaning) {
+    return new Mapping("server", metric, name, meaning);
   }
 
-  private static Shown election(String metric, String name, String meaning) {
-    return new Shown("leader_election", metric, name, meaning);
+  private static Mapping electionMetric(String metric, String name, String meaning) {
+    return new Mapping("leader_election", metric, name, meaning);
   }
 
   /** The current values, without the metrics that Ratis has not created yet. */
@@ -87,10 +90,10 @@ public final class RaftMetricsReader {
       MetricRegistryInfo info = registry.getMetricRegistryInfo();
       String shard = shards.get(info.getPrefix());
       if (shard != null && registry instanceof RatisMetricRegistryImpl known) {
-        for (Shown shown : SHOWN) {
+        for (Mapping mapping : MAPPINGS) {
           RaftMetric raftMetric =
-              shown.component().equals(info.getMetricsComponentName())
-                  ? read(shard, shown, known.get(shown.metric()))
+              mapping.component().equals(info.getMetricsComponentName())
+                  ? read(shard, mapping, known.get(mapping.metric()))
                   : null;
           if (raftMetric != null) {
             meters.add(raftMetric);
@@ -101,23 +104,23 @@ public final class RaftMetricsReader {
     return meters;
   }
 
-  private static @Nullable RaftMetric read(String shard, Shown shown, @Nullable Metric metric) {
+  private static @Nullable RaftMetric read(String shard, Mapping mapping, @Nullable Metric metric) {
     return switch (metric) {
       case Timer timer -> {
         Snapshot recent = timer.getSnapshot();
         yield new RaftMetric.Timing(
             shard,
-            shown.name(),
-            shown.meaning(),
+            mapping.name(),
+            mapping.meaning(),
             timer.getCount(),
             recent.getMedian() / NANOS,
             recent.get99thPercentile() / NANOS);
       }
       case Counter counter ->
           new RaftMetric.Tally(
-              shard, shown.name(), shown.meaning(), Math.max(0, counter.getCount()));
+              shard, mapping.name(), mapping.meaning(), Math.max(0, counter.getCount()));
       case Gauge<?> gauge when gauge.getValue() instanceof Number value ->
-          new RaftMetric.Level(shard, shown.name(), shown.meaning(), value.doubleValue());
+          new RaftMetric.Level(shard, mapping.name(), mapping.meaning(), value.doubleValue());
       case null, default -> null;
     };
   }

@@ -84,14 +84,14 @@ public final class RaftNode implements AutoCloseable {
     Parameters parameters = new Parameters();
     RaftProperties properties;
     VoteSendPreconditions votes =
-        new VoteSendPreconditions(new VoteFlush(directory.raft(), health), voteSteps);
+        new VoteSendPreconditions(new VoteFlush(directory.raftFolder(), health), voteSteps);
     MemberTransport transport = null;
     if (network == null) {
-      properties = RaftSettings.ofLoneNode(directory.raft());
+      properties = RaftSettings.ofLoneNode(directory.raftFolder());
     } else {
-      properties = RaftSettings.ofMember(directory.raft(), network.cluster());
+      properties = RaftSettings.ofMember(directory.raftFolder(), network.cluster());
       transport = new MemberTransport(network, votes, logs);
-      RaftMemberRpcType.use(properties, parameters, transport);
+      RaftMemberRpcType.configure(properties, parameters, transport);
     }
     RaftServer server =
         RaftServer.newBuilder()
@@ -111,7 +111,8 @@ public final class RaftNode implements AutoCloseable {
             .setParameters(parameters)
             .build();
     ClusterConfig cluster = network == null ? null : network.cluster();
-    return new RaftNode(identity, cluster, clientId, directory.raft(), votes, transport, server);
+    return new RaftNode(
+        identity, cluster, clientId, directory.raftFolder(), votes, transport, server);
   }
 
   /**
@@ -126,16 +127,16 @@ public final class RaftNode implements AutoCloseable {
     server.start();
     Set<RaftGroupId> present = new HashSet<>();
     server.getGroupIds().forEach(present::add);
-    for (String name : identity.groups()) {
+    for (String name : identity.salesLogs()) {
       if (!present.contains(groupId(identity, name))) {
         // A founder begins alone; whoever joins is told by the leader who else there is.
-        begin(name, identity.founder() ? List.of(self()) : List.of());
+        createLog(name, identity.isFounder() ? List.of(self()) : List.of());
       }
     }
   }
 
   /** Begins a log that is not there yet, with its first members as far as they are known. */
-  public void begin(String name, List<RaftPeer> members) throws IOException {
+  public void createLog(String name, List<RaftPeer> members) throws IOException {
     RaftGroupId log = groupId(identity, name);
     boolean told = members.isEmpty();
     if (!told) {
@@ -153,29 +154,29 @@ public final class RaftNode implements AutoCloseable {
   /** Fails before the logs are opened, with a message for the operator. */
   private static void requirePort(ClusterConfig cluster) {
     try (ListenCheck check = new ListenCheck()) {
-      check.take(cluster.listenHost(), cluster.port(), "'cluster.address' or 'cluster.listen'");
+      check.reserve(cluster.listenHost(), cluster.port(), "'cluster.address' or 'cluster.listen'");
     } catch (ListenException e) {
       throw new NodeStartException(String.valueOf(e.getMessage()), e);
     }
   }
 
   /** Not available on a standalone node. */
-  public RaftMemberRpcClient members() {
-    return Objects.requireNonNull(transport).calls();
+  public RaftMemberRpcClient rpcClient() {
+    return Objects.requireNonNull(transport).rpcClient();
   }
 
   /**
    * Sends the commit index to followers at once if no entry will carry it. The next heartbeat may
    * be a quarter of a second away.
    */
-  public void tellCommitted(RaftGroupId log, long index) {
+  public void notifyCommitted(RaftGroupId log, long index) {
     if (transport != null) {
-      transport.tellCommitted(log, index);
+      transport.notifyCommitted(log, index);
     }
   }
 
-  public long votesAskedFor(String name) {
-    return votes.questions(groupId(name));
+  public long voteRequestCount(String name) {
+    return votes.voteRequestCount(groupId(name));
   }
 
   /** This node's id and advertised address. */
@@ -221,7 +222,7 @@ public final class RaftNode implements AutoCloseable {
   }
 
   /** Closes the logs on another thread, because on a failed node that may hang or throw. */
-  public void closeElsewhere() {
+  public void closeInBackground() {
     Thread.ofPlatform()
         .name("log-closer")
         .daemon()

@@ -57,12 +57,12 @@ final class RaftRpcHandler implements AutoCloseable {
                     Thread.ofPlatform().name(name + "-intake").daemon().factory())));
   }
 
-  void answerAt(PeerService service) {
-    service.handle(PeerMethod.ENTRIES, this::take);
-    service.handle(PeerMethod.HEARTBEAT, this::take);
-    service.handleAside(PeerMethod.VOTE, this::vote);
-    service.handleAside(PeerMethod.SNAPSHOT_OFFER, this::takeOffer);
-    service.handleAside(PeerMethod.STAND, this::stand);
+  void registerWith(PeerService service) {
+    service.register(PeerMethod.ENTRIES, this::handleAppend);
+    service.register(PeerMethod.HEARTBEAT, this::handleAppend);
+    service.registerBlocking(PeerMethod.VOTE, this::handleVote);
+    service.registerBlocking(PeerMethod.SNAPSHOT_OFFER, this::handleSnapshotOffer);
+    service.registerBlocking(PeerMethod.STAND, this::handleStartElection);
   }
 
   /**
@@ -71,7 +71,7 @@ final class RaftRpcHandler implements AutoCloseable {
    * <p>Those arrive when this node has the address of one that lost its data. Ratis responds to
    * anything, so the lost voter would look alive and never be replaced.
    */
-  private RaftGroupId ownLog(RaftRpcRequestProto head) {
+  private RaftGroupId requireOwnLog(RaftRpcRequestProto head) {
     RaftGroupId log = RaftGroupId.valueOf(head.getRaftGroupId().getId());
     if (!head.getReplyId().equals(server.getId().toByteString()) || !threads.containsKey(log)) {
       throw new PeerRefusedException("A different node is now at this address.");
@@ -79,17 +79,17 @@ final class RaftRpcHandler implements AutoCloseable {
     return log;
   }
 
-  private CompletableFuture<byte[]> take(byte[] bytes) {
+  private CompletableFuture<byte[]> handleAppend(byte[] bytes) {
     AppendEntriesRequestProto request =
-        RaftMemberRpcClient.read(AppendEntriesRequestProto.parser(), bytes);
-    RaftGroupId log = ownLog(request.getServerRequest());
+        RaftMemberRpcClient.parseMessage(AppendEntriesRequestProto.parser(), bytes);
+    RaftGroupId log = requireOwnLog(request.getServerRequest());
     return CompletableFuture.completedFuture(request)
-        .thenComposeAsync(sequencer::take, threads.get(log))
+        .thenComposeAsync(sequencer::submit, threads.get(log))
         .thenApply(
             reply -> {
               // The library's first answer to a new leader names the term before.
-              vouchForTerm(log, Math.max(request.getLeaderTerm(), reply.getTerm()));
-              return corrected(log, reply).toByteArray();
+              ensureTermDurable(log, Math.max(request.getLeaderTerm(), reply.getTerm()));
+              return correctNextIndex(log, reply).toByteArray();
             });
   }
 
@@ -98,9 +98,9 @@ final class RaftRpcHandler implements AutoCloseable {
    * the node was stopped, Ratis asks for entries before it, which the leader knows to be
    * replicated. The two would repeat that exchange indefinitely.
    */
-  private AppendEntriesReplyProto corrected(RaftGroupId log, AppendEntriesReplyProto reply) {
+  private AppendEntriesReplyProto correctNextIndex(RaftGroupId log, AppendEntriesReplyProto reply) {
     return reply.getResult() == AppendResult.INCONSISTENCY
-        ? reply.toBuilder().setNextIndex(wanted(log, reply.getNextIndex())).build()
+        ? reply.toBuilder().setNextIndex(nextIndexAfterSnapshot(log, reply.getNextIndex())).build()
         : reply;
   }
 
@@ -108,7 +108,7 @@ final class RaftRpcHandler implements AutoCloseable {
    * Skips past the log's snapshot if that covers the missing index. A fetched snapshot counts only
    * once Ratis has installed it; otherwise the leader would stop offering it.
    */
-  private long wanted(RaftGroupId group, long index) {
+  private long nextIndexAfterSnapshot(RaftGroupId group, long index) {
     try {
       RaftLog log = server.getDivision(group).getRaftLog();
       long covered = log.getSnapshotIndex();
@@ -122,35 +122,35 @@ final class RaftRpcHandler implements AutoCloseable {
    * Ratis tells a candidate that is not a voter to shut down. Here such a node must stay as a
    * non-voter, which it learns from the next entries, so it gets a plain rejection.
    */
-  private byte[] vote(byte[] bytes) throws IOException {
+  private byte[] handleVote(byte[] bytes) throws IOException {
     RequestVoteRequestProto request =
-        RaftMemberRpcClient.read(RequestVoteRequestProto.parser(), bytes);
-    RaftGroupId log = ownLog(request.getServerRequest());
-    JoiningVoterActivator.begin(server, request);
+        RaftMemberRpcClient.parseMessage(RequestVoteRequestProto.parser(), bytes);
+    RaftGroupId log = requireOwnLog(request.getServerRequest());
+    JoiningVoterActivator.activate(server, request);
     RequestVoteReplyProto reply = server.requestVote(request);
     try {
       steps.beforeVote(log, reply.getTerm());
     } catch (IOException e) {
-      throw notVouched(e);
+      throw voteNotDurableError(e);
     }
     return reply.toBuilder().setShouldShutdown(false).build().toByteArray();
   }
 
-  private byte[] takeOffer(byte[] bytes) throws IOException {
+  private byte[] handleSnapshotOffer(byte[] bytes) throws IOException {
     InstallSnapshotRequestProto request =
-        RaftMemberRpcClient.read(InstallSnapshotRequestProto.parser(), bytes);
-    RaftGroupId log = ownLog(request.getServerRequest());
+        RaftMemberRpcClient.parseMessage(InstallSnapshotRequestProto.parser(), bytes);
+    RaftGroupId log = requireOwnLog(request.getServerRequest());
     InstallSnapshotReplyProto declined = declineIfCaughtUp(server.getDivision(log), request);
-    InstallSnapshotReplyProto reply = declined == null ? install(log, request) : declined;
-    vouchForTerm(log, Math.max(request.getLeaderTerm(), reply.getTerm()));
+    InstallSnapshotReplyProto reply = declined == null ? installSnapshot(log, request) : declined;
+    ensureTermDurable(log, Math.max(request.getLeaderTerm(), reply.getTerm()));
     return reply.toByteArray();
   }
 
   /**
    * One at a time: on a slow node offers overlap, and Ratis stores their members without a lock.
    */
-  private InstallSnapshotReplyProto install(RaftGroupId log, InstallSnapshotRequestProto offer)
-      throws IOException {
+  private InstallSnapshotReplyProto installSnapshot(
+      RaftGroupId log, InstallSnapshotRequestProto offer) throws IOException {
     synchronized (offerLocks.computeIfAbsent(log, _ -> new Object())) {
       return server.installSnapshot(offer);
     }
@@ -185,22 +185,22 @@ final class RaftRpcHandler implements AutoCloseable {
         .build();
   }
 
-  private byte[] stand(byte[] bytes) throws IOException {
+  private byte[] handleStartElection(byte[] bytes) throws IOException {
     StartLeaderElectionRequestProto request =
-        RaftMemberRpcClient.read(StartLeaderElectionRequestProto.parser(), bytes);
-    ownLog(request.getServerRequest());
+        RaftMemberRpcClient.parseMessage(StartLeaderElectionRequestProto.parser(), bytes);
+    requireOwnLog(request.getServerRequest());
     return server.startLeaderElection(request).toByteArray();
   }
 
-  private void vouchForTerm(RaftGroupId log, long term) {
+  private void ensureTermDurable(RaftGroupId log, long term) {
     try {
-      steps.beforeTerm(log, term);
+      steps.beforeSendingTerm(log, term);
     } catch (IOException e) {
-      throw notVouched(e);
+      throw voteNotDurableError(e);
     }
   }
 
-  private static PeerRefusedException notVouched(IOException why) {
+  private static PeerRefusedException voteNotDurableError(IOException why) {
     return new PeerRefusedException(
         "This node cannot guarantee its vote: " + NodeHealth.rootMessage(why));
   }

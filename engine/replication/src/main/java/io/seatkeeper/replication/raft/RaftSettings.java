@@ -21,23 +21,23 @@ public final class RaftSettings {
   static final long HEARTBEAT_MILLIS = 250;
 
   /** A member that has not responded for this long has missed several heartbeats. */
-  public static final long UNHEARD_MILLIS = 4 * HEARTBEAT_MILLIS;
+  public static final long UNRESPONSIVE_MILLIS = 4 * HEARTBEAT_MILLIS;
 
   private static final TimeDuration NEVER = TimeDuration.valueOf(3650, TimeUnit.DAYS);
 
   private RaftSettings() {}
 
   static RaftProperties ofLoneNode(Path directory) {
-    RaftProperties properties = common(directory);
+    RaftProperties properties = commonProperties(directory);
     properties.set(RaftConfigKeys.Rpc.TYPE_KEY, NoPeersRpc.class.getName());
-    loneElection(properties);
+    configureLoneElection(properties);
     return properties;
   }
 
   static RaftProperties ofMember(Path directory, ClusterConfig cluster) {
-    RaftProperties properties = common(directory);
-    election(properties, cluster.electionTimeoutMillis());
-    firstElection(properties, cluster.firstElectionMillis());
+    RaftProperties properties = commonProperties(directory);
+    configureElection(properties, cluster.electionTimeoutMillis());
+    configureFirstElection(properties, cluster.firstElectionMillis());
     // AppendSequencer keeps them in order.
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
     // Snapshots come with audit trails: the state machine fetches both by itself.
@@ -45,15 +45,15 @@ public final class RaftSettings {
     return properties;
   }
 
-  private static RaftProperties common(Path directory) {
+  private static RaftProperties commonProperties(Path directory) {
     RaftProperties properties = new RaftProperties();
     RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
-    log(properties);
-    snapshots(properties);
+    configureLog(properties);
+    configureSnapshots(properties);
     return properties;
   }
 
-  private static void log(RaftProperties properties) {
+  private static void configureLog(RaftProperties properties) {
     RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SEGMENT);
     RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf("1MB"));
     RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 2);
@@ -68,7 +68,7 @@ public final class RaftSettings {
   }
 
   /** The state machine is asked after every entry and decides by itself. */
-  private static void snapshots(RaftProperties properties) {
+  private static void configureSnapshots(RaftProperties properties) {
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
     RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, 1);
     RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);
@@ -76,7 +76,7 @@ public final class RaftSettings {
   }
 
   /** Nobody else can lead: there is nothing to wait for, and no pause makes anything unsafe. */
-  private static void loneElection(RaftProperties properties) {
+  private static void configureLoneElection(RaftProperties properties) {
     TimeDuration soon = TimeDuration.valueOf(5, TimeUnit.MILLISECONDS);
     TimeDuration later = TimeDuration.valueOf(10, TimeUnit.MILLISECONDS);
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, soon);
@@ -86,7 +86,7 @@ public final class RaftSettings {
     RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
   }
 
-  private static void firstElection(RaftProperties properties, long timeoutMillis) {
+  private static void configureFirstElection(RaftProperties properties, long timeoutMillis) {
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(
         properties, TimeDuration.valueOf(timeoutMillis, TimeUnit.MILLISECONDS));
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(
@@ -94,7 +94,7 @@ public final class RaftSettings {
   }
 
   /** Ratis randomises the timeout, between 1 and 1.5 times the configured one. */
-  private static void election(RaftProperties properties, long timeoutMillis) {
+  private static void configureElection(RaftProperties properties, long timeoutMillis) {
     TimeDuration longest = TimeDuration.valueOf(timeoutMillis * 3 / 2, TimeUnit.MILLISECONDS);
     RaftServerConfigKeys.Rpc.setTimeoutMin(
         properties, TimeDuration.valueOf(timeoutMillis, TimeUnit.MILLISECONDS));

@@ -7,9 +7,9 @@ import org.apache.ratis.server.leader.FollowerInfo;
 
 /** Corrects Ratis's handling of non-voters through two methods that are not public (ADR 0065). */
 public final class RatisInternals {
-  private static final Method CATCH_UP = method("FollowerInfoImpl", "catchUp");
+  private static final Method CATCH_UP = findMethod("FollowerInfoImpl", "catchUp");
   private static final Method SET_ROLE =
-      method("RaftServerImpl", "setRole", RaftPeerRole.class, Object.class);
+      findMethod("RaftServerImpl", "setRole", RaftPeerRole.class, Object.class);
 
   private RatisInternals() {}
 
@@ -27,7 +27,7 @@ public final class RatisInternals {
     }
   }
 
-  private static Method method(String type, String name, Class<?>... parameters) {
+  private static Method findMethod(String type, String name, Class<?>... parameters) {
     try {
       Method method =
           Class.forName("org.apache.ratis.server.impl." + type).getDeclaredMethod(name, parameters);

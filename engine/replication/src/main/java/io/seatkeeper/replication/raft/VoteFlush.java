@@ -36,7 +36,7 @@ final class VoteFlush implements VoteSendPreconditions.Step {
     try {
       DurableFiles.syncDirectory(folder);
     } catch (IOException e) {
-      health.breaks(
+      health.failNode(
           StopReason.DISK,
           "A vote cannot be made durable in "
               + folder

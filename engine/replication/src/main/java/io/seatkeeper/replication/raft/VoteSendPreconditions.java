@@ -30,8 +30,8 @@ public final class VoteSendPreconditions {
 
   private volatile boolean closed;
   private final List<Step> steps;
-  private final Map<RaftGroupId, Long> toldTerms = new ConcurrentHashMap<>();
-  private final Map<RaftGroupId, Long> questions = new ConcurrentHashMap<>();
+  private final Map<RaftGroupId, Long> sentTerms = new ConcurrentHashMap<>();
+  private final Map<RaftGroupId, Long> voteRequests = new ConcurrentHashMap<>();
 
   @FunctionalInterface
   public interface Step {
@@ -55,29 +55,29 @@ public final class VoteSendPreconditions {
    */
   void beforeVote(RaftGroupId log, long term) throws IOException {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    Thread.ofPlatform().name("vote-steps").daemon().start(() -> carryOut(log, done));
+    Thread.ofPlatform().name("vote-steps").daemon().start(() -> runSteps(log, done));
     try {
       done.join();
     } catch (CompletionException e) {
       throw new IOException("A step required before voting failed", e.getCause());
     }
-    toldTerms.merge(log, term, Math::max);
+    sentTerms.merge(log, term, Math::max);
   }
 
   /** Call this before requesting a vote. */
-  void beforeQuestion(RaftGroupId log, long term) throws IOException {
-    questions.merge(log, 1L, Long::sum);
+  void beforeVoteRequest(RaftGroupId log, long term) throws IOException {
+    voteRequests.merge(log, 1L, Long::sum);
     beforeVote(log, term);
   }
 
   /**
    * The number of vote requests sent, which keeps rising while this node is a working candidate.
    */
-  long questions(RaftGroupId log) {
-    return questions.getOrDefault(log, 0L);
+  long voteRequestCount(RaftGroupId log) {
+    return voteRequests.getOrDefault(log, 0L);
   }
 
-  private void carryOut(RaftGroupId log, CompletableFuture<Void> done) {
+  private void runSteps(RaftGroupId log, CompletableFuture<Void> done) {
     running.readLock().lock();
     try {
       for (Step step : steps) {
@@ -95,8 +95,8 @@ public final class VoteSendPreconditions {
   }
 
   /** Call this before sending a message with the node's term; cheap if it was sent before. */
-  void beforeTerm(RaftGroupId log, long term) throws IOException {
-    Long told = toldTerms.get(log);
+  void beforeSendingTerm(RaftGroupId log, long term) throws IOException {
+    Long told = sentTerms.get(log);
     if (told == null || told < term) {
       beforeVote(log, term);
     }

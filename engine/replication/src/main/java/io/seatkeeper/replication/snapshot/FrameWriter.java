@@ -8,7 +8,7 @@ public interface FrameWriter {
   /** Passes every frame on, in order. */
   void writeTo(Sink sink) throws IOException;
 
-  /** Takes frames of at most {@link SnapshotFile#LARGEST_FRAME_BYTES}. */
+  /** Takes frames of at most {@link SnapshotFile#MAX_FRAME_BYTES}. */
   @FunctionalInterface
   interface Sink {
     void frame(byte[] bytes) throws IOException;

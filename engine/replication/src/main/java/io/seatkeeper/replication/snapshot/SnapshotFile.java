@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class SnapshotFile {
-  public static final int LARGEST_FRAME_BYTES = 4 * 1024 * 1024;
+  public static final int MAX_FRAME_BYTES = 4 * 1024 * 1024;
 
   private static final byte[] MAGIC = "SKSNAP01".getBytes(US_ASCII);
   private static final int DIGEST_BYTES = 32;
@@ -61,7 +61,7 @@ public final class SnapshotFile {
    */
   public static void verify(Path file) throws IOException {
     try (Reader reader = new Reader(file)) {
-      while (reader.next() != null) {
+      while (reader.nextFrame() != null) {
         // Each step verifies a frame, the last one the whole file.
       }
     }
@@ -78,7 +78,7 @@ public final class SnapshotFile {
 
     @Override
     public void frame(byte[] bytes) throws IOException {
-      if (bytes.length > LARGEST_FRAME_BYTES) {
+      if (bytes.length > MAX_FRAME_BYTES) {
         throw new IllegalArgumentException("a frame of " + bytes.length + " bytes");
       }
       head.clear().putInt(bytes.length).putInt(crc(bytes, bytes.length)).flip();
@@ -112,8 +112,8 @@ public final class SnapshotFile {
       this.in =
           new DataInputStream(new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES));
       try {
-        if (!MessageDigest.isEqual(MAGIC, take(MAGIC.length))) {
-          throw damaged(0, "it has no snapshot header");
+        if (!MessageDigest.isEqual(MAGIC, readBytes(MAGIC.length))) {
+          throw corruptionError(0, "it has no snapshot header");
         }
       } catch (IOException | RuntimeException e) {
         in.close();
@@ -122,51 +122,51 @@ public final class SnapshotFile {
     }
 
     /** The next frame, or null after the last one, when the whole file has been verified. */
-    public byte @Nullable [] next() throws IOException {
+    public byte @Nullable [] nextFrame() throws IOException {
       if (ended) {
         return null;
       }
       long start = position;
-      int length = ByteBuffer.wrap(take(4)).getInt();
+      int length = ByteBuffer.wrap(readBytes(4)).getInt();
       if (length == -1) {
-        finish();
+        verifyTrailer();
         return null;
       }
-      if (length < 0 || length > LARGEST_FRAME_BYTES) {
-        throw damaged(start, "a frame cannot have " + length + " bytes");
+      if (length < 0 || length > MAX_FRAME_BYTES) {
+        throw corruptionError(start, "a frame cannot have " + length + " bytes");
       }
-      int crc = ByteBuffer.wrap(take(4)).getInt();
-      byte[] bytes = take(length);
+      int crc = ByteBuffer.wrap(readBytes(4)).getInt();
+      byte[] bytes = readBytes(length);
       if (crc(bytes, length) != crc) {
-        throw damaged(start, "a frame's checksum does not match");
+        throw corruptionError(start, "a frame's checksum does not match");
       }
       return bytes;
     }
 
-    private void finish() throws IOException {
+    private void verifyTrailer() throws IOException {
       ended = true;
       byte[] expected = digest.digest();
-      if (!MessageDigest.isEqual(expected, take(DIGEST_BYTES))) {
-        throw damaged(position - DIGEST_BYTES, "its SHA-256 does not match");
+      if (!MessageDigest.isEqual(expected, readBytes(DIGEST_BYTES))) {
+        throw corruptionError(position - DIGEST_BYTES, "its SHA-256 does not match");
       }
       if (in.read() >= 0) {
-        throw damaged(position, "it has trailing bytes");
+        throw corruptionError(position, "it has trailing bytes");
       }
     }
 
-    private byte[] take(int length) throws IOException {
+    private byte[] readBytes(int length) throws IOException {
       byte[] bytes = new byte[length];
       try {
         in.readFully(bytes);
       } catch (EOFException e) {
-        throw damaged(Files.size(file), "it is truncated");
+        throw corruptionError(Files.size(file), "it is truncated");
       }
       digest.update(bytes);
       position += length;
       return bytes;
     }
 
-    private DamagedSnapshotException damaged(long place, String what) {
+    private DamagedSnapshotException corruptionError(long place, String what) {
       return new DamagedSnapshotException(
           file + " is damaged at byte " + place + ": " + what + ".");
     }

@@ -24,7 +24,7 @@ public final class SnapshotStore {
 
   private final Path directory;
   private final @Nullable TimeSource time;
-  private volatile List<SnapshotId> kept = List.of();
+  private volatile List<SnapshotId> retained = List.of();
   private volatile long newestBytes;
 
   private SnapshotStore(Path directory, @Nullable TimeSource time) {
@@ -54,12 +54,12 @@ public final class SnapshotStore {
     // A process may have been killed between a rename and its sync, and the log is purged by these.
     DurableFiles.syncDirectory(directory);
     SnapshotStore store = new SnapshotStore(directory, time);
-    store.keep(in(directory));
+    store.setRetained(listIn(directory));
     return store;
   }
 
   /** The snapshots in a directory, the oldest first; none where it is missing. */
-  public static List<SnapshotId> in(Path directory) throws IOException {
+  public static List<SnapshotId> listIn(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       return List.of();
     }
@@ -71,13 +71,13 @@ public final class SnapshotStore {
     }
   }
 
-  private void keep(List<SnapshotId> snapshots) throws IOException {
+  private void setRetained(List<SnapshotId> snapshots) throws IOException {
     newestBytes = snapshots.isEmpty() ? 0 : Files.size(file(snapshots.getLast()));
-    kept = List.copyOf(snapshots);
+    retained = List.copyOf(snapshots);
   }
 
   /** Backups and metrics compare a snapshot's modification time with the node's clock. */
-  private void date(Path snapshot) throws IOException {
+  private void setModifiedTime(Path snapshot) throws IOException {
     if (time instanceof AdjustableTime adjusted) {
       Files.setLastModifiedTime(snapshot, FileTime.from(adjusted.instant()));
     }
@@ -85,13 +85,13 @@ public final class SnapshotStore {
 
   /** The newest snapshot, or null. */
   public @Nullable SnapshotId newest() {
-    List<SnapshotId> snapshots = kept;
+    List<SnapshotId> snapshots = retained;
     return snapshots.isEmpty() ? null : snapshots.getLast();
   }
 
   /** The oldest snapshot that is kept, or null. */
   public @Nullable SnapshotId oldest() {
-    List<SnapshotId> snapshots = kept;
+    List<SnapshotId> snapshots = retained;
     return snapshots.isEmpty() ? null : snapshots.getFirst();
   }
 
@@ -102,7 +102,7 @@ public final class SnapshotStore {
 
   /** The log up to here is no longer needed by any kept snapshot; -1 before there are two. */
   public long purgeableIndex() {
-    List<SnapshotId> snapshots = kept;
+    List<SnapshotId> snapshots = retained;
     return snapshots.size() < KEPT ? -1 : snapshots.get(snapshots.size() - KEPT).index();
   }
 
@@ -131,15 +131,15 @@ public final class SnapshotStore {
     Path target = file(snapshot);
     Path aside = target.resolveSibling(target.getFileName() + ".tmp");
     SnapshotFile.write(aside, content);
-    date(aside);
+    setModifiedTime(aside);
     DurableFiles.rename(aside, target);
-    List<SnapshotId> snapshots = new ArrayList<>(kept);
+    List<SnapshotId> snapshots = new ArrayList<>(retained);
     snapshots.remove(snapshot);
     snapshots.add(snapshot);
     while (snapshots.size() > KEPT) {
       Files.deleteIfExists(file(snapshots.removeFirst()));
     }
-    keep(snapshots);
+    setRetained(snapshots);
   }
 
   /**
@@ -149,23 +149,23 @@ public final class SnapshotStore {
    * @param fetched the downloaded file, which is moved
    */
   public synchronized void adopt(SnapshotId snapshot, Path fetched) throws IOException {
-    date(fetched);
+    setModifiedTime(fetched);
     DurableFiles.syncFile(fetched);
     DurableFiles.replace(
         directory.resolve(ADOPTED), snapshot.fileName().getBytes(StandardCharsets.UTF_8));
     if (!fetched.equals(file(snapshot))) {
       DurableFiles.rename(fetched, file(snapshot));
     }
-    for (SnapshotId older : kept) {
+    for (SnapshotId older : retained) {
       if (!older.equals(snapshot)) {
         Files.deleteIfExists(file(older));
       }
     }
-    keep(List.of(snapshot));
+    setRetained(List.of(snapshot));
   }
 
   /** The temporary file for a snapshot download. */
-  public Path incoming() {
+  public Path incomingFile() {
     return directory.resolve("incoming.tmp");
   }
 
@@ -181,9 +181,9 @@ public final class SnapshotStore {
    *
    * @param logStart the first index that the log still has
    */
-  public @Nullable String remedy(SnapshotId damaged, long logStart) {
+  public @Nullable String repairAdvice(SnapshotId damaged, long logStart) {
     SnapshotId older =
-        kept.stream()
+        retained.stream()
             .filter(snapshot -> snapshot.index() < damaged.index())
             .reduce((first, second) -> second)
             .orElse(null);

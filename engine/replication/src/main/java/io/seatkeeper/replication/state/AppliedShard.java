@@ -57,7 +57,7 @@ public final class AppliedShard implements InternalCommands.AppliedState {
   private volatile double retryMemoryUse;
 
   /** Above zero while many requests are for taken seats. */
-  private volatile int takenLately;
+  private volatile int contention;
 
   private volatile ShardObserver observer = ShardObserver.NONE;
 
@@ -70,34 +70,34 @@ public final class AppliedShard implements InternalCommands.AppliedState {
       long index,
       long logMillis,
       long wallMillis,
-      List<ApplyResult> applied,
+      List<ApplyResult> results,
       List<Change> changes,
       List<DeletedEvent> deleted) {}
 
   /** A rejection based on the state after an entry. */
-  public record Taken(long index, long logMillis, Refused refusal) {}
+  public record EarlyRejection(long index, long logMillis, Refused rejection) {}
 
   /** An image of the state with the entry it was taken after. */
   record Image(SnapshotId after, FrameWriter content) {}
 
-  public record Reached(long index, long stateHash) {}
+  public record IndexAndHash(long index, long stateHash) {}
 
   /** A state whose entries are not timed, as in a replay. */
-  public AppliedShard(SnapshotContents.Restored restored, ArchiveStore archives) {
+  public AppliedShard(SnapshotContents.RestoredState restored, ArchiveStore archives) {
     this(restored, archives, () -> 0);
   }
 
   public AppliedShard(
-      SnapshotContents.Restored restored, ArchiveStore archives, LongSupplier nanoTime) {
+      SnapshotContents.RestoredState restored, ArchiveStore archives, LongSupplier nanoTime) {
     this.archives = archives;
     this.nanoTime = nanoTime;
     this.state = restored.state();
     this.appliedEntry = restored.after();
     this.changedIndex = appliedEntry.index();
-    publish();
+    publishProgress();
   }
 
-  public void observe(ShardObserver other) {
+  public void setObserver(ShardObserver other) {
     observer = other;
   }
 
@@ -108,7 +108,7 @@ public final class AppliedShard implements InternalCommands.AppliedState {
       state = newState;
       changedIndex = newAppliedEntry.index();
       appliedEntry = newAppliedEntry;
-      publish();
+      publishProgress();
     } finally {
       lock.unlock();
     }
@@ -118,14 +118,14 @@ public final class AppliedShard implements InternalCommands.AppliedState {
   Entry apply(SnapshotId entry, byte[] bytes) {
     long beganNanos = nanoTime.getAsLong();
     EntryFormat.Reader reader = new EntryFormat.Reader(bytes);
-    List<ApplyResult> applied = new ArrayList<>(reader.commands());
+    List<ApplyResult> applied = new ArrayList<>(reader.commandCount());
     List<Change> changes = new ArrayList<>();
     List<DeletedEvent> deleted;
     lock.lock();
     try {
-      int taken = takenLately;
-      for (int command = 0; command < reader.commands(); command++) {
-        reader.next();
+      int taken = contention;
+      for (int command = 0; command < reader.commandCount(); command++) {
+        reader.nextCommand();
         ApplyResult result =
             state.apply(
                 entry.index(),
@@ -137,18 +137,18 @@ public final class AppliedShard implements InternalCommands.AppliedState {
         applied.add(result);
         ArchiveContent archived = state.takeArchived();
         if (archived != null) {
-          archives.keep(archived);
+          archives.enqueueWrite(archived);
         }
         changes.addAll(result.changes());
-        taken = isTaken(result) ? taken + TAKEN_WEIGHT : taken - 1;
+        taken = isTakenRejection(result) ? taken + TAKEN_WEIGHT : taken - 1;
       }
-      takenLately = Math.clamp(taken, 0, MAX_TAKEN);
+      contention = Math.clamp(taken, 0, MAX_TAKEN);
       deleted = state.takeDeleted();
       if (!changes.isEmpty()) {
         changedIndex = entry.index();
       }
       appliedEntry = entry;
-      publish();
+      publishProgress();
     } finally {
       lock.unlock();
     }
@@ -162,42 +162,44 @@ public final class AppliedShard implements InternalCommands.AppliedState {
     return changedIndex;
   }
 
-  private static boolean isTaken(ApplyResult result) {
-    return result.outcome() instanceof Refused refused && refused.rejection().meansTaken();
+  private static boolean isTakenRejection(ApplyResult result) {
+    return result.outcome() instanceof Refused refused && refused.rejection().isSeatTaken();
   }
 
-  /** See {@link ReplicatedState#whyRefused}. */
-  public @Nullable Refused whyRefused(Command command) {
-    return read(_ -> Optional.ofNullable(state.whyRefused(command))).orElse(null);
+  /** See {@link ReplicatedState#findRejection}. */
+  public @Nullable Refused findRejection(Command command) {
+    return read(_ -> Optional.ofNullable(state.findRejection(command))).orElse(null);
   }
 
-  /** Whether enough recent requests were for taken seats to make {@link #whyTaken} worthwhile. */
-  public boolean isOftenTaken() {
-    return takenLately > 0;
+  /**
+   * Whether enough recent requests were for taken seats to make {@link #rejectIfTaken} worthwhile.
+   */
+  public boolean isContended() {
+    return contention > 0;
   }
 
   /**
    * Returns the rejection of a request for taken seats. Never blocks, so null only means that the
    * log must decide.
    */
-  public @Nullable Taken whyTaken(long nowLogMillis, Request request) {
+  public @Nullable EarlyRejection rejectIfTaken(long nowLogMillis, Request request) {
     if (!lock.tryLock()) {
       return null;
     }
     try {
-      Refused refusal = state.whyTaken(nowLogMillis, request);
+      Refused refusal = state.rejectIfTaken(nowLogMillis, request);
       if (refusal == null) {
         return null;
       }
-      takenLately = Math.min(takenLately + TAKEN_WEIGHT, MAX_TAKEN);
-      return new Taken(appliedEntry.index(), logMillis, refusal);
+      contention = Math.min(contention + TAKEN_WEIGHT, MAX_TAKEN);
+      return new EarlyRejection(appliedEntry.index(), logMillis, refusal);
     } finally {
       lock.unlock();
     }
   }
 
   /** Notes an entry that carries no commands. */
-  void pass(SnapshotId entry) {
+  void skipEntry(SnapshotId entry) {
     lock.lock();
     try {
       appliedEntry = entry;
@@ -208,10 +210,10 @@ public final class AppliedShard implements InternalCommands.AppliedState {
   }
 
   /** Takes an image of the state as it is now. */
-  Image capture() {
+  Image captureImage() {
     lock.lock();
     try {
-      FrameWriter content = state.capture();
+      FrameWriter content = state.captureSnapshot();
       return new Image(
           appliedEntry,
           sink -> {
@@ -225,10 +227,10 @@ public final class AppliedShard implements InternalCommands.AppliedState {
   }
 
   /** The applied index and the state hash, read atomically. */
-  public Reached reached() {
+  public IndexAndHash indexAndHash() {
     lock.lock();
     try {
-      return new Reached(appliedEntry.index(), state.view().stateHash());
+      return new IndexAndHash(appliedEntry.index(), state.view().stateHash());
     } finally {
       lock.unlock();
     }
@@ -236,22 +238,22 @@ public final class AppliedShard implements InternalCommands.AppliedState {
 
   /** A copy of a group that is frozen for a move; null when it is not. */
   @Nullable
-  public PlacementGroupExport export(String group, long epoch) {
+  public PlacementGroupExport exportGroup(String group, long epoch) {
     lock.lock();
     try {
-      return state.export(group, epoch);
+      return state.exportGroup(group, epoch);
     } finally {
       lock.unlock();
     }
   }
 
-  /** Reads a shard of events. The personal data log has only {@link #readLog}. */
+  /** Reads a shard of events. The personal data log has only {@link #readState}. */
   public <T> T read(Function<? super ShardView, ? extends T> reader) {
-    return readLog(view -> reader.apply((ShardView) view));
+    return readState(view -> reader.apply((ShardView) view));
   }
 
   @Override
-  public <T> T readLog(Function<? super StateMachineProgressView, ? extends T> reader) {
+  public <T> T readState(Function<? super StateMachineProgressView, ? extends T> reader) {
     lock.lock();
     try {
       return reader.apply(state.view(archiveSource));
@@ -263,7 +265,7 @@ public final class AppliedShard implements InternalCommands.AppliedState {
   /** Releases the lock while reading the file, so that entries can be applied meanwhile. */
   private <T> T loadUnlocked(
       Archive archive, String part, Function<ArchiveIndex.File, Decoded<T>> decoder) {
-    T cached = archives.cached(archive, part);
+    T cached = archives.cachedPart(archive, part);
     if (cached != null) {
       return cached;
     }
@@ -278,10 +280,10 @@ public final class AppliedShard implements InternalCommands.AppliedState {
 
   /** See {@link ReplicatedState#archiveContent}. */
   public @Nullable ArchiveContent archiveContent(ArchiveCommand.Drop command) {
-    return readLog(_ -> Optional.ofNullable(state.archiveContent(command))).orElse(null);
+    return readState(_ -> Optional.ofNullable(state.archiveContent(command))).orElse(null);
   }
 
-  private void publish() {
+  private void publishProgress() {
     StateMachineProgressView view = state.view();
     logMillis = view.logMillis();
     wallMillis = view.wallMillis();
@@ -290,7 +292,7 @@ public final class AppliedShard implements InternalCommands.AppliedState {
     nextOpeningWallMillis = view.nextOpeningWallMillis();
     retryMemoryUse =
         view instanceof ShardView shard
-            ? (double) shard.firmRequestCount() / shard.requestCapacity()
+            ? (double) shard.pinnedRequestCount() / shard.requestCapacity()
             : 0;
     index = appliedEntry.index();
   }

@@ -14,7 +14,7 @@ public final class CurrentAuditLogs implements Supplier<ShardAuditLogs> {
   private volatile ShardAuditLogs logs;
 
   public CurrentAuditLogs(
-      RaftGroupDirectory directory, NodeHealth health, SnapshotContents.Restored restored)
+      RaftGroupDirectory directory, NodeHealth health, SnapshotContents.RestoredState restored)
       throws IOException {
     this.directory = directory;
     this.health = health;
@@ -27,13 +27,13 @@ public final class CurrentAuditLogs implements Supplier<ShardAuditLogs> {
   }
 
   /** Switches to the audit logs that were downloaded with a snapshot. */
-  public void replace(SnapshotContents.Restored restored) throws IOException {
+  public void replace(SnapshotContents.RestoredState restored) throws IOException {
     logs.close();
     directory.adoptAudit(restored.after().index());
     logs = open(restored);
   }
 
-  private ShardAuditLogs open(SnapshotContents.Restored restored) throws IOException {
+  private ShardAuditLogs open(SnapshotContents.RestoredState restored) throws IOException {
     return ShardAuditLogs.open(
         directory.audit(),
         restored.auditHeads(),
@@ -43,7 +43,7 @@ public final class CurrentAuditLogs implements Supplier<ShardAuditLogs> {
   }
 
   private void failNode(IOException failure) {
-    health.breaks(
+    health.failNode(
         StopReason.DISK,
         "The audit log under "
             + directory.audit()

@@ -49,11 +49,11 @@ public final class LogReplay {
     }
   }
 
-  private static final class Reached {
+  private static final class LastEntry {
     private SnapshotId last = new SnapshotId(0, -1);
     private long wallMillis;
 
-    void note(LogEntryProto entry) {
+    void update(LogEntryProto entry) {
       last = idOf(entry);
       if (entry.hasStateMachineLogEntry()) {
         wallMillis = new EntryFormat.Reader(bytesOf(entry)).wallMillis();
@@ -62,19 +62,19 @@ public final class LogReplay {
   }
 
   public Extent extent() throws IOException {
-    Reached reached = new Reached();
-    StoredLog.read(directory.log(), 0, bytes -> reached.note(LogEntryProto.parseFrom(bytes)));
-    List<SnapshotId> snapshots = SnapshotStore.in(directory.snapshots());
+    LastEntry reached = new LastEntry();
+    StoredLog.read(directory.log(), 0, bytes -> reached.update(LogEntryProto.parseFrom(bytes)));
+    List<SnapshotId> snapshots = SnapshotStore.listIn(directory.snapshots());
     if (!snapshots.isEmpty() && snapshots.getLast().index() > reached.last.index()) {
-      try (OfflineState newest = begin(trails(), false)) {
-        reached.last = newest.last();
-        reached.wallMillis = newest.readLog(StateMachineProgressView::wallMillis);
+      try (OfflineState newest = openNewestState(auditFolder(), false)) {
+        reached.last = newest.lastApplied();
+        reached.wallMillis = newest.readState(StateMachineProgressView::wallMillis);
       }
     }
     return new Extent(
         reached.last,
         reached.wallMillis,
-        Math.max(0, directory.promisedIndex() - reached.last.index()));
+        Math.max(0, directory.durableIndex() - reached.last.index()));
   }
 
   /**
@@ -83,11 +83,11 @@ public final class LogReplay {
    * @param next that node's identity
    */
   public void writeTo(RaftGroupDirectory target, NodeIdentity next) throws IOException {
-    DurableFiles.copyTree(trails(), target.audit());
-    try (OfflineState offlineState = begin(target.audit(), true)) {
+    DurableFiles.copyTree(auditFolder(), target.audit());
+    try (OfflineState offlineState = openNewestState(target.audit(), true)) {
       StoredLog.read(
           directory.log(),
-          offlineState.last().index() + 1,
+          offlineState.lastApplied().index() + 1,
           bytes -> apply(LogEntryProto.parseFrom(bytes), offlineState));
       offlineState.writeTo(SnapshotStore.open(target.snapshots()), next.incarnation(), states);
     } catch (InterruptedException e) {
@@ -125,21 +125,21 @@ public final class LogReplay {
   /**
    * A node that ended while a snapshot came in may have that snapshot's audit logs beside its own.
    */
-  private Path trails() throws IOException {
-    List<SnapshotId> snapshots = SnapshotStore.in(directory.snapshots());
+  private Path auditFolder() throws IOException {
+    List<SnapshotId> snapshots = SnapshotStore.listIn(directory.snapshots());
     Path incoming = directory.incomingAudit(snapshots.isEmpty() ? -1 : snapshots.getLast().index());
     return Files.isDirectory(incoming) ? incoming : directory.audit();
   }
 
   /** Loads the newest readable snapshot from which the log continues. */
-  private OfflineState begin(Path trailsRoot, boolean writable) throws IOException {
+  private OfflineState openNewestState(Path auditRoot, boolean writable) throws IOException {
     long first = StoredLog.firstIndex(directory.log());
     DamagedSnapshotException damaged = null;
-    for (SnapshotId snapshot : SnapshotStore.in(directory.snapshots()).reversed()) {
+    for (SnapshotId snapshot : SnapshotStore.listIn(directory.snapshots()).reversed()) {
       try {
         if (first <= snapshot.index() + 1) {
           Path file = directory.snapshots().resolve(snapshot.fileName());
-          return OfflineState.from(file, snapshot, incarnation, states, trailsRoot, writable);
+          return OfflineState.load(file, snapshot, incarnation, states, auditRoot, writable);
         }
       } catch (DamagedSnapshotException e) {
         damaged = e;
@@ -155,7 +155,6 @@ public final class LogReplay {
               + ": earlier entries are gone. Specify another node's directory, or restore a"
               + " backup.");
     }
-    return OfflineState.from(
-        null, new SnapshotId(0, -1), incarnation, states, trailsRoot, writable);
+    return OfflineState.load(null, new SnapshotId(0, -1), incarnation, states, auditRoot, writable);
   }
 }

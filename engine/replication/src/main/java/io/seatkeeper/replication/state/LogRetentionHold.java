@@ -14,12 +14,12 @@ public final class LogRetentionHold {
   /** The disk's size divided by this stays free. */
   private static final int FREE_PART = 4;
 
-  private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final LongSupplier copiedIndex;
   private final File disk;
   private final TimeSource time;
-  private long lookedNanos;
+  private long checkedNanos;
   private boolean roomy;
 
   /**
@@ -29,19 +29,19 @@ public final class LogRetentionHold {
     this.copiedIndex = copiedIndex;
     this.disk = log.toFile();
     this.time = time;
-    this.lookedNanos = time.nanos() - LOOK_NANOS;
+    this.checkedNanos = time.nanos() - CHECK_NANOS;
   }
 
   /** Limits the index up to which the snapshots would allow the log to be purged. */
-  long purgeable(long wanted) {
+  long limitPurgeIndex(long wanted) {
     long copied = copiedIndex.getAsLong();
-    return wanted <= copied || !isRoomy() ? wanted : copied;
+    return wanted <= copied || !hasFreeSpace() ? wanted : copied;
   }
 
-  private boolean isRoomy() {
+  private boolean hasFreeSpace() {
     long now = time.nanos();
-    if (now - lookedNanos >= LOOK_NANOS) {
-      lookedNanos = now;
+    if (now - checkedNanos >= CHECK_NANOS) {
+      checkedNanos = now;
       roomy = disk.getUsableSpace() > disk.getTotalSpace() / FREE_PART;
     }
     return roomy;

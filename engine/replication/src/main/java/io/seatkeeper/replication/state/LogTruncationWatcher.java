@@ -29,7 +29,7 @@ public final class LogTruncationWatcher implements StateMachine.DataApi {
   }
 
   /** Sets the last index that was applied before this start. */
-  public void appliedBefore(long index) {
+  public void setAppliedBeforeStart(long index) {
     appliedBefore = index;
   }
 
@@ -37,10 +37,10 @@ public final class LogTruncationWatcher implements StateMachine.DataApi {
   public CompletableFuture<Void> truncate(long from) {
     String kept;
     try {
-      Path copy = directory.keepEntries(from);
+      Path copy = directory.saveEntriesFrom(from);
       kept = copy == null ? "no copy of personal data is kept" : "kept in " + copy;
     } catch (IOException e) {
-      health.breaks(
+      health.failNode(
           StopReason.DISK,
           "The log entries about to be truncated cannot be saved: "
               + NodeHealth.rootMessage(e)
@@ -48,7 +48,7 @@ public final class LogTruncationWatcher implements StateMachine.DataApi {
           e);
       throw new UncheckedIOException(e);
     }
-    long acknowledged = Math.max(directory.promisedIndex(), appliedBefore);
+    long acknowledged = Math.max(directory.durableIndex(), appliedBefore);
     if (from > acknowledged) {
       LOGGER
           .atInfo()
@@ -69,7 +69,7 @@ public final class LogTruncationWatcher implements StateMachine.DataApi {
             + kept
             + ". This node stays out of the cluster until an operator has compared both: see"
             + " docs/OPERATIONS.md.";
-    health.breaks(StopReason.LOG, line, null);
+    health.failNode(StopReason.LOG, line, null);
     throw new IllegalStateException(line);
   }
 }

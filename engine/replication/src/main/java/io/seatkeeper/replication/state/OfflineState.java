@@ -35,12 +35,12 @@ public final class OfflineState implements AutoCloseable {
   private SnapshotId last;
   private volatile @Nullable IOException broken;
 
-  private OfflineState(SnapshotContents.Restored begin, Path trailsRoot, boolean writable)
+  private OfflineState(SnapshotContents.RestoredState begin, Path auditRoot, boolean writable)
       throws IOException {
     this.archives =
         writable
-            ? ArchiveStore.open(trailsRoot, ArchiveStore.Copies.NONE)
-            : ArchiveStore.readOnly(trailsRoot);
+            ? ArchiveStore.open(auditRoot, ArchiveStore.CopySource.NONE)
+            : ArchiveStore.readOnly(auditRoot);
     this.applied = new AppliedShard(begin, archives);
     this.state = begin.state();
     this.auditHeads = begin.auditHeads();
@@ -49,7 +49,7 @@ public final class OfflineState implements AutoCloseable {
         !writable
             ? null
             : ShardAuditLogs.open(
-                trailsRoot,
+                auditRoot,
                 begin.auditHeads(),
                 begin::isArchived,
                 last.index(),
@@ -64,32 +64,32 @@ public final class OfflineState implements AutoCloseable {
    *
    * @param file the snapshot; null for a log that begins with nothing
    * @param after the entry it was taken after
-   * @param trailsRoot the audit logs, which may be longer than the snapshot knows, and the archives
+   * @param auditRoot the audit logs, which may be longer than the snapshot knows, and the archives
    * @param writable false to look at the state only, and leave these files as they are
    */
-  public static OfflineState from(
+  public static OfflineState load(
       @Nullable Path file,
       SnapshotId after,
       long incarnation,
       ReplicatedState.Factory states,
-      Path trailsRoot,
+      Path auditRoot,
       boolean writable)
       throws IOException {
     SnapshotContents contents = new SnapshotContents(incarnation, states);
     return new OfflineState(
-        file == null ? contents.nothing() : contents.read(file, after), trailsRoot, writable);
+        file == null ? contents.emptyState() : contents.read(file, after), auditRoot, writable);
   }
 
   /** Applies the next entry; one without bytes has no commands, and gives null. */
   public AppliedShard.@Nullable Entry apply(SnapshotId entry, byte[] bytes) throws IOException {
     AppliedShard.Entry done = null;
     if (bytes.length == 0) {
-      applied.pass(entry);
+      applied.skipEntry(entry);
     } else {
       done = applied.apply(entry, bytes);
       ShardAuditLogs writes = logs;
       if (writes != null) {
-        done.deleted().forEach(writes::keep);
+        done.deleted().forEach(writes::saveDeletedEvent);
         writes.append(done.index(), done.logMillis(), done.wallMillis(), done.changes());
         archives.flush();
       }
@@ -108,13 +108,13 @@ public final class OfflineState implements AutoCloseable {
   }
 
   /** The entry applied last. */
-  public SnapshotId last() {
+  public SnapshotId lastApplied() {
     return last;
   }
 
   /** Reads any kind of state machine, also the personal data log's. */
-  public <T> T readLog(Function<? super StateMachineProgressView, ? extends T> reader) {
-    return applied.readLog(reader);
+  public <T> T readState(Function<? super StateMachineProgressView, ? extends T> reader) {
+    return applied.readState(reader);
   }
 
   /** Reads a shard of events. */
@@ -123,9 +123,9 @@ public final class OfflineState implements AutoCloseable {
   }
 
   /** The commands that return an archive to memory. */
-  public List<UnarchiveChunk> unarchiving(String name) {
+  public List<UnarchiveChunk> unarchiveCommands(String name) {
     Archive archive = Objects.requireNonNull(read(view -> view.indexes().archive(name)));
-    return ArchiveCodec.chunks(archive, archives.bytes(archive));
+    return ArchiveCodec.toUnarchiveChunks(archive, archives.readVerifiedBytes(archive));
   }
 
   /** The names of the archives whose files are missing or damaged. */
@@ -151,8 +151,8 @@ public final class OfflineState implements AutoCloseable {
       new SnapshotContents(incarnation, states)
           .write(
               store,
-              new AppliedShard.Image(after, applied.capture().content()),
-              written.barrier().get(SYNC_SECONDS, TimeUnit.SECONDS));
+              new AppliedShard.Image(after, applied.captureImage().content()),
+              written.syncHeads().get(SYNC_SECONDS, TimeUnit.SECONDS));
     } catch (ExecutionException | TimeoutException e) {
       throw new IOException("the audit logs cannot be written", e);
     }

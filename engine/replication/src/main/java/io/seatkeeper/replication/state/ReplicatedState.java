@@ -29,7 +29,7 @@ public interface ReplicatedState {
    * Returns the rejection of a request for taken seats; null if they are free or only the log can
    * decide. Changes nothing.
    */
-  default @Nullable Refused whyTaken(long logMillis, Request request) {
+  default @Nullable Refused rejectIfTaken(long logMillis, Request request) {
     return null;
   }
 
@@ -56,10 +56,10 @@ public interface ReplicatedState {
   }
 
   /** An image of the state as it is now, cheap to take, written later by another thread. */
-  FrameWriter capture();
+  FrameWriter captureSnapshot();
 
   /** A copy of a group that is frozen for a move; null when it is not. */
-  default @Nullable PlacementGroupExport export(String group, long epoch) {
+  default @Nullable PlacementGroupExport exportGroup(String group, long epoch) {
     return null;
   }
 
@@ -79,7 +79,7 @@ public interface ReplicatedState {
   }
 
   /** Checks a change of an event's description; returns the rejection, or null. */
-  default @Nullable Refused whyRefused(Command command) {
+  default @Nullable Refused findRejection(Command command) {
     return null;
   }
 }

@@ -52,13 +52,13 @@ public final class SeatEngineStateMachine implements ReplicatedState {
       long index, long logMillis, long wallMillis, byte[] bytes, int offset, int length) {
     Request request = CommandCodec.decode(bytes, offset, length);
     ApplyResult applied = engine.apply(index, logMillis, wallMillis, request);
-    deleted.addAll(engine.leftBehind());
+    deleted.addAll(engine.purgedEvents());
     return applied;
   }
 
   @Override
-  public @Nullable Refused whyTaken(long logMillis, Request request) {
-    return engine.whyTaken(logMillis, request);
+  public @Nullable Refused rejectIfTaken(long logMillis, Request request) {
+    return engine.precheckTaken(logMillis, request);
   }
 
   @Override
@@ -96,18 +96,18 @@ public final class SeatEngineStateMachine implements ReplicatedState {
   }
 
   @Override
-  public @Nullable PlacementGroupExport export(String group, long epoch) {
+  public @Nullable PlacementGroupExport exportGroup(String group, long epoch) {
     return PlacementGroupExport.capture(engine, group, epoch);
   }
 
   @Override
-  public FrameWriter capture() {
+  public FrameWriter captureSnapshot() {
     Snapshot snapshot = SnapshotCodec.capture(engine);
-    return sink -> snapshot.frames(sink::frame);
+    return sink -> snapshot.writeFrames(sink::frame);
   }
 
   @Override
-  public @Nullable Refused whyRefused(Command command) {
-    return engine.whyRefused(command);
+  public @Nullable Refused findRejection(Command command) {
+    return engine.precheckRejection(command);
   }
 }

@@ -51,57 +51,57 @@ public final class ShardStateMachine extends BaseStateMachine {
   private final ByteString ownClientId;
   private final AppliedShard applied;
   private final SnapshotScheduler snapshots;
-  private final EntryFollower follower;
+  private final LogListener listener;
   private final NodeHealth health;
   private final Restorer restorer;
-  private final LogTruncationWatcher replaced;
+  private final LogTruncationWatcher truncationWatcher;
   private volatile CountDownLatch fetchedIsUsed = new CountDownLatch(0);
 
   /** Installs a snapshot when the leader has purged entries that this node lacks. */
   public interface Restorer {
     /** Fetches the newest snapshot of the node at an address, durably; null for nothing new. */
-    @Nullable SnapshotId fetch(String leaderAddress) throws IOException;
+    @Nullable SnapshotId fetchSnapshot(String leaderAddress) throws IOException;
 
     /** Ensures that Ratis installs the fetched snapshot, and waits for that. */
-    void awaitUse(TermIndex firstInLeadersLog, CountDownLatch isUsed);
+    void awaitInstalled(TermIndex firstInLeadersLog, CountDownLatch isUsed);
 
     /** Replaces the state by the newest snapshot's. */
     void restore() throws IOException;
   }
 
-  public interface EntryFollower {
+  public interface LogListener {
     /** An entry of this node's is committed and about to be applied. */
-    void committed(long ownCallId);
+    void onCommitted(long ownCallId);
 
-    void applied(AppliedShard.Entry entry, @Nullable Long ownCallId);
+    void onApplied(AppliedShard.Entry entry, @Nullable Long ownCallId);
 
     /** Called for an entry without commands. */
-    void passed(long index);
+    void onEntrySkipped(long index);
 
     /** This node leads, and everything logged before is applied. */
-    void leads();
+    void onLeadershipGained();
 
-    void follows();
+    void onLeadershipLost();
 
     /** Called when a leader is elected, or none is known any more. */
-    void leaderChanged(boolean known);
+    void onLeaderChanged(boolean known);
   }
 
   public ShardStateMachine(
       ClientId ownClientId,
       AppliedShard applied,
       SnapshotScheduler snapshots,
-      EntryFollower follower,
+      LogListener listener,
       NodeHealth health,
       Restorer restorer,
-      LogTruncationWatcher replaced) {
+      LogTruncationWatcher truncationWatcher) {
     this.ownClientId = ownClientId.toByteString();
     this.applied = applied;
     this.snapshots = snapshots;
-    this.follower = follower;
+    this.listener = listener;
     this.health = health;
     this.restorer = restorer;
-    this.replaced = replaced;
+    this.truncationWatcher = truncationWatcher;
   }
 
   @Override
@@ -111,14 +111,14 @@ public final class ShardStateMachine extends BaseStateMachine {
         .startAndTransition(
             () -> {
               super.initialize(raftServer, group, storage);
-              standAt(snapshots.loaded());
+              setAppliedPosition(snapshots.loadedSnapshot());
             });
   }
 
   /** Used only to observe truncation; the log stores all data itself. */
   @Override
   public DataApi data() {
-    return replaced;
+    return truncationWatcher;
   }
 
   @Override
@@ -133,11 +133,11 @@ public final class ShardStateMachine extends BaseStateMachine {
         .startAndTransition(
             () -> {
               restorer.restore();
-              standAt(snapshots.loaded());
+              setAppliedPosition(snapshots.loadedSnapshot());
             });
   }
 
-  private void standAt(@Nullable SnapshotId snapshot) {
+  private void setAppliedPosition(@Nullable SnapshotId snapshot) {
     setLastAppliedTermIndex(
         snapshot == null
             ? TermIndex.INITIAL_VALUE
@@ -155,27 +155,27 @@ public final class ShardStateMachine extends BaseStateMachine {
       byte[] bytes = payload.getLogData().toByteArray();
       boolean own = payload.getClientId().equals(ownClientId);
       if (own) {
-        follower.committed(payload.getCallId());
+        listener.onCommitted(payload.getCallId());
       }
       AppliedShard.Entry done =
           applied.apply(new SnapshotId(entry.getTerm(), entry.getIndex()), bytes);
       updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
-      snapshots.logged(bytes.length);
-      follower.applied(done, own ? payload.getCallId() : null);
+      snapshots.addLoggedBytes(bytes.length);
+      listener.onApplied(done, own ? payload.getCallId() : null);
       return CompletableFuture.completedFuture(NOTHING);
     } catch (UpgradeNeededException | UnknownFormatException e) {
-      return broken(StopReason.LOG, entry, "cannot be applied: " + e.getMessage(), e);
+      return failNode(StopReason.LOG, entry, "cannot be applied: " + e.getMessage(), e);
     } catch (StateDivergedException e) {
-      return broken(StopReason.HASH_MISMATCH, entry, "cannot be applied: " + e.getMessage(), e);
+      return failNode(StopReason.HASH_MISMATCH, entry, "cannot be applied: " + e.getMessage(), e);
     } catch (RuntimeException | Error e) {
-      return broken(StopReason.LOG, entry, "caused an engine failure: " + e, e);
+      return failNode(StopReason.LOG, entry, "caused an engine failure: " + e, e);
     }
   }
 
-  private CompletableFuture<Message> broken(
+  private CompletableFuture<Message> failNode(
       StopReason reason, LogEntryProto entry, String what, Throwable cause) {
     try (var _ = MDC.putCloseable("index", Long.toString(entry.getIndex()))) {
-      health.breaks(
+      health.failNode(
           reason,
           "Log entry "
               + entry.getIndex()
@@ -189,24 +189,24 @@ public final class ShardStateMachine extends BaseStateMachine {
 
   @Override
   public void notifyTermIndexUpdated(long term, long index) {
-    applied.pass(new SnapshotId(term, index));
+    applied.skipEntry(new SnapshotId(term, index));
     updateLastAppliedTermIndex(term, index);
-    follower.passed(index);
+    listener.onEntrySkipped(index);
   }
 
   @Override
   public void notifyLeaderReady() {
-    follower.leads();
+    listener.onLeadershipGained();
   }
 
   @Override
   public void notifyNotLeader(Collection<TransactionContext> pendingEntries) {
-    follower.follows();
+    listener.onLeadershipLost();
   }
 
   @Override
   public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto failedEntry) {
-    health.breaks(
+    health.failNode(
         StopReason.DISK,
         "The log cannot be written"
             + (failedEntry == null ? "" : " at index " + failedEntry.getIndex())
@@ -219,12 +219,12 @@ public final class ShardStateMachine extends BaseStateMachine {
 
   @Override
   public void notifyServerShutdown(RoleInfoProto roleInfo, boolean allServers) {
-    closedByItself();
+    failUnlessClosing();
   }
 
   @Override
   public void notifyLeaderChanged(RaftGroupMemberId member, @Nullable RaftPeerId leader) {
-    follower.leaderChanged(leader != null);
+    listener.onLeaderChanged(leader != null);
   }
 
   @Override
@@ -235,16 +235,16 @@ public final class ShardStateMachine extends BaseStateMachine {
     Thread.ofPlatform()
         .name("snapshot-fetcher")
         .daemon()
-        .start(() -> fetchFrom(leader, firstInLeadersLog, result));
+        .start(() -> fetchSnapshotFrom(leader, firstInLeadersLog, result));
     return result;
   }
 
-  private void fetchFrom(
+  private void fetchSnapshotFrom(
       String leader, TermIndex firstInLeadersLog, CompletableFuture<@Nullable TermIndex> result) {
     CountDownLatch isUsed = new CountDownLatch(1);
     fetchedIsUsed = isUsed;
     try {
-      SnapshotId fetched = restorer.fetch(leader);
+      SnapshotId fetched = restorer.fetchSnapshot(leader);
       result.complete(fetched == null ? null : TermIndex.valueOf(fetched.term(), fetched.index()));
     } catch (IOException | RuntimeException e) {
       LOGGER.warn(
@@ -254,7 +254,7 @@ public final class ShardStateMachine extends BaseStateMachine {
       result.completeExceptionally(e);
       return;
     }
-    restorer.awaitUse(firstInLeadersLog, isUsed);
+    restorer.awaitInstalled(firstInLeadersLog, isUsed);
   }
 
   /** Also called on the leader, for its followers. */
@@ -269,12 +269,12 @@ public final class ShardStateMachine extends BaseStateMachine {
   /** Ratis closes the state machine after any error that it cannot handle. */
   @Override
   public void close() {
-    closedByItself();
+    failUnlessClosing();
   }
 
-  private void closedByItself() {
+  private void failUnlessClosing() {
     if (!health.isClosing()) {
-      health.breaks(
+      health.failNode(
           StopReason.LOG,
           "The log closed unexpectedly. See the preceding lines for the cause, then restart the"
               + " node.",
@@ -284,7 +284,7 @@ public final class ShardStateMachine extends BaseStateMachine {
 
   @Override
   public long takeSnapshot() {
-    return snapshots.consider(applied);
+    return snapshots.snapshotIfDue(applied);
   }
 
   @Override

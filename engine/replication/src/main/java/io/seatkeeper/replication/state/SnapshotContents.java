@@ -24,11 +24,11 @@ public final class SnapshotContents {
   private final ReplicatedState.Factory states;
 
   /** A snapshot that was read. */
-  public record Restored(SnapshotId after, ReplicatedState state, List<AuditHead> auditHeads) {
+  public record RestoredState(SnapshotId after, ReplicatedState state, List<AuditHead> auditHeads) {
     /** Whether the state has an event in an archive. */
     public boolean isArchived(int event) {
       EventView seen =
-          state.view() instanceof ShardView shard && shard.archived().events() > 0
+          state.view() instanceof ShardView shard && shard.archiveTotals().events() > 0
               ? shard.event(event)
               : null;
       return seen != null && seen.archived();
@@ -41,12 +41,12 @@ public final class SnapshotContents {
   }
 
   /** The initial state of a node without a snapshot. */
-  public Restored nothing() {
-    return new Restored(new SnapshotId(0, -1), states.empty(), List.of());
+  public RestoredState emptyState() {
+    return new RestoredState(new SnapshotId(0, -1), states.empty(), List.of());
   }
 
   /** The first frame of a snapshot. */
-  public static byte[] head(long incarnation, SnapshotId after) {
+  public static byte[] encodeHeader(long incarnation, SnapshotId after) {
     return ByteBuffer.allocate(HEAD_BYTES)
         .putLong(incarnation)
         .putLong(after.term())
@@ -59,7 +59,7 @@ public final class SnapshotContents {
     store.write(
         image.after(),
         sink -> {
-          sink.frame(head(incarnation, image.after()));
+          sink.frame(encodeHeader(incarnation, image.after()));
           for (byte[] frame : AuditHead.toFrames(auditHeads)) {
             sink.frame(frame);
           }
@@ -72,7 +72,7 @@ public final class SnapshotContents {
    *
    * @throws DamagedSnapshotException when the file is corrupt, or is another node's
    */
-  Restored read(SnapshotStore store, SnapshotId snapshot) throws IOException {
+  RestoredState read(SnapshotStore store, SnapshotId snapshot) throws IOException {
     return read(store.file(snapshot), snapshot);
   }
 
@@ -86,9 +86,9 @@ public final class SnapshotContents {
   }
 
   /** Reads the state that a snapshot was taken of, from a file with any name. */
-  Restored read(Path file, SnapshotId snapshot) throws IOException {
+  RestoredState read(Path file, SnapshotId snapshot) throws IOException {
     try (SnapshotFile.Reader reader = new SnapshotFile.Reader(file)) {
-      ByteBuffer head = ByteBuffer.wrap(next(reader, file));
+      ByteBuffer head = ByteBuffer.wrap(requireFrame(reader, file));
       long writtenIncarnation = head.getLong();
       SnapshotId written = new SnapshotId(head.getLong(), head.getLong());
       if (writtenIncarnation != incarnation || !written.equals(snapshot)) {
@@ -96,20 +96,20 @@ public final class SnapshotContents {
             file + " was written as a different snapshot: " + written + ".");
       }
       List<AuditHead> auditHeads = new ArrayList<>();
-      byte[] first = next(reader, file);
-      for (int frame = AuditHead.framesAfter(first); frame > 0; frame--) {
-        AuditHead.ofFrame(next(reader, file), auditHeads);
+      byte[] first = requireFrame(reader, file);
+      for (int frame = AuditHead.remainingFrameCount(first); frame > 0; frame--) {
+        AuditHead.decodeFrameInto(requireFrame(reader, file), auditHeads);
       }
-      ReplicatedState state = states.restore(reader::next);
-      if (reader.next() != null) {
+      ReplicatedState state = states.restore(reader::nextFrame);
+      if (reader.nextFrame() != null) {
         throw new DamagedSnapshotException(file + " has extra data after the state.");
       }
-      return new Restored(snapshot, state, auditHeads);
+      return new RestoredState(snapshot, state, auditHeads);
     }
   }
 
-  private static byte[] next(SnapshotFile.Reader reader, Path file) throws IOException {
-    byte[] frame = reader.next();
+  private static byte[] requireFrame(SnapshotFile.Reader reader, Path file) throws IOException {
+    byte[] frame = reader.nextFrame();
     if (frame == null) {
       throw new DamagedSnapshotException(file + " is too short to be a snapshot.");
     }

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param snapshot the snapshot
  * @param file its file
- * @param trails the audit trails' files, by their paths below their root
+ * @param auditFiles the audit trails' files, by their paths below their root
  */
 public record SnapshotDownload(
     PeerChannels peers,
@@ -33,7 +33,7 @@ public record SnapshotDownload(
     String group,
     SnapshotId snapshot,
     Item file,
-    List<Item> trails) {
+    List<Item> auditFiles) {
   /** In a chunk request, selects the snapshot rather than an audit file. */
   static final String SNAPSHOT = "snapshot";
 
@@ -66,7 +66,7 @@ public record SnapshotDownload(
   }
 
   /** Fetches the snapshot's file. */
-  public void snapshotTo(Path target) throws IOException {
+  public void downloadSnapshot(Path target) throws IOException {
     LOGGER
         .atInfo()
         .addKeyValue("shard", group)
@@ -76,15 +76,15 @@ public record SnapshotDownload(
   }
 
   /** Downloads the missing parts of the audit logs into a directory, durably. */
-  public void auditTo(Path root) throws IOException {
+  public void downloadAuditLogs(Path root) throws IOException {
     DurableFiles.createDirectories(root);
-    for (Item trail : trails) {
-      Path target = root.resolve(trail.path()).normalize();
+    for (Item auditFile : auditFiles) {
+      Path target = root.resolve(auditFile.path()).normalize();
       if (!target.startsWith(root)) {
-        throw new IOException("'" + trail.path() + "' is not an audit file.");
+        throw new IOException("'" + auditFile.path() + "' is not an audit file.");
       }
       DurableFiles.createDirectories(Objects.requireNonNull(target.getParent()));
-      copy(AUDIT, trail, target);
+      copy(AUDIT, auditFile, target);
     }
     DurableFiles.syncDirectories(root);
   }

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class SnapshotScheduler implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(SnapshotScheduler.class);
 
-  private static final long LONGEST_SYNC_SECONDS = 60;
+  private static final long MAX_SYNC_SECONDS = 60;
 
   private final SnapshotStore store;
   private final SnapshotContents contents;
@@ -70,17 +70,17 @@ public final class SnapshotScheduler implements AutoCloseable {
     return store;
   }
 
-  public void observe(ShardObserver other) {
+  public void setObserver(ShardObserver other) {
     observer = other;
   }
 
   /** Retains more of the log than the snapshots need. */
-  public void keepLogFor(LogRetentionHold other) {
+  public void setRetentionHold(LogRetentionHold other) {
     hold = other;
   }
 
   /** The snapshot the state began with, or null. */
-  @Nullable SnapshotId loaded() {
+  @Nullable SnapshotId loadedSnapshot() {
     return loaded;
   }
 
@@ -90,7 +90,7 @@ public final class SnapshotScheduler implements AutoCloseable {
   }
 
   /** An entry of that many bytes was applied. */
-  void logged(int bytes) {
+  void addLoggedBytes(int bytes) {
     bytesSinceCapture += bytes;
   }
 
@@ -99,24 +99,24 @@ public final class SnapshotScheduler implements AutoCloseable {
    *
    * @return the index up to which the log may be purged now; -1 for nothing new
    */
-  long consider(AppliedShard applied) {
+  long snapshotIfDue(AppliedShard applied) {
     boolean due =
         requested
             || upkeep.isSnapshotDue(
                 applied.index() - capturedIndex, bytesSinceCapture, store.newestBytes());
     Thread writing = writer;
     if (due && (writing == null || !writing.isAlive()) && !health.isBroken()) {
-      Image image = applied.capture();
+      Image image = applied.captureImage();
       requested = false;
       capturedIndex = image.after().index();
       bytesSinceCapture = 0;
-      CompletableFuture<List<AuditHead>> heads = audit.get().barrier();
+      CompletableFuture<List<AuditHead>> heads = audit.get().syncHeads();
       writer =
           Thread.ofPlatform().name("snapshot-writer").daemon().start(() -> write(image, heads));
     }
     LogRetentionHold holds = hold;
     long purgeable =
-        holds == null ? store.purgeableIndex() : holds.purgeable(store.purgeableIndex());
+        holds == null ? store.purgeableIndex() : holds.limitPurgeIndex(store.purgeableIndex());
     if (purgeable <= purgedIndex) {
       return ShardStateMachine.nothingToPurge();
     }
@@ -125,7 +125,7 @@ public final class SnapshotScheduler implements AutoCloseable {
   }
 
   /** Replaces the state by the newest snapshot's; null when there is none. */
-  public SnapshotContents.@Nullable Restored reload(AppliedShard applied) throws IOException {
+  public SnapshotContents.@Nullable RestoredState reload(AppliedShard applied) throws IOException {
     Thread writing = writer;
     if (writing != null) {
       Threads.join(writing);
@@ -134,7 +134,7 @@ public final class SnapshotScheduler implements AutoCloseable {
     if (newest == null) {
       return null;
     }
-    SnapshotContents.Restored restored = contents.read(store, newest);
+    SnapshotContents.RestoredState restored = contents.read(store, newest);
     applied.replace(restored.state(), newest);
     loaded = newest;
     capturedIndex = newest.index();
@@ -145,7 +145,7 @@ public final class SnapshotScheduler implements AutoCloseable {
 
   /** Verifies a snapshot that was fetched from another node, and waits for one being written. */
   public void verify(SnapshotId fetched) throws IOException {
-    contents.verify(store.incoming(), fetched);
+    contents.verify(store.incomingFile(), fetched);
     Thread writing = writer;
     if (writing != null) {
       Threads.join(writing);
@@ -158,10 +158,10 @@ public final class SnapshotScheduler implements AutoCloseable {
     if (writing != null) {
       Threads.join(writing);
     }
-    Image image = applied.capture();
+    Image image = applied.captureImage();
     SnapshotId newest = store.newest();
     if (newest == null || image.after().index() > newest.index()) {
-      write(image, audit.get().barrier());
+      write(image, audit.get().syncHeads());
     }
   }
 
@@ -169,7 +169,7 @@ public final class SnapshotScheduler implements AutoCloseable {
     long started = time.nanos();
     Path file = store.file(image.after());
     try {
-      contents.write(store, image, auditHeads.get(LONGEST_SYNC_SECONDS, TimeUnit.SECONDS));
+      contents.write(store, image, auditHeads.get(MAX_SYNC_SECONDS, TimeUnit.SECONDS));
       long nanos = time.nanos() - started;
       observer.snapshotWritten(nanos);
       LOGGER
@@ -182,11 +182,11 @@ public final class SnapshotScheduler implements AutoCloseable {
       // A slow disk is no broken one: what was written meanwhile need not be written again.
       LOGGER.warn(
           "The audit logs were not flushed within {} s; skipping the snapshot at {}",
-          LONGEST_SYNC_SECONDS,
+          MAX_SYNC_SECONDS,
           image.after().index());
       requested = true;
     } catch (IOException | ExecutionException | RuntimeException e) {
-      health.breaks(
+      health.failNode(
           StopReason.DISK,
           "The snapshot "
               + file

@@ -33,7 +33,7 @@ public final class SnapshotTransfer {
   }
 
   /** Lists the newest snapshot's file, then the audit files. */
-  public byte[] list() throws IOException {
+  public byte[] listFiles() throws IOException {
     SnapshotId newest = store.newest();
     if (newest == null) {
       return new PeerWriter().text("").toBytes();
@@ -54,7 +54,7 @@ public final class SnapshotTransfer {
         .toBytes();
   }
 
-  public byte[] piece(byte[] request) throws IOException {
+  public byte[] readChunk(byte[] request) throws IOException {
     PeerReader reader = new PeerReader(request);
     reader.text();
     boolean snapshot = reader.text().equals(SnapshotDownload.SNAPSHOT);
@@ -83,7 +83,7 @@ public final class SnapshotTransfer {
    *
    * @param isHere whether this node already has everything in a snapshot
    * @return null when there is none that shows more; otherwise the snapshot: its file is at {@link
-   *     SnapshotStore#incoming}, the audit logs at {@link RaftGroupDirectory#incomingAudit}
+   *     SnapshotStore#incomingFile}, the audit logs at {@link RaftGroupDirectory#incomingAudit}
    */
   @Nullable
   public SnapshotId fetch(PeerChannels peers, String address, Predicate<SnapshotId> isHere)
@@ -95,13 +95,13 @@ public final class SnapshotTransfer {
     SnapshotId newest = store.newest();
     directory.dropIncomingAudits(newest == null ? -1 : newest.index());
     Path aside = directory.unfinishedAudit();
-    first.auditTo(aside);
+    first.downloadAuditLogs(aside);
     SnapshotDownload latest = SnapshotDownload.of(peers, address, directory.group());
     if (latest == null) {
       throw new IOException("the snapshot is gone");
     }
-    latest.snapshotTo(store.incoming());
-    latest.auditTo(aside);
+    latest.downloadSnapshot(store.incomingFile());
+    latest.downloadAuditLogs(aside);
     Path audit = directory.incomingAudit(latest.snapshot().index());
     DurableFiles.deleteTree(audit);
     DurableFiles.rename(aside, audit);

@@ -32,29 +32,29 @@ public final class StartupIntegrityCheck {
     LogVerifier.VerifiedLog log = LogVerifier.verify(logDirectory);
     if (newest != null
         && log.last() < newest.index()
-        && directory.promisedIndex() <= newest.index()
+        && directory.durableIndex() <= newest.index()
         && store.isAdopted(newest)) {
       // The node was behind the leader's log, and its own did not yet go on after the snapshot. The
       // library would append to what is older, and find a gap.
       if (log.last() >= log.first()) {
-        LogVerifier.empty(logDirectory);
+        LogVerifier.deleteSegments(logDirectory);
       }
       LogVerifier.makeDurable(logDirectory);
       return log.first();
     }
-    if (log.last() < directory.promisedIndex()) {
-      throw StorageException.lost(
+    if (log.last() < directory.durableIndex()) {
+      throw StorageException.dataLoss(
           "The log in "
               + logDirectory
               + " is older or shorter than its marker: "
               + log.end()
               + ", but entries up to "
-              + directory.promisedIndex()
+              + directory.durableIndex()
               + " were safely written.");
     }
     long covered = newest == null ? -1 : newest.index();
     if (log.first() > covered + 1) {
-      throw StorageException.lost(
+      throw StorageException.dataLoss(
           "The log in "
               + logDirectory
               + " begins at index "
@@ -66,7 +66,7 @@ public final class StartupIntegrityCheck {
               + ": the entries in between are missing.");
     }
     if (log.last() < covered) {
-      throw StorageException.lost(
+      throw StorageException.dataLoss(
           "The log in "
               + logDirectory
               + " is older than the newest snapshot, which ends at index "
@@ -76,7 +76,7 @@ public final class StartupIntegrityCheck {
               + ".");
     }
     if (log.tornTail() != null) {
-      log.tornTail().cut();
+      log.tornTail().truncate();
     }
     LogVerifier.makeDurable(logDirectory);
     return log.first();
@@ -87,13 +87,14 @@ public final class StartupIntegrityCheck {
    *
    * @throws StorageException naming the file, the place, and what the operator can do
    */
-  public static SnapshotContents.Restored load(
+  public static SnapshotContents.RestoredState loadSnapshot(
       SnapshotStore store, SnapshotContents contents, SnapshotId snapshot, long logStart)
       throws IOException {
     try {
       return contents.read(store, snapshot);
     } catch (DamagedSnapshotException e) {
-      throw unusable(String.valueOf(e.getMessage()), store.remedy(snapshot, logStart), e);
+      throw unusableError(
+          String.valueOf(e.getMessage()), store.repairAdvice(snapshot, logStart), e);
     } catch (UnknownFormatException e) {
       throw new StorageException(
           store.file(snapshot)
@@ -102,16 +103,17 @@ public final class StartupIntegrityCheck {
               + ". Start the build that wrote it.",
           e);
     } catch (UnreadableException e) {
-      throw unusable(
+      throw unusableError(
           store.file(snapshot) + " cannot be restored: " + e.getMessage() + ".",
-          store.remedy(snapshot, logStart),
+          store.repairAdvice(snapshot, logStart),
           e);
     }
   }
 
-  private static StorageException unusable(String what, @Nullable String remedy, Throwable cause) {
+  private static StorageException unusableError(
+      String what, @Nullable String remedy, Throwable cause) {
     return remedy == null
-        ? StorageException.lost(what, cause)
+        ? StorageException.dataLoss(what, cause)
         : new StorageException(what + " " + remedy, cause);
   }
 }

@@ -47,7 +47,7 @@ public final class DataDirectory implements AutoCloseable {
     this.lastBackupFile = LastBackupFile.open(root.resolve("last-backup"));
 
     for (String group : logsIn(root, identity)) {
-      Path file = place(root, group).resolve("marker");
+      Path file = groupFolder(root, group).resolve("marker");
       // A node killed while it began may have come to promise something of its first log only.
       boolean marked = formed && (group.equals(MAIN) || Files.exists(file));
       register(group, marked ? DurableMarker.open(file) : null);
@@ -56,9 +56,10 @@ public final class DataDirectory implements AutoCloseable {
 
   private void register(String group, @Nullable DurableMarker marker) {
     Path log = logOf(root, identity, group);
-    RaftGroupDirectory.Forming forming = group.equals(MAIN) ? this::form : () -> {};
+    RaftGroupDirectory.FirstMarkerListener forming =
+        group.equals(MAIN) ? this::commitIdentity : () -> {};
     groups.putIfAbsent(
-        group, new RaftGroupDirectory(group, place(root, group), log, forming, marker));
+        group, new RaftGroupDirectory(group, groupFolder(root, group), log, forming, marker));
   }
 
   static Path logOf(Path root, NodeIdentity identity, String group) {
@@ -67,11 +68,11 @@ public final class DataDirectory implements AutoCloseable {
 
   /** An added shard is known by its folder. */
   static List<String> logsIn(Path root, NodeIdentity identity) {
-    return identity.logs(group -> Files.isDirectory(place(root, group)));
+    return identity.logs(group -> Files.isDirectory(groupFolder(root, group)));
   }
 
   /** The folder with a log's snapshots, audit logs and marker. */
-  public static Path place(Path root, String group) {
+  public static Path groupFolder(Path root, String group) {
     return group.equals(MAIN) ? root : root.resolve("shards").resolve(group);
   }
 
@@ -104,7 +105,7 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Populates a directory before its identity takes effect. */
   @FunctionalInterface
-  public interface Filling {
+  public interface Populator {
     void fill(DataDirectory directory) throws IOException;
   }
 
@@ -113,8 +114,8 @@ public final class DataDirectory implements AutoCloseable {
    *
    * @throws StorageException when it is not empty
    */
-  public static void found(Path root, NodeIdentity identity) {
-    found(root, identity, _ -> {});
+  public static void initialise(Path root, NodeIdentity identity) {
+    initialise(root, identity, _ -> {});
   }
 
   /**
@@ -122,10 +123,10 @@ public final class DataDirectory implements AutoCloseable {
    *
    * @throws StorageException when it is not empty
    */
-  public static void found(Path root, NodeIdentity identity, Filling filling) {
-    refuseNode(root);
+  public static void initialise(Path root, NodeIdentity identity, Populator populator) {
+    requireUninitialised(root);
     try (DataDirectory directory = open(root, lock -> openUnfinished(root, lock, identity))) {
-      filling.fill(directory);
+      populator.fill(directory);
       DurableFiles.rename(root.resolve(UNFINISHED), root.resolve(TENTATIVE));
     } catch (IOException e) {
       throw new StorageException(
@@ -138,11 +139,11 @@ public final class DataDirectory implements AutoCloseable {
         root,
         lock -> {
           RetiredNodeData old = new RetiredNodeData(root);
-          if (old.isUnderWay()) {
-            if (!old.hasHeir()) {
-              return endOldLife(root, lock);
+          if (old.isInProgress()) {
+            if (!old.hasSuccessor()) {
+              return replaceIdentity(root, lock);
             }
-            old.bequeath();
+            old.installSuccessor();
           }
           return Files.exists(root.resolve(FORMED))
               ? openFormed(root, lock)
@@ -152,13 +153,13 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Opens a directory that is locked for this process. */
   @FunctionalInterface
-  private interface Opening {
+  private interface Opener {
     DataDirectory open(FileChannel lockChannel) throws IOException;
   }
 
-  private static DataDirectory open(Path root, Opening opening) {
+  private static DataDirectory open(Path root, Opener opening) {
     try {
-      PrivateFolder.forUserAlone(root);
+      PrivateFolder.createForOwner(root);
       FileChannel lockChannel = DirectoryLock.acquire(root);
       try {
         return opening.open(lockChannel);
@@ -181,12 +182,12 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /** Whether a directory has an identity file, from founding or joining a cluster. */
-  public static boolean isNodes(Path root) {
+  public static boolean isInitialised(Path root) {
     return Files.exists(root.resolve(FORMED)) || Files.exists(root.resolve(TENTATIVE));
   }
 
   /** Whether its logs have begun, so that a restart no longer resets it. */
-  public boolean isFormed() {
+  public boolean hasStartedLogs() {
     return hasBegun(root);
   }
 
@@ -199,8 +200,8 @@ public final class DataDirectory implements AutoCloseable {
     return NodeIdentity.read(root.resolve(FORMED));
   }
 
-  private static void refuseNode(Path root) {
-    if (isNodes(root)) {
+  private static void requireUninitialised(Path root) {
+    if (isInitialised(root)) {
       throw new StorageException(
           "The data directory "
               + root
@@ -212,25 +213,25 @@ public final class DataDirectory implements AutoCloseable {
   /** Begins the initialisation, discarding the remains of an interrupted one. */
   private static DataDirectory openUnfinished(
       Path root, FileChannel lockChannel, NodeIdentity identity) throws IOException {
-    refuseNode(root);
+    requireUninitialised(root);
     checkVersion(root);
-    FileIdentity.refuseForgetfulDisk(root.resolve("version"));
+    FileIdentity.requireStableFileSystem(root.resolve("version"));
     Path unfinished = root.resolve(UNFINISHED);
     if (Files.exists(unfinished)) {
       for (String part : PARTS) {
         DurableFiles.deleteTree(root.resolve(part));
       }
     } else {
-      refuseParts(root);
+      requireNoData(root);
     }
     identity.write(unfinished);
     return new DataDirectory(root, lockChannel, identity, false);
   }
 
-  private static void refuseParts(Path root) {
+  private static void requireNoData(Path root) {
     for (String part : PARTS) {
       if (Files.exists(root.resolve(part))) {
-        throw StorageException.lost(
+        throw StorageException.dataLoss(
             root.resolve(FORMED)
                 + " is missing, but "
                 + part
@@ -249,16 +250,16 @@ public final class DataDirectory implements AutoCloseable {
 
   /** The type of the file system that it is on; empty if unknown. */
   public String fileSystem() {
-    return FileIdentity.typeOf(root);
+    return FileIdentity.fileSystemType(root);
   }
 
   /**
    * Renews the markers, so that existing copies are stale and this directory counts as the
    * original.
    */
-  public void outdateCopies() throws IOException {
+  public void invalidateCopies() throws IOException {
     for (RaftGroupDirectory group : groups.values()) {
-      group.outdateCopies();
+      group.invalidateCopies();
     }
   }
 
@@ -273,14 +274,14 @@ public final class DataDirectory implements AutoCloseable {
   /**
    * Marks the directory as a copy, so that its node rejoins with a new identity at the next start.
    */
-  public void disown() throws IOException {
+  public void markAsCopy() throws IOException {
     for (RaftGroupDirectory group : groups.values()) {
-      group.disown();
+      group.markAsCopy();
     }
   }
 
   /** The last known ages of the peers' directories. */
-  public PeerAgesFile knownAges() {
+  public PeerAgesFile peerAges() {
     return PeerAgesFile.open(root.resolve(PeerAgesFile.FILE));
   }
 
@@ -289,12 +290,13 @@ public final class DataDirectory implements AutoCloseable {
    *
    * @return the directory as the new node has it; this object is of no use afterwards
    */
-  public DataDirectory beginAnew() throws IOException {
-    new RetiredNodeData(root).end(false);
-    return endOldLife(root, lockChannel);
+  public DataDirectory resetAsNewNode() throws IOException {
+    new RetiredNodeData(root).beginRetirement(false);
+    return replaceIdentity(root, lockChannel);
   }
 
-  private static DataDirectory endOldLife(Path root, FileChannel lockChannel) throws IOException {
+  private static DataDirectory replaceIdentity(Path root, FileChannel lockChannel)
+      throws IOException {
     RetiredNodeData old = new RetiredNodeData(root);
     NodeIdentity before = old.putAside();
     NodeIdentity next =
@@ -308,15 +310,16 @@ public final class DataDirectory implements AutoCloseable {
   private static DataDirectory openFormed(Path root, FileChannel lockChannel) throws IOException {
     NodeIdentity identity = NodeIdentity.read(root.resolve(FORMED));
     if (DurableFiles.isMissingOrEmpty(root.resolve("raft"))) {
-      throw StorageException.lost(
+      throw StorageException.dataLoss(
           root.resolve("raft")
               + " is missing or empty, but node.id says that this directory was node "
               + identity.node()
               + ": its log is gone.");
     }
-    for (String group : identity.groups(log -> Files.exists(logOf(root, identity, log)))) {
-      if (!identity.groups().contains(group) && !Files.isDirectory(place(root, group))) {
-        throw StorageException.lost(place(root, group) + " is missing, but its log exists.");
+    for (String group : identity.salesLogs(log -> Files.exists(logOf(root, identity, log)))) {
+      if (!identity.salesLogs().contains(group) && !Files.isDirectory(groupFolder(root, group))) {
+        throw StorageException.dataLoss(
+            groupFolder(root, group) + " is missing, but its log exists.");
       }
     }
     checkVersion(root);
@@ -335,7 +338,7 @@ public final class DataDirectory implements AutoCloseable {
                 + " is incomplete: its initialisation was interrupted. Run the same 'seatkeeper"
                 + " admin init', 'join' or 'restore' again to start over.");
       }
-      refuseParts(root);
+      requireNoData(root);
       whenEmpty.get().write(tentative);
     }
     NodeIdentity identity = NodeIdentity.read(tentative);
@@ -354,7 +357,7 @@ public final class DataDirectory implements AutoCloseable {
     Path file = root.resolve("version");
     if (!Files.exists(file)) {
       if (Files.exists(root.resolve(FORMED))) {
-        throw StorageException.lost(
+        throw StorageException.dataLoss(
             file + " is missing: the build that wrote the data is unknown.");
       }
       DurableFiles.replace(file, (VERSION + "\n").getBytes(UTF_8));
@@ -384,26 +387,26 @@ public final class DataDirectory implements AutoCloseable {
   /** The founding sales logs, and those of the others that have begun. */
   public List<String> begunLogs() {
     return logs().stream()
-        .filter(log -> identity.groups().contains(log) || group(log).promisedIndex() >= 0)
+        .filter(log -> identity.salesLogs().contains(log) || group(log).durableIndex() >= 0)
         .toList();
   }
 
   /** Creates a log's folder, unless it exists. */
-  public RaftGroupDirectory create(String group) throws IOException {
-    DurableFiles.createDirectories(place(root, group));
+  public RaftGroupDirectory createGroup(String group) throws IOException {
+    DurableFiles.createDirectories(groupFolder(root, group));
     register(group, null);
     return group(group);
   }
 
-  public LastBackupFile backupNote() {
+  public LastBackupFile lastBackupFile() {
     return lastBackupFile;
   }
 
-  public Path raft() {
+  public Path raftFolder() {
     return root.resolve("raft");
   }
 
-  public StopFile stop() {
+  public StopFile stopFile() {
     return new StopFile(root.resolve("stop"));
   }
 
@@ -412,7 +415,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /** Makes the identity permanent, once the catalogue has its first durable marker. */
-  private void form() throws IOException {
+  private void commitIdentity() throws IOException {
     if (!Files.exists(root.resolve(FORMED))) {
       DurableFiles.rename(root.resolve(TENTATIVE), root.resolve(FORMED));
     }

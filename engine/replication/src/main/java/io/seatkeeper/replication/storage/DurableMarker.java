@@ -54,7 +54,7 @@ public final class DurableMarker {
    */
   static DurableMarker open(Path file) throws IOException {
     if (!Files.exists(file)) {
-      throw StorageException.lost(
+      throw StorageException.dataLoss(
           file + " is missing: the log next to it cannot be checked for completeness.");
     }
     long bestSequence = -1;
@@ -70,10 +70,11 @@ public final class DurableMarker {
       }
       // Builds that did not know of places leave the one that is there, and rewrite the slots.
       ByteBuffer place = read(channel, PLACE_AT, PLACE_MAGIC);
-      copied = place != null && !new FileIdentity(place.getLong(8), place.getLong(16)).isOf(file);
+      copied =
+          place != null && !new FileIdentity(place.getLong(8), place.getLong(16)).matches(file);
     }
     if (bestSequence < 0) {
-      throw StorageException.lost(
+      throw StorageException.dataLoss(
           file + " is damaged at byte 0: neither of its slots can be read.");
     }
     return new DurableMarker(file, copied, bestSequence, bestIndex);
@@ -135,7 +136,7 @@ public final class DurableMarker {
   }
 
   /** Marks the file as a copy permanently. */
-  synchronized void disown() throws IOException {
+  synchronized void markAsCopy() throws IOException {
     disowned = true;
     renew();
   }
@@ -144,9 +145,9 @@ public final class DurableMarker {
     try (FileChannel channel =
         FileChannel.open(next, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
       FileIdentity place = disowned ? FileIdentity.NOWHERE : FileIdentity.ofNew(next);
-      write(channel, PLACE_AT, slot(PLACE_MAGIC, place.inode(), place.birthNanos()));
-      write(channel, 0, slot(MAGIC, sequence, index));
-      write(channel, SLOT_DISTANCE, slot(MAGIC, sequence - 1, index));
+      write(channel, PLACE_AT, encodeSlot(PLACE_MAGIC, place.inode(), place.birthNanos()));
+      write(channel, 0, encodeSlot(MAGIC, sequence, index));
+      write(channel, SLOT_DISTANCE, encodeSlot(MAGIC, sequence - 1, index));
       channel.force(true);
     }
   }
@@ -154,12 +155,12 @@ public final class DurableMarker {
   /** Writes in place, which also works on a full disk. */
   private void overwrite() throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      write(channel, (sequence / 2 & 1) * SLOT_DISTANCE, slot(MAGIC, sequence, index));
+      write(channel, (sequence / 2 & 1) * SLOT_DISTANCE, encodeSlot(MAGIC, sequence, index));
       channel.force(false);
     }
   }
 
-  private static ByteBuffer slot(long magic, long first, long second) {
+  private static ByteBuffer encodeSlot(long magic, long first, long second) {
     ByteBuffer bytes = ByteBuffer.allocate(SLOT_BYTES);
     bytes.putLong(magic).putLong(first).putLong(second);
     return bytes.putInt(checksum(bytes.array())).flip();

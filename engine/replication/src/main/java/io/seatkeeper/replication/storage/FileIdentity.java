@@ -39,11 +39,11 @@ record FileIdentity(long inode, long birthNanos) {
     return new FileIdentity(inode, keepsBirth ? birthNanos(file) : 0);
   }
 
-  boolean isOf(Path file) throws IOException {
-    return isOf(file, typeOf(file));
+  boolean matches(Path file) throws IOException {
+    return matches(file, fileSystemType(file));
   }
 
-  boolean isOf(Path file, String type) throws IOException {
+  boolean matches(Path file, String type) throws IOException {
     if (inode == 0) {
       return true;
     }
@@ -53,7 +53,7 @@ record FileIdentity(long inode, long birthNanos) {
   }
 
   /** Whether this identity still matches its file after a restart, on this type of file system. */
-  boolean lasts(String type) {
+  boolean survivesRestart(String type) {
     return inode == 0 || birthNanos != 0 || !type.equals(NUMBERS_ANEW);
   }
 
@@ -63,9 +63,9 @@ record FileIdentity(long inode, long birthNanos) {
    *
    * @param file one that was made just now
    */
-  static void refuseForgetfulDisk(Path file) throws IOException {
-    String type = typeOf(file);
-    if (!ofNew(file).lasts(type)) {
+  static void requireStableFileSystem(Path file) throws IOException {
+    String type = fileSystemType(file);
+    if (!ofNew(file).survivesRestart(type)) {
       throw new StorageException(
           "The file system of "
               + file.getParent()
@@ -78,7 +78,7 @@ record FileIdentity(long inode, long birthNanos) {
   }
 
   /** The type of the file system that a file is on; empty if unknown. */
-  static String typeOf(Path file) {
+  static String fileSystemType(Path file) {
     try {
       return Files.getFileStore(file).type();
     } catch (IOException | SecurityException _) {

@@ -41,13 +41,13 @@ public final class LastBackupFile {
   }
 
   /** Records a completed backup durably. */
-  public synchronized void finished(long wallMillis) throws IOException {
+  public synchronized void recordFinished(long wallMillis) throws IOException {
     DurableFiles.replace(file, (wallMillis + "\n").getBytes(UTF_8));
     finishedWallMillis = wallMillis;
   }
 
   /** Notes, in memory, when the full backup in progress started; 0 for none. */
-  public void runningSince(long wallMillis) {
+  public void setRunningSince(long wallMillis) {
     startedWallMillis = wallMillis;
   }
 
@@ -55,9 +55,9 @@ public final class LastBackupFile {
     return Math.abs(wallMillis - startedWallMillis) < TIMEOUT_MILLIS;
   }
 
-  public CompletableFuture<byte[]> told(long wallMillis) {
+  public CompletableFuture<byte[]> handleBackupNotice(long wallMillis) {
     try {
-      finished(wallMillis);
+      recordFinished(wallMillis);
       return CompletableFuture.completedFuture(new byte[0]);
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);

@@ -50,8 +50,8 @@ final class LogEntryScanner {
   }
 
   /** Steps over the entry at the position if it is whole and has the index. */
-  boolean next(long index) {
-    if (!isWhole(position) || indexOf(contentStart, contentEnd) != index) {
+  boolean nextEntry(long index) {
+    if (!isIntact(position) || indexOf(contentStart, contentEnd) != index) {
       return false;
     }
     position = contentEnd + CHECKSUM_BYTES;
@@ -78,11 +78,11 @@ final class LogEntryScanner {
   boolean isTorn(long index) {
     int last = lastNonZero();
     for (int later = position + 1; later <= last; later++) {
-      if (beginsLaterEntry(later, index) && isWhole(later)) {
+      if (beginsLaterEntry(later, index) && isIntact(later)) {
         return false;
       }
     }
-    return !isWholeWithOtherLength() && hasEmptySector();
+    return !isIntactWithOtherLength() && hasEmptySector();
   }
 
   /** Whether the first fields are those of an entry that may follow; cheap. */
@@ -95,7 +95,7 @@ final class LogEntryScanner {
   }
 
   /** Whether one changed byte in the length explains why the entry is incomplete. */
-  private boolean isWholeWithOtherLength() {
+  private boolean isIntactWithOtherLength() {
     for (int place = position; place < position + MAX_LENGTH_BYTES; place++) {
       if (place >= bytes.length) {
         return false;
@@ -104,7 +104,7 @@ final class LogEntryScanner {
       try {
         for (int other = 0; other < 256; other++) {
           bytes[place] = (byte) other;
-          if (other != (original & 0xff) && isWhole(position)) {
+          if (other != (original & 0xff) && isIntact(position)) {
             return true;
           }
         }
@@ -131,7 +131,7 @@ final class LogEntryScanner {
     return false;
   }
 
-  private boolean isWhole(int at) {
+  private boolean isIntact(int at) {
     if (at >= bytes.length || bytes[at] == 0 || !readLength(at)) {
       return false;
     }

@@ -26,7 +26,7 @@ final class LogRewrite {
     int end = endOfContent(bytes);
     Path copy = file.resolveSibling(COPY);
     Files.deleteIfExists(copy);
-    if (hasRoomFor(copy, bytes, end)) {
+    if (tryWriteCopy(copy, bytes, end)) {
       DurableFiles.syncFile(copy);
       DurableFiles.rename(copy, file);
     } else {
@@ -44,7 +44,7 @@ final class LogRewrite {
     return end;
   }
 
-  private static boolean hasRoomFor(Path copy, byte[] bytes, int end) throws IOException {
+  private static boolean tryWriteCopy(Path copy, byte[] bytes, int end) throws IOException {
     try (FileChannel channel =
         FileChannel.open(copy, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
       try {

@@ -55,7 +55,7 @@ public final class LogVerifier {
    */
   public record TornTail(Path file, long position) {
     /** Removes it, so that the log ends with its last whole entry. */
-    public void cut() throws IOException {
+    public void truncate() throws IOException {
       LOGGER.warn(
           "{} ends at byte {} with a partial entry that was being written when the node died. It"
               + " was never acknowledged; truncating it.",
@@ -97,7 +97,7 @@ public final class LogVerifier {
    * Durably deletes all segments, the oldest first, after a fetched snapshot has superseded them.
    * Keeps the vote.
    */
-  public static void empty(Path directory) throws IOException {
+  public static void deleteSegments(Path directory) throws IOException {
     for (Segment segment : segments(directory)) {
       Files.delete(segment.file());
     }
@@ -105,7 +105,7 @@ public final class LogVerifier {
   }
 
   /** The first index of the oldest segment; {@link Long#MAX_VALUE} for none. */
-  public static long oldestFile(Path directory) throws IOException {
+  public static long oldestSegmentStart(Path directory) throws IOException {
     List<Segment> segments = segments(directory);
     return segments.isEmpty() ? Long.MAX_VALUE : segments.getFirst().start();
   }
@@ -156,7 +156,7 @@ public final class LogVerifier {
     String end = "";
     for (Segment segment : segments) {
       if (segment.start() != next) {
-        throw StorageException.lost(
+        throw StorageException.dataLoss(
             segment.file()
                 + " begins at index "
                 + segment.start()
@@ -169,7 +169,7 @@ public final class LogVerifier {
       next = scan(segment, scanner);
       end = segment.file() + " ends at byte " + scanner.position() + " with index " + (next - 1);
       if (!segment.isOpen() && next != segment.end() + 1) {
-        throw StorageException.lost(end + ", but should end with " + segment.end() + ".");
+        throw StorageException.dataLoss(end + ", but should end with " + segment.end() + ".");
       }
     }
     return new VerifiedLog(first, next - 1, end, tornTail);
@@ -181,17 +181,18 @@ public final class LogVerifier {
       if (segment.isOpen() && scanner.hasTornHeader()) {
         return segment.start();
       }
-      throw StorageException.lost(segment.file() + " is damaged at byte 0: it has no log header.");
+      throw StorageException.dataLoss(
+          segment.file() + " is damaged at byte 0: it has no log header.");
     }
     long index = segment.start();
-    while (scanner.next(index)) {
+    while (scanner.nextEntry(index)) {
       index++;
     }
     if (scanner.isAtEnd()) {
       return index;
     }
     if (!segment.isOpen() || !scanner.isTorn(index)) {
-      throw StorageException.lost(
+      throw StorageException.dataLoss(
           segment.file()
               + " is damaged at byte "
               + scanner.position()

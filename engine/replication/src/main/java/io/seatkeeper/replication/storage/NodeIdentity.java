@@ -45,7 +45,7 @@ public record NodeIdentity(
 
   /** The first node of a new cluster. */
   public static NodeIdentity founder(int shards) {
-    return first(shards, Origin.FOUNDED, null);
+    return newCluster(shards, Origin.FOUNDED, null);
   }
 
   /**
@@ -54,7 +54,7 @@ public record NodeIdentity(
    * @param backedUp the id of the cluster that the backup is of
    */
   public static NodeIdentity restored(int shards, UUID backedUp) {
-    return first(shards, Origin.RESTORED, backedUp);
+    return newCluster(shards, Origin.RESTORED, backedUp);
   }
 
   /** The first node of a new cluster that continues from a surviving node of a lost one. */
@@ -62,14 +62,14 @@ public record NodeIdentity(
     return restored(lost.shards(), lost.cluster());
   }
 
-  private static NodeIdentity first(int shards, Origin origin, @Nullable UUID replaces) {
+  private static NodeIdentity newCluster(int shards, Origin origin, @Nullable UUID replaces) {
     long incarnation = new SecureRandom().nextLong() >>> 1;
     return new NodeIdentity(
         UUID.randomUUID(), UUID.randomUUID(), incarnation, shards, origin, replaces);
   }
 
   /** Whether this node is its cluster's first; the others joined it. */
-  public boolean founder() {
+  public boolean isFounder() {
     return origin != Origin.JOINED;
   }
 
@@ -89,7 +89,7 @@ public record NodeIdentity(
    * The sales logs that the cluster was founded with: {@code main}, which keeps the catalogue, and
    * where there are several shards {@code s1}, {@code s2} and so on, which keep the events.
    */
-  public List<String> groups() {
+  public List<String> salesLogs() {
     List<String> groups = new ArrayList<>(List.of("main"));
     for (int shard = 1; shards > 1 && shard <= shards; shard++) {
       groups.add("s" + shard);
@@ -98,8 +98,8 @@ public record NodeIdentity(
   }
 
   /** The founding sales logs, followed by the added shards up to the first that does not exist. */
-  public List<String> groups(Predicate<String> exists) {
-    List<String> groups = groups();
+  public List<String> salesLogs(Predicate<String> exists) {
+    List<String> groups = salesLogs();
     for (int count = shards; count < MAX_SHARDS && exists.test("s" + groups.size()); count++) {
       groups.add("s" + groups.size());
     }
@@ -108,7 +108,7 @@ public record NodeIdentity(
 
   /** The same, followed by the personal data log. */
   public List<String> logs(Predicate<String> exists) {
-    List<String> logs = groups(exists);
+    List<String> logs = salesLogs(exists);
     logs.add(PEOPLE);
     return logs;
   }
@@ -132,7 +132,7 @@ public record NodeIdentity(
       }
     }
     if (check < 0 || !checksum(text.substring(0, check)).equals(fields.get("check"))) {
-      throw damaged(file);
+      throw corruptionError(file);
     }
     try {
       return new NodeIdentity(
@@ -143,7 +143,7 @@ public record NodeIdentity(
           Origin.valueOf(fields.getOrDefault("origin", "founded").toUpperCase(Locale.ROOT)),
           fields.containsKey("replaces") ? UUID.fromString(fields.get("replaces")) : null);
     } catch (IllegalArgumentException e) {
-      throw damaged(file);
+      throw corruptionError(file);
     }
   }
 
@@ -172,7 +172,7 @@ public record NodeIdentity(
     return Long.toHexString(checksum.getValue());
   }
 
-  private static StorageException damaged(Path file) {
-    return StorageException.lost(file + " is damaged: its checksum does not match.");
+  private static StorageException corruptionError(Path file) {
+    return StorageException.dataLoss(file + " is damaged: its checksum does not match.");
   }
 }

@@ -63,7 +63,7 @@ public final class OfflineDataDirectory implements AutoCloseable {
   }
 
   public RaftGroupDirectory group(String group) {
-    Path place = DataDirectory.place(root, group);
+    Path place = DataDirectory.groupFolder(root, group);
     Path log = DataDirectory.logOf(root, identity, group);
     return new RaftGroupDirectory(group, place, log, () -> {}, marker(place.resolve("marker")));
   }
@@ -74,20 +74,20 @@ public final class OfflineDataDirectory implements AutoCloseable {
   }
 
   /** Sets the contents aside, and initialises the directory for another node. */
-  public void replace(NodeIdentity next, DataDirectory.Filling filling) {
-    Path heir = root.resolve(RetiredNodeData.HEIR);
+  public void replace(NodeIdentity next, DataDirectory.Populator filling) {
+    Path heir = root.resolve(RetiredNodeData.SUCCESSOR);
     RetiredNodeData data = new RetiredNodeData(root);
     try {
       DurableFiles.deleteTree(heir);
       try {
-        DataDirectory.found(heir, next, filling);
+        DataDirectory.initialise(heir, next, filling);
       } catch (RuntimeException e) {
         // What was written may be what fills the disk.
         DurableFiles.deleteTree(heir);
         throw e;
       }
-      data.end(true);
-      data.bequeath();
+      data.beginRetirement(true);
+      data.installSuccessor();
     } catch (IOException e) {
       throw new StorageException(
           "The data directory "

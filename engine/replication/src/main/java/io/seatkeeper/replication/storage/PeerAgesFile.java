@@ -24,7 +24,7 @@ public final class PeerAgesFile {
    * Separates id and name, on an extra line with age 0. Builds without names take that line for
    * another node, and preserve it.
    */
-  private static final String CALLED = "/";
+  private static final String NAME_SEPARATOR = "/";
 
   private final Path file;
   private final Map<String, Long> byNode = new ConcurrentSkipListMap<>();
@@ -34,7 +34,7 @@ public final class PeerAgesFile {
 
   private PeerAgesFile(Path file) {
     this.file = file;
-    this.written = text();
+    this.written = toText();
   }
 
   /** Reads the file. A damaged one is ignored, because peers report everything again. */
@@ -65,20 +65,20 @@ public final class PeerAgesFile {
   }
 
   private void read(String node, long age) {
-    int called = node.indexOf(CALLED);
+    int called = node.indexOf(NAME_SEPARATOR);
     if (called < 0) {
       byNode.put(node, age);
     } else {
-      names.put(node.substring(0, called), node.substring(called + CALLED.length()));
+      names.put(node.substring(0, called), node.substring(called + NAME_SEPARATOR.length()));
     }
   }
 
   /** The last known age of a node's directory; 0 if unknown. */
-  public long of(String node) {
+  public long ageOf(String node) {
     return byNode.getOrDefault(node, 0L);
   }
 
-  public void heard(String node, long age) {
+  public void recordAge(String node, long age) {
     if (age > 0) {
       byNode.merge(node, age, Math::max);
     }
@@ -89,7 +89,7 @@ public final class PeerAgesFile {
     return names.getOrDefault(node, "");
   }
 
-  public void called(String node, String name) {
+  public void recordName(String node, String name) {
     if (!name.equals(names.put(node, name))) {
       hasNewNames = true;
     }
@@ -101,7 +101,7 @@ public final class PeerAgesFile {
   }
 
   /** Clears all ages, durably. */
-  public void forget() throws IOException {
+  public void clearAges() throws IOException {
     byNode.clear();
     write();
   }
@@ -109,17 +109,18 @@ public final class PeerAgesFile {
   /** Writes the file if there is something new. */
   public void write() throws IOException {
     hasNewNames = false;
-    String text = text();
+    String text = toText();
     if (!text.equals(written)) {
       DurableFiles.replace(file, text.getBytes(UTF_8));
       written = text;
     }
   }
 
-  private String text() {
+  private String toText() {
     StringBuilder lines = new StringBuilder();
     byNode.forEach((node, age) -> lines.append(node).append(' ').append(age).append('\n'));
-    names.forEach((node, name) -> lines.append(node).append(CALLED).append(name).append(" 0\n"));
+    names.forEach(
+        (node, name) -> lines.append(node).append(NAME_SEPARATOR).append(name).append(" 0\n"));
     return lines + CHECK + NodeIdentity.checksum(lines.toString()) + "\n";
   }
 }

@@ -20,10 +20,10 @@ public final class PrivateFolder {
   private static final int BITS = 07777;
 
   /** Gives new files the folder's group. */
-  private static final int HANDED_ON = 02000;
+  private static final int SETGID = 02000;
 
   /** Folders such as /tmp, in which each user has files. */
-  private static final int SHARED = 01000;
+  private static final int STICKY = 01000;
 
   private static final int OWNER = 0700;
   private static final int EVERYBODY = 0007;
@@ -35,14 +35,14 @@ public final class PrivateFolder {
    * Creates a folder for this process's user only, or restricts an existing one. Group access is
    * kept unless the folder was open to everybody.
    */
-  public static void forUserAlone(Path folder) throws IOException {
+  public static void createForOwner(Path folder) throws IOException {
     if (hasNoModes(folder)) {
       DurableFiles.createDirectories(folder);
       return;
     }
     DurableFiles.createDirectories(folder.toAbsolutePath().resolveSibling(""));
-    if (!make(folder, OWNER)) {
-      close(folder, OWNER);
+    if (!createIfMissing(folder, OWNER)) {
+      restrictAccess(folder, OWNER);
     }
   }
 
@@ -50,7 +50,7 @@ public final class PrivateFolder {
    * Creates a backup folder, or restricts an existing one that is open to everybody. The group may
    * read it if the parent, which must exist, is open to the group but not to everybody.
    */
-  public static void forBackup(Path folder) throws IOException {
+  public static void createForBackup(Path folder) throws IOException {
     if (hasNoModes(folder)) {
       DurableFiles.createDirectories(folder);
       return;
@@ -58,8 +58,8 @@ public final class PrivateFolder {
     int above = mode(folder.toAbsolutePath().resolveSibling(""));
     boolean meant = (above & EVERYBODY) == 0 && (above & READING_GROUP) == READING_GROUP;
     int wanted = meant ? OWNER | READING_GROUP : OWNER;
-    if (!make(folder, wanted)) {
-      close(folder, wanted);
+    if (!createIfMissing(folder, wanted)) {
+      restrictAccess(folder, wanted);
     }
   }
 
@@ -68,7 +68,7 @@ public final class PrivateFolder {
   }
 
   /** Returns false if it already existed. */
-  private static boolean make(Path folder, int mode) throws IOException {
+  private static boolean createIfMissing(Path folder, int mode) throws IOException {
     if (Files.isDirectory(folder)) {
       return false;
     }
@@ -92,15 +92,15 @@ public final class PrivateFolder {
   }
 
   /** Only its owner can change a folder's mode, and some file systems have one mode for all. */
-  private static void close(Path folder, int wanted) throws IOException {
+  private static void restrictAccess(Path folder, int wanted) throws IOException {
     int mode = mode(folder);
     if ((mode & EVERYBODY) == 0) {
       return;
     }
     String why = "it is a shared directory";
-    if ((mode & SHARED) == 0) {
+    if ((mode & STICKY) == 0) {
       try {
-        Files.setAttribute(folder, MODE, (mode & HANDED_ON) | wanted);
+        Files.setAttribute(folder, MODE, (mode & SETGID) | wanted);
         if ((mode(folder) & EVERYBODY) == 0) {
           return;
         }

@@ -18,19 +18,23 @@ public final class RaftGroupDirectory {
   private final String group;
   private final Path root;
   private final Path log;
-  private final Forming forming;
+  private final FirstMarkerListener forming;
   private @Nullable DurableMarker marker;
   private volatile long promisedIndex;
   private volatile long age;
 
   /** Called when the first durable marker has been written. */
   @FunctionalInterface
-  interface Forming {
-    void formed() throws IOException;
+  interface FirstMarkerListener {
+    void onFirstMarker() throws IOException;
   }
 
   RaftGroupDirectory(
-      String group, Path root, Path log, Forming forming, @Nullable DurableMarker marker) {
+      String group,
+      Path root,
+      Path log,
+      FirstMarkerListener forming,
+      @Nullable DurableMarker marker) {
     this.group = group;
     this.root = root;
     this.log = log;
@@ -92,12 +96,12 @@ public final class RaftGroupDirectory {
   }
 
   /** The index that the log must reach; -1 before the first marker. Does not block on the disk. */
-  public long promisedIndex() {
+  public long durableIndex() {
     return promisedIndex;
   }
 
   /** Records that the log is durable up to an index. */
-  public synchronized void promise(long durableIndex) throws IOException {
+  public synchronized void markDurable(long durableIndex) throws IOException {
     if (marker != null) {
       marker.advance(durableIndex);
       promisedIndex = marker.index();
@@ -110,7 +114,7 @@ public final class RaftGroupDirectory {
     marker = DurableMarker.create(root.resolve("marker"), durableIndex);
     promisedIndex = durableIndex;
     DurableFiles.syncDirectory(root);
-    forming.formed();
+    forming.onFirstMarker();
     age = marker.age();
   }
 
@@ -119,7 +123,7 @@ public final class RaftGroupDirectory {
    *
    * @param shown the last index in the audit logs, or 0; they are truncated at each start
    */
-  public long appliedBefore(long shown) throws IOException {
+  public long recordAppliedIndex(long shown) throws IOException {
     Path file = root.resolve("applied");
     long noted = Files.exists(file) ? Long.parseLong(Files.readString(file, UTF_8).strip()) : 0;
     if (shown > Math.max(noted, promisedIndex)) {
@@ -133,15 +137,15 @@ public final class RaftGroupDirectory {
    *
    * @return where they are; null for personal data, which nobody would remember to delete there
    */
-  public @Nullable Path keepEntries(long from) throws IOException {
+  public @Nullable Path saveEntriesFrom(long from) throws IOException {
     if (group.equals(NodeIdentity.PEOPLE)) {
       return null;
     }
-    return TruncatedLogTailArchive.keep(log(), from, root.resolve("dropped"));
+    return TruncatedLogTailArchive.save(log(), from, root.resolve("dropped"));
   }
 
   /** Makes existing copies of this directory stale. Call it before this node sends a vote. */
-  public synchronized void outdateCopies() throws IOException {
+  public synchronized void invalidateCopies() throws IOException {
     if (marker != null) {
       marker.renew();
       age = marker.age();
@@ -153,9 +157,9 @@ public final class RaftGroupDirectory {
     return age;
   }
 
-  synchronized void disown() throws IOException {
+  synchronized void markAsCopy() throws IOException {
     if (marker != null) {
-      marker.disown();
+      marker.markAsCopy();
     }
   }
 

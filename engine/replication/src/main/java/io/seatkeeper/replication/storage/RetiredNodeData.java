@@ -13,7 +13,7 @@ import java.util.List;
 /** The data of a directory's previous node identity, set aside intact in a subfolder. */
 final class RetiredNodeData {
   /** The folder in which the replacement node's data is prepared. */
-  static final String HEIR = "heir";
+  static final String SUCCESSOR = "heir";
 
   /**
    * Exists while data is being set aside, and names the target folder. A restart resumes the work.
@@ -33,21 +33,22 @@ final class RetiredNodeData {
   /**
    * Records the intent to set the data aside, until {@link #finish} is called.
    *
-   * @param heir whether the replacement node's data is already prepared
+   * @param successor whether the replacement node's data is already prepared
    */
-  void end(boolean heir) throws IOException {
+  void beginRetirement(boolean successor) throws IOException {
     String name =
         TimeSource.SYSTEM.instant().truncatedTo(ChronoUnit.SECONDS).toString().replace(':', '-');
-    DurableFiles.replace(underWay, (name + "\n" + (heir ? HEIR + "\n" : "")).getBytes(UTF_8));
+    DurableFiles.replace(
+        underWay, (name + "\n" + (successor ? SUCCESSOR + "\n" : "")).getBytes(UTF_8));
   }
 
-  boolean isUnderWay() {
+  boolean isInProgress() {
     return Files.exists(underWay);
   }
 
   /** Whether the replacement node's data is already prepared. */
-  boolean hasHeir() throws IOException {
-    return Files.readAllLines(underWay, UTF_8).contains(HEIR);
+  boolean hasSuccessor() throws IOException {
+    return Files.readAllLines(underWay, UTF_8).contains(SUCCESSOR);
   }
 
   /**
@@ -74,13 +75,13 @@ final class RetiredNodeData {
   }
 
   /** Sets everything aside, and moves the replacement node's data in. */
-  void bequeath() throws IOException {
+  void installSuccessor() throws IOException {
     putAside();
-    Path heir = root.resolve(HEIR);
+    Path successor = root.resolve(SUCCESSOR);
     List<String> parts = new ArrayList<>(DataDirectory.PARTS);
     parts.add(DataDirectory.TENTATIVE);
-    move(parts, heir, root);
-    DurableFiles.deleteTree(heir);
+    move(parts, successor, root);
+    DurableFiles.deleteTree(successor);
     finish();
   }
 

@@ -45,13 +45,13 @@ public final class StopFile {
   }
 
   /** Records durably that a process is running. */
-  public void running() throws IOException {
-    DurableFiles.replace(file, content(RUNNING));
+  public void markRunning() throws IOException {
+    DurableFiles.replace(file, paddedContent(RUNNING));
   }
 
   /** Records the stop reason durably. */
   public void write(Stop stop) throws IOException {
-    byte[] content = content(stop.reason().word() + "\n" + stop.line());
+    byte[] content = paddedContent(stop.reason().word() + "\n" + stop.line());
     try {
       DurableFiles.replace(file, content);
     } catch (IOException noRoom) {
@@ -66,7 +66,7 @@ public final class StopFile {
     }
   }
 
-  private static byte[] content(String text) {
+  private static byte[] paddedContent(String text) {
     byte[] content = new byte[BYTES];
     Arrays.fill(content, (byte) ' ');
     byte[] bytes = text.getBytes(UTF_8);

@@ -32,11 +32,11 @@ public final class StorageException extends RuntimeException {
   }
 
   /** Data is missing or corrupt, and nothing else in the directory replaces it. */
-  public static StorageException lost(String what) {
-    return lost(what, null);
+  public static StorageException dataLoss(String what) {
+    return dataLoss(what, null);
   }
 
-  public static StorageException lost(String what, @Nullable Throwable cause) {
+  public static StorageException dataLoss(String what, @Nullable Throwable cause) {
     return new StorageException(what, ALONE, cause);
   }
 
@@ -45,7 +45,7 @@ public final class StorageException extends RuntimeException {
    *
    * @param member whether the node is in a cluster, where restoring an older copy would lose sales
    */
-  public String line(boolean member) {
+  public String operatorMessage(boolean member) {
     return member && loss != null ? loss + MEMBER : String.valueOf(getMessage());
   }
 }

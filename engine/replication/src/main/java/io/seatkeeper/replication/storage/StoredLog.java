@@ -10,9 +10,9 @@ public final class StoredLog {
   private StoredLog() {}
 
   @FunctionalInterface
-  public interface Taker {
+  public interface EntryVisitor {
     /** An entry, as the bytes that the Raft library wrote. */
-    void take(byte[] entry) throws IOException;
+    void visit(byte[] entry) throws IOException;
   }
 
   /**
@@ -20,16 +20,16 @@ public final class StoredLog {
    *
    * @throws StorageException naming file, byte and index of the corruption
    */
-  public static void read(Path log, long from, Taker taker) throws IOException {
+  public static void read(Path log, long from, EntryVisitor visitor) throws IOException {
     LogVerifier.verify(log);
     for (LogVerifier.Segment segment : LogVerifier.segments(log)) {
       if (!segment.isOpen() && segment.end() < from) {
         continue;
       }
       LogEntryScanner scanner = new LogEntryScanner(Files.readAllBytes(segment.file()));
-      for (long index = segment.start(); scanner.hasHeader() && scanner.next(index); index++) {
+      for (long index = segment.start(); scanner.hasHeader() && scanner.nextEntry(index); index++) {
         if (index >= from) {
-          taker.take(scanner.content());
+          visitor.visit(scanner.content());
         }
       }
     }

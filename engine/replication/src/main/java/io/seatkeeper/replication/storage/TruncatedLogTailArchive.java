@@ -26,7 +26,7 @@ final class TruncatedLogTailArchive {
    * @param folder where the copy goes
    * @return the copy
    */
-  static Path keep(Path log, long from, Path folder) throws IOException {
+  static Path save(Path log, long from, Path folder) throws IOException {
     ByteArrayOutputStream kept = new ByteArrayOutputStream();
     kept.writeBytes(LogEntryScanner.HEADER);
     for (Segment segment : segmentsFrom(log, from)) {
@@ -36,7 +36,7 @@ final class TruncatedLogTailArchive {
         continue;
       }
       int begin = scanner.position();
-      for (long index = segment.start(); scanner.next(index); index++) {
+      for (long index = segment.start(); scanner.nextEntry(index); index++) {
         if (index < from) {
           begin = scanner.position();
         }

@@ -5,14 +5,14 @@ import java.time.Duration;
 
 /** Helpers that wait for threads to end. */
 public final class Threads {
-  private static final Duration LONGEST = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private Threads() {}
 
   /** Waits, bounded, until a thread has ended; keeps the interrupt flag. */
   public static void join(Thread thread) {
     boolean interrupted = false;
-    long deadline = TimeSource.SYSTEM.nanos() + LONGEST.toNanos();
+    long deadline = TimeSource.SYSTEM.nanos() + TIMEOUT.toNanos();
     while (thread.isAlive() && TimeSource.SYSTEM.nanos() - deadline < 0) {
       try {
         thread.join(Duration.ofNanos(Math.max(1, deadline - TimeSource.SYSTEM.nanos())));

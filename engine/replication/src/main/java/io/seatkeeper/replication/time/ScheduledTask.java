@@ -36,7 +36,7 @@ public final class ScheduledTask implements AutoCloseable {
     this.delay = delay;
     this.work = work;
     this.started = started;
-    this.thread = Thread.ofPlatform().name(name).daemon().unstarted(this::repeat);
+    this.thread = Thread.ofPlatform().name(name).daemon().unstarted(this::runLoop);
   }
 
   /** Starts the task; its first run follows one delay. */
@@ -76,7 +76,7 @@ public final class ScheduledTask implements AutoCloseable {
     return continuous || dueNanos - nanos > 0;
   }
 
-  private void repeat() {
+  private void runLoop() {
     try {
       while (awaitNextRun()) {
         long beganNanos = time.nanos();
@@ -93,14 +93,14 @@ public final class ScheduledTask implements AutoCloseable {
   }
 
   private boolean awaitNextRun() throws InterruptedException {
-    if (!continuesAs(false)) {
+    if (!setWorkingAndCheckActive(false)) {
       return false;
     }
     time.sleepUntil(dueNanos);
-    return continuesAs(true);
+    return setWorkingAndCheckActive(true);
   }
 
-  private synchronized boolean continuesAs(boolean nowWorking) {
+  private synchronized boolean setWorkingAndCheckActive(boolean nowWorking) {
     working = nowWorking;
     return !cancelled;
   }

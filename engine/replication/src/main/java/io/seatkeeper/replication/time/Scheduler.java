@@ -34,7 +34,7 @@ public final class Scheduler {
    * @param delay from the end of one run to the start of the next; zero for work that blocks itself
    */
   public ScheduledTask every(Duration delay, String name, Work work) {
-    ScheduledTask task = unstarted(() -> delay, name, work);
+    ScheduledTask task = newTask(() -> delay, name, work);
     task.start();
     return task;
   }
@@ -44,7 +44,7 @@ public final class Scheduler {
    *
    * @param delay read at the start, and on the task's thread after each run
    */
-  public ScheduledTask unstarted(Supplier<Duration> delay, String name, Work work) {
+  public ScheduledTask newTask(Supplier<Duration> delay, String name, Work work) {
     return new ScheduledTask(time, delay, name, work, tasks);
   }
 

@@ -21,9 +21,10 @@ final class CertificateHost {
   private CertificateHost() {}
 
   /** Describes a mismatch between certificate and host; null for none. */
-  static @Nullable String complaint(TlsContents contents, String host) throws TlsFileException {
+  static @Nullable String describeMismatch(TlsContents contents, String host)
+      throws TlsFileException {
     PemFile file = contents.certificate();
-    return isNamed(file.certificates().getFirst(), host)
+    return matchesHost(file.certificates().getFirst(), host)
         ? null
         : file.name()
             + " would be rejected by other nodes: it does not name "
@@ -31,13 +32,13 @@ final class CertificateHost {
             + ", the host at which they reach this node.";
   }
 
-  private static boolean isNamed(X509Certificate certificate, String host) {
+  private static boolean matchesHost(X509Certificate certificate, String host) {
     try {
       Collection<List<?>> all = certificate.getSubjectAlternativeNames();
       Collection<List<?>> names = all == null ? List.of() : all;
       // Java then looks at the subject, as the other nodes will.
-      boolean old = !isLiteral(host) && names.stream().noneMatch(CertificateHost::isDns);
-      return old || names.stream().anyMatch(name -> isNamed(name, host));
+      boolean old = !isIpLiteral(host) && names.stream().noneMatch(CertificateHost::isDns);
+      return old || names.stream().anyMatch(name -> matchesHost(name, host));
     } catch (CertificateParsingException _) {
       return false;
     }
@@ -47,28 +48,28 @@ final class CertificateHost {
     return name.getFirst().equals(DNS_NAME);
   }
 
-  private static boolean isLiteral(String host) {
-    return isAddress(host, host);
+  private static boolean isIpLiteral(String host) {
+    return isSameAddress(host, host);
   }
 
-  private static boolean isNamed(List<?> name, String host) {
+  private static boolean matchesHost(List<?> name, String host) {
     String value = String.valueOf(name.getLast());
     return switch ((Integer) name.getFirst()) {
-      case DNS_NAME -> pattern(value).matcher(host).matches();
-      case IP_ADDRESS -> isAddress(value, host);
+      case DNS_NAME -> wildcardPattern(value).matcher(host).matches();
+      case IP_ADDRESS -> isSameAddress(value, host);
       default -> false;
     };
   }
 
   /** An asterisk stands for a part of a name between two dots. */
-  private static Pattern pattern(String name) {
+  private static Pattern wildcardPattern(String name) {
     String parts =
         Stream.of(name.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining("[^.]*"));
     return Pattern.compile(parts, Pattern.CASE_INSENSITIVE);
   }
 
   /** IPv6 addresses can be written in several ways. */
-  private static boolean isAddress(String address, String host) {
+  private static boolean isSameAddress(String address, String host) {
     try {
       return InetAddress.ofLiteral(address).equals(InetAddress.ofLiteral(host));
     } catch (IllegalArgumentException _) {

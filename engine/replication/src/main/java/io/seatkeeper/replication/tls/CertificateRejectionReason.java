@@ -11,9 +11,9 @@ final class CertificateRejectionReason {
   private CertificateRejectionReason() {}
 
   /** A part of a sentence, after "because" or a colon. */
-  static String of(CertificateException refusal) {
+  static String describe(CertificateException rejection) {
     String last = "no reason is known";
-    for (@Nullable Throwable cause = refusal; cause != null; cause = cause.getCause()) {
+    for (@Nullable Throwable cause = rejection; cause != null; cause = cause.getCause()) {
       switch (cause) {
         case CertificateExpiredException _ -> {
           return "it has expired";

@@ -18,13 +18,13 @@ final class NativeTlsLibrary {
   /** Loads the library, or throws with advice for the operator. */
   static void require() throws TlsFileException {
     if (!OpenSsl.isAvailable()) {
-      throw new TlsFileException(explain(OpenSsl.unavailabilityCause()));
+      throw new TlsFileException(explainLoadFailure(OpenSsl.unavailabilityCause()));
     }
   }
 
-  static String explain(Throwable failure) {
+  static String explainLoadFailure(Throwable failure) {
     Optional<String> missing =
-        messages(failure)
+        causeMessages(failure)
             .map(SYSTEM_LIBRARY::matcher)
             .filter(Matcher::find)
             .map(match -> match.group(1))
@@ -43,10 +43,10 @@ final class NativeTlsLibrary {
                 + " is writable and not mounted noexec.");
   }
 
-  private static Stream<String> messages(Throwable failure) {
+  private static Stream<String> causeMessages(Throwable failure) {
     return Stream.concat(
         Stream.of(String.valueOf(failure.getMessage())),
         Stream.concat(Stream.of(failure.getSuppressed()), Stream.ofNullable(failure.getCause()))
-            .flatMap(NativeTlsLibrary::messages));
+            .flatMap(NativeTlsLibrary::causeMessages));
   }
 }

@@ -30,30 +30,30 @@ final class NewestKeyManager extends X509ExtendedKeyManager {
   @Override
   public @Nullable String chooseEngineClientAlias(
       String[] keyTypes, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-    return alias(keyTypes);
+    return chooseAlias(keyTypes);
   }
 
   @Override
   public @Nullable String chooseEngineServerAlias(
       String keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-    return alias(keyType);
+    return chooseAlias(keyType);
   }
 
   @Override
   public @Nullable String chooseClientAlias(
       String[] keyTypes, Principal @Nullable [] issuers, @Nullable Socket socket) {
-    return alias(keyTypes);
+    return chooseAlias(keyTypes);
   }
 
   @Override
   public @Nullable String chooseServerAlias(
       String keyType, Principal @Nullable [] issuers, @Nullable Socket socket) {
-    return alias(keyType);
+    return chooseAlias(keyType);
   }
 
   @Override
   public String @Nullable [] getClientAliases(String keyType, Principal @Nullable [] issuers) {
-    String alias = alias(keyType);
+    String alias = chooseAlias(keyType);
     return alias == null ? null : new String[] {alias};
   }
 
@@ -75,7 +75,7 @@ final class NewestKeyManager extends X509ExtendedKeyManager {
   }
 
   /** Offers the one certificate whatever CAs the peer names: a rejection is easier to diagnose. */
-  private @Nullable String alias(String... keyTypes) {
+  private @Nullable String chooseAlias(String... keyTypes) {
     String alias = newestAlias.get();
     TlsMaterial material = byAlias.apply(alias);
     if (material == null) {

@@ -35,20 +35,20 @@ final class NewestTrustManager extends X509ExtendedTrustManager {
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
       throws CertificateException {
-    check("a client", chain, () -> trust().checkClientTrusted(chain, authType, engine));
-    tlsSessionLimiter.metAsServer(engine);
+    check("a client", chain, () -> currentDelegate().checkClientTrusted(chain, authType, engine));
+    tlsSessionLimiter.onServerHandshake(engine);
   }
 
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
       throws CertificateException {
-    check("a client", chain, () -> trust().checkClientTrusted(chain, authType, socket));
+    check("a client", chain, () -> currentDelegate().checkClientTrusted(chain, authType, socket));
   }
 
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String authType)
       throws CertificateException {
-    check("a client", chain, () -> trust().checkClientTrusted(chain, authType));
+    check("a client", chain, () -> currentDelegate().checkClientTrusted(chain, authType));
   }
 
   @Override
@@ -59,9 +59,9 @@ final class NewestTrustManager extends X509ExtendedTrustManager {
         chain,
         () -> {
           requireHostCheck(engine.getSSLParameters());
-          trust().checkServerTrusted(chain, authType, engine);
+          currentDelegate().checkServerTrusted(chain, authType, engine);
         });
-    tlsSessionLimiter.metAsClient(engine);
+    tlsSessionLimiter.onClientHandshake(engine);
   }
 
   @Override
@@ -72,7 +72,7 @@ final class NewestTrustManager extends X509ExtendedTrustManager {
         chain,
         () -> {
           requireHostCheck(socket instanceof SSLSocket tls ? tls.getSSLParameters() : null);
-          trust().checkServerTrusted(chain, authType, socket);
+          currentDelegate().checkServerTrusted(chain, authType, socket);
         });
   }
 
@@ -84,10 +84,10 @@ final class NewestTrustManager extends X509ExtendedTrustManager {
 
   @Override
   public X509Certificate[] getAcceptedIssuers() {
-    return trust().getAcceptedIssuers();
+    return currentDelegate().getAcceptedIssuers();
   }
 
-  private X509ExtendedTrustManager trust() {
+  private X509ExtendedTrustManager currentDelegate() {
     return newest.get().trust();
   }
 
@@ -109,7 +109,7 @@ final class NewestTrustManager extends X509ExtendedTrustManager {
                   + chain[0].getSubjectX500Principal()
                   + ", serial number "
                   + chain[0].getSerialNumber().toString(16);
-      log.refused(who + subject, CertificateRejectionReason.of(e));
+      log.logRejection(who + subject, CertificateRejectionReason.describe(e));
       throw e;
     }
   }

@@ -24,43 +24,46 @@ import org.slf4j.LoggerFactory;
 public final class PeerCertificates implements AutoCloseable {
   private static final Duration POLL = Duration.ofSeconds(1);
 
-  private final Reading files;
+  private final ContentsReader files;
   private final Supplier<Instant> now;
   private final Logger logger;
   private final X509ExtendedKeyManager keyManager;
   private final X509ExtendedTrustManager trustManager;
   private final TlsSessionLimiter tlsSessionLimiter = new TlsSessionLimiter();
   private final ScheduledTask watcher;
-  private volatile Loaded loaded;
+  private volatile Generation loaded;
   private String lastFault = "";
-  private boolean told;
+  private boolean faultLogged;
 
   /** One reload, and the previous one for handshakes that are still in progress. */
-  private record Loaded(
-      int number, TlsContents contents, TlsMaterial material, @Nullable Loaded previous) {
+  private record Generation(
+      int number, TlsContents contents, TlsMaterial material, @Nullable Generation previous) {
     String alias() {
       return "node-" + number;
     }
 
-    Loaded forgetful() {
-      return new Loaded(number, contents, material, null);
+    Generation withoutPrevious() {
+      return new Generation(number, contents, material, null);
     }
   }
 
   @FunctionalInterface
-  private interface Reading {
+  private interface ContentsReader {
     TlsContents read() throws TlsFileException;
   }
 
   private PeerCertificates(
-      Reading files, Supplier<Instant> now, Duration poll, Function<Class<?>, Logger> loggers)
+      ContentsReader files,
+      Supplier<Instant> now,
+      Duration poll,
+      Function<Class<?>, Logger> loggers)
       throws TlsFileException {
     this.files = files;
     this.now = now;
 
     this.logger = loggers.apply(PeerCertificates.class);
     TlsContents contents = files.read();
-    this.loaded = new Loaded(1, contents, TlsMaterial.of(contents, now.get()), null);
+    this.loaded = new Generation(1, contents, TlsMaterial.of(contents, now.get()), null);
     this.keyManager = new NewestKeyManager(() -> loaded.alias(), this::byAlias);
     this.trustManager =
         new NewestTrustManager(
@@ -69,7 +72,7 @@ public final class PeerCertificates implements AutoCloseable {
             new RefusalLog(TimeSource.SYSTEM::nanos, loggers.apply(RefusalLog.class)));
     // Real time: the TLS implementation checks certificates by the machine's clock.
     this.watcher =
-        new Scheduler(TimeSource.SYSTEM).unstarted(() -> poll, "certificate watch", this::watch);
+        new Scheduler(TimeSource.SYSTEM).newTask(() -> poll, "certificate watch", this::pollFiles);
   }
 
   /**
@@ -90,7 +93,7 @@ public final class PeerCertificates implements AutoCloseable {
   public static PeerCertificates ofNode(TlsFiles files, String host) throws TlsFileException {
     NativeTlsLibrary.require();
     PeerCertificates certificates = open(files);
-    String complaint = CertificateHost.complaint(certificates.loaded.contents(), host);
+    String complaint = CertificateHost.describeMismatch(certificates.loaded.contents(), host);
     if (complaint != null) {
       certificates.logger.warn("{}", complaint);
     }
@@ -109,7 +112,7 @@ public final class PeerCertificates implements AutoCloseable {
     }
     TlsContents contents = TlsContents.read(files);
     TlsMaterial.of(contents, TimeSource.SYSTEM.instant());
-    String complaint = host == null ? null : CertificateHost.complaint(contents, host);
+    String complaint = host == null ? null : CertificateHost.describeMismatch(contents, host);
     if (complaint != null) {
       throw new TlsFileException(complaint);
     }
@@ -121,7 +124,7 @@ public final class PeerCertificates implements AutoCloseable {
    * @throws TlsFileException when the files are invalid
    */
   public static PeerCertificates ofServer(Path certificate, Path key) throws TlsFileException {
-    return begun(
+    return loadAndWatch(
         () -> TlsContents.read(certificate, key),
         TimeSource.SYSTEM::instant,
         POLL,
@@ -132,11 +135,14 @@ public final class PeerCertificates implements AutoCloseable {
   static PeerCertificates open(
       TlsFiles files, Supplier<Instant> now, Duration poll, Function<Class<?>, Logger> loggers)
       throws TlsFileException {
-    return begun(() -> TlsContents.read(files), now, poll, loggers);
+    return loadAndWatch(() -> TlsContents.read(files), now, poll, loggers);
   }
 
-  private static PeerCertificates begun(
-      Reading files, Supplier<Instant> now, Duration poll, Function<Class<?>, Logger> loggers)
+  private static PeerCertificates loadAndWatch(
+      ContentsReader files,
+      Supplier<Instant> now,
+      Duration poll,
+      Function<Class<?>, Logger> loggers)
       throws TlsFileException {
     PeerCertificates certificates = new PeerCertificates(files, now, poll, loggers);
     certificates.watcher.start();
@@ -173,35 +179,35 @@ public final class PeerCertificates implements AutoCloseable {
   }
 
   private @Nullable TlsMaterial byAlias(String alias) {
-    Loaded newest = loaded;
-    Loaded previous = newest.previous();
+    Generation newest = loaded;
+    Generation previous = newest.previous();
     if (newest.alias().equals(alias)) {
       return newest.material();
     }
     return previous != null && previous.alias().equals(alias) ? previous.material() : null;
   }
 
-  private void watch() {
+  private void pollFiles() {
 
     String fault = reload();
     // Files are replaced one after the other: only a fault that stays is worth a line.
-    told &= fault.equals(lastFault);
-    if (!fault.isEmpty() && fault.equals(lastFault) && !told) {
+    faultLogged &= fault.equals(lastFault);
+    if (!fault.isEmpty() && fault.equals(lastFault) && !faultLogged) {
       logger.warn("Could not load the new TLS files; the old ones stay in use: {}", fault);
-      told = true;
+      faultLogged = true;
     }
     lastFault = fault;
   }
 
   /** Reloads the files if they have changed; returns the error, or an empty string. */
   private String reload() {
-    Loaded old = loaded;
+    Generation old = loaded;
     try {
       TlsContents contents = files.read();
       if (!contents.equals(old.contents())) {
         TlsMaterial material = TlsMaterial.of(contents, now.get());
-        loaded = new Loaded(old.number() + 1, contents, material, old.forgetful());
-        tlsSessionLimiter.forgetAll();
+        loaded = new Generation(old.number() + 1, contents, material, old.withoutPrevious());
+        tlsSessionLimiter.invalidateSessions();
         logger.info("New TLS files are in use; the certificate expires at {}", notAfter());
       }
       return "";

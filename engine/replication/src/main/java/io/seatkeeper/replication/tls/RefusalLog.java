@@ -17,7 +17,7 @@ final class RefusalLog {
   private final Logger logger;
   private long windowNanos;
   private int lines;
-  private long untold;
+  private long suppressed;
 
   RefusalLog(LongSupplier nanoTime, Logger logger) {
     this.nanoTime = nanoTime;
@@ -26,25 +26,25 @@ final class RefusalLog {
   }
 
   /** Logs a rejection, after truncating and sanitising the peer's text. */
-  synchronized void refused(String who, String why) {
+  synchronized void logRejection(String who, String why) {
     long now = nanoTime.getAsLong();
     if (now - windowNanos >= WINDOW_NANOS) {
-      if (untold > 0) {
-        logger.warn("Rejected the certificates of {} more peer connections", untold);
+      if (suppressed > 0) {
+        logger.warn("Rejected the certificates of {} more peer connections", suppressed);
       }
       windowNanos = now;
       lines = 0;
-      untold = 0;
+      suppressed = 0;
     }
     if (lines < MAX_LINES) {
       lines++;
-      logger.warn("Rejected the certificate of {}: {}", harmless(who), harmless(why));
+      logger.warn("Rejected the certificate of {}: {}", sanitise(who), sanitise(why));
     } else {
-      untold++;
+      suppressed++;
     }
   }
 
-  private static String harmless(String text) {
+  private static String sanitise(String text) {
     String cut = text.length() > MAX_CHARACTERS ? text.substring(0, MAX_CHARACTERS) : text;
     return cut.replaceAll("\\p{Cntrl}", "?");
   }

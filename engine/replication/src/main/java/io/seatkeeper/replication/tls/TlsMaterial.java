@@ -41,8 +41,8 @@ record TlsMaterial(List<X509Certificate> chain, PrivateKey key, X509ExtendedTrus
     PemFile certificateFile = contents.certificate();
     List<X509Certificate> chain = certificateFile.certificates();
     X509Certificate own = chain.getFirst();
-    PrivateKey key = key(contents.key(), certificateFile, own.getPublicKey());
-    if (!fits(key, own.getPublicKey())) {
+    PrivateKey key = parseKey(contents.key(), certificateFile, own.getPublicKey());
+    if (!isKeyPair(key, own.getPublicKey())) {
       throw new TlsFileException(
           contents.key().name()
               + " does not match the certificate in "
@@ -62,7 +62,7 @@ record TlsMaterial(List<X509Certificate> chain, PrivateKey key, X509ExtendedTrus
     }
     PemFile authorities = contents.authorities();
     X509ExtendedTrustManager trust =
-        trust(authorities == null ? List.of() : authorities(authorities, now));
+        buildTrustManager(authorities == null ? List.of() : validAuthorities(authorities, now));
     if (authorities != null) {
       checkThatPeersAccept(certificateFile, chain, trust);
     }
@@ -76,7 +76,7 @@ record TlsMaterial(List<X509Certificate> chain, PrivateKey key, X509ExtendedTrus
         .orElseThrow();
   }
 
-  private static PrivateKey key(PemFile file, PemFile certificateFile, PublicKey publicKey)
+  private static PrivateKey parseKey(PemFile file, PemFile certificateFile, PublicKey publicKey)
       throws TlsFileException {
     PemFile.Block block =
         file.blocks().stream().filter(TlsMaterial::isKey).findFirst().orElse(null);
@@ -118,7 +118,7 @@ record TlsMaterial(List<X509Certificate> chain, PrivateKey key, X509ExtendedTrus
     return block.label().endsWith("PRIVATE KEY");
   }
 
-  private static boolean fits(PrivateKey key, PublicKey publicKey) {
+  private static boolean isKeyPair(PrivateKey key, PublicKey publicKey) {
     String algorithm = key.getAlgorithm().equals("EC") ? "SHA256withECDSA" : "SHA256withRSA";
     byte[] probe = new byte[PROBE_BYTES];
     try {
@@ -136,7 +136,7 @@ record TlsMaterial(List<X509Certificate> chain, PrivateKey key, X509ExtendedTrus
     }
   }
 
-  private static List<X509Certificate> authorities(PemFile file, Instant now)
+  private static List<X509Certificate> validAuthorities(PemFile file, Instant now)
       throws TlsFileException {
     List<X509Certificate> valid = new ArrayList<>();
     for (X509Certificate authority : file.certificates()) {
@@ -157,7 +157,7 @@ record TlsMaterial(List<X509Certificate> chain, PrivateKey key, X509ExtendedTrus
     return valid;
   }
 
-  private static X509ExtendedTrustManager trust(List<X509Certificate> authorities) {
+  private static X509ExtendedTrustManager buildTrustManager(List<X509Certificate> authorities) {
     try {
       KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
       store.load(null, null);
@@ -189,7 +189,7 @@ record TlsMaterial(List<X509Certificate> chain, PrivateKey key, X509ExtendedTrus
       throw new TlsFileException(
           file.name()
               + " would be rejected by other nodes: "
-              + CertificateRejectionReason.of(e)
+              + CertificateRejectionReason.describe(e)
               + ".",
           e);
     }

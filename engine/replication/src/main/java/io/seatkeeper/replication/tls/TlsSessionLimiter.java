@@ -25,7 +25,7 @@ final class TlsSessionLimiter {
   private final Set<OpenSslSessionContext> servers = Collections.newSetFromMap(new WeakHashMap<>());
 
   /** A client has shown its certificate to this server in a full handshake. */
-  synchronized void metAsServer(SSLEngine engine) {
+  synchronized void onServerHandshake(SSLEngine engine) {
     if (engine.getSession().getSessionContext() instanceof OpenSslSessionContext context
         && servers.add(context)) {
       context.setSessionCacheEnabled(false);
@@ -35,7 +35,7 @@ final class TlsSessionLimiter {
   }
 
   /** A server has shown its certificate to this client in a full handshake. */
-  void metAsClient(SSLEngine engine) {
+  void onClientHandshake(SSLEngine engine) {
     if (engine.getSession().getSessionContext() instanceof OpenSslSessionContext context
         && context.isSessionCacheEnabled()) {
       context.setSessionCacheEnabled(false);
@@ -43,7 +43,7 @@ final class TlsSessionLimiter {
   }
 
   /** Invalidates all session tickets issued so far. */
-  synchronized void forgetAll() {
+  synchronized void invalidateSessions() {
     for (OpenSslSessionContext context : servers) {
       try {
         context.setTicketKeys(freshKey());
@@ -55,12 +55,12 @@ final class TlsSessionLimiter {
 
   private OpenSslSessionTicketKey freshKey() {
     return new OpenSslSessionTicketKey(
-        bytes(OpenSslSessionTicketKey.NAME_SIZE),
-        bytes(OpenSslSessionTicketKey.HMAC_KEY_SIZE),
-        bytes(OpenSslSessionTicketKey.AES_KEY_SIZE));
+        randomBytes(OpenSslSessionTicketKey.NAME_SIZE),
+        randomBytes(OpenSslSessionTicketKey.HMAC_KEY_SIZE),
+        randomBytes(OpenSslSessionTicketKey.AES_KEY_SIZE));
   }
 
-  private byte[] bytes(int count) {
+  private byte[] randomBytes(int count) {
     byte[] bytes = new byte[count];
     random.nextBytes(bytes);
     return bytes;

@@ -64,7 +64,7 @@ class ShardAuditLogsTest {
       for (long index = 1; index <= ENTRIES; index++) {
         logs.append(index, index * 10, index * 100, changes(index, EVENT));
       }
-      heads = logs.barrier().get();
+      heads = logs.syncHeads().get();
     }
     assertThat(segments()).hasSizeGreaterThanOrEqualTo(3);
   }
@@ -80,10 +80,10 @@ class ShardAuditLogsTest {
     heads = List.of();
 
     try (ShardAuditLogs logs = open()) {
-      assertThat(logs.lastIndexBefore()).isEqualTo(ENTRIES);
+      assertThat(logs.lastIndexAtOpen()).isEqualTo(ENTRIES);
     }
     try (ShardAuditLogs logs = open()) {
-      assertThat(logs.lastIndexBefore()).isZero();
+      assertThat(logs.lastIndexAtOpen()).isZero();
     }
   }
 
@@ -142,8 +142,8 @@ class ShardAuditLogsTest {
 
   @Test
   void shouldNotWaitInALogThatHasNoEntryYet(@TempDir Path empty) throws IOException {
-    SnapshotContents.Restored nothing =
-        new SnapshotContents(1, SeatEngineStateMachine.FACTORY).nothing();
+    SnapshotContents.RestoredState nothing =
+        new SnapshotContents(1, SeatEngineStateMachine.FACTORY).emptyState();
     AppliedShard applied = new AppliedShard(nothing, ArchiveStore.readOnly(empty));
     try (ShardAuditLogs logs =
         ShardAuditLogs.open(empty, List.of(), _ -> false, nothing.after().index(), _ -> {})) {
@@ -375,7 +375,7 @@ class ShardAuditLogsTest {
       page = logs.reader(() -> 0).read(query);
       assertThat(page.records()).hasSizeLessThanOrEqualTo(query.limit());
       versions.addAll(versions(page));
-      query = query.next(page);
+      query = query.nextPage(page);
     } while (page.next() != 0 && versions.size() < most);
     return versions;
   }

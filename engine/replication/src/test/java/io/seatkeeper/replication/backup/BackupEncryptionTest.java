@@ -53,7 +53,8 @@ final class BackupEncryptionTest {
 
     encryption.copy(Files.write(root.resolve("file"), content), encrypted);
 
-    assertThat(Files.size(encrypted)).isEqualTo(encryption.sizes().applyAsLong(size));
+    assertThat(Files.size(encrypted))
+        .isEqualTo(encryption.encryptedSizeFunction().applyAsLong(size));
     assertThat(decrypt(root.resolve("encrypted"), keys).resolve("file")).hasBinaryContent(content);
   }
 
@@ -63,10 +64,11 @@ final class BackupEncryptionTest {
     backUpWhile(folder, "first-workspace");
     long content = backUpWhile(folder, "second-workspace");
 
-    BackupContents restored = RestorePoint.find(decrypt(folder, keys), null).atRestorePoint();
+    BackupContents restored =
+        RestorePoint.find(decrypt(folder, keys), null).contentsAtRestorePoint();
 
     assertThat(restored.catalogue().contentHash()).isEqualTo(content);
-    assertThat(ClusterBackupFolder.in(folder).getFirst().nodes()).hasSize(1);
+    assertThat(ClusterBackupFolder.listIn(folder).getFirst().nodeFolders()).hasSize(1);
     try (Stream<Path> files = Files.walk(folder)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         assertThat(Files.readString(file, ISO_8859_1)).doesNotContain("-workspace");
@@ -154,7 +156,7 @@ final class BackupEncryptionTest {
         file,
         "# two keys\r\n" + unused + "\r\n" + identity.getPrivate() + "\r\n",
         StandardCharsets.UTF_16);
-    new BackupDecryption(file).copy(backup, root.resolve("plain"));
+    new BackupDecryption(file).copyDecrypted(backup, root.resolve("plain"));
     return root.resolve("plain");
   }
 }

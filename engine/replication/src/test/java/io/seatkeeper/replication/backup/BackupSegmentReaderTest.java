@@ -58,10 +58,10 @@ final class BackupSegmentReaderTest {
     try (BackupSegmentReader reader = new BackupSegmentReader(Files.write(file, bytes), 7)) {
       BackupSegment.Entry entry;
       do {
-        entry = reader.next();
+        entry = reader.nextEntry();
         found
             .append(reader.skippedDamage() ? "!" : "")
-            .append(entry == null ? "" : entry.place().index());
+            .append(entry == null ? "" : entry.position().index());
       } while (entry != null);
     }
     return found.toString();

@@ -20,7 +20,7 @@ class BatchLingerTest {
 
   @Test
   void shouldNotWaitForASingleCaller() {
-    assertThat(linger.open(1, ENTRY_NANOS)).isFalse();
+    assertThat(linger.tryOpen(1, ENTRY_NANOS)).isFalse();
   }
 
   @Test
@@ -37,10 +37,10 @@ class BatchLingerTest {
   @Test
   void shouldNotTakeThoseWhoWaitedAlreadyForThoseWhoComeBack() {
     queued.set(10 * CALLERS);
-    linger.open(CALLERS, ENTRY_NANOS);
+    linger.tryOpen(CALLERS, ENTRY_NANOS);
     linger.await();
 
-    assertThat(linger.open(CALLERS, ENTRY_NANOS)).isFalse();
+    assertThat(linger.tryOpen(CALLERS, ENTRY_NANOS)).isFalse();
   }
 
   @Test
@@ -52,12 +52,12 @@ class BatchLingerTest {
 
   @Test
   void shouldCloseSoonHoweverLongTheEntryTookAndLeaveRequestsToOthers() {
-    linger.open(CALLERS, HOUR_NANOS);
-    assertThat(linger.takes()).isTrue();
+    linger.tryOpen(CALLERS, HOUR_NANOS);
+    assertThat(linger.signalArrival()).isTrue();
 
     linger.await();
 
-    assertThat(linger.takes()).isFalse();
+    assertThat(linger.signalArrival()).isFalse();
   }
 
   /** Answers so many entries; after which of them the window was open. */
@@ -65,7 +65,7 @@ class BatchLingerTest {
     List<Integer> opened = new ArrayList<>();
     for (int entry = 0; entry < entries; entry++) {
       queued.set(0);
-      if (linger.open(CALLERS, ENTRY_NANOS)) {
+      if (linger.tryOpen(CALLERS, ENTRY_NANOS)) {
         opened.add(entry);
         queued.set(comingBack);
         linger.await();

@@ -19,8 +19,8 @@ import io.seatkeeper.replication.Nodes;
 import io.seatkeeper.replication.OutcomeUnknownException;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.ShardUnavailableException;
+import io.seatkeeper.replication.batch.CommandBatcher.AppendResult;
 import io.seatkeeper.replication.batch.CommandBatcher.EntryLog;
-import io.seatkeeper.replication.batch.CommandBatcher.Fate;
 import io.seatkeeper.replication.entry.InternalCommands;
 import io.seatkeeper.replication.entry.LogClock;
 import io.seatkeeper.replication.state.AppliedShard;
@@ -50,7 +50,7 @@ class CommandBatcherTest {
 
   @Test
   void shouldGoOnWhenTheLogDoesNotSayWhatBecameOfAnEntry() {
-    start((callId, entry) -> CompletableFuture.completedFuture(Fate.UNKNOWN));
+    start((callId, entry) -> CompletableFuture.completedFuture(AppendResult.UNKNOWN));
 
     for (int request = 0; request < 3; request++) {
       assertRefused(batcher.submit(TICK), OutcomeUnknownException.class);
@@ -107,7 +107,7 @@ class CommandBatcherTest {
     Nodes.await("it is in flight", () -> batcher.entriesInFlight() == 1);
     CompletableFuture<Reply> waiting = batcher.submit(TICK);
 
-    batcher.abandon();
+    batcher.abortRequests();
 
     assertRefused(inFlight, OutcomeUnknownException.class);
     assertRefused(waiting, ShardUnavailableException.class);
@@ -121,7 +121,7 @@ class CommandBatcherTest {
     Nodes.await("it is in flight", () -> batcher.entriesInFlight() == 1);
     CompletableFuture<Reply> waiting = batcher.submit(TICK);
 
-    batcher.follows();
+    batcher.onLeadershipLost();
 
     assertRefused(waiting, ShardUnavailableException.class);
     assertThat(inFlight).isNotDone();
@@ -154,7 +154,7 @@ class CommandBatcherTest {
 
     Nodes.await("the next is in flight", () -> batcher.commandsSubmitted() > 3);
     assertThat(batcher.commandsSubmitted()).isEqualTo(6);
-    batcher.abandon();
+    batcher.abortRequests();
   }
 
   private CompletableFuture<Reply> askInPlace() {
@@ -165,7 +165,7 @@ class CommandBatcherTest {
   private void apply(long callId, int callers) {
     List<ApplyResult> outcomes =
         Collections.nCopies(callers + 1, new ApplyResult(new Ticked(), false, List.of()));
-    batcher.applied(
+    batcher.onApplied(
         callId,
         new AppliedShard.Entry(callId, 0, 0, outcomes, List.of(), List.of()),
         new CausalToken(1, "test", 1, callId));
@@ -186,7 +186,7 @@ class CommandBatcherTest {
   private void start(EntryLog log) {
     batcher = batcher(log);
     batcher.start();
-    batcher.leads();
+    batcher.onLeadershipGained();
     Nodes.get(batcher.firstLeadership());
   }
 
@@ -239,7 +239,7 @@ class CommandBatcherTest {
     }
 
     @Override
-    public <T> T readLog(Function<? super StateMachineProgressView, ? extends T> reader) {
+    public <T> T readState(Function<? super StateMachineProgressView, ? extends T> reader) {
       return reader.apply(state.view());
     }
   }

@@ -14,7 +14,7 @@ import io.seatkeeper.replication.CancellationCheck;
 import io.seatkeeper.replication.CommandTrace;
 import io.seatkeeper.replication.NodeConfig.Batching;
 import io.seatkeeper.replication.Reply;
-import io.seatkeeper.replication.batch.Batch.Waiting;
+import io.seatkeeper.replication.batch.Batch.QueuedCommand;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -39,7 +39,7 @@ class CommandQueueTest {
   private boolean offer(byte[] command, long nanos) {
     CompletableFuture<Reply> caller = new CompletableFuture<>();
     return queue.offer(
-            new Waiting(
+            new QueuedCommand(
                 command, caller, Runnable::run, CommandTrace.NONE, CancellationCheck.ALWAYS, nanos))
         == null;
   }
@@ -52,7 +52,7 @@ class CommandQueueTest {
     offer(BOOKING, 4);
 
     assertThat(queue.takeBatch())
-        .extracting(Waiting::enqueuedNanos)
+        .extracting(QueuedCommand::enqueuedNanos)
         .containsExactly(3L, 4L, 1L, 2L);
     assertThat(queue.isEmpty()).isTrue();
   }
@@ -74,10 +74,10 @@ class CommandQueueTest {
     offer(HOLD, 1);
     offer(BOOKING, 5);
 
-    Waiting late = queue.takeOlderThan(3);
+    QueuedCommand late = queue.takeOlderThan(3);
 
-    assertThat(late).isNotNull().extracting(Waiting::enqueuedNanos).isEqualTo(1L);
+    assertThat(late).isNotNull().extracting(QueuedCommand::enqueuedNanos).isEqualTo(1L);
     assertThat(queue.takeOlderThan(3)).isNull();
-    assertThat(queue.commands()).isEqualTo(1);
+    assertThat(queue.size()).isEqualTo(1);
   }
 }

@@ -14,44 +14,45 @@ import org.junit.jupiter.api.Test;
 
 class ForwardMessageTest {
   private static final CausalToken TOKEN = new CausalToken(1, "s1", 1, 9);
-  private static final List<LeaderForwarder.Answer> ANSWERS =
+  private static final List<LeaderForwarder.Response> ANSWERS =
       List.of(
-          new LeaderForwarder.Replied(
+          new LeaderForwarder.Success(
               new Reply(9, 10, new Outcome.WorkspaceCreated("w"), false, TOKEN)),
-          new LeaderForwarder.NotReplied(new ShardUnavailableException("away")));
+          new LeaderForwarder.Failure(new ShardUnavailableException("away")));
 
   private static final List<byte[]> COMMANDS = List.of(new byte[] {1, 2}, new byte[] {3});
 
   private static void assertNobodyKnows(byte[] message, int commands) {
-    assertThat(ForwardMessage.answers(message, commands))
+    assertThat(ForwardMessage.decodeResponses(message, commands))
         .hasSize(commands)
         .allSatisfy(
             answer ->
                 assertThat(answer)
                     .isInstanceOfSatisfying(
-                        LeaderForwarder.NotReplied.class,
+                        LeaderForwarder.Failure.class,
                         refused ->
-                            assertThat(refused.why())
+                            assertThat(refused.error())
                                 .isInstanceOf(OutcomeUnknownException.class)
                                 .hasMessageContaining("Retry with the same idempotency key.")));
   }
 
   @Test
   void shouldReadTheAnswersThatWereWritten() {
-    List<LeaderForwarder.Answer> read =
-        ForwardMessage.answers(ForwardMessage.answers(ANSWERS), ANSWERS.size());
+    List<LeaderForwarder.Response> read =
+        ForwardMessage.decodeResponses(ForwardMessage.encodeResponses(ANSWERS), ANSWERS.size());
 
     assertThat(read.getFirst()).isEqualTo(ANSWERS.getFirst());
-    assertThat(((LeaderForwarder.NotReplied) read.getLast()).why())
+    assertThat(((LeaderForwarder.Failure) read.getLast()).error())
         .isInstanceOf(ShardUnavailableException.class)
         .hasMessage("away");
   }
 
   @Test
   void shouldCarryTheTracesOfTheCommandsThatHaveSome() {
-    ForwardMessage.Ask ask = new ForwardMessage.Ask("s1", COMMANDS, List.of("", "00-a-b-01"));
+    ForwardMessage.ForwardRequest ask =
+        new ForwardMessage.ForwardRequest("s1", COMMANDS, List.of("", "00-a-b-01"));
 
-    ForwardMessage.Ask read = ForwardMessage.Ask.of(ask.toBytes());
+    ForwardMessage.ForwardRequest read = ForwardMessage.ForwardRequest.decode(ask.toBytes());
 
     assertThat(read.group()).isEqualTo("s1");
     assertThat(read.commands()).containsExactlyElementsOf(COMMANDS);
@@ -62,18 +63,21 @@ class ForwardMessageTest {
   void shouldBeWhatBuildsBeforeTracesReadAndWrite() {
     byte[] before = new PeerWriter().text("s1").list(COMMANDS, PeerWriter::bytes).toBytes();
 
-    assertThat(new ForwardMessage.Ask("s1", COMMANDS, List.of("", "")).toBytes()).isEqualTo(before);
-    assertThat(ForwardMessage.Ask.of(before).contexts()).containsExactly("", "");
-    assertThat(new ForwardMessage.Ask("s1", COMMANDS, List.of("", "x")).toBytes())
+    assertThat(new ForwardMessage.ForwardRequest("s1", COMMANDS, List.of("", "")).toBytes())
+        .isEqualTo(before);
+    assertThat(ForwardMessage.ForwardRequest.decode(before).contexts()).containsExactly("", "");
+    assertThat(new ForwardMessage.ForwardRequest("s1", COMMANDS, List.of("", "x")).toBytes())
         .startsWith(before);
   }
 
   @Test
   void shouldCarryCommandsOutWhoseTracesCannotBeRead() {
-    byte[] message = new ForwardMessage.Ask("s1", COMMANDS, List.of("t", "00-a-b-01")).toBytes();
-    int known = new ForwardMessage.Ask("s1", COMMANDS, List.of("", "")).toBytes().length;
+    byte[] message =
+        new ForwardMessage.ForwardRequest("s1", COMMANDS, List.of("t", "00-a-b-01")).toBytes();
+    int known = new ForwardMessage.ForwardRequest("s1", COMMANDS, List.of("", "")).toBytes().length;
     for (int length = known; length < message.length; length++) {
-      ForwardMessage.Ask read = ForwardMessage.Ask.of(Arrays.copyOf(message, length));
+      ForwardMessage.ForwardRequest read =
+          ForwardMessage.ForwardRequest.decode(Arrays.copyOf(message, length));
 
       assertThat(read.commands()).hasSize(2);
       assertThat(read.contexts()).hasSize(2);
@@ -89,7 +93,7 @@ class ForwardMessageTest {
             .list(
                 List.of(outcomeOfTomorrow),
                 (to, outcome) ->
-                    to.number(0).number(9).number(10).bytes(outcome).yes(false).text("x"))
+                    to.number(0).number(9).number(10).bytes(outcome).bool(false).text("x"))
             .toBytes();
 
     assertNobodyKnows(message, 1);
@@ -97,7 +101,7 @@ class ForwardMessageTest {
 
   @Test
   void shouldNotKnowWhatBecameOfACommandWhoseCausalTokenIsNone() {
-    byte[] message = ForwardMessage.answers(ANSWERS.subList(0, 1));
+    byte[] message = ForwardMessage.encodeResponses(ANSWERS.subList(0, 1));
     message[message.length - 2] = '!';
 
     assertNobodyKnows(message, 1);
@@ -105,7 +109,7 @@ class ForwardMessageTest {
 
   @Test
   void shouldNotKnowWhatBecameOfCommandsWhoseAnswersAreCutShort() {
-    byte[] message = ForwardMessage.answers(ANSWERS);
+    byte[] message = ForwardMessage.encodeResponses(ANSWERS);
     for (int length = 0; length < message.length; length++) {
       assertNobodyKnows(Arrays.copyOf(message, length), ANSWERS.size());
     }
@@ -113,6 +117,6 @@ class ForwardMessageTest {
 
   @Test
   void shouldNotKnowWhichCommandIsMeantWhenAnswersAreMissing() {
-    assertNobodyKnows(ForwardMessage.answers(ANSWERS), ANSWERS.size() + 1);
+    assertNobodyKnows(ForwardMessage.encodeResponses(ANSWERS), ANSWERS.size() + 1);
   }
 }

@@ -10,8 +10,8 @@ import io.seatkeeper.replication.Nodes;
 import io.seatkeeper.replication.OutcomeUnknownException;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.ShardUnavailableException;
-import io.seatkeeper.replication.batch.LeaderForwarder.Carrier;
 import io.seatkeeper.replication.batch.LeaderForwarder.Leader;
+import io.seatkeeper.replication.batch.LeaderForwarder.Transport;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import java.io.IOException;
 import java.time.Duration;
@@ -32,7 +32,7 @@ class LeaderForwarderTest {
   @Test
   void shouldNotSendWhatNobodyWantsAnyMore() {
     List<List<byte[]>> sent = new CopyOnWriteArrayList<>();
-    Carrier carrier =
+    Transport carrier =
         (commands, contexts) -> {
           sent.add(commands);
           return new CompletableFuture<>();
@@ -49,7 +49,7 @@ class LeaderForwarderTest {
           .withThrowableOfType(ExecutionException.class)
           .withCauseInstanceOf(LapsedException.class);
       assertThat(sent).isEmpty();
-      assertThat(forwarder.unanswered()).isZero();
+      assertThat(forwarder.pendingCount()).isZero();
     }
   }
 
@@ -66,7 +66,7 @@ class LeaderForwarderTest {
   /** Each call to the leader fails, while time runs fast. */
   private static void assertFailsAfter(boolean sent, Class<? extends Exception> expected) {
     AtomicLong nanos = new AtomicLong();
-    Carrier dead =
+    Transport dead =
         (commands, contexts) ->
             CompletableFuture.failedFuture(
                 new PeerUnreachableException("n2 is gone", new IOException(), sent));
@@ -101,8 +101,8 @@ class LeaderForwarderTest {
 
       assertThat(refused).isCompletedExceptionally();
       assertThat(waits).isNotDone();
-      assertThat(forwarder.unanswered()).isEqualTo(1);
-      assertThat(forwarder.unansweredBytes()).isEqualTo(100);
+      assertThat(forwarder.pendingCount()).isEqualTo(1);
+      assertThat(forwarder.pendingBytes()).isEqualTo(100);
     }
   }
 

@@ -19,8 +19,8 @@ final class CoalescedCallTest {
 
   @Test
   void shouldAskOnceMoreForAllWhoCameMeanwhile() {
-    CompletableFuture<String> first = call.ask();
-    List<CompletableFuture<String>> meanwhile = List.of(call.ask(), call.ask());
+    CompletableFuture<String> first = call.call();
+    List<CompletableFuture<String>> meanwhile = List.of(call.call(), call.call());
 
     asked.getFirst().complete("old");
 
@@ -36,15 +36,15 @@ final class CoalescedCallTest {
 
   @Test
   void shouldAskAgainAfterAFailure() {
-    CompletableFuture<String> failed = call.ask();
-    CompletableFuture<String> meanwhile = call.ask();
+    CompletableFuture<String> failed = call.call();
+    CompletableFuture<String> meanwhile = call.call();
 
     asked.getFirst().completeExceptionally(new IllegalStateException("nobody leads"));
     asked.getLast().complete("new");
 
     assertThat(failed).isCompletedExceptionally();
     assertThat(meanwhile).isCompletedWithValue("new");
-    assertThat(call.ask()).isNotDone();
+    assertThat(call.call()).isNotDone();
     assertThat(asked).hasSize(3);
   }
 }

@@ -10,38 +10,38 @@ class DiskProbationTest {
 
   @Test
   void shouldTrustADiskThatWasNeverTheReasonToGiveUp() {
-    probation.stoodStill(at(1));
+    probation.recordStall(at(1));
 
-    assertThat(probation.isGiven(at(1))).isTrue();
+    assertThat(probation.isTrusted(at(1))).isTrue();
   }
 
   @Test
   void shouldTrustADiskAgainOnceItHasWorkedSteadily() {
-    probation.failed(at(0));
-    probation.stoodStill(at(8));
+    probation.recordFailure(at(0));
+    probation.recordStall(at(8));
 
-    assertThat(probation.isGiven(at(17))).isFalse();
-    assertThat(probation.isGiven(at(18))).isTrue();
+    assertThat(probation.isTrusted(at(17))).isFalse();
+    assertThat(probation.isTrusted(at(18))).isTrue();
   }
 
   @Test
   void shouldWaitTwiceAsLongEachTimeUpToFiveMinutes() {
     long now = 0;
     for (long seconds : new long[] {10, 20, 40, 80, 160, 300, 300}) {
-      probation.failed(at(now));
+      probation.recordFailure(at(now));
 
-      assertThat(probation.isGiven(at(now + seconds - 1))).isFalse();
-      assertThat(probation.isGiven(at(now + seconds))).isTrue();
+      assertThat(probation.isTrusted(at(now + seconds - 1))).isFalse();
+      assertThat(probation.isTrusted(at(now + seconds))).isTrue();
       now += seconds;
     }
   }
 
   @Test
   void shouldCountSeveralLogsAtOneTimeOnce() {
-    probation.failed(at(0));
-    probation.failed(at(1));
+    probation.recordFailure(at(0));
+    probation.recordFailure(at(1));
 
-    assertThat(probation.isGiven(at(11))).isTrue();
+    assertThat(probation.isTrusted(at(11))).isTrue();
   }
 
   private static long at(long seconds) {

@@ -28,10 +28,10 @@ class DiskRollbackDetectorTest {
 
   @BeforeEach
   void begin() throws IOException {
-    DataDirectory.found(root, NodeIdentity.founder(1));
+    DataDirectory.initialise(root, NodeIdentity.founder(1));
     directory = DataDirectory.openMember(root);
     Files.createDirectories(directory.group("main").log());
-    directory.group("main").promise(0);
+    directory.group("main").markDurable(0);
     detector =
         new DiskRollbackDetector(
             directory, health, _ -> List.of("this", "n2", "n3"), TimeSource.SYSTEM);
@@ -57,7 +57,7 @@ class DiskRollbackDetectorTest {
         1,
         List.of(),
         List.of(),
-        NodeBuildInfo.UNSAID,
+        NodeBuildInfo.UNKNOWN,
         true,
         new PeerStatus.Ages(age, known),
         0,
@@ -68,7 +68,7 @@ class DiskRollbackDetectorTest {
   void shouldNotVoteBeforeAnotherNodeHasSaidHowItKnowsThisOne() throws IOException {
     assertThatExceptionOfType(IOException.class).isThrownBy(() -> detector.beforeVote(LOG));
 
-    detector.heard(from("n2", 5, directory.age()));
+    detector.onPeerStatus(from("n2", 5, directory.age()));
 
     detector.beforeVote(LOG);
     assertThat(health.isBroken()).isFalse();
@@ -76,7 +76,7 @@ class DiskRollbackDetectorTest {
 
   @Test
   void shouldGiveItsDirectoryUpWhereAnotherNodeKnowsALaterState() throws IOException {
-    detector.heard(from("n2", 5, directory.age() + 1));
+    detector.onPeerStatus(from("n2", 5, directory.age() + 1));
 
     assertThatExceptionOfType(IOException.class).isThrownBy(() -> detector.beforeVote(LOG));
     assertThat(health.isBroken()).isTrue();
@@ -89,27 +89,29 @@ class DiskRollbackDetectorTest {
   @Test
   void shouldNotCatchUpWithTheStateThatItHasLost() throws IOException {
     long atStart = directory.age();
-    directory.outdateCopies();
+    directory.invalidateCopies();
     long now = directory.age();
 
-    assertThat(detector.toldTo("n2").own()).as("told to one not heard yet").isEqualTo(atStart);
-    detector.heard(from("n2", 5, atStart));
-    assertThat(detector.toldTo("n2").own()).isEqualTo(now);
-    detector.heard(from("n2", 5, now));
+    assertThat(detector.agesReportedTo("n2").own())
+        .as("told to one not heard yet")
+        .isEqualTo(atStart);
+    detector.onPeerStatus(from("n2", 5, atStart));
+    assertThat(detector.agesReportedTo("n2").own()).isEqualTo(now);
+    detector.onPeerStatus(from("n2", 5, now));
     assertThat(health.isBroken()).isFalse();
-    detector.heard(from("n3", 5, now));
+    detector.onPeerStatus(from("n3", 5, now));
     assertThat(health.isBroken()).isTrue();
   }
 
   @Test
   void shouldTellTheOthersHowItKnewThemAfterAStart() throws IOException {
-    detector.heard(from("n2", 5, 0));
-    detector.keep();
+    detector.onPeerStatus(from("n2", 5, 0));
+    detector.savePeerAges();
 
     assertThat(
             new DiskRollbackDetector(directory, health, _ -> List.of(), TimeSource.SYSTEM)
-                .toldTo("n2")
-                .askers())
+                .agesReportedTo("n2")
+                .requester())
         .isEqualTo(5);
   }
 }

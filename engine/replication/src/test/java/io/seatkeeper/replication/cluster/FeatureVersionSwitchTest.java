@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 class FeatureVersionSwitchTest {
   private static final int NEWEST = SeatEngine.NEWEST_BEHAVIOUR;
-  private static final int OLDER = VersionedFeature.MOVING.since();
+  private static final int OLDER = VersionedFeature.MOVING.sinceVersion();
 
   @TempDir private Path root;
 
@@ -33,7 +33,7 @@ class FeatureVersionSwitchTest {
       Nodes.submit(cluster.node(0), Request.unkeyed(new SwitchBehaviour(OLDER)));
       assertThat(operator.hellos())
           .hasSize(3)
-          .allSatisfy(node -> assertThat(node.build()).isEqualTo(NodeBuildInfo.own()));
+          .allSatisfy(node -> assertThat(node.build()).isEqualTo(NodeBuildInfo.current()));
 
       operator.switchBehaviour("main", NEWEST);
 
@@ -75,9 +75,9 @@ class FeatureVersionSwitchTest {
 
   @Test
   void shouldKnowWhatItsOwnBuildKnows() {
-    assertThat(new NodeBuildInfo("0.1.0", OLDER).knows(NEWEST)).isFalse();
-    assertThat(NodeBuildInfo.UNSAID.knows(SeatEngine.OLDEST_BEHAVIOUR)).isFalse();
-    assertThat(NodeBuildInfo.own().behaviour()).isEqualTo(NEWEST);
-    assertThat(NodeBuildInfo.own().version()).isNotEqualTo("unknown").doesNotContain("$");
+    assertThat(new NodeBuildInfo("0.1.0", OLDER).supportsVersion(NEWEST)).isFalse();
+    assertThat(NodeBuildInfo.UNKNOWN.supportsVersion(SeatEngine.OLDEST_BEHAVIOUR)).isFalse();
+    assertThat(NodeBuildInfo.current().behaviour()).isEqualTo(NEWEST);
+    assertThat(NodeBuildInfo.current().version()).isNotEqualTo("unknown").doesNotContain("$");
   }
 }

@@ -24,6 +24,6 @@ class FlushStallTimerTest {
   }
 
   private long look(long flushed, long appended, long atMillis) {
-    return timer.stillMillis(flushed, appended, atMillis * 1_000_000);
+    return timer.stalledMillis(flushed, appended, atMillis * 1_000_000);
   }
 }

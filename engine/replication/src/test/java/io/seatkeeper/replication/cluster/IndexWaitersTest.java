@@ -19,7 +19,7 @@ class IndexWaitersTest {
   @Test
   void shouldNotTimeOutAReaderThatOnlyWaitsForAThread() {
     CompletableFuture<Void> inTime = waiters.await(5, TIMEOUT);
-    waiters.reached(5);
+    waiters.releaseUpTo(5);
     CompletableFuture<Void> later = new IndexWaiters(1, Runnable::run).await(6, TIMEOUT);
     assertThatThrownBy(later::join).hasCauseInstanceOf(ShardUnavailableException.class);
     assertThat(inTime).isNotDone();

@@ -80,9 +80,9 @@ final class InstalledSnapshotTest {
       try (HangingDisk _ = HangingDisk.of(Cluster.id(cluster.node(follower)))) {
         Nodes.get(cluster.node(lost).shard().submit(Cluster.book("before")));
         assertThat(isTaken(cluster.node(lost), cluster.node(follower))).isFalse();
-        Nodes.await("it waits for its disk", told::isReplacing);
+        Nodes.await("it waits for its disk", told::isInstallingSnapshot);
       }
-      Nodes.await("it knows that it has everything", () -> !told.isReplacing());
+      Nodes.await("it knows that it has everything", () -> !told.isInstallingSnapshot());
 
       cluster.kill(lost);
       assertThat(cluster.leader("main")).isNotEqualTo(lost);
@@ -108,7 +108,7 @@ final class InstalledSnapshotTest {
       long term = leading.getInfo().getCurrentTerm();
       AppendEntriesRequestProto again =
           AppendEntriesRequestProto.newBuilder()
-              .setServerRequest(cluster.node(follower).member("main").toItself(leading.getId()))
+              .setServerRequest(cluster.node(follower).member("main").headerToSelf(leading.getId()))
               .setLeaderTerm(term)
               .addEntries(LogEntryProto.newBuilder().setTerm(term).setIndex(5))
               .build();

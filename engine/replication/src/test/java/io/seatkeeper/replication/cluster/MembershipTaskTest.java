@@ -13,13 +13,13 @@ final class MembershipTaskTest {
 
   @Test
   void shouldCountOnlyNodesOfTheSameCluster() {
-    assertThat(MembershipTask.whoAnswers(own, List.of(from(restored), from(own))))
+    assertThat(MembershipTask.describeResponders(own, List.of(from(restored), from(own))))
         .isEqualTo("1 other nodes respond");
   }
 
   @Test
   void shouldSayThatAllWhoAnswerBelongToAnotherCluster() {
-    assertThat(MembershipTask.whoAnswers(own, List.of(from(restored))))
+    assertThat(MembershipTask.describeResponders(own, List.of(from(restored))))
         .startsWith("the nodes that respond belong to another cluster")
         .contains("'seatkeeper admin join'");
   }
@@ -38,6 +38,6 @@ final class MembershipTaskTest {
         1,
         List.of(),
         List.of(),
-        NodeBuildInfo.UNSAID);
+        NodeBuildInfo.UNKNOWN);
   }
 }

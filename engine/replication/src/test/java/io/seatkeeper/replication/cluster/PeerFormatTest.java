@@ -76,7 +76,7 @@ class PeerFormatTest {
 
   @Test
   void shouldReadTheHelloOfABuildThatDoesNotSayWhatItKnows() throws IOException {
-    assertThat(PeerStatus.of(kept("hello"))).isEqualTo(hello(NodeBuildInfo.UNSAID, 0));
+    assertThat(PeerStatus.decode(kept("hello"))).isEqualTo(hello(NodeBuildInfo.UNKNOWN, 0));
   }
 
   @Test
@@ -93,38 +93,38 @@ class PeerFormatTest {
     current.writeBytes(new PeerWriter().text("z1").number(250).number(3).number(99).toBytes());
     byte[] said = current.toByteArray();
 
-    PeerStatus read = PeerStatus.of(Arrays.copyOf(said, said.length + 5));
+    PeerStatus read = PeerStatus.decode(Arrays.copyOf(said, said.length + 5));
 
     assertThat(read.toBytes()).isEqualTo(said);
     assertThat(read.profile()).isEqualTo(new PeerStatus.Profile("z1", 250, 3, 99));
-    assertThat(read.build().knows(4)).isTrue();
-    assertThat(read.build().knows(5)).isFalse();
+    assertThat(read.build().supportsVersion(4)).isTrue();
+    assertThat(read.build().supportsVersion(5)).isFalse();
   }
 
   @Test
   void shouldReadTheHelloOfABuildThatDoesNotSayHowOldDirectoriesAre() {
     byte[] said = hello(new NodeBuildInfo("0.2.0", 4), 3).toBytes();
 
-    PeerStatus read = PeerStatus.of(Arrays.copyOf(said, said.length - 3 * Long.BYTES));
+    PeerStatus read = PeerStatus.decode(Arrays.copyOf(said, said.length - 3 * Long.BYTES));
 
-    assertThat(read.ages()).isEqualTo(PeerStatus.Ages.UNSAID);
+    assertThat(read.ages()).isEqualTo(PeerStatus.Ages.UNKNOWN);
   }
 
   @Test
   void shouldNotWaitForABuildThatDoesNotSayForHowLongItIsOpen() {
     byte[] said = hello(new NodeBuildInfo("0.2.0", 4), 3).toBytes();
 
-    PeerStatus read = PeerStatus.of(Arrays.copyOf(said, said.length - Long.BYTES));
+    PeerStatus read = PeerStatus.decode(Arrays.copyOf(said, said.length - Long.BYTES));
 
-    assertThat(read.openMillis()).isEqualTo(PeerStatus.OPEN_UNSAID);
+    assertThat(read.openMillis()).isEqualTo(PeerStatus.OPEN_UNKNOWN);
   }
 
   @Test
   void shouldAnswerWhoDoesNotSayWhoAsks() {
     PeerStatusRequest caller = new PeerStatusRequest("c", "n1", "a:1");
 
-    assertThat(PeerStatusRequest.of(new byte[0])).isNull();
-    assertThat(PeerStatusRequest.of(caller.toBytes())).isEqualTo(caller);
+    assertThat(PeerStatusRequest.decode(new byte[0])).isNull();
+    assertThat(PeerStatusRequest.decode(caller.toBytes())).isEqualTo(caller);
   }
 
   @Test
@@ -132,7 +132,7 @@ class PeerFormatTest {
     byte[] question = new PeerWriter().text("c").text("n1").text("nowhere").toBytes();
 
     assertThatExceptionOfType(PeerRefusedException.class)
-        .isThrownBy(() -> PeerStatusRequest.of(question))
+        .isThrownBy(() -> PeerStatusRequest.decode(question))
         .withMessageContaining("host:port");
   }
 
@@ -144,7 +144,7 @@ class PeerFormatTest {
                 new BookObjects(0, "o1", "", List.of(Selection.of(1, 1)), ChannelAccess.GENERAL)));
     byte[] tick = SeatEngineStateMachine.FACTORY.encode(Request.unkeyed(new Tick()));
 
-    ForwardMessage.Ask read = ForwardMessage.Ask.of(kept("forward"));
+    ForwardMessage.ForwardRequest read = ForwardMessage.ForwardRequest.decode(kept("forward"));
 
     assertThat(read.group()).isEqualTo("s1");
     assertThat(read.commands()).containsExactly(book, tick);
@@ -153,28 +153,27 @@ class PeerFormatTest {
 
   @Test
   void shouldReadAndSayALeadersAnswersAsAnEarlierBuild() throws IOException {
-    List<LeaderForwarder.Answer> read = ForwardMessage.answers(kept("answers"), 6);
+    List<LeaderForwarder.Response> read = ForwardMessage.decodeResponses(kept("answers"), 6);
 
     assertThat(read.subList(0, 2))
         .containsExactly(
-            new LeaderForwarder.Replied(
+            new LeaderForwarder.Success(
                 new Reply(9, 10, new Outcome.WorkspaceCreated("w"), true, TOKEN)),
-            new LeaderForwarder.Replied(
+            new LeaderForwarder.Success(
                 new Reply(10, 11, new Refused(Rejection.EVENT_UNKNOWN, "7"), false, TOKEN)));
     assertThat(read.subList(2, 6))
-        .extracting(
-            answer -> ((LeaderForwarder.NotReplied) answer).why().getClass().getSimpleName())
+        .extracting(answer -> ((LeaderForwarder.Failure) answer).error().getClass().getSimpleName())
         .containsExactly(
             "ShardOverloadedException",
             "ShardUnavailableException",
             "CommandTooLargeException",
             "OutcomeUnknownException");
-    assertThat(ForwardMessage.answers(read)).isEqualTo(kept("answers"));
+    assertThat(ForwardMessage.encodeResponses(read)).isEqualTo(kept("answers"));
   }
 
   @Test
   void shouldReadAndSayWhichGroupIsWhereAsAnEarlierBuild() throws IOException {
-    List<ShardPlacementView> read = ShardPlacementsMessage.of(kept("placements"));
+    List<ShardPlacementView> read = ShardPlacementsMessage.decode(kept("placements"));
 
     assertThat(read)
         .containsExactly(
@@ -189,7 +188,7 @@ class PeerFormatTest {
 
     assertThat(List.of(reader.text(), reader.text(), reader.text(), reader.text()))
         .containsExactly("s1", "c", "n4", "d:1");
-    assertThat(reader.yes()).isTrue();
+    assertThat(reader.bool()).isTrue();
     assertThat(reader.hasMore()).isFalse();
   }
 
@@ -199,7 +198,7 @@ class PeerFormatTest {
     earlier.writeBytes(hello(new NodeBuildInfo("0.2.0", 22), 3).toBytes());
     earlier.writeBytes(new PeerWriter().text("z1").number(250).toBytes());
 
-    assertThat(PeerStatus.of(earlier.toByteArray()).profile())
+    assertThat(PeerStatus.decode(earlier.toByteArray()).profile())
         .isEqualTo(new PeerStatus.Profile("z1", 250, 0, 0));
   }
 }

@@ -30,9 +30,10 @@ final class PeerMonitorTest {
 
         Nodes.await(
             "one is connected and silent",
-            () -> peerMonitor.whySilent(address(busy)).endsWith("in time: it may be busy"));
+            () -> peerMonitor.lastFailure(address(busy)).endsWith("in time: it may be busy"));
         Nodes.await(
-            "the other refuses", () -> peerMonitor.whySilent(gone).contains("Connection refused"));
+            "the other refuses",
+            () -> peerMonitor.lastFailure(gone).contains("Connection refused"));
       }
     }
   }

@@ -37,7 +37,7 @@ final class RaftGroupMemberTest {
   /** Other nodes are heard while a log begins, as that of personal data does on an open node. */
   @Test
   void shouldBeAskedWhileItsLogIsBeingOpened() throws Exception {
-    DataDirectory.found(root, NodeIdentity.joining(UUID.randomUUID(), 1, 1));
+    DataDirectory.initialise(root, NodeIdentity.joining(UUID.randomUUID(), 1, 1));
     CompletableFuture<Boolean> answered = new CompletableFuture<>();
     AtomicReference<RaftGroupMember> member = new AtomicReference<>();
     StateMachine asking =
@@ -45,7 +45,7 @@ final class RaftGroupMemberTest {
           @Override
           public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage) {
             try {
-              answered.complete(Objects.requireNonNull(member.get()).isAnsweredBy("n2"));
+              answered.complete(Objects.requireNonNull(member.get()).isResponsive("n2"));
             } catch (RuntimeException e) {
               answered.completeExceptionally(e);
             }

@@ -76,21 +76,21 @@ final class ReplicationStatusReaderTest {
   void shouldObserveEntriesAndReadTheLibrarysMeters() {
     Heard heard = new Heard();
     try (Node node = Nodes.open(root.resolve("lone"))) {
-      node.shard().observe(heard);
+      node.shard().setObserver(heard);
       Nodes.submit(node, Nodes.book("one"));
 
       Nodes.await("it is observed", () -> heard.committed.sum() > 0);
       assertThat(heard.commands.sum()).isEqualTo(1);
       assertThat(heard.applied.sum()).isPositive();
       assertThat(standing(node).leadership()).isEqualTo(new Leadership(1, 1, List.of()));
-      assertThat(node.raftMeters())
+      assertThat(node.raftMetrics())
           .allMatch(meter -> meter.shard().equals(MAIN))
           .anyMatch(
               meter ->
                   meter instanceof RaftMetric.Timing timing
                       && timing.name().equals("log_sync_seconds")
                       && timing.count() > 0);
-      assertThat(node.raftMeters()).extracting(RaftMetric::name).doesNotHaveDuplicates();
+      assertThat(node.raftMetrics()).extracting(RaftMetric::name).doesNotHaveDuplicates();
     }
     Nodes.assertNothingBroke();
   }
@@ -120,7 +120,7 @@ final class ReplicationStatusReaderTest {
     RaftPeerId other = RaftPeerId.valueOf("id-c");
 
     assertThat(
-            ReplicationStatusReader.named(
+            ReplicationStatusReader.followersByName(
                 Map.of(lost, 90_000L, successor, 20L, other, 10L),
                 id -> id.equals("id-c") ? "n3" : "n2"))
         .containsOnly(entry("n2", successor), entry("n3", other), entry("id-a", lost));
@@ -149,7 +149,7 @@ final class ReplicationStatusReaderTest {
   }
 
   private static ShardReplicationStatus standing(Node node) {
-    return node.standings().getFirst();
+    return node.replicationStatuses().getFirst();
   }
 
   private static Lag lag(int node, long entries) {

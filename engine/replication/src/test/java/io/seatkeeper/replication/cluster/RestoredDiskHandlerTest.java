@@ -193,7 +193,7 @@ final class RestoredDiskHandlerTest {
     byte[] before = Files.readAllBytes(marker);
     try (DataDirectory directory = DataDirectory.open(place)) {
       assertThat(directory.isCopy()).isFalse();
-      RestoredDiskHandler.outdating(directory)
+      RestoredDiskHandler.markerRenewalStep(directory)
           .beforeVote(RaftGroupId.valueOf(directory.identity().groupId("main")));
     }
 
@@ -220,7 +220,7 @@ final class RestoredDiskHandlerTest {
 
   private static NodeIdentity moved(Cluster cluster, int node) throws IOException {
     try (ClusterSetup setup = new ClusterSetup(cluster.config(node))) {
-      return setup.moved(false);
+      return setup.confirmMoved(false);
     }
   }
 

@@ -13,7 +13,7 @@ final class SilentVoterTest {
   void shouldReplaceAVoterThatIsSilentOnBothWays() {
     List<SilentVoter> others = List.of(voter("a", 10, 10), voter("b", 60_001, 60_001));
 
-    assertThat(SilentVoter.lost(others, REPAIR_AFTER_MILLIS)).contains(peer("b"));
+    assertThat(SilentVoter.findLost(others, REPAIR_AFTER_MILLIS)).contains(peer("b"));
   }
 
   @Test
@@ -21,14 +21,14 @@ final class SilentVoterTest {
     List<SilentVoter> others =
         List.of(voter("a", 10, 10), voter("b", 90_000, 10), voter("c", 10, 90_000));
 
-    assertThat(SilentVoter.lost(others, REPAIR_AFTER_MILLIS)).isEmpty();
+    assertThat(SilentVoter.findLost(others, REPAIR_AFTER_MILLIS)).isEmpty();
   }
 
   @Test
   void shouldWaitAsLongAsItWasTold() {
     List<SilentVoter> others = List.of(voter("a", 10, 10), voter("b", 60_000, 90_000));
 
-    assertThat(SilentVoter.lost(others, REPAIR_AFTER_MILLIS)).isEmpty();
+    assertThat(SilentVoter.findLost(others, REPAIR_AFTER_MILLIS)).isEmpty();
   }
 
   @Test
@@ -40,30 +40,30 @@ final class SilentVoterTest {
             voter("c", 61_000, 61_000),
             voter("d", 62_000, 62_000));
 
-    assertThat(SilentVoter.lost(others, REPAIR_AFTER_MILLIS)).contains(peer("d"));
+    assertThat(SilentVoter.findLost(others, REPAIR_AFTER_MILLIS)).contains(peer("d"));
   }
 
   @Test
   void shouldReplaceNobodyWhileTheLeaderHearsNoMajority() {
     List<SilentVoter> others = List.of(voter("a", 5_000, 5_000), voter("b", 90_000, 90_000));
 
-    assertThat(SilentVoter.lost(others, REPAIR_AFTER_MILLIS)).isEmpty();
+    assertThat(SilentVoter.findLost(others, REPAIR_AFTER_MILLIS)).isEmpty();
   }
 
   @Test
   void shouldSeeWhoHasTakenASilentVotersPlace() {
     List<SilentVoter> others = List.of(voter("a", 10, 10), voter("b", 4_000, 4_000));
 
-    assertThat(SilentVoter.succeededBy(others, peer("x", "b"), "other")).contains(peer("b"));
-    assertThat(SilentVoter.succeededBy(others, peer("x", "x"), "n-b")).contains(peer("b"));
-    assertThat(SilentVoter.succeededBy(others, peer("x", "x"), "other")).isEmpty();
+    assertThat(SilentVoter.findReplacedBy(others, peer("x", "b"), "other")).contains(peer("b"));
+    assertThat(SilentVoter.findReplacedBy(others, peer("x", "x"), "n-b")).contains(peer("b"));
+    assertThat(SilentVoter.findReplacedBy(others, peer("x", "x"), "other")).isEmpty();
   }
 
   @Test
   void shouldLeaveTheVoteToWhoIsHeardUnderTheSameName() {
     List<SilentVoter> others = List.of(voter("a", 10, 10), voter("b", 90_000, 10));
 
-    assertThat(SilentVoter.succeededBy(others, peer("x", "b"), "n-b")).isEmpty();
+    assertThat(SilentVoter.findReplacedBy(others, peer("x", "b"), "n-b")).isEmpty();
   }
 
   private static SilentVoter voter(String id, long heardMillis, long logMillis) {

@@ -9,27 +9,27 @@ class StallCounterTest {
 
   @Test
   void shouldBeTooLongAfterSoManyLooksAtTheSamePlace() {
-    assertThat(stallCounter.isTooLong(7, true)).isFalse();
-    assertThat(stallCounter.isTooLong(7, true)).isFalse();
-    assertThat(stallCounter.isTooLong(7, true)).isFalse();
-    assertThat(stallCounter.isTooLong(7, true)).isTrue();
+    assertThat(stallCounter.checkStalled(7, true)).isFalse();
+    assertThat(stallCounter.checkStalled(7, true)).isFalse();
+    assertThat(stallCounter.checkStalled(7, true)).isFalse();
+    assertThat(stallCounter.checkStalled(7, true)).isTrue();
   }
 
   @Test
   void shouldBeginAnewWithAnyProgress() {
-    stallCounter.isTooLong(7, true);
-    stallCounter.isTooLong(7, true);
-    stallCounter.isTooLong(8, true);
+    stallCounter.checkStalled(7, true);
+    stallCounter.checkStalled(7, true);
+    stallCounter.checkStalled(8, true);
 
-    assertThat(stallCounter.isTooLong(8, true)).isFalse();
-    assertThat(stallCounter.isTooLong(8, true)).isFalse();
-    assertThat(stallCounter.isTooLong(8, true)).isTrue();
+    assertThat(stallCounter.checkStalled(8, true)).isFalse();
+    assertThat(stallCounter.checkStalled(8, true)).isFalse();
+    assertThat(stallCounter.checkStalled(8, true)).isTrue();
   }
 
   @Test
   void shouldNeverBeTooLongWhereNothingWaits() {
     for (int look = 0; look < 20; look++) {
-      assertThat(stallCounter.isTooLong(7, false)).isFalse();
+      assertThat(stallCounter.checkStalled(7, false)).isFalse();
     }
   }
 }

@@ -64,7 +64,7 @@ final class PlacementScheduleTest {
 
   @Test
   void shouldPauseBrieflyAfterItsOwnStep() {
-    schedule.stepped(AFTER);
+    schedule.onStepDone(AFTER);
 
     assertThat(secondsUntilDue(AFTER)).isEqualTo(2);
   }
@@ -72,7 +72,7 @@ final class PlacementScheduleTest {
   @Test
   void shouldBackOffWhileStepsFail() {
     for (int seconds : List.of(4, 8, 16, 32, 64, 128, 128)) {
-      schedule.failed();
+      schedule.onStepFailed();
       assertThat(secondsUntilDue(BEFORE)).isEqualTo(seconds);
     }
   }

@@ -31,7 +31,7 @@ class EarlyElectionTest {
       String address = Objects.requireNonNull(cluster.config(follower).cluster()).address();
 
       for (boolean refused : new boolean[] {true, false}) {
-        byte[] question = new PeerWriter().text("main").number(term).yes(refused).toBytes();
+        byte[] question = new PeerWriter().text("main").number(term).bool(refused).toBytes();
         assertThat(Nodes.get(peers.call(address, PeerMethod.LEADER_GONE, question, 30_000)))
             .isEmpty();
       }

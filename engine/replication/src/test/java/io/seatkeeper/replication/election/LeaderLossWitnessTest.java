@@ -51,7 +51,7 @@ class LeaderLossWitnessTest {
   void shouldBeReadAsItIsWritten() {
     LeaderLossWitness written = new LeaderLossWitness("a", 2, 7, 1, true);
 
-    assertThat(LeaderLossWitness.of(new PeerReader(written.toBytes()))).isEqualTo(written);
+    assertThat(LeaderLossWitness.decode(new PeerReader(written.toBytes()))).isEqualTo(written);
   }
 
   private static LeaderLossWitness voter(String node, long term, long index) {
@@ -61,7 +61,7 @@ class LeaderLossWitnessTest {
   private static List<String> chosen(int voters, LeaderLossWitness... all) {
     return Stream.of(all)
         .filter(
-            one -> one.isChosenBeside(Stream.of(all).filter(o -> !o.equals(one)).toList(), voters))
+            one -> one.isBestCandidate(Stream.of(all).filter(o -> !o.equals(one)).toList(), voters))
         .map(LeaderLossWitness::node)
         .toList();
   }

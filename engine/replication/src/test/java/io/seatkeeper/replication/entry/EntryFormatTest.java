@@ -19,8 +19,8 @@ class EntryFormatTest {
   private static List<String> read(byte[] bytes) {
     EntryFormat.Reader entry = new EntryFormat.Reader(bytes);
     List<String> commands = new ArrayList<>();
-    for (int command = 0; command < entry.commands(); command++) {
-      entry.next();
+    for (int command = 0; command < entry.commandCount(); command++) {
+      entry.nextCommand();
       commands.add(new String(entry.bytes(), entry.offset(), entry.length(), UTF_8));
     }
     return commands;

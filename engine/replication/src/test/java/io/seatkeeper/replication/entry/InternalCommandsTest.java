@@ -54,7 +54,7 @@ class InternalCommandsTest {
     }
 
     @Override
-    public <T> T readLog(Function<? super StateMachineProgressView, ? extends T> reader) {
+    public <T> T readState(Function<? super StateMachineProgressView, ? extends T> reader) {
       return reader.apply(state.view());
     }
   }
@@ -68,7 +68,7 @@ class InternalCommandsTest {
 
   @Test
   void shouldNotTickWithoutADeadline() {
-    assertThat(own.tick(9_999_999)).isNull();
+    assertThat(own.tickIfDue(9_999_999)).isNull();
     assertThat(own.nanosUntilTick(9_999_999)).isEqualTo(Long.MAX_VALUE);
   }
 
@@ -76,47 +76,47 @@ class InternalCommandsTest {
   void shouldTickAtADeadline() {
     applied.nextDeadline = 5300;
 
-    assertThat(own.tick(5299)).isNull();
+    assertThat(own.tickIfDue(5299)).isNull();
     assertThat(own.nanosUntilTick(5200)).isEqualTo(Duration.ofMillis(100).toNanos());
-    assertThat(decode(own.tick(5300))).isEqualTo(new Tick());
+    assertThat(decode(own.tickIfDue(5300))).isEqualTo(new Tick());
   }
 
   @Test
   void shouldTickEachSecondWhileADeadlineIsFarAway() {
     applied.nextDeadline = 900_000;
 
-    assertThat(own.tick(5999)).isNull();
-    assertThat(own.tick(6000)).isNotNull();
-    own.stamp(6000);
-    assertThat(own.tick(6999)).isNull();
-    assertThat(own.tick(7000)).isNotNull();
+    assertThat(own.tickIfDue(5999)).isNull();
+    assertThat(own.tickIfDue(6000)).isNotNull();
+    own.stampLogTime(6000);
+    assertThat(own.tickIfDue(6999)).isNull();
+    assertThat(own.tickIfDue(7000)).isNotNull();
   }
 
   @Test
   void shouldNotTickAgainForADeadlineThatAnEntryInFlightMeets() {
     applied.nextDeadline = 5300;
-    own.stamp(5300);
+    own.stampLogTime(5300);
 
-    assertThat(own.tick(5301)).isNull();
+    assertThat(own.tickIfDue(5301)).isNull();
   }
 
   @Test
   void shouldTickWhenASaleIsToOpen() {
     applied.nextOpening = 1_000_300;
     pass(100);
-    assertThat(own.tick(5100)).isNull();
+    assertThat(own.tickIfDue(5100)).isNull();
     assertThat(own.nanosUntilTick(5100)).isEqualTo(Duration.ofMillis(200).toNanos());
 
     pass(200);
 
-    assertThat(decode(own.tick(5300))).isEqualTo(new Tick());
+    assertThat(decode(own.tickIfDue(5300))).isEqualTo(new Tick());
   }
 
   @Test
   void shouldNotTickForASaleThatOpensInAThousandYears() {
     applied.nextOpening = Long.MAX_VALUE - 1;
 
-    assertThat(own.tick(5000)).isNull();
+    assertThat(own.tickIfDue(5000)).isNull();
     assertThat(own.nanosUntilTick(5000)).isPositive();
   }
 
@@ -124,12 +124,12 @@ class InternalCommandsTest {
   void shouldNotTickAgainWhileAnEntryThatOpensTheSaleIsUnderWay() {
     applied.nextOpening = 1_000_300;
     pass(300);
-    own.stamp(5300);
-    own.stampWall();
+    own.stampLogTime(5300);
+    own.stampWallTime();
 
-    assertThat(own.tick(5301)).isNull();
-    assertThat(own.tick(5300 + InternalCommands.OPENING_RETRY_MILLIS - 1)).isNull();
-    assertThat(own.tick(5300 + InternalCommands.OPENING_RETRY_MILLIS)).isNotNull();
+    assertThat(own.tickIfDue(5301)).isNull();
+    assertThat(own.tickIfDue(5300 + InternalCommands.OPENING_RETRY_MILLIS - 1)).isNull();
+    assertThat(own.tickIfDue(5300 + InternalCommands.OPENING_RETRY_MILLIS)).isNotNull();
   }
 
   @Test
@@ -139,10 +139,10 @@ class InternalCommandsTest {
 
     for (int millis = 0; millis < 10_000; millis++) {
       pass(1);
-      if (own.tick(5000 + elapsedMillis) != null) {
+      if (own.tickIfDue(5000 + elapsedMillis) != null) {
         ticks++;
-        own.stamp(5000 + elapsedMillis);
-        own.stampWall();
+        own.stampLogTime(5000 + elapsedMillis);
+        own.stampWallTime();
       }
     }
 
@@ -155,42 +155,42 @@ class InternalCommandsTest {
     elapsedMillis += 400;
     wallMillis -= 3_600_000;
 
-    assertThat(own.tick(5400)).isNull();
+    assertThat(own.tickIfDue(5400)).isNull();
   }
 
   @Test
   void shouldNeverStampATimeBeforeTheLastOne() {
-    own.stamp(6000);
+    own.stampLogTime(6000);
 
-    assertThat(own.stamp(5500)).isEqualTo(6000);
+    assertThat(own.stampLogTime(5500)).isEqualTo(6000);
   }
 
   @Test
   void shouldLogACheckpointAfterSoManyCommands() {
     state.position = 99;
-    assertThat(own.checkpoint(5000)).isNull();
+    assertThat(own.checkpointIfDue(5000)).isNull();
 
     state.position = 100;
     state.hash = 42;
-    assertThat(decode(own.checkpoint(5000))).isEqualTo(new Checkpoint(100, 42));
-    assertThat(own.checkpoint(5000)).isNull();
+    assertThat(decode(own.checkpointIfDue(5000))).isEqualTo(new Checkpoint(100, 42));
+    assertThat(own.checkpointIfDue(5000)).isNull();
   }
 
   @Test
   void shouldLogACheckpointAfterSoMuchTimeWhenCommandsCame() {
     state.position = 3;
 
-    assertThat(own.checkpoint(64_999)).isNull();
-    assertThat(own.checkpoint(65_000)).isNotNull();
+    assertThat(own.checkpointIfDue(64_999)).isNull();
+    assertThat(own.checkpointIfDue(65_000)).isNotNull();
   }
 
   @Test
   void shouldLogNoCheckpointWhenNothingButTheLastOneCame() {
     state.position = 100;
-    assertThat(own.checkpoint(5000)).isNotNull();
+    assertThat(own.checkpointIfDue(5000)).isNotNull();
 
     state.position = 101;
-    assertThat(own.checkpoint(9_000_000)).isNull();
+    assertThat(own.checkpointIfDue(9_000_000)).isNull();
   }
 
   private void pass(long millis) {

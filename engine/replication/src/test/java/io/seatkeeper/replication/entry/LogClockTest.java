@@ -79,9 +79,10 @@ class LogClockTest {
   @Test
   void shouldFollowTheMedianOfTheVotersClocks() {
     clock.continueFrom(0, 0);
-    clock.follow(
+    clock.setVoterClocks(
         new VoterClocks(
-            List.of(new VoterClocks.Heard(wall, nanos, 0), new VoterClocks.Heard(wall, nanos, 0)),
+            List.of(
+                new VoterClocks.Reading(wall, nanos, 0), new VoterClocks.Reading(wall, nanos, 0)),
             0));
     wall += 3_600_000;
 

@@ -59,7 +59,7 @@ class VoterClocksTest {
         .isEqualTo(NOW + 5);
   }
 
-  private static VoterClocks.Heard heard(long wallMillis) {
-    return new VoterClocks.Heard(wallMillis, NANOS, 5);
+  private static VoterClocks.Reading heard(long wallMillis) {
+    return new VoterClocks.Reading(wallMillis, NANOS, 5);
   }
 }

@@ -56,7 +56,7 @@ final class LongCallTest {
     PeerChannels peers = new PeerChannels(null);
     OPENED.add(peers);
     PeerService service = new PeerService();
-    service.handle(PeerMethod.SNAPSHOT, _ -> work());
+    service.register(PeerMethod.SNAPSHOT, _ -> work());
     PeerPort own =
         new PeerPort(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null, service);
     OPENED.add(own);
@@ -121,7 +121,7 @@ final class LongCallTest {
   private static ServerServiceDefinition olderService() {
     return ServerServiceDefinition.builder("seatkeeper.Peers")
         .addMethod(
-            GrpcMethods.of(PeerMethod.SNAPSHOT),
+            GrpcMethods.descriptorOf(PeerMethod.SNAPSHOT),
             ServerCalls.asyncUnaryCall(
                 (byte[] _, StreamObserver<byte[]> answer) -> {
                   var _ =
@@ -147,7 +147,7 @@ final class LongCallTest {
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
     ClientCalls.asyncUnaryCall(
         channel.newCall(
-            GrpcMethods.of(PeerMethod.SNAPSHOT),
+            GrpcMethods.descriptorOf(PeerMethod.SNAPSHOT),
             CallOptions.DEFAULT.withDeadlineAfter(DEADLINE_MILLIS, TimeUnit.MILLISECONDS)),
         new byte[0],
         new StreamObserver<>() {

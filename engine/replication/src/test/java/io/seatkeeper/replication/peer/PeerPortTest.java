@@ -44,7 +44,7 @@ final class PeerPortTest {
 
   @BeforeEach
   void listen() throws IOException {
-    service.handle(PeerMethod.FETCH, CompletableFuture::completedFuture);
+    service.register(PeerMethod.FETCH, CompletableFuture::completedFuture);
     port = listen(0);
   }
 
@@ -59,7 +59,7 @@ final class PeerPortTest {
   @Test
   void shouldAnswerWhileAnEarlierCallWaits() {
     CompletableFuture<byte[]> slow = new CompletableFuture<>();
-    service.handle(PeerMethod.SNAPSHOT, _ -> slow);
+    service.register(PeerMethod.SNAPSHOT, _ -> slow);
     CompletableFuture<byte[]> earlier = call(PeerMethod.SNAPSHOT, new byte[0]);
 
     assertThat(call(PeerMethod.FETCH, WORD).join()).isEqualTo(WORD);
@@ -71,7 +71,7 @@ final class PeerPortTest {
   @Test
   void shouldBringEntriesInTheirOrder() {
     List<Integer> came = new CopyOnWriteArrayList<>();
-    service.handle(
+    service.register(
         PeerMethod.ENTRIES,
         request -> {
           came.add(ByteBuffer.wrap(request).getInt());
@@ -89,7 +89,7 @@ final class PeerPortTest {
 
   @Test
   void shouldTellARefusalInItsWords() {
-    service.handleAside(
+    service.registerBlocking(
         PeerMethod.MOVE,
         _ -> {
           throw new PeerRefusedException("Zürich stays.");
@@ -103,7 +103,8 @@ final class PeerPortTest {
 
   @Test
   void shouldNotTakeAFailureForARefusal() {
-    service.handle(PeerMethod.FORWARD, _ -> CompletableFuture.failedFuture(new IOException("oh")));
+    service.register(
+        PeerMethod.FORWARD, _ -> CompletableFuture.failedFuture(new IOException("oh")));
 
     assertThatThrownBy(call(PeerMethod.FORWARD, WORD)::join)
         .cause()
@@ -114,7 +115,7 @@ final class PeerPortTest {
   @Test
   void shouldLeaveTheOutcomeOpenWhenTheCallerStops() {
     CompletableFuture<Void> came = new CompletableFuture<>();
-    service.handle(
+    service.register(
         PeerMethod.FORWARD,
         _ -> {
           came.complete(null);
@@ -147,7 +148,7 @@ final class PeerPortTest {
 
   @Test
   void shouldGiveUpOnACallAtItsDeadline() {
-    service.handle(PeerMethod.SNAPSHOT, _ -> new CompletableFuture<>());
+    service.register(PeerMethod.SNAPSHOT, _ -> new CompletableFuture<>());
 
     assertThatThrownBy(peers.call(address(), PeerMethod.SNAPSHOT, WORD, 50)::join)
         .hasMessageContaining("does not respond in time");
@@ -170,7 +171,7 @@ final class PeerPortTest {
   void shouldTellWhenALeadersConnectionEnds() {
     CompletableFuture<Void> lost = new CompletableFuture<>();
     service.onLostLeader(() -> lost.complete(null));
-    service.handle(PeerMethod.HEARTBEAT, CompletableFuture::completedFuture);
+    service.register(PeerMethod.HEARTBEAT, CompletableFuture::completedFuture);
     call(PeerMethod.HEARTBEAT, WORD).join();
 
     peers.close();
@@ -256,7 +257,9 @@ final class PeerPortTest {
   private boolean isRefused(String address) {
     return peers
         .call(address, PeerMethod.FETCH, WORD, PATIENCE.toMillis())
-        .handle((_, failure) -> failure instanceof PeerUnreachableException why && why.isRefused())
+        .handle(
+            (_, failure) ->
+                failure instanceof PeerUnreachableException why && why.isConnectionRefused())
         .join();
   }
 }

@@ -61,8 +61,8 @@ final class PeerTlsTest {
   @BeforeEach
   void listen() throws IOException {
     PeerService service = new PeerService();
-    service.handle(PeerMethod.FETCH, CompletableFuture::completedFuture);
-    port = new PeerPort(ANY_PORT, ours.server(), service);
+    service.register(PeerMethod.FETCH, CompletableFuture::completedFuture);
+    port = new PeerPort(ANY_PORT, ours.serverContext(), service);
   }
 
   @Test
@@ -95,11 +95,13 @@ final class PeerTlsTest {
   @Test
   void shouldAnswerAnOlderBuild() {
     ManagedChannel older =
-        NettyChannelBuilder.forTarget("localhost:" + port.port()).sslContext(ours.client()).build();
+        NettyChannelBuilder.forTarget("localhost:" + port.port())
+            .sslContext(ours.clientContext())
+            .build();
     try {
       assertThat(
               ClientCalls.blockingUnaryCall(
-                  older, GrpcMethods.of(PeerMethod.FETCH), CallOptions.DEFAULT, WORD))
+                  older, GrpcMethods.descriptorOf(PeerMethod.FETCH), CallOptions.DEFAULT, WORD))
           .isEqualTo(WORD);
     } finally {
       older.shutdownNow();
@@ -111,7 +113,7 @@ final class PeerTlsTest {
     ServerServiceDefinition saysBack =
         ServerServiceDefinition.builder("seatkeeper.Peers")
             .addMethod(
-                GrpcMethods.of(PeerMethod.FETCH),
+                GrpcMethods.descriptorOf(PeerMethod.FETCH),
                 ServerCalls.asyncUnaryCall(
                     (request, answer) -> {
                       answer.onNext(request);
@@ -120,7 +122,7 @@ final class PeerTlsTest {
             .build();
     Server older =
         NettyServerBuilder.forAddress(ANY_PORT)
-            .sslContext(ours.server())
+            .sslContext(ours.serverContext())
             .addService(saysBack)
             .build()
             .start();
@@ -132,7 +134,7 @@ final class PeerTlsTest {
   }
 
   private static byte[] call(PeerTls tls, String address) {
-    return call(tls.client(), address);
+    return call(tls.clientContext(), address);
   }
 
   private static byte[] call(SslContext tls, String address) {

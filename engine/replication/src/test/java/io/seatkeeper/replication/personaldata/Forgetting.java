@@ -6,6 +6,6 @@ public final class Forgetting {
 
   /** Whether the log has told every node to clean its disk of all that was changed so far. */
   public static boolean isToldOfAll(PersonalDataLog people) {
-    return people.read(PersonalDataView::usedSinceWallMillis) == 0;
+    return people.read(PersonalDataView::dirtySinceWallMillis) == 0;
   }
 }

@@ -125,7 +125,7 @@ final class AppendSequencerTest {
   }
 
   private CompletableFuture<AppendEntriesReplyProto> send(long... indices) {
-    return sequencer.take(
+    return sequencer.submit(
         AppendEntriesRequestProto.newBuilder()
             .setServerRequest(
                 RaftRpcRequestProto.newBuilder()

@@ -2,7 +2,7 @@ package io.seatkeeper.replication.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.replication.raft.FollowerProgress.Sent;
+import io.seatkeeper.replication.raft.FollowerProgress.SentRequest;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,30 +22,32 @@ final class FollowerProgressTest {
 
   @Test
   void shouldSendOneRequestUntilTheLogIsKnownToFit() {
-    Sent first = send();
-    assertThat(progress.mayGoOn()).isFalse();
+    SentRequest first = send();
+    assertThat(progress.canSend()).isFalse();
 
-    assertThat(progress.taken(first, first.last())).isTrue();
+    assertThat(progress.onAcknowledged(first, first.last())).isTrue();
 
-    assertThat(sendAll()).hasSize(FollowerProgress.MAX_UNDER_WAY);
+    assertThat(sendAll()).hasSize(FollowerProgress.MAX_IN_FLIGHT);
   }
 
   @Test
   void shouldSendAgainFromTheFirstRequestThatWasLost() {
-    List<Sent> underWay = fitAndSendAll();
+    List<SentRequest> underWay = fitAndSendAll();
 
-    underWay.forEach(progress::lost);
+    underWay.forEach(progress::onLost);
 
-    assertThat(progress.mayGoOn()).isFalse();
+    assertThat(progress.canSend()).isFalse();
     pass(1);
-    assertThat(sendAll()).extracting(Sent::first).containsExactly(underWay.getFirst().first());
+    assertThat(sendAll())
+        .extracting(SentRequest::first)
+        .containsExactly(underWay.getFirst().first());
   }
 
   @Test
   void shouldNotCountEntriesThatTheFollowerHasNotWrittenYet() {
-    Sent first = send();
+    SentRequest first = send();
 
-    assertThat(progress.taken(first, -1)).isFalse();
+    assertThat(progress.onAcknowledged(first, -1)).isFalse();
 
     assertThat(matchIndex).isEqualTo(-1);
     assertThat(nextIndex).isEqualTo(first.first());
@@ -53,11 +55,11 @@ final class FollowerProgressTest {
 
   @Test
   void shouldCountALateAnswerButNotGoBackForOne() {
-    List<Sent> underWay = fitAndSendAll();
-    progress.lost(underWay.getFirst());
+    List<SentRequest> underWay = fitAndSendAll();
+    progress.onLost(underWay.getFirst());
 
-    assertThat(progress.taken(underWay.get(2), underWay.get(2).last())).isTrue();
-    progress.doesNotFit(underWay.getLast(), 0);
+    assertThat(progress.onAcknowledged(underWay.get(2), underWay.get(2).last())).isTrue();
+    progress.onMismatch(underWay.getLast(), 0);
 
     assertThat(nextIndex).isEqualTo(underWay.get(2).last() + 1);
   }
@@ -66,9 +68,9 @@ final class FollowerProgressTest {
   void shouldPauseEverLongerUpToABound() {
     List<Long> pauses = new ArrayList<>();
     for (int failure = 0; failure < 10; failure++) {
-      progress.lost(send());
+      progress.onLost(send());
       long millis = 0;
-      for (; !progress.mayGoOn(); millis++) {
+      for (; !progress.canSend(); millis++) {
         pass(1);
       }
       pauses.add(millis);
@@ -79,30 +81,30 @@ final class FollowerProgressTest {
 
   @Test
   void shouldAskToBeWokenForAPauseThatHasJustEnded() {
-    progress.lost(send());
-    assertThat(progress.mayGoOn()).isFalse();
+    progress.onLost(send());
+    assertThat(progress.canSend()).isFalse();
 
     pass(5);
 
     assertThat(progress.pauseMillis()).isOne();
   }
 
-  private List<Sent> fitAndSendAll() {
-    Sent first = send();
-    progress.taken(first, first.last());
+  private List<SentRequest> fitAndSendAll() {
+    SentRequest first = send();
+    progress.onAcknowledged(first, first.last());
     return sendAll();
   }
 
-  private List<Sent> sendAll() {
-    List<Sent> sent = new ArrayList<>();
-    while (progress.mayGoOn()) {
+  private List<SentRequest> sendAll() {
+    List<SentRequest> sent = new ArrayList<>();
+    while (progress.canSend()) {
       sent.add(send());
     }
     return sent;
   }
 
-  private Sent send() {
-    return progress.sent(
+  private SentRequest send() {
+    return progress.onSent(
         AppendEntriesRequestProto.newBuilder()
             .addEntries(LogEntryProto.newBuilder().setIndex(nextIndex))
             .build());

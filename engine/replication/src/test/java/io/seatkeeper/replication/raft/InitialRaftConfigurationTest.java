@@ -28,12 +28,12 @@ final class InitialRaftConfigurationTest {
   /** A node ended between the beginning of its logs and their first entries. */
   @Test
   void shouldLeadLogsThatBeganWithoutAnEntry() throws IOException {
-    DataDirectory.found(root, NodeIdentity.founder(1));
+    DataDirectory.initialise(root, NodeIdentity.founder(1));
     try (DataDirectory directory = DataDirectory.openMember(root)) {
       RaftPeer self = peer(directory.identity().node());
       for (String log : LOGS) {
         RaftGroupId group = RaftGroupId.valueOf(directory.identity().groupId(log));
-        InitialRaftConfiguration.write(directory.raft(), group, List.of(self));
+        InitialRaftConfiguration.write(directory.raftFolder(), group, List.of(self));
       }
 
       RaftNode node = start(directory);
@@ -50,11 +50,11 @@ final class InitialRaftConfigurationTest {
   /** Without the other one nobody can write the first entry, which names them too. */
   @Test
   void shouldKnowOverARestartWhoVotesInALogThatNobodyHasLed() throws IOException {
-    DataDirectory.found(root, NodeIdentity.founder(1));
+    DataDirectory.initialise(root, NodeIdentity.founder(1));
     try (DataDirectory directory = DataDirectory.openMember(root)) {
       List<RaftPeer> members = List.of(peer(directory.identity().node()), peer(UUID.randomUUID()));
       RaftNode before = start(directory);
-      before.begin("people", members);
+      before.createLog("people", members);
       before.close();
 
       RaftNode after = start(directory);

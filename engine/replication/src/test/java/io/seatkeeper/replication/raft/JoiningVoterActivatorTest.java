@@ -61,7 +61,7 @@ final class JoiningVoterActivatorTest {
   @BeforeEach
   void join() throws Exception {
     cluster = ClusterConfig.of("n1", "127.0.0.1:" + FreePort.any(), List.of());
-    DataDirectory.found(root, NodeIdentity.joining(UUID.randomUUID(), 1, 1));
+    DataDirectory.initialise(root, NodeIdentity.joining(UUID.randomUUID(), 1, 1));
     start();
     peer =
         new PlayedPeer(
@@ -81,7 +81,7 @@ final class JoiningVoterActivatorTest {
             new NodeHealth((_, _) -> {}));
     node.start();
     // As a node does before it asks to be taken in: from here on the directory keeps its log.
-    directory.group("main").promise(-1);
+    directory.group("main").markDurable(-1);
     firstOrder = node.nextCallId();
     electionEligibility =
         new ElectionEligibility(
@@ -158,14 +158,14 @@ final class JoiningVoterActivatorTest {
   @Test
   void shouldVoteForGoodOnceAMajorityKnowsThatItDoes() throws Exception {
     RaftGroupMember member = new RaftGroupMember(node, "main");
-    assertThat(member.votesForGood()).isFalse();
+    assertThat(member.isCommittedVoter()).isFalse();
 
     peer.changeMembers(1, PlayedPeer.ID, node.server().getId());
     assertThat(ids(member)).contains(node.server().getId().toString());
-    assertThat(member.votesForGood()).isFalse();
+    assertThat(member.isCommittedVoter()).isFalse();
 
     peer.commit(1, 1);
-    assertThat(member.votesForGood()).isTrue();
+    assertThat(member.isCommittedVoter()).isTrue();
   }
 
   private static List<String> ids(RaftGroupMember member) {

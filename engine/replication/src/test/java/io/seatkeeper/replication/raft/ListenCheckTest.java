@@ -38,7 +38,7 @@ final class ListenCheckTest {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       int port = taken.getLocalPort();
 
-      assertThatThrownBy(() -> check.take(HERE, port, "'port'"))
+      assertThatThrownBy(() -> check.reserve(HERE, port, "'port'"))
           .isInstanceOf(ListenException.class)
           .hasMessage(
               "Cannot listen on 127.0.0.1:%d: the port is in use. Correct 'port', then start again."
@@ -58,7 +58,7 @@ final class ListenCheckTest {
         };
 
     try (ListenCheck patient = new ListenCheck(freedByTheSecond)) {
-      patient.take(HERE, killed.getLocalPort(), "'port'");
+      patient.reserve(HERE, killed.getLocalPort(), "'port'");
     }
 
     assertThat(pauses).hasValue(2);
@@ -68,7 +68,7 @@ final class ListenCheckTest {
   void shouldNotWaitWhereAProgramAnswers() throws Exception {
     HttpServer other = answering();
     try {
-      assertThatThrownBy(() -> check.take(HERE, other.getAddress().getPort(), "'port'"))
+      assertThatThrownBy(() -> check.reserve(HERE, other.getAddress().getPort(), "'port'"))
           .hasMessageContaining("the port is in use");
     } finally {
       other.stop(0);
@@ -80,9 +80,9 @@ final class ListenCheckTest {
   @Test
   void shouldSayThatTwoSettingsHaveOnePort() throws Exception {
     int port = FreePort.any();
-    check.take(HERE, port, "'port'");
+    check.reserve(HERE, port, "'port'");
 
-    assertThatThrownBy(() -> check.take(HERE, port, "'cluster.address'"))
+    assertThatThrownBy(() -> check.reserve(HERE, port, "'cluster.address'"))
         .hasMessageContaining("the port is in use. Correct 'cluster.address'");
     assertThat(pauses).hasValue(0);
   }
@@ -90,14 +90,14 @@ final class ListenCheckTest {
   /** An address that is set aside for documentation. */
   @Test
   void shouldSayThatAnAddressIsAnotherMachines() {
-    assertThatThrownBy(() -> check.take("192.0.2.1", 7101, "'host'"))
+    assertThatThrownBy(() -> check.reserve("192.0.2.1", 7101, "'host'"))
         .hasMessageContaining("this machine does not have that address");
   }
 
   /** Too long for a name: no name server is asked. */
   @Test
   void shouldSayThatANameIsNotKnown() {
-    assertThatThrownBy(() -> check.take("x".repeat(64), 7101, "'host'"))
+    assertThatThrownBy(() -> check.reserve("x".repeat(64), 7101, "'host'"))
         .hasMessageContaining("the host name cannot be resolved");
   }
 
@@ -125,7 +125,7 @@ final class ListenCheckTest {
   @Test
   void shouldLeaveThePortFree() throws Exception {
     int port = FreePort.any();
-    check.take(HERE, port, "'port'");
+    check.reserve(HERE, port, "'port'");
     check.close();
 
     assertThatCode(() -> new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close())

@@ -246,7 +246,7 @@ final class VoteTest {
       VoteSendPreconditions.Step... steps)
       throws IOException {
     Path root = disk.resolve("data");
-    DataDirectory.found(root, NodeIdentity.founder(1));
+    DataDirectory.initialise(root, NodeIdentity.founder(1));
     DataDirectory directory = DataDirectory.openMember(root);
     ClusterConfig cluster = ClusterConfig.of("n1", "127.0.0.1:" + FreePort.any(), List.of());
     ClientId client = ClientId.randomId();

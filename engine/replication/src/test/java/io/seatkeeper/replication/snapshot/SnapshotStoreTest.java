@@ -18,8 +18,8 @@ final class SnapshotStoreTest {
     SnapshotStore store = SnapshotStore.open(directory);
     SnapshotId overtaken = new SnapshotId(1, 900);
     SnapshotId fetched = new SnapshotId(2, 1000);
-    SnapshotFile.write(store.incoming(), CONTENT);
-    store.adopt(fetched, store.incoming());
+    SnapshotFile.write(store.incomingFile(), CONTENT);
+    store.adopt(fetched, store.incomingFile());
 
     store.write(overtaken, CONTENT);
 

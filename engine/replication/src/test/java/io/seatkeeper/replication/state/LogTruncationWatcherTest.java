@@ -116,7 +116,7 @@ final class LogTruncationWatcherTest {
       RaftGroupDirectory group = directory.group("main");
       LogTruncationWatcher replaced = new LogTruncationWatcher(group, health);
 
-      replaced.truncate(group.promisedIndex() + 1).join();
+      replaced.truncate(group.durableIndex() + 1).join();
       assertThat(health.isBroken()).isFalse();
       assertThatExceptionOfType(IllegalStateException.class)
           .isThrownBy(() -> replaced.truncate(1))
@@ -136,11 +136,11 @@ final class LogTruncationWatcherTest {
     }
     try (DataDirectory directory = DataDirectory.open(place)) {
       RaftGroupDirectory group = directory.group("main");
-      long shown = group.promisedIndex() + 3;
+      long shown = group.durableIndex() + 3;
 
-      assertThat(group.appliedBefore(shown)).isEqualTo(shown);
-      assertThat(group.appliedBefore(0)).isEqualTo(shown);
-      assertThat(directory.beginAnew().group("main").appliedBefore(0))
+      assertThat(group.recordAppliedIndex(shown)).isEqualTo(shown);
+      assertThat(group.recordAppliedIndex(0)).isEqualTo(shown);
+      assertThat(directory.resetAsNewNode().group("main").recordAppliedIndex(0))
           .as("another node has applied nothing")
           .isZero();
     }

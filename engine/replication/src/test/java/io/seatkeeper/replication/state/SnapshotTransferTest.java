@@ -38,13 +38,13 @@ final class SnapshotTransferTest {
       Files.writeString(trail, "until 10");
       SnapshotTransfer transfer = new SnapshotTransfer(source, store);
       PeerService service = new PeerService();
-      service.handle(PeerMethod.LIST_SNAPSHOT, _ -> answer(transfer::list));
-      service.handle(
+      service.register(PeerMethod.LIST_SNAPSHOT, _ -> answer(transfer::listFiles));
+      service.register(
           PeerMethod.FETCH,
           request ->
               answer(
                   () -> {
-                    byte[] piece = transfer.piece(request);
+                    byte[] piece = transfer.readChunk(request);
                     if (newest(store) == 10) {
                       Files.writeString(trail, ", until 30", StandardOpenOption.APPEND);
                       Files.writeString(trail.resolveSibling("2"), "another one");
@@ -63,7 +63,7 @@ final class SnapshotTransferTest {
                 .fetch(peers, "127.0.0.1:" + port.port(), _ -> false);
 
         assertThat(fetched).isEqualTo(new SnapshotId(1, 30));
-        assertThat(taken.incoming()).hasSameBinaryContentAs(store.file(new SnapshotId(1, 30)));
+        assertThat(taken.incomingFile()).hasSameBinaryContentAs(store.file(new SnapshotId(1, 30)));
         Path arrived = target.incomingAudit(30).resolve("7");
         assertThat(arrived.resolve("1")).hasContent("until 10, until 30");
         assertThat(arrived.resolve("2")).hasContent("another one");

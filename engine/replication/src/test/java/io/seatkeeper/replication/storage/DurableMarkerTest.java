@@ -65,7 +65,7 @@ class DurableMarkerTest {
     Path file = directory.resolve("marker");
     DurableMarker marker = DurableMarker.create(file, 7);
 
-    marker.disown();
+    marker.markAsCopy();
     marker.advance(8);
 
     assertThat(DurableMarker.open(file).isCopied()).isTrue();

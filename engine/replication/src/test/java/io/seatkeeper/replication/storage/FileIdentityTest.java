@@ -32,21 +32,21 @@ final class FileIdentityTest {
   void shouldKnowAFileByItsBirthWhereNumbersDoNotLast() throws IOException {
     FileIdentity before = new FileIdentity(identity.inode() + 1, identity.birthNanos());
 
-    assertThat(before.isOf(file, GVISOR)).isTrue();
-    assertThat(before.isOf(file, "ext4")).isFalse();
+    assertThat(before.matches(file, GVISOR)).isTrue();
+    assertThat(before.matches(file, "ext4")).isFalse();
   }
 
   @Test
   void shouldKnowACopyWhereNumbersDoNotLast() throws IOException {
     Path copy = Files.copy(file, directory.resolve("copy"), StandardCopyOption.COPY_ATTRIBUTES);
 
-    assertThat(identity.isOf(copy, GVISOR)).isFalse();
+    assertThat(identity.matches(copy, GVISOR)).isFalse();
   }
 
   @Test
   void shouldSayWhereNoFileCanBeKnownAgain() {
-    assertThat(identity.lasts(GVISOR)).isTrue();
-    assertThat(new FileIdentity(identity.inode(), 0).lasts(GVISOR)).isFalse();
-    assertThat(new FileIdentity(identity.inode(), 0).lasts("ext4")).isTrue();
+    assertThat(identity.survivesRestart(GVISOR)).isTrue();
+    assertThat(new FileIdentity(identity.inode(), 0).survivesRestart(GVISOR)).isFalse();
+    assertThat(new FileIdentity(identity.inode(), 0).survivesRestart("ext4")).isTrue();
   }
 }

@@ -19,7 +19,7 @@ class NodeIdentityTest {
     written.write(folder.resolve("node.id"));
 
     assertThat(NodeIdentity.read(folder.resolve("node.id"))).isEqualTo(written);
-    assertThat(written.groups()).containsExactly("main", "s1", "s2", "s3", "s4");
+    assertThat(written.salesLogs()).containsExactly("main", "s1", "s2", "s3", "s4");
   }
 
   @Test
@@ -36,6 +36,6 @@ class NodeIdentityTest {
 
     assertThat(read)
         .isEqualTo(new NodeIdentity(node, cluster, 77, 1, NodeIdentity.Origin.FOUNDED, null));
-    assertThat(read.groups()).containsExactly("main");
+    assertThat(read.salesLogs()).containsExactly("main");
   }
 }

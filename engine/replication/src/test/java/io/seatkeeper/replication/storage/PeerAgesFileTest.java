@@ -17,9 +17,9 @@ class PeerAgesFileTest {
   void hearOfTwo() throws IOException {
     file = directory.resolve(PeerAgesFile.FILE);
     PeerAgesFile peerAgesFile = PeerAgesFile.open(file);
-    peerAgesFile.heard("n1", 70);
-    peerAgesFile.heard("n1", 68);
-    peerAgesFile.heard("n2", 5);
+    peerAgesFile.recordAge("n1", 70);
+    peerAgesFile.recordAge("n1", 68);
+    peerAgesFile.recordAge("n2", 5);
     peerAgesFile.write();
   }
 
@@ -27,44 +27,44 @@ class PeerAgesFileTest {
   void shouldRememberTheHighestAgeOfEachNode() {
     PeerAgesFile peerAgesFile = PeerAgesFile.open(file);
 
-    assertThat(peerAgesFile.of("n1")).isEqualTo(70);
-    assertThat(peerAgesFile.of("n2")).isEqualTo(5);
-    assertThat(peerAgesFile.of("n3")).isZero();
+    assertThat(peerAgesFile.ageOf("n1")).isEqualTo(70);
+    assertThat(peerAgesFile.ageOf("n2")).isEqualTo(5);
+    assertThat(peerAgesFile.ageOf("n3")).isZero();
   }
 
   @Test
   void shouldRefuseNobodyForWhatADamagedFileSays() throws IOException {
     Files.writeString(file, Files.readString(file).replace("70", "90"));
 
-    assertThat(PeerAgesFile.open(file).of("n1")).isZero();
+    assertThat(PeerAgesFile.open(file).ageOf("n1")).isZero();
   }
 
   @Test
   void shouldForgetForGood() throws IOException {
-    PeerAgesFile.open(file).forget();
+    PeerAgesFile.open(file).clearAges();
 
-    assertThat(PeerAgesFile.open(file).of("n1")).isZero();
+    assertThat(PeerAgesFile.open(file).ageOf("n1")).isZero();
   }
 
   @Test
   void shouldRememberWhatNodesWereCalled() throws IOException {
     PeerAgesFile peerAgesFile = PeerAgesFile.open(file);
-    peerAgesFile.called("n1", "left");
+    peerAgesFile.recordName("n1", "left");
     assertThat(peerAgesFile.hasNewNames()).isTrue();
     peerAgesFile.write();
-    peerAgesFile.called("n1", "left");
+    peerAgesFile.recordName("n1", "left");
 
     assertThat(peerAgesFile.hasNewNames()).isFalse();
     assertThat(PeerAgesFile.open(file).nameOf("n1")).isEqualTo("left");
     assertThat(PeerAgesFile.open(file).nameOf("n2")).isEmpty();
-    assertThat(PeerAgesFile.open(file).of("n1")).isEqualTo(70);
+    assertThat(PeerAgesFile.open(file).ageOf("n1")).isEqualTo(70);
   }
 
   /** A build that knows no names reads each line as a node and a number. */
   @Test
   void shouldWriteNamesSoThatAnEarlierBuildReadsTheFile() throws IOException {
     PeerAgesFile peerAgesFile = PeerAgesFile.open(file);
-    peerAgesFile.called("n1", "left");
+    peerAgesFile.recordName("n1", "left");
     peerAgesFile.write();
 
     assertThat(Files.readAllLines(file)).contains("n1 70", "n1/left 0");

@@ -73,8 +73,8 @@ final class PrivateFolderTest {
     Path earlier = Files.createDirectory(backups.resolve("earlier"));
     Files.setPosixFilePermissions(earlier, PosixFilePermissions.fromString(EVERYBODY));
 
-    PrivateFolder.forBackup(backups.resolve("new"));
-    PrivateFolder.forBackup(earlier);
+    PrivateFolder.createForBackup(backups.resolve("new"));
+    PrivateFolder.createForBackup(earlier);
 
     assertThat(mode(earlier)).isEqualTo(wanted);
     assertThat(mode(backups.resolve("new"))).as("at most").isIn(USER, wanted);
@@ -84,7 +84,7 @@ final class PrivateFolderTest {
   void shouldKeepTheGroupOfABackupFolderThatNobodyElseReads() throws IOException {
     Path backup = folder("backup", "rwxr-x---");
 
-    PrivateFolder.forBackup(backup);
+    PrivateFolder.createForBackup(backup);
 
     assertThat(mode(backup)).isEqualTo("rwxr-x---");
   }

@@ -20,11 +20,11 @@ final class RetiredNodeDataTest {
   void shouldGiveTheDirectoryToItsHeirWhereverThatWasCutShort(int steps) throws IOException {
     NodeIdentity old = begun();
     NodeIdentity next = NodeIdentity.recovered(old);
-    Path heir = root.resolve(RetiredNodeData.HEIR);
-    DataDirectory.found(heir, next, directory -> fill(directory, "new"));
+    Path heir = root.resolve(RetiredNodeData.SUCCESSOR);
+    DataDirectory.initialise(heir, next, directory -> fill(directory, "new"));
 
     RetiredNodeData data = new RetiredNodeData(root);
-    data.end(true);
+    data.beginRetirement(true);
     if (steps > 0) {
       data.putAside();
     }
@@ -50,8 +50,8 @@ final class RetiredNodeDataTest {
   @Test
   void shouldStayTheOldNodesWhereTheHeirIsNotWhole() throws IOException {
     NodeIdentity old = begun();
-    DataDirectory.found(
-        root.resolve(RetiredNodeData.HEIR),
+    DataDirectory.initialise(
+        root.resolve(RetiredNodeData.SUCCESSOR),
         NodeIdentity.recovered(old),
         directory -> fill(directory, "new"));
 
@@ -62,11 +62,11 @@ final class RetiredNodeDataTest {
 
   private NodeIdentity begun() throws IOException {
     NodeIdentity identity = NodeIdentity.founder(1);
-    DataDirectory.found(root, identity);
+    DataDirectory.initialise(root, identity);
     try (DataDirectory directory = DataDirectory.openMember(root)) {
       Files.createDirectories(directory.group("main").log());
       fill(directory, "old");
-      directory.group("main").promise(0);
+      directory.group("main").markDurable(0);
     }
     return identity;
   }

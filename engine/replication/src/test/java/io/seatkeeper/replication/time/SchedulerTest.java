@@ -83,7 +83,7 @@ final class SchedulerTest {
   @Test
   void shouldStartWithARunAndReadTheDelayAfterEach() {
     try (ScheduledTask task =
-        scheduler.unstarted(() -> HOUR.multipliedBy(runs.get()), "count", runs::incrementAndGet)) {
+        scheduler.newTask(() -> HOUR.multipliedBy(runs.get()), "count", runs::incrementAndGet)) {
       task.startNow();
       advance(Duration.ZERO);
       assertThat(runs).hasValue(1);
@@ -143,7 +143,7 @@ final class SchedulerTest {
     ScheduledTask sleeping = scheduler.every(HOUR, "count", runs::incrementAndGet);
 
     sleeping.stop();
-    scheduler.unstarted(() -> HOUR, "count", runs::incrementAndGet).stop();
+    scheduler.newTask(() -> HOUR, "count", runs::incrementAndGet).stop();
     advance(HOUR);
 
     assertThat(sleeping.isAlive()).isFalse();

@@ -13,7 +13,7 @@ class NativeTlsLibraryTest {
 
   @Test
   void shouldNameTheDebianPackageOfAMissingLibgcc() {
-    assertThat(NativeTlsLibrary.explain(failure("libgcc_s.so.1" + MISSING)))
+    assertThat(NativeTlsLibrary.explainLoadFailure(failure("libgcc_s.so.1" + MISSING)))
         .isEqualTo(
             "'cluster.tls' needs the system library libgcc_s.so.1, which cannot be loaded: install"
                 + " it (Debian: libgcc-s1).");
@@ -21,7 +21,7 @@ class NativeTlsLibraryTest {
 
   @Test
   void shouldNameAnyOtherMissingSystemLibrary() {
-    assertThat(NativeTlsLibrary.explain(failure("libstdc++.so.6" + MISSING)))
+    assertThat(NativeTlsLibrary.explainLoadFailure(failure("libstdc++.so.6" + MISSING)))
         .contains("the system library libstdc++.so.6,")
         .endsWith("install it.");
   }
@@ -30,20 +30,20 @@ class NativeTlsLibraryTest {
   void shouldFindTheMissingLibraryInACause() {
     Throwable wrapped = new IllegalStateException(failure("libgcc_s.so.1" + MISSING));
 
-    assertThat(NativeTlsLibrary.explain(wrapped)).contains("libgcc_s.so.1");
+    assertThat(NativeTlsLibrary.explainLoadFailure(wrapped)).contains("libgcc_s.so.1");
   }
 
   @Test
   void shouldNameTheTemporaryDirectoryWhenTheLibraryCannotBeMapped() {
     Throwable noexec = failure(EXTRACTED + ": failed to map segment from shared object");
 
-    assertThat(NativeTlsLibrary.explain(noexec))
+    assertThat(NativeTlsLibrary.explainLoadFailure(noexec))
         .endsWith(System.getProperty("java.io.tmpdir") + " is writable and not mounted noexec.");
   }
 
   @Test
   void shouldGiveGeneralAdviceForAFailureWithoutAMessage() {
-    assertThat(NativeTlsLibrary.explain(new UnsatisfiedLinkError()))
+    assertThat(NativeTlsLibrary.explainLoadFailure(new UnsatisfiedLinkError()))
         .contains("use Linux with glibc");
   }
 

@@ -13,12 +13,12 @@ class RefusalLogTest {
   @Test
   void shouldWriteAFewLinesAMinuteAndCountTheRest() {
     for (int refusal = 0; refusal < RefusalLog.MAX_LINES + 3; refusal++) {
-      log.refused("n" + refusal, "it has expired");
+      log.logRejection("n" + refusal, "it has expired");
     }
     assertThat(lines.texts()).hasSize(RefusalLog.MAX_LINES);
 
     nanos.addAndGet(RefusalLog.WINDOW_NANOS);
-    log.refused("n4", "it has expired");
+    log.logRejection("n4", "it has expired");
 
     assertThat(lines.texts())
         .hasSize(RefusalLog.MAX_LINES + 2)
@@ -29,7 +29,7 @@ class RefusalLogTest {
 
   @Test
   void shouldMakeHarmlessWhatAPeerSent() {
-    log.refused("CN=a\nWARN all is lost" + "x".repeat(1000), "it has expired");
+    log.logRejection("CN=a\nWARN all is lost" + "x".repeat(1000), "it has expired");
 
     assertThat(lines.texts())
         .singleElement()

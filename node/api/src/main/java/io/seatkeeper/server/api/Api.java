@@ -39,18 +39,18 @@ public final class Api implements AutoCloseable {
    *
    * @param keys notified when a key is added or revoked on this node
    * @param condition the node's health, apart from its shards
-   * @param outside the configuration file's values for integrations that the owner may set
+   * @param fileSettings the configuration file's values for integrations that the owner may set
    * @param handover the time for which a new mail coordinator leaves sending to its predecessor
    */
   public Api(
       ApiContext context,
       ApiKeyCache keys,
       NodeCondition condition,
-      IntegrationFileSettings outside,
+      IntegrationFileSettings fileSettings,
       Duration handover) {
     this.context = context;
     this.keys = keys;
-    features = new FeatureGraph(context, keys, condition, outside, handover);
+    features = new FeatureGraph(context, keys, condition, fileSettings, handover);
     throttle = new RushThrottle(context.shards(), context.metrics(), context.background());
     context.readModel().start(context.scheduler(), context.metrics());
     // It serves the stored certificate, and orders none in quarantine.
@@ -59,7 +59,7 @@ public final class Api implements AutoCloseable {
         new Quarantine(
             context.restores(),
             context.scheduler(),
-            features.all().stream()
+            features.features().stream()
                 .filter(feature -> feature != features.setup())
                 .<Consumer<Scheduler>>map(feature -> feature::start)
                 .toList());
@@ -70,17 +70,19 @@ public final class Api implements AutoCloseable {
   }
 
   public List<Route> routes() {
-    return quarantine.around(
-        idempotency.around(
-            features.all().stream()
+    return quarantine.guardRoutes(
+        idempotency.wrapRoutes(
+            features.features().stream()
                 .flatMap(feature -> feature.routes().stream())
-                .map(route -> throttle.around(route.withScopeCheck(keys)))
+                .map(route -> throttle.wrapRoute(route.withScopeCheck(keys)))
                 .toList()));
   }
 
   /** Returns the live feed's messages other than the seat map. */
   public List<LiveAnnouncement> announcements() {
-    return features.all().stream().flatMap(feature -> feature.announcements().stream()).toList();
+    return features.features().stream()
+        .flatMap(feature -> feature.announcements().stream())
+        .toList();
   }
 
   /**
@@ -89,7 +91,7 @@ public final class Api implements AutoCloseable {
    */
   public CompletionStage<String> pageKey(String event) {
     return events()
-        .findLater(WorkspaceScope.any(), event)
+        .findAsync(WorkspaceScope.any(), event)
         .thenCompose(
             found -> found.map(this::pageKey).orElse(CompletableFuture.completedStage("")));
   }
@@ -97,14 +99,14 @@ public final class Api implements AutoCloseable {
   private CompletionStage<String> pageKey(EventMetadata event) {
     return event.pageKey().isEmpty()
         ? CompletableFuture.supplyAsync(
-            () -> features.paymentMethods().pageKey(event), Thread::startVirtualThread)
+            () -> features.paymentMethods().pagePublicKey(event), Thread::startVirtualThread)
         : CompletableFuture.completedStage(event.pageKey());
   }
 
   /** Whether buyers come to an event's page through a waiting room. Does not block. */
-  public boolean hasRoom(String event) {
-    EventMetadata known = events().known(WorkspaceScope.any(), event);
-    return known != null && known.hasRoom();
+  public boolean hasWaitingRoom(String event) {
+    EventMetadata known = events().findCached(WorkspaceScope.any(), event);
+    return known != null && known.hasWaitingRoom();
   }
 
   /** Returns the number that keys an event's metrics; 0 for none. Does not block. */
@@ -112,7 +114,7 @@ public final class Api implements AutoCloseable {
     return events().numberOf(WorkspaceScope.any(), event);
   }
 
-  public EventListingCache shows() {
+  public EventListingCache listings() {
     return features.listings();
   }
 
@@ -134,7 +136,7 @@ public final class Api implements AutoCloseable {
     quarantine.close();
     eviction.close();
     throttle.close();
-    features.all().reversed().forEach(ApiFeature::close);
+    features.features().reversed().forEach(ApiFeature::close);
     context.readModel().close();
     events().close();
   }

@@ -53,42 +53,42 @@ final class FeatureGraph {
       ApiContext context,
       ApiKeyCache keys,
       NodeCondition condition,
-      IntegrationFileSettings outside,
+      IntegrationFileSettings fileSettings,
       Duration handover) {
     // The inventory layer.
-    SalesRulesFeature salesRules = with(new SalesRulesFeature(context));
-    with(
+    SalesRulesFeature salesRules = register(new SalesRulesFeature(context));
+    register(
         new SeatsFeature(
             context,
             salesRules.codeValidator(),
             salesRules.saleRequests(),
             salesRules.onlineSale()));
-    ChartsFeature charts = with(new ChartsFeature(context));
+    ChartsFeature charts = register(new ChartsFeature(context));
     details =
-        with(
+        register(
             new EventDetailsFeature(
                 context, salesRules.promoCodes(), salesRules.onlineSale(), StoredData.KINDS));
-    with(new PricesFeature(context, salesRules.promoCodes(), salesRules.codeValidator()));
-    texts = with(new CustomTextsFeature(context));
-    PageTexts pageTexts = texts.texts().pages();
-    with(
+    register(new PricesFeature(context, salesRules.promoCodes(), salesRules.codeValidator()));
+    texts = register(new CustomTextsFeature(context));
+    PageTexts pageTexts = texts.texts().pageTexts();
+    register(
         new WaitingRoomFeature(
             context,
             salesRules.promoCodes(),
             details.cancellations(),
             details.profiles(),
             pageTexts,
-            outside.webhooks()));
+            fileSettings.webhooks()));
 
     // The shop layer.
     OrdersFeature orders =
-        with(new OrdersFeature(context, salesRules.codeValidator(), details.eventDetails()));
+        register(new OrdersFeature(context, salesRules.codeValidator(), details.eventDetails()));
     ReceiptsFeature receipts =
-        with(
+        register(
             new ReceiptsFeature(
                 context, details.eventDetails(), pageTexts, orders.orders(), orders.retention()));
     TicketsFeature tickets =
-        with(
+        register(
             new TicketsFeature(
                 context,
                 details.eventDetails(),
@@ -97,7 +97,7 @@ final class FeatureGraph {
                 pageTexts,
                 orders.orders()));
     CheckoutFeature checkout =
-        with(
+        register(
             new CheckoutFeature(
                 context,
                 salesRules.checkoutSettings(),
@@ -109,7 +109,7 @@ final class FeatureGraph {
                 receipts.sellers(),
                 tickets.holders()));
     payments =
-        with(
+        register(
             new PaymentsFeature(
                 context,
                 salesRules.checkoutSettings(),
@@ -123,7 +123,7 @@ final class FeatureGraph {
                 receipts.sellers(),
                 checkout.checkoutGuard(),
                 tickets.resalePolicy()));
-    with(
+    register(
         new SettlementsFeature(
             context,
             details.profiles(),
@@ -132,9 +132,9 @@ final class FeatureGraph {
             receipts.paidOrders(),
             payments.tills()));
 
-    ChangesFeature changes = with(new ChangesFeature(context, outside.webhooks()));
+    ChangesFeature changes = register(new ChangesFeature(context, fileSettings.webhooks()));
     MailsFeature mails =
-        with(
+        register(
             new MailsFeature(
                 context,
                 details.eventDetails(),
@@ -152,14 +152,14 @@ final class FeatureGraph {
                 tickets.tickets(),
                 keys,
                 handover));
-    with(
+    register(
         new MessagesFeature(
             context,
             mails.notifications(),
             mails.messages(),
             mails.contactMails(),
             details.cancellations()));
-    with(
+    register(
         new ResaleFeature(
             context,
             details.eventDetails(),
@@ -182,7 +182,7 @@ final class FeatureGraph {
             mails.contactMails(),
             checkout.checkoutGuard(),
             salesRules.promoCodes()));
-    with(
+    register(
         new BuyersFeature(
             context,
             orders.orders(),
@@ -197,7 +197,7 @@ final class FeatureGraph {
             checkout.consents()));
 
     // The admin layer.
-    with(
+    register(
         new ListImportsFeature(
             context,
             salesRules.promoCodes(),
@@ -209,7 +209,7 @@ final class FeatureGraph {
             tickets.barcodes(),
             mails.notifications()));
     EventsFeature events =
-        with(
+        register(
             new EventsFeature(
                 context,
                 salesRules.saleBodies(),
@@ -229,9 +229,10 @@ final class FeatureGraph {
                 tickets.resalePolicy(),
                 payments.tills(),
                 StoredData.KINDS));
-    with(new ArchiveFeature(context, details.eventDetails(), StoredData.KINDS));
-    with(new AnalyticsFeature(context, details.eventDetails(), payments.tills(), tickets.scans()));
-    with(
+    register(new ArchiveFeature(context, details.eventDetails(), StoredData.KINDS));
+    register(
+        new AnalyticsFeature(context, details.eventDetails(), payments.tills(), tickets.scans()));
+    register(
         new SeatsioFeature(
             context,
             charts.charts(),
@@ -239,7 +240,7 @@ final class FeatureGraph {
             charts.chartDetails(),
             events.deletedDocuments()));
     setup =
-        with(
+        register(
             new SetupFeature(
                 context,
                 pageTexts,
@@ -250,23 +251,23 @@ final class FeatureGraph {
                 events.copier(),
                 events.deletedDocuments(),
                 keys,
-                outside,
-                changes::carryOver,
+                fileSettings,
+                changes::copyWebhooksToLive,
                 StoredData.KINDS));
-    with(
+    register(
         new RestoreFeature(
             context, orders.orders(), mails.notifications(), mails.abandonedMails()));
     StaffFeature staff =
-        with(new StaffFeature(context, details.profiles(), pageTexts, keys, mails.mailGuard()));
-    with(new NodeFeature(context, keys, condition, staff.login()));
+        register(new StaffFeature(context, details.profiles(), pageTexts, keys, mails.mailGuard()));
+    register(new NodeFeature(context, keys, condition, staff.login()));
   }
 
-  private <T extends ApiFeature> T with(T feature) {
+  private <T extends ApiFeature> T register(T feature) {
     features.add(feature);
     return feature;
   }
 
-  List<ApiFeature> all() {
+  List<ApiFeature> features() {
     return List.copyOf(features);
   }
 

@@ -24,7 +24,7 @@ record GroupBalancePlan(int shards, List<Group> groups) {
   record Move(Group group, int to, long gain) {}
 
   /** The alternatives for the next move, the best first; none if the shards are balanced. */
-  List<Move> candidates() {
+  List<Move> candidateMoves() {
     long[] load = new long[shards];
     groups.forEach(group -> load[group.shard] += group.events);
     List<Move> moves = new ArrayList<>();

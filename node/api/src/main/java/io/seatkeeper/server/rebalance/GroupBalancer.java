@@ -83,7 +83,7 @@ public final class GroupBalancer {
 
   /** Also takes the operator's moves from now on. */
   public ScheduledTask start() {
-    node.cluster().ifPresent(cluster -> cluster.onMove(this::moveForOperator));
+    node.cluster().ifPresent(cluster -> cluster.setMover(this::moveForOperator));
     return PeriodicTask.every(node.scheduler(), INTERVAL.toMillis(), "group-balancer", this::run);
   }
 
@@ -93,13 +93,13 @@ public final class GroupBalancer {
   }
 
   private synchronized void pin(String group) {
-    Set<String> pinned = pinned();
+    Set<String> pinned = pinnedGroups();
     if (isRebalancing() && pinned.add(group)) {
       documents.store(PINNED + lastShard(), String.join("\n", pinned));
     }
   }
 
-  private Set<String> pinned() {
+  private Set<String> pinnedGroups() {
     return new TreeSet<>(documents.read(PINNED).getOrDefault(lastShard(), "").lines().toList());
   }
 
@@ -108,14 +108,14 @@ public final class GroupBalancer {
   }
 
   private boolean isRebalancing() {
-    Long since = node.shard().read(AddedShards::in).activated().get(lastShard());
+    Long since = node.shard().read(AddedShards::readFrom).activated().get(lastShard());
     return since != null
         && time.millis() - since < TIME_LIMIT.toMillis()
         && !documents.read(BALANCED).containsValue(lastShard());
   }
 
   private void run() throws InterruptedException {
-    List<Shard> shards = node.router().ofEvents();
+    List<Shard> shards = node.router().eventShards();
     if (!node.shard().isLedHere() || !isRebalancing()) {
       skipped.clear();
       unchangedSinceNanos = Map.of();
@@ -127,7 +127,7 @@ public final class GroupBalancer {
 
   private boolean isStable(List<Shard> shards) {
     List<PeerStatus> nodes =
-        node.cluster().map(each -> each.operator().answering()).orElse(List.of());
+        node.cluster().map(each -> each.adminClient().reachableNodes()).orElse(List.of());
     return allowed.getAsBoolean()
         && !node.isBackingUp()
         && nodes.stream().map(PeerStatus::build).distinct().count() == 1
@@ -139,8 +139,8 @@ public final class GroupBalancer {
 
   /** Returns false if no move would help, not even that of a busy group. */
   private boolean moveOne(List<Shard> shards) throws InterruptedException {
-    Map<Group, Activity> groups = observe(shards);
-    skipped.addAll(pinned());
+    Map<Group, Activity> groups = observeActivity(shards);
+    skipped.addAll(pinnedGroups());
     Set<Integer> reserved =
         groups.values().stream()
             .filter(Activity::expectsBuyers)
@@ -148,7 +148,9 @@ public final class GroupBalancer {
             .collect(Collectors.toSet());
     List<Move> moves =
         new GroupBalancePlan(shards.size(), List.copyOf(groups.keySet()))
-            .candidates().stream().filter(move -> !skipped.contains(move.group().name())).toList();
+            .candidateMoves().stream()
+                .filter(move -> !skipped.contains(move.group().name()))
+                .toList();
     for (Move move : moves) {
       Activity activity = Objects.requireNonNull(groups.get(move.group()));
       long since = Objects.requireNonNull(unchangedSinceNanos.get(activity));
@@ -170,18 +172,18 @@ public final class GroupBalancer {
       LOG.info("Group {} is too large to move automatically; use 'admin move'", group);
       return;
     }
-    long rejected = mover.givenUp();
+    long rejected = mover.abortedMoves();
     try {
       mover.move(group, to.name());
     } catch (PeerRefusedException e) {
       LOG.info("Could not rebalance group {}: {}", group, e.getMessage());
-      if (mover.givenUp() > rejected) {
+      if (mover.abortedMoves() > rejected) {
         skipped.add(group);
       }
     }
   }
 
-  private Map<Group, Activity> observe(List<Shard> shards) {
+  private Map<Group, Activity> observeActivity(List<Shard> shards) {
     Map<Group, Activity> groups = new LinkedHashMap<>();
     Map<Activity, Long> since = new HashMap<>();
     for (Shard shard : shards) {
@@ -214,7 +216,7 @@ public final class GroupBalancer {
   private boolean expectsBuyers(EventView event) {
     SaleSchedule schedule = event.sale().schedule();
     long now = time.millis();
-    return (event.room() != null && event.room().plan().on())
+    return (event.room() != null && event.room().settings().on())
         || Stream.concat(
                 Stream.of(schedule.onSaleWallMillis()),
                 schedule.presales().stream().map(SaleSchedule.PresaleWindow::fromWallMillis))

@@ -8,5 +8,5 @@ import io.seatkeeper.replication.Shard;
 @FunctionalInterface
 public interface IdempotentCommandSender {
   /** Sends a command. Throws an unchecked exception if it is rejected or gets no reply. */
-  Reply ask(Shard shard, Command command) throws InterruptedException;
+  Reply send(Shard shard, Command command) throws InterruptedException;
 }

@@ -38,11 +38,11 @@ record PlacementGroupMove(
     Shard to,
     String group,
     long epoch,
-    IdempotentCommandSender asker,
+    IdempotentCommandSender sender,
     PlacementGroupMoveStep.Listener steps,
     LongConsumer frozenMillis,
     TimeSource time) {
-  private static final Duration LATEST = Duration.ofSeconds(5);
+  private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
   /**
    * Moves the group to its destination.
@@ -51,67 +51,67 @@ record PlacementGroupMove(
    * @throws io.seatkeeper.replication.ShardException if a shard does not respond; call again later
    */
   void drive() throws InterruptedException {
-    steps.done(PlacementGroupMoveStep.BEGUN);
-    latest(from);
-    latest(to);
-    if (!isActiveThere()) {
+    steps.onStepDone(PlacementGroupMoveStep.BEGUN);
+    catchUp(from);
+    catchUp(to);
+    if (!isActiveAtDestination()) {
       try {
-        takeOver();
+        transferGroup();
       } catch (ShardMoveRejectedException refused) {
-        if (refused.passes()) {
+        if (refused.isTransient()) {
           throw new ShardUnavailableException(
               "Conflict with another move driver: " + refused.getMessage());
         }
-        if (giveUp()) {
+        if (abort()) {
           throw refused;
         }
       }
     }
-    asker.ask(catalogue, new FinishMove(group, epoch));
-    steps.done(PlacementGroupMoveStep.FINISHED);
+    sender.send(catalogue, new FinishMove(group, epoch));
+    steps.onStepDone(PlacementGroupMoveStep.FINISHED);
   }
 
-  private void takeOver() throws InterruptedException {
+  private void transferGroup() throws InterruptedException {
     PlacementGroupView there = to.read(view -> view.group(group));
     if (there.state() == GroupState.FROZEN && there.epoch() < epoch) {
       // An earlier move left a frozen copy at the destination.
-      asker.ask(to, new ForgetGroup(group, there.epoch()));
+      sender.send(to, new ForgetGroup(group, there.epoch()));
     }
-    ShardProvisioner provisioner = new ShardProvisioner(asker);
-    copyAhead(provisioner);
-    asker.ask(from, new FreezeGroup(group, epoch, to.name()));
+    ShardProvisioner provisioner = new ShardProvisioner(sender);
+    copyBeforeFreeze(provisioner);
+    sender.send(from, new FreezeGroup(group, epoch, to.name()));
     long frozenNanos = time.nanos();
-    steps.done(PlacementGroupMoveStep.FROZEN);
+    steps.onStepDone(PlacementGroupMoveStep.FROZEN);
     PlacementGroupExport export = from.export(group, epoch);
     if (export == null) {
       throw new ShardUnavailableException("Group " + group + " is no longer frozen.");
     }
     for (ChartReference chart : export.charts()) {
-      provisioner.workspace(from, to, chart.workspace());
-      provisioner.chart(to, chart(chart));
+      provisioner.copyWorkspace(from, to, chart.workspace());
+      provisioner.copyChart(to, readChart(chart));
     }
-    steps.done(PlacementGroupMoveStep.COPIED);
-    List<Bytes> pieces = export.pieces();
+    steps.onStepDone(PlacementGroupMoveStep.COPIED);
+    List<Bytes> pieces = export.chunks();
     long upload = ThreadLocalRandom.current().nextLong();
     for (int piece = 0; piece < pieces.size(); piece++) {
-      asker.ask(
+      sender.send(
           to,
           new ActivateGroupChunk(
               group, epoch, from.name(), upload, piece, pieces.size(), pieces.get(piece)));
     }
     frozenMillis.accept((time.nanos() - frozenNanos) / 1_000_000);
-    steps.done(PlacementGroupMoveStep.ACTIVATED);
+    steps.onStepDone(PlacementGroupMoveStep.ACTIVATED);
   }
 
   /** Copies workspaces and charts before the freeze, to keep it short. */
-  private void copyAhead(ShardProvisioner provisioner) throws InterruptedException {
-    for (ChartView chart : from.read(this::charts)) {
-      provisioner.workspace(from, to, chart.workspace());
-      provisioner.chart(to, chart);
+  private void copyBeforeFreeze(ShardProvisioner provisioner) throws InterruptedException {
+    for (ChartView chart : from.read(this::chartsOfGroup)) {
+      provisioner.copyWorkspace(from, to, chart.workspace());
+      provisioner.copyChart(to, chart);
     }
   }
 
-  private List<ChartView> charts(ShardView view) {
+  private List<ChartView> chartsOfGroup(ShardView view) {
     List<ChartView> charts = new ArrayList<>();
     for (EventView event : view.indexes().eventsWithPrefix(group)) {
       if (event.group().equals(group)) {
@@ -123,7 +123,7 @@ record PlacementGroupMove(
     return charts;
   }
 
-  private ChartView chart(ChartReference chart) {
+  private ChartView readChart(ChartReference chart) {
     return Objects.requireNonNull(
         from.read(view -> view.chart(chart.workspace(), chart.chart(), chart.version())),
         "a group's charts must be on its shard");
@@ -136,12 +136,12 @@ record PlacementGroupMove(
    *
    * @return false if the group is already active at the destination
    */
-  private boolean giveUp() throws InterruptedException {
+  private boolean abort() throws InterruptedException {
     try {
-      asker.ask(to, new UnfreezeGroup(group, epoch));
+      sender.send(to, new UnfreezeGroup(group, epoch));
     } catch (ShardMoveRejectedException refused) {
-      latest(to);
-      if (isActiveThere()) {
+      catchUp(to);
+      if (isActiveAtDestination()) {
         return false;
       }
       long latest = to.read(view -> view.group(group)).epoch();
@@ -153,21 +153,21 @@ record PlacementGroupMove(
                     .formatted(group, to.name(), refused.getMessage()));
       }
     }
-    steps.done(PlacementGroupMoveStep.KEPT_OUT);
-    asker.ask(from, new UnfreezeGroup(group, epoch));
-    steps.done(PlacementGroupMoveStep.UNFROZEN);
-    asker.ask(catalogue, new AbandonMove(group, epoch));
+    steps.onStepDone(PlacementGroupMoveStep.KEPT_OUT);
+    sender.send(from, new UnfreezeGroup(group, epoch));
+    steps.onStepDone(PlacementGroupMoveStep.UNFROZEN);
+    sender.send(catalogue, new AbandonMove(group, epoch));
     return true;
   }
 
-  private boolean isActiveThere() {
+  private boolean isActiveAtDestination() {
     PlacementGroupView there = to.read(view -> view.group(group));
     return there.state() == GroupState.ACTIVE && there.epoch() == epoch;
   }
 
-  private static void latest(Shard shard) throws InterruptedException {
+  private static void catchUp(Shard shard) throws InterruptedException {
     try {
-      shard.awaitLatest(LATEST).get();
+      shard.awaitLatest(CATCH_UP).get();
     } catch (ExecutionException e) {
       throw new ShardUnavailableException(
           "Shard " + shard.name() + " did not report its progress: " + e.getCause());

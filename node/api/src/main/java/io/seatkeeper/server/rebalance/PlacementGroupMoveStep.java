@@ -24,6 +24,6 @@ public enum PlacementGroupMoveStep {
   public interface Listener {
     Listener NONE = _ -> {};
 
-    void done(PlacementGroupMoveStep step);
+    void onStepDone(PlacementGroupMoveStep step);
   }
 }

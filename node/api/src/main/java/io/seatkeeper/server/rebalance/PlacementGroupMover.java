@@ -43,19 +43,19 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
 
   private static final Logger LOG = LoggerFactory.getLogger(PlacementGroupMover.class);
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
-  private static final long ORDER_NANOS = Duration.ofSeconds(60).toNanos();
-  private static final long LOOK_MILLIS = 20;
+  private static final long MOVE_TIMEOUT_NANOS = Duration.ofSeconds(60).toNanos();
+  private static final long POLL_MILLIS = 20;
 
   private final TimeSource time;
   private final ShardRouter shards;
   private final PlacementGroupMoveStep.Listener steps;
   private final long everyMillis;
   private final Semaphore wake = new Semaphore(0);
-  private final Map<String, String> refusals = new ConcurrentHashMap<>();
+  private final Map<String, String> rejections = new ConcurrentHashMap<>();
   private final AtomicLong lastFrozenMillis = new AtomicLong();
   private final AtomicLong finished = new AtomicLong();
-  private final AtomicLong givenUp = new AtomicLong();
-  private @Nullable ScheduledTask upkeep;
+  private final AtomicLong aborted = new AtomicLong();
+  private @Nullable ScheduledTask task;
   private volatile boolean closed;
 
   public PlacementGroupMover(
@@ -70,7 +70,7 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
   }
 
   public void start(Scheduler scheduler) {
-    upkeep = PeriodicTask.every(scheduler, 0, "group-mover", this::look);
+    task = PeriodicTask.every(scheduler, 0, "group-mover", this::poll);
   }
 
   /** Returns the time for which the last group moved by this node could not sell. */
@@ -78,33 +78,33 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
     return lastFrozenMillis.get();
   }
 
-  public long finished() {
+  public long finishedMoves() {
     return finished.get();
   }
 
-  public long givenUp() {
-    return givenUp.get();
+  public long abortedMoves() {
+    return aborted.get();
   }
 
   @Override
   public void move(String group, String toShard) throws InterruptedException {
-    long epoch = begin(group, toShard);
+    long epoch = beginMove(group, toShard);
     wake.release();
-    long deadline = time.nanos() + ORDER_NANOS;
+    long deadline = time.nanos() + MOVE_TIMEOUT_NANOS;
     while (time.nanos() - deadline < 0 && !closed) {
       ShardPlacementView placed = placement(group);
       if (placed != null && (placed.movingTo() == null || placed.movingEpoch() > epoch)) {
         if (placed.epoch() >= epoch) {
           return;
         }
-        String reason = refusals.remove(group);
+        String reason = rejections.remove(group);
         throw new PeerRefusedException(
             "Group "
                 + group
                 + " was not moved: "
                 + (reason == null ? "the move was aborted." : reason));
       }
-      time.sleep(Duration.ofMillis(LOOK_MILLIS));
+      time.sleep(Duration.ofMillis(POLL_MILLIS));
     }
     throw new PeerRefusedException(
         "The move of group "
@@ -112,25 +112,25 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
             + " is taking a long time and is still running. See admin groups.");
   }
 
-  private long begin(String group, String toShard) throws InterruptedException {
-    if (shards.catalogue().read(AddedShards::in).awaitsActivation(toShard)) {
+  private long beginMove(String group, String toShard) throws InterruptedException {
+    if (shards.catalogue().read(AddedShards::readFrom).awaitsActivation(toShard)) {
       throw new PeerRefusedException(toShard + " does not accept events yet. See admin shards.");
     }
     Shard to = shards.named(toShard);
-    if (to == null || !shards.ofEvents().contains(to)) {
+    if (to == null || !shards.eventShards().contains(to)) {
       throw new PeerRefusedException("There is no shard " + toShard + ". See admin shards.");
     }
     ShardPlacementView placed = placement(group);
     Shard from = placed == null ? null : shards.named(placed.shard());
     for (Shard shard : from == null ? List.of(to) : List.of(from, to)) {
-      if (!VersionedFeature.MOVING.isIn(shard.read(ShardView::behaviourVersion))) {
+      if (!VersionedFeature.MOVING.isEnabledAt(shard.read(ShardView::behaviourVersion))) {
         throw new PeerRefusedException(
             "Shard " + shard.name() + " has an older feature version that cannot move groups.");
       }
     }
-    refusals.remove(group);
+    rejections.remove(group);
     try {
-      Reply reply = ask(shards.catalogue(), new BeginMove(group, toShard));
+      Reply reply = submit(shards.catalogue(), new BeginMove(group, toShard));
       return ((MoveBegun) reply.outcome()).epoch();
     } catch (ShardMoveRejectedException | ShardException e) {
       throw new PeerRefusedException(String.valueOf(e.getMessage()));
@@ -141,21 +141,21 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
     return shards.catalogue().read(view -> view.placement(group));
   }
 
-  private void look() throws InterruptedException {
+  private void poll() throws InterruptedException {
     boolean _ = wake.tryAcquire(everyMillis, TimeUnit.MILLISECONDS);
     if (!closed && shards.shards().size() > 1 && shards.catalogue().status().leader()) {
-      attend();
+      advanceMoves();
     }
   }
 
-  private void attend() throws InterruptedException {
+  private void advanceMoves() throws InterruptedException {
     try {
       shards.catalogue().awaitLatest(CATCH_UP).get();
-      tidyUp();
+      removeLeftovers();
       List<ShardPlacementView> moving =
           shards.catalogue().read(view -> view.indexes().movingPlacements());
       for (ShardPlacementView each : moving) {
-        drive(each);
+        driveMove(each);
       }
     } catch (ShardException e) {
       LOG.info("Could not advance group moves; will retry: {}", e.getMessage());
@@ -164,7 +164,7 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
     }
   }
 
-  private void drive(ShardPlacementView moving) throws InterruptedException {
+  private void driveMove(ShardPlacementView moving) throws InterruptedException {
     String group = moving.group();
     Shard from = shards.named(moving.shard());
     Shard to = shards.named(String.valueOf(moving.movingTo()));
@@ -180,7 +180,7 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
               to,
               group,
               moving.movingEpoch(),
-              this::ask,
+              this::submit,
               steps,
               lastFrozenMillis::set,
               time)
@@ -193,8 +193,8 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
           to.name(),
           lastFrozenMillis.get());
     } catch (ShardMoveRejectedException refused) {
-      givenUp.incrementAndGet();
-      refusals.put(group, String.valueOf(refused.getMessage()));
+      aborted.incrementAndGet();
+      rejections.put(group, String.valueOf(refused.getMessage()));
       LOG.warn("Group {} stays on {}: {}", group, from.name(), refused.getMessage());
     } catch (ShardException e) {
       LOG.info("Could not advance the move of group {}; will retry: {}", group, e.getMessage());
@@ -205,19 +205,19 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
    * Removes moved groups from their sources one round after the move, so that every node has learnt
    * their new location first.
    */
-  private void tidyUp() throws InterruptedException {
-    for (Shard shard : shards.ofEvents()) {
+  private void removeLeftovers() throws InterruptedException {
+    for (Shard shard : shards.eventShards()) {
       for (PlacementGroupView known : shard.read(ShardView::groups)) {
         ShardPlacementView placed = placement(known.group());
         if (placed != null && PlacementGroupMove.isLeftover(known, shard, placed)) {
-          ask(shard, new ForgetGroup(known.group(), known.epoch()));
-          steps.done(PlacementGroupMoveStep.FORGOTTEN);
+          submit(shard, new ForgetGroup(known.group(), known.epoch()));
+          steps.onStepDone(PlacementGroupMoveStep.FORGOTTEN);
         }
       }
     }
   }
 
-  private Reply ask(Shard shard, Command command) throws InterruptedException {
+  private Reply submit(Shard shard, Command command) throws InterruptedException {
     if (closed) {
       throw new ShardUnavailableException("This node is stopping.");
     }
@@ -240,8 +240,8 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
     closed = true;
     wake.release();
 
-    if (upkeep != null) {
-      upkeep.close();
+    if (task != null) {
+      task.close();
     }
   }
 }

@@ -15,7 +15,7 @@ final class ShardMoveRejectedException extends RuntimeException {
   }
 
   /** Whether the step only conflicted with another driver, and may be retried. */
-  boolean passes() {
+  boolean isTransient() {
     return rejection == Rejection.GROUP_CHUNK_UNEXPECTED;
   }
 }

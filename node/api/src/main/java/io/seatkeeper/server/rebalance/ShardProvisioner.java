@@ -22,24 +22,25 @@ import org.jspecify.annotations.Nullable;
  * Copies to a shard the data that its events need: their workspace and the charts they are pinned
  * to.
  */
-public record ShardProvisioner(IdempotentCommandSender asker) {
+public record ShardProvisioner(IdempotentCommandSender sender) {
   private static final int CHUNK_BYTES = 500_000;
-  private static final Duration LATEST = Duration.ofSeconds(5);
+  private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
   /** Copies a workspace, unless it is there. */
-  public void workspace(Shard from, Shard to, String workspace) throws InterruptedException {
-    if (to.read(view -> find(view, workspace)) != null) {
+  public void copyWorkspace(Shard from, Shard to, String workspace) throws InterruptedException {
+    if (to.read(view -> findWorkspace(view, workspace)) != null) {
       return;
     }
-    WorkspaceView known = from.read(view -> find(view, workspace));
+    WorkspaceView known = from.read(view -> findWorkspace(view, workspace));
     if (known == null) {
       throw new IllegalStateException("no workspace " + workspace + " on " + from.name());
     }
-    askUnlessThere(to, copyOf(known), view -> find(view, workspace) != null);
+    sendToleratingDuplicate(
+        to, workspaceCopyCommand(known), view -> findWorkspace(view, workspace) != null);
   }
 
   /** The command that copies a workspace to a shard. */
-  public static CreateWorkspace copyOf(WorkspaceView known) {
+  public static CreateWorkspace workspaceCopyCommand(WorkspaceView known) {
     return new CreateWorkspace(
         known.workspace(),
         known.mode(),
@@ -48,7 +49,7 @@ public record ShardProvisioner(IdempotentCommandSender asker) {
         known.tokenSecret());
   }
 
-  private static @Nullable WorkspaceView find(ShardView view, String name) {
+  private static @Nullable WorkspaceView findWorkspace(ShardView view, String name) {
     for (WorkspaceView workspace : view.workspaces()) {
       if (workspace.workspace().equals(name)) {
         return workspace;
@@ -58,24 +59,24 @@ public record ShardProvisioner(IdempotentCommandSender asker) {
   }
 
   /** Copies a version of a chart, unless it is there. */
-  public void chart(Shard to, ChartView chart) throws InterruptedException {
-    chart(to, chart.workspace(), chart);
+  public void copyChart(Shard to, ChartView chart) throws InterruptedException {
+    copyChart(to, chart.workspace(), chart);
   }
 
   /** Copies a version of a chart into another workspace, unless it is there. */
-  public void chart(Shard to, String workspace, ChartView chart) throws InterruptedException {
+  public void copyChart(Shard to, String workspace, ChartView chart) throws InterruptedException {
     Predicate<ShardView> isThere =
         view -> view.chart(workspace, chart.chart(), chart.version()) != null;
     if (to.read(isThere::test)) {
       return;
     }
-    for (CopyChartChunk copy : chunksOf(workspace, chart)) {
-      askUnlessThere(to, copy, isThere);
+    for (CopyChartChunk copy : chartCopyCommands(workspace, chart)) {
+      sendToleratingDuplicate(to, copy, isThere);
     }
   }
 
   /** The commands that copy a version of a chart to a shard. */
-  public static List<CopyChartChunk> chunksOf(String workspace, ChartView chart) {
+  public static List<CopyChartChunk> chartCopyCommands(String workspace, ChartView chart) {
     List<CopyChartChunk> copies = new ArrayList<>();
     byte[] bytes = VenueCodec.encode(chart.venue());
     long upload = ThreadLocalRandom.current().nextLong();
@@ -99,13 +100,13 @@ public record ShardProvisioner(IdempotentCommandSender asker) {
   /**
    * Ignores a rejection if the data exists, because another node may have copied it concurrently.
    */
-  private void askUnlessThere(Shard shard, Command command, Predicate<ShardView> isThere)
+  private void sendToleratingDuplicate(Shard shard, Command command, Predicate<ShardView> isThere)
       throws InterruptedException {
     try {
-      asker.ask(shard, command);
+      sender.send(shard, command);
     } catch (RuntimeException refused) {
       try {
-        shard.awaitLatest(LATEST).get();
+        shard.awaitLatest(CATCH_UP).get();
       } catch (ExecutionException _) {
         throw refused;
       }

@@ -25,8 +25,8 @@ class GroupBalancePlanTest {
       }
 
       GroupBalancePlan plan = new GroupBalancePlan(shards, groups);
-      while (!plan.candidates().isEmpty()) {
-        Move move = plan.candidates().getFirst();
+      while (!plan.candidateMoves().isEmpty()) {
+        Move move = plan.candidateMoves().getFirst();
         groups.set(
             groups.indexOf(move.group()),
             new Group(move.group().name(), move.to(), move.group().events()));
@@ -41,13 +41,14 @@ class GroupBalancePlanTest {
 
   @Test
   void shouldNotMoveAShardsOnlyGroup() {
-    assertThat(new GroupBalancePlan(3, List.of(new Group("tour", 0, 52))).candidates()).isEmpty();
+    assertThat(new GroupBalancePlan(3, List.of(new Group("tour", 0, 52))).candidateMoves())
+        .isEmpty();
   }
 
   @Test
   void shouldNotMoveToAnEarlierShard() {
     List<Group> groups = List.of(new Group("a", 1, 1), new Group("b", 1, 1));
 
-    assertThat(new GroupBalancePlan(2, groups).candidates()).isEmpty();
+    assertThat(new GroupBalancePlan(2, groups).candidateMoves()).isEmpty();
   }
 }

@@ -131,7 +131,9 @@ final class PlacementGroupMoveTest {
               throw new AssertionError(stop.line(), cause);
             });
     for (Shard shard : node.shards()) {
-      shard.submit(Request.unkeyed(new SwitchBehaviour(VersionedFeature.MOVING.since()))).join();
+      shard
+          .submit(Request.unkeyed(new SwitchBehaviour(VersionedFeature.MOVING.sinceVersion())))
+          .join();
     }
     return node;
   }

@@ -13,11 +13,11 @@ public @interface ApiDoc {
   String value() default "";
 
   /** The description of each string in a list. */
-  String each() default "";
+  String itemDescription() default "";
 
   /** The format of a response's string, such as {@code date-time}; empty for none. */
   String format() default "";
 
   /** The name of a body's schema, where it is not the record's own. */
-  String as() default "";
+  String schemaName() default "";
 }

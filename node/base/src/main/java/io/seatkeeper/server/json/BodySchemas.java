@@ -30,8 +30,8 @@ public final class BodySchemas {
     roots.forEach(root -> collectRecords(root, records));
     Map<String, Object> schemas = new TreeMap<>();
     for (Class<? extends Record> type : records) {
-      if (described(type) && schemas.put(name(type), schema(type)) != null) {
-        throw new IllegalStateException("two records are named " + name(type));
+      if (hasNamedSchema(type) && schemas.put(schemaName(type), schema(type)) != null) {
+        throw new IllegalStateException("two records are named " + schemaName(type));
       }
     }
     return schemas;
@@ -49,36 +49,37 @@ public final class BodySchemas {
   }
 
   /** Whether a record's schema has a name. */
-  static boolean described(Class<?> type) {
-    return type.isAnnotationPresent(ApiDoc.class) || answered(type) != null;
+  static boolean hasNamedSchema(Class<?> type) {
+    return type.isAnnotationPresent(ApiDoc.class) || responseAnnotation(type) != null;
   }
 
-  private static @Nullable ResponseSchema answered(Class<?> type) {
+  private static @Nullable ResponseSchema responseAnnotation(Class<?> type) {
     return type.getAnnotation(ResponseSchema.class);
   }
 
   private static Map<String, Object> schema(Class<? extends Record> type) {
-    ResponseSchema responseSchema = answered(type);
+    ResponseSchema responseSchema = responseAnnotation(type);
     return responseSchema == null
-        ? body(type)
-        : ResponseSchemas.of(type, responseSchema.value(), responseSchema.nulls());
+        ? requestSchema(type)
+        : ResponseSchemas.of(type, responseSchema.value(), responseSchema.writesNulls());
   }
 
-  public static String name(Class<?> type) {
-    ApiDoc says = type.getAnnotation(ApiDoc.class);
-    ResponseSchema responseSchema = answered(type);
-    String name = says != null ? says.as() : responseSchema != null ? responseSchema.as() : "";
+  public static String schemaName(Class<?> type) {
+    ApiDoc doc = type.getAnnotation(ApiDoc.class);
+    ResponseSchema responseSchema = responseAnnotation(type);
+    String name =
+        doc != null ? doc.schemaName() : responseSchema != null ? responseSchema.schemaName() : "";
     return name.isEmpty() ? type.getSimpleName() : name;
   }
 
-  private static Map<String, Object> body(Class<? extends Record> type) {
+  private static Map<String, Object> requestSchema(Class<? extends Record> type) {
     JsonShape.Fields shape = JsonShape.of(type);
     Map<String, Object> properties = new LinkedHashMap<>();
     List<String> required = new ArrayList<>();
     RecordComponent[] components = type.getRecordComponents();
     for (int index = 0; index < components.length; index++) {
       JsonShape.Field field = shape.fields().get(index);
-      properties.put(field.name(), property(components[index], field));
+      properties.put(field.name(), propertySchema(components[index], field));
       if (field.required()) {
         required.add(field.name());
       }
@@ -91,15 +92,16 @@ public final class BodySchemas {
     StringShorthand text = type.getAnnotation(StringShorthand.class);
     Map<String, Object> whole = text == null ? schema : new LinkedHashMap<>();
     if (text != null) {
-      JsonShape alone = new JsonShape.Text(1, text.most(), List.of());
-      whole.put("oneOf", List.of(value(alone, text.says(), "", false), schema));
+      JsonShape alone = new JsonShape.Text(1, text.max(), List.of());
+      whole.put("oneOf", List.of(valueSchema(alone, text.description(), "", false), schema));
     }
-    describe(whole, type.getAnnotation(ApiDoc.class));
+    putDescription(whole, type.getAnnotation(ApiDoc.class));
     return whole;
   }
 
-  private static Map<String, Object> property(RecordComponent component, JsonShape.Field field) {
-    ApiDoc says = component.getAnnotation(ApiDoc.class);
+  private static Map<String, Object> propertySchema(
+      RecordComponent component, JsonShape.Field field) {
+    ApiDoc doc = component.getAnnotation(ApiDoc.class);
     if (component.getType().isRecord()) {
       Map<String, Object> reference = reference(component.getType());
       if (field.required()) {
@@ -107,14 +109,14 @@ public final class BodySchemas {
       }
       Map<String, Object> schema = new LinkedHashMap<>();
       schema.put("oneOf", List.of(reference, Map.of("type", "null")));
-      describe(schema, says);
+      putDescription(schema, doc);
       return schema;
     }
     Map<String, Object> schema =
-        value(
+        valueSchema(
             field.shape(),
-            says == null ? "" : says.value(),
-            says == null ? "" : says.each(),
+            doc == null ? "" : doc.value(),
+            doc == null ? "" : doc.itemDescription(),
             !field.required());
     if (component.getGenericType() instanceof ParameterizedType list) {
       Type item = list.getActualTypeArguments()[0];
@@ -126,55 +128,55 @@ public final class BodySchemas {
   }
 
   private static Map<String, Object> reference(Class<?> type) {
-    return Map.of("$ref", REFERENCE + name(type));
+    return Map.of("$ref", REFERENCE + schemaName(type));
   }
 
-  private static void describe(Map<String, Object> schema, @Nullable ApiDoc says) {
-    if (says != null && !says.value().isEmpty()) {
-      schema.put("description", says.value());
+  private static void putDescription(Map<String, Object> schema, @Nullable ApiDoc doc) {
+    if (doc != null && !doc.value().isEmpty()) {
+      schema.put("description", doc.value());
     }
   }
 
-  private static Map<String, Object> value(
-      JsonShape shape, String says, String each, boolean nullable) {
+  private static Map<String, Object> valueSchema(
+      JsonShape shape, String doc, String each, boolean nullable) {
     String type =
         switch (shape) {
           case JsonShape.Text _ -> "string";
-          case JsonShape.Whole _ -> "integer";
+          case JsonShape.WholeNumber _ -> "integer";
           case JsonShape.Flag _ -> "boolean";
           case JsonShape.Items _ -> "array";
           case JsonShape.Fields _, JsonShape.TextOrFields _, JsonShape.Pairs _ -> "object";
         };
     Map<String, Object> schema = new LinkedHashMap<>();
     schema.put("type", nullable ? List.of(type, "null") : type);
-    if (!says.isEmpty()) {
-      schema.put("description", says);
+    if (!doc.isEmpty()) {
+      schema.put("description", doc);
     }
     switch (shape) {
-      case JsonShape.Text text when text.words().isEmpty() -> {
-        bound(schema, "minLength", text.least(), 0);
-        schema.put("maxLength", text.most());
+      case JsonShape.Text text when text.allowed().isEmpty() -> {
+        putLimit(schema, "minLength", text.min(), 0);
+        schema.put("maxLength", text.max());
       }
-      case JsonShape.Text text -> schema.put("enum", text.words());
-      case JsonShape.Whole whole -> {
-        schema.put("minimum", whole.least());
-        bound(schema, "maximum", whole.most(), Long.MAX_VALUE);
+      case JsonShape.Text text -> schema.put("enum", text.allowed());
+      case JsonShape.WholeNumber whole -> {
+        schema.put("minimum", whole.min());
+        putLimit(schema, "maximum", whole.max(), Long.MAX_VALUE);
       }
       case JsonShape.Items items -> {
-        schema.put("items", value(items.item(), each, "", false));
-        bound(schema, "minItems", items.least(), 0);
-        schema.put("maxItems", items.most());
+        schema.put("items", valueSchema(items.item(), each, "", false));
+        putLimit(schema, "minItems", items.min(), 0);
+        schema.put("maxItems", items.max());
       }
       case JsonShape.Pairs pairs -> {
-        schema.put("additionalProperties", value(pairs.value(), each, "", false));
-        schema.put("maxProperties", pairs.most());
+        schema.put("additionalProperties", valueSchema(pairs.value(), each, "", false));
+        schema.put("maxProperties", pairs.max());
       }
       case JsonShape.Flag _, JsonShape.Fields _, JsonShape.TextOrFields _ -> {}
     }
     return schema;
   }
 
-  private static void bound(Map<String, Object> schema, String name, long bound, long none) {
+  private static void putLimit(Map<String, Object> schema, String name, long bound, long none) {
     if (bound != none) {
       schema.put(name, bound);
     }

@@ -14,19 +14,19 @@ public @interface FieldLimits {
   int MAX_ITEMS = 10_000;
 
   /** The minimum value, length or size. */
-  long least() default 0;
+  long min() default 0;
 
   /** The maximum value, length or size. */
-  long most() default Long.MAX_VALUE;
+  long max() default Long.MAX_VALUE;
 
   /** Whether an oversized list passes validation, to be rejected later with a specific error. */
-  boolean later() default false;
+  boolean deferMax() default false;
 
   /** The greatest length of a string in the list. */
-  int each() default MAX_CHARACTERS;
+  int maxItemLength() default MAX_CHARACTERS;
 
   /** The only strings allowed, in the field or in its list; empty for any. */
-  String[] words() default {};
+  String[] allowed() default {};
 
   /** Whether the string must be the code of a supported language. */
   boolean language() default false;

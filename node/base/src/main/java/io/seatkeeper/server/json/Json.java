@@ -33,7 +33,7 @@ public final class Json {
   }
 
   /** The codec of a record that others may write with fields this build does not know. */
-  public static <T> JsonType<T> lenient(Class<T> type) {
+  public static <T> JsonType<T> lenientType(Class<T> type) {
     return LENIENT.type(type);
   }
 
@@ -47,7 +47,7 @@ public final class Json {
   }
 
   /** Writes a value that is JSON already. The writer takes such text only as ASCII. */
-  public static void copy(byte[] json, JsonWriter writer) {
+  public static void writeRaw(byte[] json, JsonWriter writer) {
     StringBuilder ascii = new StringBuilder(json.length);
     for (char unit : new String(json, UTF_8).toCharArray()) {
       if (unit <= LAST_ASCII) {

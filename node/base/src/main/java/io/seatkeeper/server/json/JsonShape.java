@@ -14,25 +14,25 @@ public sealed interface JsonShape {
   /**
    * A string, with its length limits in UTF-16 units.
    *
-   * @param words the only strings allowed; empty for any
+   * @param allowed the only strings allowed; empty for any
    */
-  record Text(int least, int most, List<String> words) implements JsonShape {}
+  record Text(int min, int max, List<String> allowed) implements JsonShape {}
 
   /** A whole number in bounds, both inclusive. */
-  record Whole(long least, long most) implements JsonShape {}
+  record WholeNumber(long min, long max) implements JsonShape {}
 
   record Flag() implements JsonShape {}
 
   /**
    * An array with a bounded number of items.
    *
-   * @param read the size up to which it passes validation; above the maximum if the excess is
+   * @param parseLimit the size up to which it passes validation; above the maximum if the excess is
    *     rejected later
    */
-  record Items(JsonShape item, int least, int most, int read) implements JsonShape {}
+  record Items(JsonShape item, int min, int max, int parseLimit) implements JsonShape {}
 
   /** An object of strings under names that the caller chooses. */
-  record Pairs(Text value, int most) implements JsonShape {}
+  record Pairs(Text value, int max) implements JsonShape {}
 
   /** An object with these fields and no others. */
   record Fields(List<Field> fields) implements JsonShape {
@@ -63,39 +63,37 @@ public sealed interface JsonShape {
       fields.add(
           new Field(
               component.getName(),
-              shape(annotated, component.getAnnotation(FieldLimits.class)),
+              shapeOf(annotated, component.getAnnotation(FieldLimits.class)),
               !annotated.isAnnotationPresent(Nullable.class)));
     }
     return new Fields(fields);
   }
 
-  private static JsonShape shape(AnnotatedType annotated, @Nullable FieldLimits fieldLimits) {
+  private static JsonShape shapeOf(AnnotatedType annotated, @Nullable FieldLimits fieldLimits) {
     if (annotated instanceof AnnotatedParameterizedType map
         && map.getAnnotatedActualTypeArguments().length == 2
         && fieldLimits != null) {
-      return new Pairs(new Text(0, fieldLimits.each(), List.of()), (int) fieldLimits.most());
+      return new Pairs(
+          new Text(0, fieldLimits.maxItemLength(), List.of()), (int) fieldLimits.max());
     }
     if (annotated instanceof AnnotatedParameterizedType list) {
-      JsonShape item = item(list.getAnnotatedActualTypeArguments()[0], fieldLimits);
+      JsonShape item = itemShape(list.getAnnotatedActualTypeArguments()[0], fieldLimits);
       if (fieldLimits == null) {
         return new Items(item, 0, FieldLimits.MAX_ITEMS, FieldLimits.MAX_ITEMS);
       }
-      int most = (int) Math.min(fieldLimits.most(), FieldLimits.MAX_ITEMS);
+      int max = (int) Math.min(fieldLimits.max(), FieldLimits.MAX_ITEMS);
       return new Items(
-          item,
-          (int) fieldLimits.least(),
-          most,
-          fieldLimits.later() ? FieldLimits.MAX_ITEMS : most);
+          item, (int) fieldLimits.min(), max, fieldLimits.deferMax() ? FieldLimits.MAX_ITEMS : max);
     }
     Class<?> type = (Class<?>) annotated.getType();
     if (type == String.class) {
-      return text(fieldLimits);
+      return textShape(fieldLimits);
     }
     if (type == Integer.class || type == int.class || type == Long.class || type == long.class) {
       boolean wide = type == Long.class || type == long.class;
-      long least = fieldLimits == null ? 0 : fieldLimits.least();
-      long most = fieldLimits == null ? Long.MAX_VALUE : fieldLimits.most();
-      return new Whole(least, wide ? most : Math.min(most, Integer.MAX_VALUE));
+      long min = fieldLimits == null ? 0 : fieldLimits.min();
+      long max = fieldLimits == null ? Long.MAX_VALUE : fieldLimits.max();
+      return new WholeNumber(min, wide ? max : Math.min(max, Integer.MAX_VALUE));
     }
     if (type == Boolean.class || type == boolean.class) {
       return new Flag();
@@ -105,23 +103,23 @@ public sealed interface JsonShape {
       StringShorthand shorthand = type.getAnnotation(StringShorthand.class);
       return shorthand == null
           ? fields
-          : new TextOrFields(new Text(1, shorthand.most(), List.of()), fields);
+          : new TextOrFields(new Text(1, shorthand.max(), List.of()), fields);
     }
     throw new IllegalArgumentException("unsupported type in a request: " + type);
   }
 
-  private static Text text(@Nullable FieldLimits fieldLimits) {
+  private static Text textShape(@Nullable FieldLimits fieldLimits) {
     return fieldLimits == null
         ? new Text(0, FieldLimits.MAX_CHARACTERS, List.of())
         : new Text(
-            (int) fieldLimits.least(),
-            (int) Math.min(fieldLimits.most(), FieldLimits.MAX_CHARACTERS),
-            fieldLimits.language() ? Languages.SUPPORTED : List.of(fieldLimits.words()));
+            (int) fieldLimits.min(),
+            (int) Math.min(fieldLimits.max(), FieldLimits.MAX_CHARACTERS),
+            fieldLimits.language() ? Languages.SUPPORTED : List.of(fieldLimits.allowed()));
   }
 
-  private static JsonShape item(AnnotatedType annotated, @Nullable FieldLimits ofList) {
+  private static JsonShape itemShape(AnnotatedType annotated, @Nullable FieldLimits ofList) {
     return annotated.getType() == String.class && ofList != null
-        ? new Text(0, ofList.each(), List.of(ofList.words()))
-        : shape(annotated, null);
+        ? new Text(0, ofList.maxItemLength(), List.of(ofList.allowed()))
+        : shapeOf(annotated, null);
   }
 }

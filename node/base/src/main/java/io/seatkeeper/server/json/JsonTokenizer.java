@@ -18,12 +18,12 @@ final class JsonTokenizer {
     private static final long serialVersionUID = 1L;
 
     private final Kind kind;
-    private final String sentence;
+    private final String detail;
 
-    TextFault(Kind kind, String sentence) {
-      super(sentence, null, false, false);
+    TextFault(Kind kind, String detail) {
+      super(detail, null, false, false);
       this.kind = kind;
-      this.sentence = sentence;
+      this.detail = detail;
     }
 
     Kind kind() {
@@ -31,7 +31,7 @@ final class JsonTokenizer {
     }
 
     String sentence() {
-      return sentence;
+      return detail;
     }
   }
 
@@ -48,7 +48,7 @@ final class JsonTokenizer {
     return position < json.length ? json[position] & 0xFF : -1;
   }
 
-  int next() {
+  int readByte() {
     int next = peek();
     if (next < 0) {
       throw malformed("ends unexpectedly");
@@ -68,9 +68,9 @@ final class JsonTokenizer {
   }
 
   /** Takes a comma or {@code closing}, and returns which. */
-  int separator(int closing) {
+  int readSeparator(int closing) {
     skipSpace();
-    int here = next();
+    int here = readByte();
     if (here != ',' && here != closing) {
       position--;
       throw malformed("is missing a comma or " + (char) closing);
@@ -78,7 +78,7 @@ final class JsonTokenizer {
     return here;
   }
 
-  void colon() {
+  void skipColon() {
     skipSpace();
     if (peek() != ':') {
       throw malformed("is missing a colon");
@@ -87,7 +87,7 @@ final class JsonTokenizer {
     skipSpace();
   }
 
-  String name() {
+  String readFieldName() {
     skipSpace();
     if (peek() != '"') {
       throw malformed("is missing a quoted field name");
@@ -99,7 +99,7 @@ final class JsonTokenizer {
         throw malformed("has an escape sequence in a field name");
       }
     }
-    return decode(start);
+    return decodeString(start);
   }
 
   boolean startsWith(String word) {
@@ -128,7 +128,7 @@ final class JsonTokenizer {
   }
 
   /** Takes a whole number; false when it is out of bounds. */
-  boolean skipWhole(long least, long most) {
+  boolean skipInteger(long min, long max) {
     boolean negative = peek() == '-';
     if (negative) {
       position++;
@@ -156,7 +156,7 @@ final class JsonTokenizer {
           "The value here must be a whole number, without a decimal point or exponent.");
     }
     long value = negative ? -magnitude : magnitude;
-    return fits && value >= least && value <= most;
+    return fits && value >= min && value <= max;
   }
 
   /** Takes a string and returns its length in UTF-16 units. */
@@ -165,17 +165,17 @@ final class JsonTokenizer {
     int length = 0;
     int highSurrogate = 0;
     while (true) {
-      int here = next();
+      int here = readByte();
       int unit = here;
       if (here == '"') {
         break;
       } else if (here == '\\') {
-        unit = escape();
+        unit = readEscape();
       } else if (here < 0x20) {
         position--;
         throw malformed("has an unescaped control character in a string");
       } else if (here >= 0x80) {
-        int extra = multibyte(here);
+        int extra = skipMultibyte(here);
         length += extra == 3 ? 2 : 1;
         unit = 0;
       }
@@ -192,19 +192,19 @@ final class JsonTokenizer {
     return length;
   }
 
-  private int escape() {
-    int kind = next();
+  private int readEscape() {
+    int kind = readByte();
     return switch (kind) {
       case '"', '\\', '/', 'b', 'f', 'n', 'r', 't' -> kind;
-      case 'u' -> escapedUnit();
+      case 'u' -> readUnicodeEscape();
       default -> throw malformed("has an invalid escape sequence");
     };
   }
 
-  private int escapedUnit() {
+  private int readUnicodeEscape() {
     int unit = 0;
     for (int digit = 0; digit < 4; digit++) {
-      int value = Character.digit(next(), 16);
+      int value = Character.digit(readByte(), 16);
       if (value < 0) {
         throw malformed("has an invalid escape sequence");
       }
@@ -214,15 +214,15 @@ final class JsonTokenizer {
   }
 
   /** Takes the rest of a UTF-8 sequence and returns how many bytes that was. */
-  private int multibyte(int lead) {
+  private int skipMultibyte(int lead) {
     int extra = lead >= 0xF0 ? 3 : lead >= 0xE0 ? 2 : 1;
     if (lead < 0xC2 || lead > 0xF4 || json.length - position < extra) {
       throw notUtf8();
     }
     int second = json[position] & 0xFF;
-    int least = lead == 0xE0 ? 0xA0 : lead == 0xF0 ? 0x90 : 0x80;
-    int most = lead == 0xED ? 0x9F : lead == 0xF4 ? 0x8F : 0xBF;
-    if (second < least || second > most) {
+    int min = lead == 0xE0 ? 0xA0 : lead == 0xF0 ? 0x90 : 0x80;
+    int max = lead == 0xED ? 0x9F : lead == 0xF4 ? 0x8F : 0xBF;
+    if (second < min || second > max) {
       throw notUtf8();
     }
     for (int index = 1; index < extra; index++) {
@@ -235,7 +235,7 @@ final class JsonTokenizer {
   }
 
   /** The text of the string that began at {@code start} and was taken last. */
-  String decode(int start) {
+  String decodeString(int start) {
     int from = start + 1;
     int to = position - 1;
     boolean escaped = false;

@@ -9,7 +9,7 @@ import io.seatkeeper.server.json.JsonShape.Flag;
 import io.seatkeeper.server.json.JsonShape.Items;
 import io.seatkeeper.server.json.JsonShape.Text;
 import io.seatkeeper.server.json.JsonShape.TextOrFields;
-import io.seatkeeper.server.json.JsonShape.Whole;
+import io.seatkeeper.server.json.JsonShape.WholeNumber;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -23,16 +23,16 @@ import org.jspecify.annotations.Nullable;
  * body can force deeper recursion.
  */
 public final class JsonValidator {
-  private static final int DEEPEST = 16;
+  private static final int MAX_DEPTH = 16;
   private static final Pattern PAIR_NAME = Pattern.compile("[A-Za-z0-9._-]{1,40}");
 
-  private final JsonTokenizer text;
-  private final @Nullable String[] names = new @Nullable String[DEEPEST];
-  private final int[] indexes = new int[DEEPEST];
+  private final JsonTokenizer tokenizer;
+  private final @Nullable String[] names = new @Nullable String[MAX_DEPTH];
+  private final int[] indexes = new int[MAX_DEPTH];
   private int depth;
 
   private JsonValidator(byte[] json) {
-    this.text = new JsonTokenizer(json);
+    this.tokenizer = new JsonTokenizer(json);
   }
 
   /**
@@ -43,14 +43,15 @@ public final class JsonValidator {
   public static void check(byte[] json, JsonShape shape) {
     JsonValidator validator = new JsonValidator(json);
     try {
-      validator.text.skipSpace();
-      if (validator.text.atEnd()) {
-        throw validator.text.fault(Kind.BODY_EMPTY, "The body is empty. Send a JSON document.");
+      validator.tokenizer.skipSpace();
+      if (validator.tokenizer.atEnd()) {
+        throw validator.tokenizer.fault(
+            Kind.BODY_EMPTY, "The body is empty. Send a JSON document.");
       }
-      validator.value(shape);
-      validator.text.skipSpace();
-      if (!validator.text.atEnd()) {
-        throw validator.text.fault(
+      validator.checkValue(shape);
+      validator.tokenizer.skipSpace();
+      if (!validator.tokenizer.atEnd()) {
+        throw validator.tokenizer.fault(
             Kind.TRAILING_CONTENT,
             "There is trailing content after the JSON document. Send one document only.");
       }
@@ -59,53 +60,53 @@ public final class JsonValidator {
     }
   }
 
-  private void value(JsonShape shape) {
-    text.skipSpace();
+  private void checkValue(JsonShape shape) {
+    tokenizer.skipSpace();
     switch (shape) {
-      case Fields fields -> object(fields);
-      case Items items -> array(items);
-      case JsonShape.Pairs pairs -> pairs(pairs);
-      case Text string -> string(string);
-      case Whole whole -> number(whole);
-      case Flag _ -> flag();
+      case Fields fields -> checkObject(fields);
+      case Items items -> checkArray(items);
+      case JsonShape.Pairs pairs -> checkPairs(pairs);
+      case Text string -> checkString(string);
+      case WholeNumber whole -> checkNumber(whole);
+      case Flag _ -> checkBoolean();
       case TextOrFields either -> {
-        if (text.peek() == '"') {
-          string(either.text());
+        if (tokenizer.peek() == '"') {
+          checkString(either.text());
         } else {
-          need('{', "a string or an object");
-          object(either.fields());
+          expectStart('{', "a string or an object");
+          checkObject(either.fields());
         }
       }
     }
   }
 
-  private void object(Fields shape) {
-    need('{', "an object");
-    text.next();
+  private void checkObject(Fields shape) {
+    expectStart('{', "an object");
+    tokenizer.readByte();
     long seen = 0;
-    text.skipSpace();
-    if (text.peek() == '}') {
-      text.next();
+    tokenizer.skipSpace();
+    if (tokenizer.peek() == '}') {
+      tokenizer.readByte();
     } else {
       int separator;
       do {
-        seen |= field(shape.fields(), seen);
-        separator = text.separator('}');
+        seen |= checkField(shape.fields(), seen);
+        separator = tokenizer.readSeparator('}');
       } while (separator == ',');
     }
     for (int index = 0; index < shape.fields().size(); index++) {
       Field field = shape.fields().get(index);
       if (field.required() && (seen & 1L << index) == 0) {
-        enter(field.name());
+        pushPath(field.name());
         throw fault(Kind.FIELD_MISSING, "The field " + field.name() + " is missing. Add it.");
       }
     }
   }
 
-  private long field(List<Field> fields, long seen) {
-    String name = text.name();
+  private long checkField(List<Field> fields, long seen) {
+    String name = tokenizer.readFieldName();
     int index = indexOf(fields, name);
-    enter(name);
+    pushPath(name);
     if (index < 0) {
       throw fault(Kind.FIELD_UNKNOWN, "Unknown field " + shorten(name) + ". Remove or rename it.");
     }
@@ -114,34 +115,34 @@ public final class JsonValidator {
       throw fault(
           Kind.FIELD_REPEATED, "The field " + name + " is given twice. Give each field once.");
     }
-    text.colon();
+    tokenizer.skipColon();
     Field field = fields.get(index);
-    boolean given = !text.skipNull();
+    boolean given = !tokenizer.skipNull();
     if (given) {
-      value(field.shape());
+      checkValue(field.shape());
     } else if (field.required()) {
       throw fault(Kind.FIELD_MISSING, "The field " + name + " is null. Give it a value.");
     }
-    leave();
+    popPath();
     return bit;
   }
 
-  private void pairs(JsonShape.Pairs shape) {
-    need('{', "an object");
-    text.next();
-    text.skipSpace();
-    if (text.peek() == '}') {
-      text.next();
+  private void checkPairs(JsonShape.Pairs shape) {
+    expectStart('{', "an object");
+    tokenizer.readByte();
+    tokenizer.skipSpace();
+    if (tokenizer.peek() == '}') {
+      tokenizer.readByte();
       return;
     }
     Set<String> seen = new HashSet<>();
     do {
-      if (seen.size() == shape.most()) {
-        throw fault(Kind.OUT_OF_RANGE, "At most " + shape.most() + " names are allowed here.");
+      if (seen.size() == shape.max()) {
+        throw fault(Kind.OUT_OF_RANGE, "At most " + shape.max() + " names are allowed here.");
       }
-      text.skipSpace();
-      String name = text.name();
-      enter(name);
+      tokenizer.skipSpace();
+      String name = tokenizer.readFieldName();
+      pushPath(name);
       if (!PAIR_NAME.matcher(name).matches()) {
         throw fault(
             Kind.OUT_OF_RANGE,
@@ -150,93 +151,94 @@ public final class JsonValidator {
       if (!seen.add(name)) {
         throw fault(Kind.FIELD_REPEATED, "This name is given twice. Give each name once.");
       }
-      text.colon();
-      string(shape.value());
-      leave();
-    } while (text.separator('}') == ',');
+      tokenizer.skipColon();
+      checkString(shape.value());
+      popPath();
+    } while (tokenizer.readSeparator('}') == ',');
   }
 
-  private void array(Items shape) {
-    need('[', "an array");
-    text.next();
+  private void checkArray(Items shape) {
+    expectStart('[', "an array");
+    tokenizer.readByte();
     int items = 0;
-    text.skipSpace();
-    if (text.peek() == ']') {
-      text.next();
+    tokenizer.skipSpace();
+    if (tokenizer.peek() == ']') {
+      tokenizer.readByte();
     } else {
       int separator;
       do {
-        enter(items);
-        if (items == shape.read()) {
-          leave();
-          throw fault(Kind.OUT_OF_RANGE, "At most " + shape.most() + " items are allowed here.");
+        pushPath(items);
+        if (items == shape.parseLimit()) {
+          popPath();
+          throw fault(Kind.OUT_OF_RANGE, "At most " + shape.max() + " items are allowed here.");
         }
-        value(shape.item());
-        leave();
+        checkValue(shape.item());
+        popPath();
         items++;
-        separator = text.separator(']');
+        separator = tokenizer.readSeparator(']');
       } while (separator == ',');
     }
-    if (items < shape.least()) {
-      throw fault(Kind.OUT_OF_RANGE, "At least " + shape.least() + " items are needed here.");
+    if (items < shape.min()) {
+      throw fault(Kind.OUT_OF_RANGE, "At least " + shape.min() + " items are needed here.");
     }
   }
 
-  private void string(Text shape) {
-    need('"', "a string");
-    int start = text.position();
-    int length = text.skipString();
-    if (!shape.words().isEmpty()) {
-      if (!shape.words().contains(text.decode(start))) {
-        throw fault(Kind.OUT_OF_RANGE, "Use one of " + String.join(", ", shape.words()) + " here.");
+  private void checkString(Text shape) {
+    expectStart('"', "a string");
+    int start = tokenizer.position();
+    int length = tokenizer.skipString();
+    if (!shape.allowed().isEmpty()) {
+      if (!shape.allowed().contains(tokenizer.decodeString(start))) {
+        throw fault(
+            Kind.OUT_OF_RANGE, "Use one of " + String.join(", ", shape.allowed()) + " here.");
       }
       return;
     }
-    if (length < shape.least() || length > shape.most()) {
+    if (length < shape.min() || length > shape.max()) {
       throw fault(
           Kind.OUT_OF_RANGE,
-          "The string here must have " + shape.least() + " to " + shape.most() + " characters.");
+          "The string here must have " + shape.min() + " to " + shape.max() + " characters.");
     }
   }
 
-  private void number(Whole shape) {
-    int first = text.peek();
+  private void checkNumber(WholeNumber shape) {
+    int first = tokenizer.peek();
     if (first != '-' && (first < '0' || first > '9')) {
       throw wrongType("a whole number");
     }
-    if (!text.skipWhole(shape.least(), shape.most())) {
+    if (!tokenizer.skipInteger(shape.min(), shape.max())) {
       throw fault(
           Kind.OUT_OF_RANGE,
-          "The number here must be from " + shape.least() + " to " + shape.most() + ".");
+          "The number here must be from " + shape.min() + " to " + shape.max() + ".");
     }
   }
 
-  private void flag() {
-    if (!text.skipWord("true") && !text.skipWord("false")) {
+  private void checkBoolean() {
+    if (!tokenizer.skipWord("true") && !tokenizer.skipWord("false")) {
       throw wrongType("true or false");
     }
   }
 
-  private void need(int first, String wanted) {
-    if (text.peek() != first) {
+  private void expectStart(int first, String wanted) {
+    if (tokenizer.peek() != first) {
       throw wrongType(wanted);
     }
   }
 
   private InvalidJsonException wrongType(String wanted) {
     String found =
-        switch (text.peek()) {
+        switch (tokenizer.peek()) {
           case '{' -> "an object";
           case '[' -> "an array";
           case '"' -> "a string";
           case 't', 'f' ->
-              text.startsWith("true") || text.startsWith("false") ? "true or false" : "";
-          case 'n' -> text.startsWith("null") ? "null" : "";
+              tokenizer.startsWith("true") || tokenizer.startsWith("false") ? "true or false" : "";
+          case 'n' -> tokenizer.startsWith("null") ? "null" : "";
           case '-', '0', '1', '2', '3', '4', '5', '6', '7', '8', '9' -> "a number";
           default -> "";
         };
     return found.isEmpty()
-        ? fault(Kind.JSON_MALFORMED, "Invalid JSON at byte " + text.position() + ".")
+        ? fault(Kind.JSON_MALFORMED, "Invalid JSON at byte " + tokenizer.position() + ".")
         : fault(Kind.TYPE_WRONG, "The value here must be " + wanted + ", but is " + found + ".");
   }
 
@@ -249,25 +251,25 @@ public final class JsonValidator {
     return -1;
   }
 
-  private void enter(String name) {
-    deeper();
+  private void pushPath(String name) {
+    increaseDepth();
     names[depth - 1] = name;
   }
 
-  private void enter(int index) {
-    deeper();
+  private void pushPath(int index) {
+    increaseDepth();
     names[depth - 1] = null;
     indexes[depth - 1] = index;
   }
 
-  private void deeper() {
-    if (depth == DEEPEST) {
+  private void increaseDepth() {
+    if (depth == MAX_DEPTH) {
       throw fault(Kind.TOO_DEEP, "The document is nested too deeply. Flatten it.");
     }
     depth++;
   }
 
-  private void leave() {
+  private void popPath() {
     depth--;
   }
 

@@ -16,8 +16,8 @@ public @interface ResponseSchema {
   String value() default "";
 
   /** The name of its schema, where it is not the record's own. */
-  String as() default "";
+  String schemaName() default "";
 
   /** Whether null fields are written; responses omit them by default. */
-  boolean nulls() default false;
+  boolean writesNulls() default false;
 }

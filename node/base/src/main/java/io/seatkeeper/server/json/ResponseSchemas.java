@@ -16,15 +16,15 @@ final class ResponseSchemas {
   /**
    * Returns the schema of a record.
    *
-   * @param what empty for no description
+   * @param description empty for no description
    * @param nulls whether null fields are written
    */
-  static Map<String, Object> of(Class<? extends Record> type, String what, boolean nulls) {
+  static Map<String, Object> of(Class<? extends Record> type, String description, boolean nulls) {
     Map<String, Object> properties = new LinkedHashMap<>();
     List<String> required = new ArrayList<>();
     for (RecordComponent component : type.getRecordComponents()) {
       AnnotatedType annotated = component.getAnnotatedType();
-      Map<String, Object> property = property(component, annotated);
+      Map<String, Object> property = propertySchema(component, annotated);
       boolean nullable = annotated.isAnnotationPresent(Nullable.class);
       if (nullable && nulls) {
         property.computeIfPresent("type", (_, word) -> List.of(word, "null"));
@@ -36,33 +36,35 @@ final class ResponseSchemas {
     }
     Map<String, Object> schema = new LinkedHashMap<>();
     schema.put("type", "object");
-    put(schema, "description", what);
+    putIfNotEmpty(schema, "description", description);
     schema.put("properties", properties);
     schema.put("required", required);
     schema.put("additionalProperties", false);
     return schema;
   }
 
-  private static Map<String, Object> property(RecordComponent component, AnnotatedType annotated) {
+  private static Map<String, Object> propertySchema(
+      RecordComponent component, AnnotatedType annotated) {
     ApiDoc apiDoc = component.getAnnotation(ApiDoc.class);
     FieldLimits fieldLimits = component.getAnnotation(FieldLimits.class);
-    Map<String, Object> schema = value(annotated, apiDoc == null ? "" : apiDoc.each());
+    Map<String, Object> schema =
+        valueSchema(annotated, apiDoc == null ? "" : apiDoc.itemDescription());
     if (apiDoc != null && !schema.containsKey("$ref")) {
-      put(schema, "description", apiDoc.value());
-      put(schema, "format", apiDoc.format());
+      putIfNotEmpty(schema, "description", apiDoc.value());
+      putIfNotEmpty(schema, "format", apiDoc.format());
     }
     if (fieldLimits != null) {
-      schema.put("enum", List.of(fieldLimits.words()));
+      schema.put("enum", List.of(fieldLimits.allowed()));
     }
     return schema;
   }
 
-  private static Map<String, Object> value(AnnotatedType annotated, String each) {
+  private static Map<String, Object> valueSchema(AnnotatedType annotated, String each) {
     Map<String, Object> schema = new LinkedHashMap<>();
     if (annotated instanceof AnnotatedParameterizedType several) {
       AnnotatedType[] of = several.getAnnotatedActualTypeArguments();
-      Map<String, Object> item = value(of[of.length - 1], "");
-      put(item, "description", each);
+      Map<String, Object> item = valueSchema(of[of.length - 1], "");
+      putIfNotEmpty(item, "description", each);
       boolean list = of.length == 1;
       schema.put("type", list ? "array" : "object");
       schema.put(list ? "items" : "additionalProperties", item);
@@ -70,9 +72,9 @@ final class ResponseSchemas {
     }
     Class<?> type = (Class<?>) annotated.getType();
     if (!type.isRecord()) {
-      schema.put("type", word(type));
-    } else if (BodySchemas.described(type)) {
-      schema.put("$ref", BodySchemas.REFERENCE + BodySchemas.name(type));
+      schema.put("type", jsonTypeName(type));
+    } else if (BodySchemas.hasNamedSchema(type)) {
+      schema.put("$ref", BodySchemas.REFERENCE + BodySchemas.schemaName(type));
     } else {
       // A part that nothing else has needs no name.
       return of(type.asSubclass(Record.class), "", false);
@@ -80,7 +82,7 @@ final class ResponseSchemas {
     return schema;
   }
 
-  private static String word(Class<?> type) {
+  private static String jsonTypeName(Class<?> type) {
     if (type == String.class) {
       return "string";
     }
@@ -93,7 +95,7 @@ final class ResponseSchemas {
     throw new IllegalArgumentException("the type " + type + " is not supported in responses yet");
   }
 
-  private static void put(Map<String, Object> schema, String name, String value) {
+  private static void putIfNotEmpty(Map<String, Object> schema, String name, String value) {
     if (!value.isEmpty()) {
       schema.put(name, value);
     }

@@ -10,8 +10,8 @@ import java.lang.annotation.Target;
 @Target(ElementType.TYPE)
 public @interface StringShorthand {
   /** The longest string that may stand for the record, in UTF-16 units. */
-  int most();
+  int max();
 
   /** The OpenAPI description of the string. */
-  String says();
+  String description();
 }

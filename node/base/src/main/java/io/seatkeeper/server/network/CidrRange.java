@@ -12,10 +12,10 @@ public record CidrRange(InetAddress address, int bits) {
    */
   public static CidrRange of(String text) {
     int slash = text.indexOf('/');
-    InetAddress address = parsed(slash < 0 ? text : text.substring(0, slash));
-    int most = address == null ? 0 : 8 * address.getAddress().length;
-    int bits = slash < 0 ? most : number(text.substring(slash + 1));
-    if (address == null || bits < 0 || bits > most) {
+    InetAddress address = parseAddress(slash < 0 ? text : text.substring(0, slash));
+    int maxBits = address == null ? 0 : 8 * address.getAddress().length;
+    int bits = slash < 0 ? maxBits : parsePrefixLength(text.substring(slash + 1));
+    if (address == null || bits < 0 || bits > maxBits) {
       throw new IllegalArgumentException(
           "has '"
               + text
@@ -26,7 +26,7 @@ public record CidrRange(InetAddress address, int bits) {
   }
 
   /** Returns null if invalid. Rejects short forms such as 10.1, which Java reads as 10.0.0.1. */
-  public static @Nullable InetAddress parsed(String text) {
+  public static @Nullable InetAddress parseAddress(String text) {
     int zone = text.indexOf('%');
     if (text.indexOf(':') < 0 && text.chars().filter(each -> each == '.').count() != 3) {
       return null;
@@ -38,11 +38,11 @@ public record CidrRange(InetAddress address, int bits) {
     }
   }
 
-  private static int number(String digits) {
+  private static int parsePrefixLength(String digits) {
     return digits.matches("[0-9]{1,3}") ? Integer.parseInt(digits) : -1;
   }
 
-  public boolean has(InetAddress other) {
+  public boolean contains(InetAddress other) {
     byte[] own = address.getAddress();
     byte[] its = other.getAddress();
     if (its.length != own.length) {

@@ -12,7 +12,7 @@ public final class AmountInput {
   private AmountInput() {}
 
   /** The amounts that a text can stand for: none, one, or two as with 1.234. */
-  public static List<BigDecimal> readings(String typed) {
+  public static List<BigDecimal> parseCandidates(String typed) {
     Matcher parts = FORM.matcher(typed.strip());
     if (!parts.matches()) {
       return List.of();

@@ -10,14 +10,14 @@ public final class NormalizedText {
   /** Joins letters, or keeps them apart, in the scripts of Persian, Hindi and others. */
   private static final String JOINERS = "\\x{200C}\\x{200D}";
 
-  private static final Pattern UNSEEN = Pattern.compile("[\\p{Cf}&&[^" + JOINERS + "]]");
+  private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}&&[^" + JOINERS + "]]");
   private static final Pattern CONTROL = Pattern.compile("[\\p{C}&&[^" + JOINERS + "]]");
 
   private NormalizedText() {}
 
   /** Strips surrounding whitespace and the invisible characters that pasted text often contains. */
-  public static String clean(String typed) {
-    return UNSEEN.matcher(typed).replaceAll("").strip();
+  public static String stripInvisible(String typed) {
+    return INVISIBLE.matcher(typed).replaceAll("").strip();
   }
 
   /** Whether a text contains non-printing characters other than joiners. */
@@ -31,7 +31,7 @@ public final class NormalizedText {
    * text and around dashes do not count, nor do characters that nobody sees.
    */
   public static String fold(String text) {
-    String plain = capitals(Normalizer.normalize(text, Form.NFKC));
+    String plain = toUpperCase(Normalizer.normalize(text, Form.NFKC));
     StringBuilder folded = new StringBuilder(plain.length());
     boolean blank = false;
     int next;
@@ -44,7 +44,7 @@ public final class NormalizedText {
         blank = true;
         continue;
       }
-      int seen = seen(next);
+      int seen = toAsciiPunctuation(next);
       boolean afterDash = !folded.isEmpty() && folded.charAt(folded.length() - 1) == '-';
       if (blank && seen != '-' && !afterDash && !folded.isEmpty()) {
         folded.append(' ');
@@ -59,13 +59,13 @@ public final class NormalizedText {
   }
 
   /** Converts via lower case, because there is a capital ß, and drops the dot of a dotted I. */
-  private static String capitals(String text) {
+  private static String toUpperCase(String text) {
     String small = text.toLowerCase(Locale.ROOT).replace("i\u0307", "i");
     return Normalizer.normalize(small.toUpperCase(Locale.ROOT), Form.NFKC);
   }
 
   /** Maps the dashes and quotes that phones and word processors substitute to ASCII. */
-  private static int seen(int character) {
+  private static int toAsciiPunctuation(int character) {
     return switch (character) {
       case '\u2212', '\u2043', '\u02D7' -> '-';
       case '\u2018', '\u2019', '\u201B', '\u02BC', '\u2032', '`' -> '\'';

@@ -6,15 +6,15 @@ import java.util.regex.Pattern;
 public final class PlainTextRenderer {
   private static final Pattern LINK =
       Pattern.compile("\\[([^\\]\\n]+)]\\(((?:https?://|mailto:)[^\\s)]+)\\)");
-  private static final Pattern STRESS =
+  private static final Pattern EMPHASIS =
       Pattern.compile("(\\*\\*?)([^\\s*](?:[^*\\n]*[^\\s*])?)\\1");
   private static final Pattern HEADING = Pattern.compile("(?m)^#{1,3} +");
 
   private PlainTextRenderer() {}
 
   /** Removes the markup that {@code marked-text.js} reads; a link's URL follows its text. */
-  public static String of(String marked) {
+  public static String render(String marked) {
     String linked = LINK.matcher(marked).replaceAll("$1 ($2)");
-    return HEADING.matcher(STRESS.matcher(linked).replaceAll("$2")).replaceAll("");
+    return HEADING.matcher(EMPHASIS.matcher(linked).replaceAll("$2")).replaceAll("");
   }
 }

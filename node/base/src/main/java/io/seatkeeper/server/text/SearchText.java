@@ -41,7 +41,7 @@ public record SearchText(String plain, String shortened) {
         .toList();
   }
 
-  public boolean has(SearchText word) {
+  public boolean contains(SearchText word) {
     return plain.contains(word.plain) || shortened.contains(word.shortened);
   }
 }

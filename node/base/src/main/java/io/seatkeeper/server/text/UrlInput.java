@@ -9,8 +9,8 @@ public final class UrlInput {
   private UrlInput() {}
 
   /** Returns the origin without a trailing slash; null unless the URL is just an origin. */
-  public static @Nullable String origin(String address) {
-    if (!isPage(address)) {
+  public static @Nullable String parseOrigin(String address) {
+    if (!isWebUrl(address)) {
       return null;
     }
     URI uri = URI.create(address);
@@ -23,7 +23,7 @@ public final class UrlInput {
   }
 
   /** Whether it is an HTTP or HTTPS URL with a host. */
-  public static boolean isPage(String address) {
+  public static boolean isWebUrl(String address) {
     try {
       URI uri = new URI(address);
       return uri.getHost() != null

@@ -13,18 +13,18 @@ class ResponseSchemasTest {
   @ResponseSchema("A row of seats.")
   record Row(
       @ApiDoc(value = "When it was drawn.", format = "date-time") String drawnAt,
-      @FieldLimits(words = {"seats", "tables"}) String kind,
-      @ApiDoc(value = "Its seats.", each = "A label.") List<String> labels,
+      @FieldLimits(allowed = {"seats", "tables"}) String kind,
+      @ApiDoc(value = "Its seats.", itemDescription = "A label.") List<String> labels,
       @ApiDoc("Left out where it is free.") @Nullable Long price,
       List<Aisle> aisles,
       Map<String, Seat> seats) {}
 
-  @ResponseSchema(as = "RowSeat")
+  @ResponseSchema(schemaName = "RowSeat")
   record Seat(boolean free) {}
 
   record Aisle(int after) {}
 
-  @ResponseSchema(nulls = true)
+  @ResponseSchema(writesNulls = true)
   record Sale(@Nullable Long opensAt) {}
 
   /** Has a record that is called like another one. */

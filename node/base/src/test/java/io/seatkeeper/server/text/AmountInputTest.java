@@ -21,7 +21,7 @@ class AmountInputTest {
     "4500, 4500, 0"
   })
   void shouldKnowAnAmountHoweverItIsTyped(String typed, long amount, int digits) {
-    assertThat(AmountInput.readings(typed))
+    assertThat(AmountInput.parseCandidates(typed))
         .usingElementComparator(BigDecimal::compareTo)
         .contains(BigDecimal.valueOf(amount, digits));
   }
@@ -29,7 +29,7 @@ class AmountInputTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "K7Q2-9XFD", "9", "93.51", "935", "93.50.", "-93.50"})
   void shouldTakeNothingElseForIt(String typed) {
-    assertThat(AmountInput.readings(typed))
+    assertThat(AmountInput.parseCandidates(typed))
         .noneMatch(amount -> amount.compareTo(BigDecimal.valueOf(9350, 2)) == 0);
   }
 }

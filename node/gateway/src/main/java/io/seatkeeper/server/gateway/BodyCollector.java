@@ -31,16 +31,16 @@ final class BodyCollector {
 
   private final HttpServerRequest request;
   private final BodyBuffer bodyBuffer;
-  private boolean over;
+  private boolean finished;
 
   BodyCollector(HttpServerRequest request, BodyBudget budget) {
     this.request = request;
-    int mostBytes =
+    int maxBytes =
         isDrawing(request) ? UploadLimits.MAX_DRAWING_BYTES : RequestBody.DEFAULT_MAX_BYTES;
     this.bodyBuffer =
-        packs(request) || BodyBuffer.isPacked(request)
-            ? BodyBuffer.packed(request, mostBytes, budget)
-            : new BodyBuffer(mostBytes, budget);
+        shouldCompress(request) || BodyBuffer.isGzipped(request)
+            ? BodyBuffer.compressed(request, maxBytes, budget)
+            : new BodyBuffer(maxBytes, budget);
   }
 
   private static boolean isDrawing(HttpServerRequest request) {
@@ -48,56 +48,60 @@ final class BodyCollector {
   }
 
   /** Whether the gateway compresses the request's body. */
-  static boolean packs(HttpServerRequest request) {
+  static boolean shouldCompress(HttpServerRequest request) {
     String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
     return isDrawing(request)
-        && BodyHeaders.mayCome(request)
-        && !BodyBuffer.isPacked(request)
+        && BodyHeaders.mayHaveBody(request)
+        && !BodyBuffer.isGzipped(request)
         && (length == null || length.length() > PLAIN_DIGITS);
   }
 
   /** Buffers the body, then calls exactly one of the callbacks. */
   void collect(
-      Vertx vertx, long millis, Consumer<Buffer> whole, Consumer<Problem> refuse, Runnable left) {
+      Vertx vertx,
+      long millis,
+      Consumer<Buffer> onBody,
+      Consumer<Problem> onReject,
+      Runnable onDisconnect) {
     long timer =
         vertx.setTimer(
             millis,
             _ ->
-                end(
-                    refuse,
+                rejectOnce(
+                    onReject,
                     Problem.of(
                         ProblemCode.BODY_SLOW,
                         "The body took more than " + millis + " ms. Send it faster.")));
     request.exceptionHandler(
         _ -> {
           vertx.cancelTimer(timer);
-          if (!over) {
-            over = true;
-            left.run();
+          if (!finished) {
+            finished = true;
+            onDisconnect.run();
           }
         });
-    request.handler(chunk -> add(chunk, refuse));
+    request.handler(chunk -> add(chunk, onReject));
     request.endHandler(
         _ -> {
           vertx.cancelTimer(timer);
-          if (!over) {
-            over = true;
-            whole.accept(Buffer.buffer(BodyBuffer.joined(bodyBuffer.pieces())));
+          if (!finished) {
+            finished = true;
+            onBody.accept(Buffer.buffer(BodyBuffer.concatenate(bodyBuffer.chunks())));
           }
         });
   }
 
-  private void add(Buffer chunk, Consumer<Problem> refuse) {
-    Problem problem = over ? null : bodyBuffer.add(chunk);
+  private void add(Buffer chunk, Consumer<Problem> onReject) {
+    Problem problem = finished ? null : bodyBuffer.add(chunk);
     if (problem != null) {
-      end(refuse, problem);
+      rejectOnce(onReject, problem);
     }
   }
 
-  private void end(Consumer<Problem> refuse, Problem problem) {
-    if (!over) {
-      over = true;
-      refuse.accept(problem);
+  private void rejectOnce(Consumer<Problem> onReject, Problem problem) {
+    if (!finished) {
+      finished = true;
+      onReject.accept(problem);
     }
   }
 

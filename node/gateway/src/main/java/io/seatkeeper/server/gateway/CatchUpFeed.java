@@ -13,7 +13,7 @@ final class CatchUpFeed {
   private final UpstreamStream upstreamStream;
   private final FeedStreamParser parser = new FeedStreamParser();
   private final ResponsePump pump;
-  private boolean over;
+  private boolean finished;
 
   CatchUpFeed(
       FeedMultiplexer feedMultiplexer,
@@ -24,56 +24,57 @@ final class CatchUpFeed {
     this.event = event;
     this.gatewayWatcher = gatewayWatcher;
     this.upstreamStream = upstreamStream;
-    this.pump = new ResponsePump(upstreamStream.answer(), gatewayWatcher.response(), this::read);
+    this.pump =
+        new ResponsePump(upstreamStream.response(), gatewayWatcher.response(), this::onChunk);
   }
 
   void start() {
-    gatewayWatcher.whenGone(this::leave);
-    pump.start(_ -> lost());
+    gatewayWatcher.setCloseListener(this::onWatcherGone);
+    pump.start(_ -> onUpstreamEnded());
   }
 
-  private void leave() {
-    if (!over) {
-      over = true;
+  private void onWatcherGone() {
+    if (!finished) {
+      finished = true;
       pump.stop();
-      upstreamStream.drop();
+      upstreamStream.cancel();
     }
   }
 
-  private void lost() {
-    over = true;
+  private void onUpstreamEnded() {
+    finished = true;
     upstreamStream.released().run();
     gatewayWatcher.end();
   }
 
-  private void read(Buffer piece) {
+  private void onChunk(Buffer piece) {
     int end = 0;
     while (end >= 0) {
-      end = parser.next(piece, end);
+      end = parser.readToMessageEnd(piece, end);
     }
-    if (!join()) {
-      feedMultiplexer.waits(event, this);
+    if (!tryJoinSharedFeed()) {
+      feedMultiplexer.deferJoin(event, this);
     }
   }
 
   /** Joins the event's shared feed, or starts it; false if that is not possible yet. */
-  boolean join() {
-    if (over) {
+  boolean tryJoinSharedFeed() {
+    if (finished) {
       return true;
     }
-    if (!parser.isBetween() || parser.version() < 0) {
+    if (!parser.isBetweenMessages() || parser.version() < 0) {
       return false;
     }
-    SharedFeed shared = feedMultiplexer.of(event);
+    SharedFeed shared = feedMultiplexer.sharedFeedOf(event);
     if (shared != null && !shared.join(gatewayWatcher, parser.version())) {
       return false;
     }
-    over = true;
+    finished = true;
     pump.stop();
     if (shared == null) {
-      feedMultiplexer.share(event, upstreamStream, parser, gatewayWatcher);
+      feedMultiplexer.startSharedFeed(event, upstreamStream, parser, gatewayWatcher);
     } else {
-      upstreamStream.drop();
+      upstreamStream.cancel();
     }
     return true;
   }

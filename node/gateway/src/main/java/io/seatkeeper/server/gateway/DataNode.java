@@ -16,7 +16,7 @@ final class DataNode {
   private final String address;
   private final String host;
   private final int port;
-  private final Map<TrafficClass, AtomicInteger> underWay = new EnumMap<>(TrafficClass.class);
+  private final Map<TrafficClass, AtomicInteger> inFlight = new EnumMap<>(TrafficClass.class);
   private final AtomicInteger unansweredChecks = new AtomicInteger();
   private volatile SocketAddress server;
   private volatile boolean ready;
@@ -31,7 +31,7 @@ final class DataNode {
     this.port = Integer.parseInt(address.substring(colon + 1));
     this.server = SocketAddress.inetSocketAddress(port, host);
     for (TrafficClass trafficClass : TrafficClass.values()) {
-      underWay.put(trafficClass, new AtomicInteger());
+      inFlight.put(trafficClass, new AtomicInteger());
     }
   }
 
@@ -49,7 +49,7 @@ final class DataNode {
   }
 
   /** A request to its current address. The certificate is verified against the host name. */
-  RequestOptions request(HttpMethod method, String uri, boolean tls) {
+  RequestOptions requestOptions(HttpMethod method, String uri, boolean tls) {
     return new RequestOptions()
         .setMethod(method)
         .setServer(server)
@@ -60,7 +60,7 @@ final class DataNode {
   }
 
   /** Records whether a health check got any response. */
-  void responded(boolean responded) {
+  void recordHealthCheck(boolean responded) {
     unansweredChecks.updateAndGet(count -> responded ? 0 : Math.min(count + 1, DOWN_CHECKS));
   }
 
@@ -74,7 +74,7 @@ final class DataNode {
   }
 
   /** Records a health check's result, and clears the suspicion. */
-  void ready(boolean isReady) {
+  void setReady(boolean isReady) {
     ready = isReady;
     suspect = false;
   }
@@ -84,24 +84,24 @@ final class DataNode {
     return suspect;
   }
 
-  void suspect() {
+  void markSuspect() {
     suspect = true;
   }
 
   /** Returns this gateway's unfinished requests of one class on the node. */
-  int underWay(TrafficClass trafficClass) {
-    return counter(trafficClass).get();
+  int inFlight(TrafficClass trafficClass) {
+    return inFlightCounter(trafficClass).get();
   }
 
-  void begin(TrafficClass trafficClass) {
-    counter(trafficClass).incrementAndGet();
+  void onRequestStarted(TrafficClass trafficClass) {
+    inFlightCounter(trafficClass).incrementAndGet();
   }
 
-  void end(TrafficClass trafficClass) {
-    counter(trafficClass).decrementAndGet();
+  void onRequestEnded(TrafficClass trafficClass) {
+    inFlightCounter(trafficClass).decrementAndGet();
   }
 
-  private AtomicInteger counter(TrafficClass trafficClass) {
-    return Objects.requireNonNull(underWay.get(trafficClass));
+  private AtomicInteger inFlightCounter(TrafficClass trafficClass) {
+    return Objects.requireNonNull(inFlight.get(trafficClass));
   }
 }

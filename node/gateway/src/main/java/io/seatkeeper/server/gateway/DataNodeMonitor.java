@@ -51,23 +51,23 @@ final class DataNodeMonitor {
   void poll() {
     if (!resolving) {
       resolving = true;
-      vertx.executeBlocking(this::lookUp, false).onComplete(this::resolved);
+      vertx.executeBlocking(this::resolveHost, false).onComplete(this::onResolved);
     }
-    check();
+    checkHealth();
   }
 
-  private List<String> lookUp() throws UnknownHostException {
+  private List<String> resolveHost() throws UnknownHostException {
     return Stream.of(InetAddress.getAllByName(node.host()))
         .map(InetAddress::getHostAddress)
         .toList();
   }
 
   /** A failed lookup keeps the last addresses: sales continue while DNS is down. */
-  private void resolved(AsyncResult<List<String>> lookup) {
+  private void onResolved(AsyncResult<List<String>> lookup) {
     resolving = false;
     if (lookup.failed()) {
       if (addresses.isEmpty()) {
-        notReady("its host name cannot be resolved", ": " + lookup.cause().getMessage());
+        markNotReady("its host name cannot be resolved", ": " + lookup.cause().getMessage());
       }
       return;
     }
@@ -78,68 +78,68 @@ final class DataNodeMonitor {
       if (!previous.isEmpty()) {
         LOG.info("Data node {} has moved from {} to {}", node.address(), previous, addresses);
       }
-      choose(0);
-      check();
+      selectAddress(0);
+      checkHealth();
     }
   }
 
-  private void choose(int index) {
+  private void selectAddress(int index) {
     chosen = index;
     node.connectTo(addresses.get(index));
   }
 
-  private void check() {
+  private void checkHealth() {
     if (checking || addresses.isEmpty()) {
       return;
     }
     checking = true;
     String address = addresses.get(chosen);
     // Older builds have only /health/ready, which is stricter.
-    status("/health/serving")
+    fetchStatus("/health/serving")
         .compose(
             status ->
                 status == SERVING || status == NOT_SERVING
                     ? Future.succeededFuture(status)
-                    : status("/health/ready"))
-        .onComplete(response -> checked(address, response));
+                    : fetchStatus("/health/ready"))
+        .onComplete(response -> onHealthResponse(address, response));
   }
 
-  private Future<Integer> status(String path) {
+  private Future<Integer> fetchStatus(String path) {
     return client
-        .request(node.request(HttpMethod.GET, path, tls).setTimeout(TIMEOUT_MILLIS))
+        .request(node.requestOptions(HttpMethod.GET, path, tls).setTimeout(TIMEOUT_MILLIS))
         .compose(HttpClientRequest::send)
         .map(HttpClientResponse::statusCode);
   }
 
-  private void checked(String address, AsyncResult<Integer> response) {
+  private void onHealthResponse(String address, AsyncResult<Integer> response) {
     checking = false;
-    node.responded(response.succeeded());
+    node.recordHealthCheck(response.succeeded());
     if (response.failed()) {
       if (node.isReady() && !node.isDown()) {
         // One late response is often just load, which slows all nodes at once.
-        node.suspect();
+        node.markSuspect();
       } else {
-        notReady("no response", " from " + address + ": " + response.cause().getMessage());
+        markNotReady("no response", " from " + address + ": " + response.cause().getMessage());
       }
       if (address.equals(addresses.get(chosen))) {
-        choose((chosen + 1) % addresses.size());
+        selectAddress((chosen + 1) % addresses.size());
       }
     } else if (response.result() != SERVING) {
-      notReady("its health check returns " + response.result(), "");
+      markNotReady("its health check returns " + response.result(), "");
     } else {
       if (!node.isReady()) {
         LOG.info("Data node {} is ready", node.address());
       }
       failedChecks = 0;
-      node.ready(true);
+      node.setReady(true);
     }
   }
 
-  private void notReady(String reason, String detail) {
+  private void markNotReady(String reason, String detail) {
     if (failedChecks++ % REMINDER_CHECKS == 0 || !reason.equals(lastReason)) {
       LOG.info("Data node {} is not ready: {}{}", node.address(), reason, detail);
     }
     lastReason = reason;
-    node.ready(false);
+    node.setReady(false);
   }
 }

@@ -30,14 +30,14 @@ final class DataNodes {
     return leaderCache;
   }
 
-  void watch(Vertx vertx, HttpClient client, boolean tls) {
+  void startPolling(Vertx vertx, HttpClient client, boolean tls) {
     List<DataNodeMonitor> monitors =
         all.stream().map(node -> new DataNodeMonitor(vertx, client, tls, node)).toList();
     vertx.setPeriodic(1, EVERY_MILLIS, _ -> monitors.forEach(DataNodeMonitor::poll));
-    vertx.setPeriodic(EVERY_MILLIS, _ -> leaderCache.tidy());
+    vertx.setPeriodic(EVERY_MILLIS, _ -> leaderCache.evictExpired());
   }
 
-  long ready() {
+  long readyCount() {
     return all.stream().filter(DataNode::isReady).count();
   }
 
@@ -45,14 +45,14 @@ final class DataNodes {
    * Returns the ready, untried node with the fewest requests of that class in flight, or null. A
    * suspect node is chosen only if all are suspect.
    */
-  @Nullable DataNode choose(TrafficClass trafficClass, Collection<DataNode> tried) {
+  @Nullable DataNode chooseLeastBusy(TrafficClass trafficClass, Collection<DataNode> tried) {
     int turn = ThreadLocalRandom.current().nextInt(all.size());
     return IntStream.range(0, all.size())
         .mapToObj(place -> all.get((place + turn) % all.size()))
         .filter(node -> node.isReady() && !tried.contains(node))
         .min(
             Comparator.comparing(DataNode::isSuspect)
-                .thenComparingInt(node -> node.underWay(trafficClass)))
+                .thenComparingInt(node -> node.inFlight(trafficClass)))
         .orElse(null);
   }
 }

@@ -28,20 +28,20 @@ final class FeedMultiplexer {
    * @param released called once when the data node's stream is released
    * @param left called once when the watcher is gone
    */
-  void begin(
-      HttpServerRequest request, HttpClientResponse answer, Runnable released, Runnable left) {
+  void addWatcher(
+      HttpServerRequest request, HttpClientResponse upstream, Runnable released, Runnable left) {
     GatewayWatcher gatewayWatcher = new GatewayWatcher(request, left);
-    new CatchUpFeed(this, request.path(), gatewayWatcher, new UpstreamStream(answer, released))
+    new CatchUpFeed(this, request.path(), gatewayWatcher, new UpstreamStream(upstream, released))
         .start();
   }
 
   /** Returns null if the event has no shared feed. */
-  @Nullable SharedFeed of(String event) {
+  @Nullable SharedFeed sharedFeedOf(String event) {
     return shared.get(event);
   }
 
   /** Turns one watcher's feed into the event's shared feed. */
-  void share(
+  void startSharedFeed(
       String event, UpstreamStream upstreamStream, FeedStreamParser parser, GatewayWatcher first) {
     SharedFeed feed =
         new SharedFeed(vertx, upstreamStream, parser, () -> shared.remove(event), time);
@@ -50,10 +50,10 @@ final class FeedMultiplexer {
   }
 
   /** Retries a watcher's join after the shared feed's next message. */
-  void waits(String event, CatchUpFeed early) {
+  void deferJoin(String event, CatchUpFeed early) {
     SharedFeed feed = shared.get(event);
     if (feed != null) {
-      feed.waits(early);
+      feed.deferJoin(early);
     }
   }
 }

@@ -8,10 +8,10 @@ import io.vertx.core.buffer.Buffer;
  */
 final class FeedStreamParser {
   /** Precedes the version up to which a new watcher has received everything. */
-  private static final String TOLD = ": told ";
+  private static final String CAUGHT_UP_PREFIX = ": told ";
 
   /** Precedes the version that a message's changes lead to. */
-  private static final String CHANGED = "event: changes\ndata: {\"version\":";
+  private static final String CHANGES_PREFIX = "event: changes\ndata: {\"version\":";
 
   /** Enough characters for a message's id, name and version. */
   private static final int MAX_HEAD = 256;
@@ -21,11 +21,11 @@ final class FeedStreamParser {
   private long version = -1;
 
   /** Returns the offset after the current message; -1 if its end has not arrived. */
-  int next(Buffer piece, int from) {
+  int readToMessageEnd(Buffer piece, int from) {
     for (int at = from; at < piece.length(); at++) {
       byte each = piece.getByte(at);
       if (each == '\n' && lineEnded) {
-        learn();
+        finishMessage();
         return at + 1;
       }
       lineEnded = each == '\n';
@@ -36,18 +36,18 @@ final class FeedStreamParser {
     return -1;
   }
 
-  private void learn() {
-    if (head.indexOf(TOLD) == 0) {
-      version = number(TOLD.length());
+  private void finishMessage() {
+    if (head.indexOf(CAUGHT_UP_PREFIX) == 0) {
+      version = parseVersion(CAUGHT_UP_PREFIX.length());
     } else if (version >= 0) {
-      int changed = head.indexOf(CHANGED);
-      version = changed < 0 ? version : number(changed + CHANGED.length());
+      int changed = head.indexOf(CHANGES_PREFIX);
+      version = changed < 0 ? version : parseVersion(changed + CHANGES_PREFIX.length());
     }
     head.setLength(0);
     lineEnded = false;
   }
 
-  private long number(int from) {
+  private long parseVersion(int from) {
     int end = from;
     while (end < head.length() && Character.isDigit(head.charAt(end))) {
       end++;
@@ -56,7 +56,7 @@ final class FeedStreamParser {
   }
 
   /** Whether the parser is at a message boundary. */
-  boolean isBetween() {
+  boolean isBetweenMessages() {
     return head.isEmpty();
   }
 

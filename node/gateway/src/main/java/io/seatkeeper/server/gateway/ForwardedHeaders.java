@@ -13,7 +13,7 @@ final class ForwardedHeaders {
    * Those that are about one connection (RFC 9110, 7.6.1) or one data node, and those a gateway
    * sets itself.
    */
-  private static final Set<String> OWN =
+  private static final Set<String> NOT_FORWARDED =
       Set.of(
           "connection",
           "keep-alive",
@@ -39,13 +39,13 @@ final class ForwardedHeaders {
     String connection = String.join(",", from.getAll("connection")).toLowerCase(Locale.ROOT);
     for (Map.Entry<String, String> header : from) {
       String name = header.getKey().toLowerCase(Locale.ROOT);
-      if (!OWN.contains(name) && !names(connection, name)) {
+      if (!NOT_FORWARDED.contains(name) && !isListedInConnection(connection, name)) {
         to.add(header.getKey(), header.getValue());
       }
     }
   }
 
-  private static boolean names(String connection, String name) {
+  private static boolean isListedInConnection(String connection, String name) {
     if (connection.isEmpty()) {
       return false;
     }

@@ -45,22 +45,22 @@ final class ForwardedRequest {
   private final TrafficClass trafficClass;
   private final @Nullable String changedEvent;
   private final @Nullable Buffer body;
-  private final Ending ending;
+  private final CompletionListener listener;
   private final long beganNanos = EventLoopMailbox.nanos();
   private final Set<DataNode> tried = new HashSet<>();
   private @Nullable DataNode node;
   private @Nullable HttpClientRequest current;
   private boolean uncertain;
   private boolean timedOut;
-  private boolean left;
-  private boolean over;
+  private boolean clientGone;
+  private boolean finished;
 
-  interface Ending {
+  interface CompletionListener {
     /** Called when the response's head is sent to the client. */
-    void answered(int status);
+    void onResponse(int status);
 
     /** Called when nothing is in flight for the request any more. */
-    void ended();
+    void onEnded();
   }
 
   ForwardedRequest(
@@ -68,24 +68,24 @@ final class ForwardedRequest {
       FeedMultiplexer feedMultiplexer,
       HttpServerRequest request,
       @Nullable Buffer body,
-      Ending ending) {
+      CompletionListener listener) {
     this.requestHandler = requestHandler;
     this.feedMultiplexer = feedMultiplexer;
     this.request = request;
     this.trafficClass = TrafficClass.of(request);
     this.changedEvent = LeaderCache.changedEvent(request.method(), request.path());
     this.body = body;
-    this.ending = ending;
+    this.listener = listener;
   }
 
   void start() {
-    request.response().closeHandler(_ -> leave());
-    step(this::attempt);
+    request.response().closeHandler(_ -> onClientClosed());
+    runStep(this::tryNextNode);
   }
 
   /** Runs a step unless the request has ended. An exception ends it with an error. */
-  private void step(Runnable next) {
-    if (over) {
+  private void runStep(Runnable next) {
+    if (finished) {
       return;
     }
     try {
@@ -96,31 +96,31 @@ final class ForwardedRequest {
   }
 
   private void fail(Problem problem) {
-    HttpClientRequest asked = current;
+    HttpClientRequest pending = current;
     HttpServerResponse response = request.response();
     if (response.headWritten()) {
-      RequestAborter.breakOff(request);
+      RequestAborter.abortIncomplete(request);
     } else {
-      ending.answered(problem.status());
-      requestHandler.refuse(request, problem);
+      listener.onResponse(problem.status());
+      requestHandler.reject(request, problem);
     }
     end();
-    if (asked != null) {
-      var _ = asked.reset();
+    if (pending != null) {
+      var _ = pending.reset();
     }
   }
 
   private void end() {
-    over = true;
-    leaveNode();
-    ending.ended();
+    finished = true;
+    releaseNode();
+    listener.onEnded();
   }
 
-  private void leaveNode() {
-    DataNode asked = node;
-    if (asked != null) {
+  private void releaseNode() {
+    DataNode pending = node;
+    if (pending != null) {
       node = null;
-      asked.end(trafficClass);
+      pending.onRequestEnded(trafficClass);
     }
     current = null;
   }
@@ -129,72 +129,72 @@ final class ForwardedRequest {
    * The client has disconnected or has its response. A write still runs, and counts as in flight
    * until the data node responds.
    */
-  private void leave() {
-    left = true;
-    HttpClientRequest asked = current;
+  private void onClientClosed() {
+    clientGone = true;
+    HttpClientRequest pending = current;
     HttpServerResponse response = request.response();
-    if (asked != null && !response.ended() && (isSafe() || response.headWritten())) {
-      var _ = asked.reset();
+    if (pending != null && !response.ended() && (isSafeMethod() || response.headWritten())) {
+      var _ = pending.reset();
     }
   }
 
-  private boolean isSafe() {
+  private boolean isSafeMethod() {
     return SAFE.contains(request.method());
   }
 
-  private @Nullable DataNode choose() {
+  private @Nullable DataNode chooseNode() {
     DataNode leader =
         changedEvent == null || !tried.isEmpty()
             ? null
-            : requestHandler.nodes().leaders().of(changedEvent, request.path());
-    return leader != null ? leader : requestHandler.nodes().choose(trafficClass, tried);
+            : requestHandler.nodes().leaders().preferredLeader(changedEvent, request.path());
+    return leader != null ? leader : requestHandler.nodes().chooseLeastBusy(trafficClass, tried);
   }
 
-  private void learnWhoLeads(DataNode by, HttpClientResponse answer) {
+  private void updateLeaderCache(DataNode by, HttpClientResponse upstream) {
     if (changedEvent == null) {
       return;
     }
-    if (answer.statusCode() == UNAVAILABLE) {
-      requestHandler.nodes().leaders().turnedAway(changedEvent, by);
-    } else if (answer.headers().contains(ResponseWriter.LEADER)) {
-      requestHandler.nodes().leaders().leads(changedEvent, by);
+    if (upstream.statusCode() == UNAVAILABLE) {
+      requestHandler.nodes().leaders().recordRejection(changedEvent, by);
+    } else if (upstream.headers().contains(ResponseWriter.LEADER)) {
+      requestHandler.nodes().leaders().recordLeader(changedEvent, by);
     }
   }
 
-  private void attempt() {
-    DataNode next = tried.size() < MAX_ATTEMPTS && !isLate(beganNanos) ? choose() : null;
-    if (left) {
+  private void tryNextNode() {
+    DataNode next = tried.size() < MAX_ATTEMPTS && !hasTimedOut(beganNanos) ? chooseNode() : null;
+    if (clientGone) {
       end();
       return;
     }
     if (next == null) {
-      giveUp();
+      failWithoutRetry();
       return;
     }
     if (!tried.isEmpty()) {
-      requestHandler.retried();
+      requestHandler.countRetry();
     }
     tried.add(next);
     node = next;
-    next.begin(trafficClass);
+    next.onRequestStarted(trafficClass);
     requestHandler
         .client(trafficClass)
-        .request(next.request(request.method(), request.uri(), requestHandler.tls()))
-        .onSuccess(asked -> step(() -> send(next, asked)))
+        .request(next.requestOptions(request.method(), request.uri(), requestHandler.tls()))
+        .onSuccess(pending -> runStep(() -> send(next, pending)))
         .onFailure(
             _ ->
-                step(
+                runStep(
                     () -> {
                       // Nothing was sent: another node may have it, whatever it is.
-                      next.suspect();
-                      leaveNode();
-                      attempt();
+                      next.markSuspect();
+                      releaseNode();
+                      tryNextNode();
                     }));
   }
 
-  private boolean isLate(long sinceNanos) {
+  private boolean hasTimedOut(long sinceNanos) {
     return EventLoopMailbox.nanos() - sinceNanos
-        >= TimeUnit.MILLISECONDS.toNanos(requestHandler.answerMillis());
+        >= TimeUnit.MILLISECONDS.toNanos(requestHandler.timeoutMillis());
   }
 
   /** A crashed machine closes no connections, so its requests would wait for their timeout. */
@@ -202,67 +202,67 @@ final class ForwardedRequest {
     return from.isDown()
         && isRepeatable()
         && tried.size() < MAX_ATTEMPTS
-        && requestHandler.nodes().choose(trafficClass, tried) != null;
+        && requestHandler.nodes().chooseLeastBusy(trafficClass, tried) != null;
   }
 
   private boolean isRepeatable() {
-    return isSafe()
+    return isSafeMethod()
         || IDEMPOTENT.contains(request.method())
         || request.headers().contains(IDEMPOTENCY_KEY);
   }
 
-  private void send(DataNode to, HttpClientRequest asked) {
-    current = asked;
+  private void send(DataNode to, HttpClientRequest pending) {
+    current = pending;
     // What goes wrong is heard where the answer is awaited; without this it is logged, too.
-    asked.exceptionHandler(_ -> {});
-    if (left) {
+    pending.exceptionHandler(_ -> {});
+    if (clientGone) {
       end();
-      var _ = asked.reset();
+      var _ = pending.reset();
       return;
     }
-    requestHandler.headers(request, asked);
+    requestHandler.setForwardedHeaders(request, pending);
     long sentNanos = EventLoopMailbox.nanos();
     long timer =
         requestHandler
             .vertx()
             .setPeriodic(
-                Math.min(CHECK_MILLIS, requestHandler.answerMillis()),
+                Math.min(CHECK_MILLIS, requestHandler.timeoutMillis()),
                 _ -> {
-                  timedOut = isLate(sentNanos);
+                  timedOut = hasTimedOut(sentNanos);
                   if (timedOut || canFailOver(to)) {
-                    var _ = asked.reset();
+                    var _ = pending.reset();
                   }
                 });
-    (body == null ? asked.send() : asked.send(body))
+    (body == null ? pending.send() : pending.send(body))
         .onSuccess(
-            answer -> {
+            upstream -> {
               requestHandler.vertx().cancelTimer(timer);
-              learnWhoLeads(to, answer);
-              step(() -> answered(answer));
+              updateLeaderCache(to, upstream);
+              runStep(() -> onResponse(upstream));
             })
         .onFailure(
             _ -> {
               requestHandler.vertx().cancelTimer(timer);
-              step(() -> lost(to));
+              runStep(() -> onNodeLost(to));
             });
   }
 
-  private void lost(DataNode by) {
-    leaveNode();
-    if (!left && !timedOut) {
-      by.suspect();
+  private void onNodeLost(DataNode by) {
+    releaseNode();
+    if (!clientGone && !timedOut) {
+      by.markSuspect();
     }
-    uncertain |= !isSafe();
-    if (left) {
+    uncertain |= !isSafeMethod();
+    if (clientGone) {
       end();
     } else if (isRepeatable() && !timedOut) {
-      attempt();
+      tryNextNode();
     } else {
-      giveUp();
+      failWithoutRetry();
     }
   }
 
-  private void giveUp() {
+  private void failWithoutRetry() {
     Problem problem =
         uncertain
             ? Problem.of(
@@ -273,42 +273,42 @@ final class ForwardedRequest {
             : Problem.of(
                 ProblemCode.UNAVAILABLE,
                 "This gateway cannot reach any data node. Nothing was executed: retry shortly.");
-    ending.answered(problem.status());
-    requestHandler.refuse(request, problem);
+    listener.onResponse(problem.status());
+    requestHandler.reject(request, problem);
     end();
   }
 
-  private void answered(HttpClientResponse answer) {
+  private void onResponse(HttpClientResponse upstream) {
     DataNode by = node;
     if (by != null
-        && answer.statusCode() == UNAVAILABLE
-        && requestHandler.nodes().choose(trafficClass, tried) != null
-        && isShort(answer)) {
-      answer
+        && upstream.statusCode() == UNAVAILABLE
+        && requestHandler.nodes().chooseLeastBusy(trafficClass, tried) != null
+        && hasSmallBody(upstream)) {
+      upstream
           .body()
-          .onSuccess(problem -> step(() -> refused(answer, problem)))
-          .onFailure(_ -> step(() -> lost(by)));
+          .onSuccess(problem -> runStep(() -> onUnavailable(upstream, problem)))
+          .onFailure(_ -> runStep(() -> onNodeLost(by)));
       return;
     }
-    passOn(answer);
+    relayResponse(upstream);
   }
 
-  private void refused(HttpClientResponse answer, Buffer problem) {
-    leaveNode();
-    if (isElsewhereBetter(problem) && !left) {
-      attempt();
+  private void onUnavailable(HttpClientResponse upstream, Buffer problem) {
+    releaseNode();
+    if (shouldRetryElsewhere(problem) && !clientGone) {
+      tryNextNode();
     } else {
-      passOn(answer, problem);
+      relayResponse(upstream, problem);
     }
   }
 
   /** One node's rejection does not show whether a previously lost node executed the request. */
-  private boolean leavesDoubt(HttpClientResponse answer) {
-    return uncertain && (answer.statusCode() == UNAVAILABLE || answer.statusCode() == TOO_MANY);
+  private boolean isOutcomeUnknown(HttpClientResponse upstream) {
+    return uncertain && (upstream.statusCode() == UNAVAILABLE || upstream.statusCode() == TOO_MANY);
   }
 
-  private static boolean isShort(HttpClientResponse answer) {
-    String length = answer.getHeader(HttpHeaders.CONTENT_LENGTH);
+  private static boolean hasSmallBody(HttpClientResponse upstream) {
+    String length = upstream.getHeader(HttpHeaders.CONTENT_LENGTH);
     return length != null && length.length() < 6 && Integer.parseInt(length) <= MAX_PROBLEM_BYTES;
   }
 
@@ -316,70 +316,71 @@ final class ForwardedRequest {
    * Whether the node is stopping or behind the client's causal token, so nothing was executed.
    * Overload does not count: retries would not cure it.
    */
-  private static boolean isElsewhereBetter(Buffer problem) {
+  private static boolean shouldRetryElsewhere(Buffer problem) {
     String text = problem.toString(UTF_8);
     return text.contains("\"" + ProblemCode.UNAVAILABLE + "\"")
         || text.contains("\"" + ProblemCode.NOT_CAUGHT_UP + "\"");
   }
 
-  private void head(HttpClientResponse answer) {
+  private void copyResponseHead(HttpClientResponse upstream) {
     HttpServerResponse response = request.response();
-    response.setStatusCode(answer.statusCode());
-    ForwardedHeaders.copy(answer.headers(), response.headers());
-    ending.answered(answer.statusCode());
+    response.setStatusCode(upstream.statusCode());
+    ForwardedHeaders.copy(upstream.headers(), response.headers());
+    listener.onResponse(upstream.statusCode());
   }
 
-  private void passOn(HttpClientResponse answer, Buffer whole) {
-    if (left) {
-      ending.answered(answer.statusCode());
+  private void relayResponse(HttpClientResponse upstream, Buffer whole) {
+    if (clientGone) {
+      listener.onResponse(upstream.statusCode());
       end();
-    } else if (leavesDoubt(answer)) {
-      giveUp();
+    } else if (isOutcomeUnknown(upstream)) {
+      failWithoutRetry();
     } else {
-      head(answer);
+      copyResponseHead(upstream);
       var _ = request.response().end(whole);
       end();
     }
   }
 
-  private void passOn(HttpClientResponse answer) {
-    if (left) {
-      ending.answered(answer.statusCode());
+  private void relayResponse(HttpClientResponse upstream) {
+    if (clientGone) {
+      listener.onResponse(upstream.statusCode());
       end();
-      if (isSafe()) {
-        var _ = answer.request().reset();
+      if (isSafeMethod()) {
+        var _ = upstream.request().reset();
       }
       return;
     }
-    if (leavesDoubt(answer)) {
-      giveUp();
+    if (isOutcomeUnknown(upstream)) {
+      failWithoutRetry();
       return;
     }
     HttpServerResponse response = request.response();
-    head(answer);
-    String length = answer.getHeader(HttpHeaders.CONTENT_LENGTH);
+    copyResponseHead(upstream);
+    String length = upstream.getHeader(HttpHeaders.CONTENT_LENGTH);
     if (length != null) {
       response.headers().set(HttpHeaders.CONTENT_LENGTH, length);
-    } else if (answer.statusCode() != 204 && answer.statusCode() != 304) {
+    } else if (upstream.statusCode() != 204 && upstream.statusCode() != 304) {
       response.setChunked(true);
     }
     DataNode by = node;
-    if (trafficClass == TrafficClass.FEEDS && answer.statusCode() == OK && by != null) {
-      over = true;
+    if (trafficClass == TrafficClass.FEEDS && upstream.statusCode() == OK && by != null) {
+      finished = true;
       node = null;
       current = null;
-      feedMultiplexer.begin(request, answer, () -> by.end(trafficClass), ending::ended);
+      feedMultiplexer.addWatcher(
+          request, upstream, () -> by.onRequestEnded(trafficClass), listener::onEnded);
     } else {
-      new ResponsePump(answer, response, _ -> {}).start(cut -> step(() -> passedOn(cut)));
+      new ResponsePump(upstream, response, _ -> {}).start(cut -> runStep(() -> onRelayEnded(cut)));
     }
   }
 
-  private void passedOn(boolean cut) {
+  private void onRelayEnded(boolean cut) {
     HttpServerResponse response = request.response();
     if (response.closed() || response.ended()) {
       // Nobody is there any more.
     } else if (cut) {
-      RequestAborter.breakOff(request);
+      RequestAborter.abortIncomplete(request);
     } else {
       var _ = response.end();
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param port the port; 0 for any free one
  * @param nodes {@code host:port} of each data node's gateway port
  * @param tls the files it speaks TLS with to them; null for plain text
- * @param answerMillis how long a data node may take to begin an answer
+ * @param timeoutMillis how long a data node may take to begin an answer
  * @param watchers live feeds at once; more are refused
  * @param bounds what bounds its HTTP side
  * @param admission how many purchases may begin here
@@ -31,7 +31,7 @@ public record GatewayConfig(
     int port,
     List<String> nodes,
     @Nullable TlsFiles tls,
-    long answerMillis,
+    long timeoutMillis,
     int watchers,
     HttpBounds bounds,
     Rate admission,
@@ -39,7 +39,7 @@ public record GatewayConfig(
     AllowedOrigins origins,
     @Nullable HttpsSettings https) {
   /** The default response timeout; longer than the timeout of the data node's log. */
-  public static final long ANSWER_MILLIS = 20_000;
+  public static final long DEFAULT_TIMEOUT_MILLIS = 20_000;
 
   /** Heap per watcher, with a margin: docs/operators/performance.md. */
   private static final long WATCHER_BYTES = 16 * 1024;
@@ -50,7 +50,7 @@ public record GatewayConfig(
 
   public GatewayConfig {
     nodes = List.copyOf(nodes);
-    if (nodes.isEmpty() || nodes.size() > MAX_NODES || answerMillis < 1 || watchers < 1) {
+    if (nodes.isEmpty() || nodes.size() > MAX_NODES || timeoutMillis < 1 || watchers < 1) {
       throw new IllegalArgumentException("invalid gateway configuration");
     }
   }
@@ -61,39 +61,40 @@ public record GatewayConfig(
       int port,
       List<String> nodes,
       @Nullable TlsFiles tls,
-      long answerMillis,
+      long timeoutMillis,
       int watchers,
       HttpBounds bounds,
       Rate admission,
       TrustedProxies proxies,
       AllowedOrigins origins) {
-    this(host, port, nodes, tls, answerMillis, watchers, bounds, admission, proxies, origins, null);
+    this(
+        host, port, nodes, tls, timeoutMillis, watchers, bounds, admission, proxies, origins, null);
   }
 
   /**
    * Returns as many watchers as fit in half the heap and three quarters of the file descriptor
    * limit.
    */
-  public static int watchersThatFit() {
+  public static int defaultMaxWatchers() {
     long files =
         ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
             ? system.getMaxFileDescriptorCount()
             : Long.MAX_VALUE;
-    return watchersThatFit(Runtime.getRuntime().maxMemory(), files);
+    return defaultMaxWatchers(Runtime.getRuntime().maxMemory(), files);
   }
 
-  static int watchersThatFit(long heapBytes, long files) {
+  static int defaultMaxWatchers(long heapBytes, long files) {
     long watchers = Math.min(heapBytes / 2 / WATCHER_BYTES, files / 4 * 3);
     return Math.clamp(watchers, 1, MAX_WATCHERS);
   }
 
-  public GatewayConfig listening(String otherHost, int otherPort) {
+  public GatewayConfig withAddress(String otherHost, int otherPort) {
     return new GatewayConfig(
         otherHost,
         otherPort,
         nodes,
         tls,
-        answerMillis,
+        timeoutMillis,
         watchers,
         bounds,
         admission,

@@ -4,7 +4,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.budget.BodyBudget;
 import io.seatkeeper.server.budget.ConcurrencyBudget;
 import io.seatkeeper.server.exchange.AdaptiveAdmission;
-import io.seatkeeper.server.exchange.AdaptiveAdmission.Ended;
+import io.seatkeeper.server.exchange.AdaptiveAdmission.Completion;
 import io.seatkeeper.server.exchange.AdmissionQueue;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.BodyBuffer;
@@ -73,12 +73,12 @@ final class GatewayRequestHandler implements RequestListener {
   private final MetricRegistry metricRegistry;
   private final ResponseWriter writer;
   private final FixedRateAdmission admission;
-  private final @Nullable AdaptiveAdmission measured;
+  private final @Nullable AdaptiveAdmission adaptiveAdmission;
   private final ConcurrencyBudget inProgress;
   private final ConcurrencyBudget joining;
   private final BodyBudget bodyBytes;
   private final ConcurrencyBudget watchers;
-  private final Map<HttpServerRequest, Context> open = new ConcurrentHashMap<>();
+  private final Map<HttpServerRequest, Context> openFeeds = new ConcurrentHashMap<>();
   private final LongAdder retries = new LongAdder();
   private volatile boolean stopping;
   private volatile boolean draining;
@@ -98,63 +98,63 @@ final class GatewayRequestHandler implements RequestListener {
     this.metricRegistry = metricRegistry;
     this.writer = new ResponseWriter(config.origins());
     this.admission = new FixedRateAdmission(config.admission());
-    this.measured = AdaptiveAdmission.unlessLimited(config.admission());
+    this.adaptiveAdmission = AdaptiveAdmission.createUnlessFixedRate(config.admission());
     this.inProgress = new ConcurrencyBudget(config.bounds().requestsInProgress());
     this.joining = new ConcurrencyBudget(config.bounds().joinsWaiting());
     this.bodyBytes = new BodyBudget(config.bounds().bodyBytes());
     this.watchers = new ConcurrencyBudget(config.watchers());
     metricRegistry.gauge("live", "1 while the gateway is running", () -> 1);
-    metricRegistry.gauge("gateway.nodes.ready", "Data nodes that are ready", nodes::ready);
+    metricRegistry.gauge("gateway.nodes.ready", "Data nodes that are ready", nodes::readyCount);
     metricRegistry.gauge("gateway.nodes", "Configured data nodes", nodes.all()::size);
     metricRegistry.gauge(
         "gateway.retries", "Requests sent to another data node after one was lost", retries::sum);
     metricRegistry.gauge("watchers", "Open live feed connections", watchers::used);
     metricRegistry.gauge("http.in.progress", "Requests in progress", inProgress::used);
     metricRegistry.gauge("http.joining", "Queue join requests in progress", joining::used);
-    AdaptiveAdmission.watch(metricRegistry, admission, measured);
-    metricRegistry.refusals("requests-in-progress", inProgress::refused);
-    metricRegistry.refusals("joins-waiting", joining::refused);
-    metricRegistry.refusals("body-bytes", bodyBytes::refused);
-    metricRegistry.refusals("watchers", watchers::refused);
+    AdaptiveAdmission.registerMetrics(metricRegistry, admission, adaptiveAdmission);
+    metricRegistry.rejectionCounter("requests-in-progress", inProgress::rejections);
+    metricRegistry.rejectionCounter("joins-waiting", joining::rejections);
+    metricRegistry.rejectionCounter("body-bytes", bodyBytes::rejections);
+    metricRegistry.rejectionCounter("watchers", watchers::rejections);
   }
 
   @Override
-  public Handler<HttpServerRequest> on(EventLoopMailbox loop) {
-    Here here = new Here(loop, new FeedMultiplexer(vertx, time));
-    return request -> begin(here, request);
+  public Handler<HttpServerRequest> handlerFor(EventLoopMailbox loop) {
+    LoopState loopState = new LoopState(loop, new FeedMultiplexer(vertx, time));
+    return request -> handleRequest(loopState, request);
   }
 
   /** The state of one event loop. */
-  private record Here(EventLoopMailbox loop, FeedMultiplexer feeds) {}
+  private record LoopState(EventLoopMailbox loop, FeedMultiplexer feeds) {}
 
   @Override
-  public void sweep(EventLoopMailbox loop) {
+  public void timeOutRequests(EventLoopMailbox loop) {
     // Bodies have timers of their own.
   }
 
   @Override
-  public @Nullable AdmissionQueue doorway(EventLoopMailbox loop) {
-    return AdmissionQueue.unlessLimited(
+  public @Nullable AdmissionQueue newAdmissionQueue(EventLoopMailbox loop) {
+    return AdmissionQueue.createUnlessFixedRate(
         loop,
-        measured,
+        adaptiveAdmission,
         writer,
-        nanos -> metricRegistry.answered(NO_ROUTE, "POST", UNAVAILABLE, nanos));
+        nanos -> metricRegistry.recordResponse(NO_ROUTE, "POST", UNAVAILABLE, nanos));
   }
 
   @Override
-  public void malformed(HttpServerRequest request) {
-    writer.malformed(request);
+  public void rejectMalformed(HttpServerRequest request) {
+    writer.rejectMalformed(request);
   }
 
   /** Fails readiness checks from now on. */
-  void stop() {
+  void markNotReady() {
     stopping = true;
   }
 
   /** Rejects new requests and ends live feeds, whose watchers reconnect elsewhere. */
   void drain() {
     draining = true;
-    open.forEach(
+    openFeeds.forEach(
         (request, loop) ->
             loop.runOnContext(
                 _ -> {
@@ -165,50 +165,50 @@ final class GatewayRequestHandler implements RequestListener {
                 }));
   }
 
-  private void begin(Here here, HttpServerRequest request) {
-    ResponseWriter.identify(request);
+  private void handleRequest(LoopState loopState, HttpServerRequest request) {
+    ResponseWriter.assignRequestId(request);
     String path = request.path();
     switch (path == null ? "" : path) {
-      case "/health/live" -> answer(request, health("live", true));
-      case "/health/ready" -> answer(request, health("ready", isServing()));
-      case "/health/serving" -> answer(request, health("serving", isServing()));
-      case "/metrics" -> scrape(request);
+      case "/health/live" -> respond(request, health("live", true));
+      case "/health/ready" -> respond(request, health("ready", isServing()));
+      case "/health/serving" -> respond(request, health("serving", isServing()));
+      case "/metrics" -> serveMetrics(request);
       default -> {
         long beganNanos = EventLoopMailbox.nanos();
         try {
-          admit(here, request, beganNanos);
+          admit(loopState, request, beganNanos);
         } catch (RuntimeException e) {
-          refuseHere(request, Problems.of(e), beganNanos);
+          rejectAndRecord(request, Problems.of(e), beganNanos);
         }
       }
     }
   }
 
   private boolean isServing() {
-    return !stopping && nodes.ready() > 0;
+    return !stopping && nodes.readyCount() > 0;
   }
 
-  private static ApiResponse health(String word, boolean well) {
+  private static ApiResponse health(String word, boolean healthy) {
     ApiResponse response =
         ApiResponse.json(
-            well ? 200 : 503,
+            healthy ? 200 : 503,
             Json.write(
                 64,
                 json -> {
                   json.beginObject();
                   json.name(word);
-                  json.value(well);
+                  json.value(healthy);
                   json.name("role");
                   json.value("gateway");
                   json.endObject();
                 }));
-    return well ? response : response.with("retry-after", "1");
+    return healthy ? response : response.withHeader("retry-after", "1");
   }
 
   /** The HTTPS port is public, and a gateway has no keys with which to authenticate operators. */
-  private void scrape(HttpServerRequest request) {
+  private void serveMetrics(HttpServerRequest request) {
     if (request.isSSL()) {
-      refuse(
+      reject(
           request,
           Problem.of(
               ProblemCode.PATH_UNKNOWN,
@@ -219,26 +219,26 @@ final class GatewayRequestHandler implements RequestListener {
         .executeBlocking(metricRegistry::scrape)
         .onSuccess(
             text ->
-                answer(request, ApiResponse.of(200, PROMETHEUS, Buffer.buffer(text).getBytes())))
-        .onFailure(failure -> refuse(request, Problems.of(failure)));
+                respond(request, ApiResponse.of(200, PROMETHEUS, Buffer.buffer(text).getBytes())))
+        .onFailure(failure -> reject(request, Problems.of(failure)));
   }
 
-  private void answer(HttpServerRequest request, ApiResponse response) {
-    writer.answer(request, response);
+  private void respond(HttpServerRequest request, ApiResponse response) {
+    writer.respond(request, response);
   }
 
-  private void admit(Here here, HttpServerRequest request, long beganNanos) {
+  private void admit(LoopState loopState, HttpServerRequest request, long beganNanos) {
     if (draining) {
       throw Problem.of(
               ProblemCode.UNAVAILABLE,
               "The gateway is shutting down. Nothing was executed: use another gateway, or retry"
                   + " shortly.")
-          .thrown();
+          .toException();
     }
     if (!METHODS.contains(request.method())) {
-      throw methodUnknown().thrown();
+      throw methodUnknown().toException();
     }
-    boolean asksFirst = ResponseWriter.asksFirst(request);
+    boolean expectsContinue = ResponseWriter.expectsContinue(request);
     TrafficClass trafficClass = TrafficClass.of(request);
     boolean feed = trafficClass == TrafficClass.FEEDS;
     ConcurrencyBudget places =
@@ -249,29 +249,29 @@ final class GatewayRequestHandler implements RequestListener {
         };
     boolean first =
         trafficClass == TrafficClass.REQUESTS && !request.method().equals(HttpMethod.GET);
-    if (!places.take(1, feed || first || trafficClass == TrafficClass.JOINS)) {
-      throw Problems.overloaded(feed ? 5 : 1).thrown();
+    if (!places.tryAcquire(1, feed || first || trafficClass == TrafficClass.JOINS)) {
+      throw Problems.overloaded(feed ? 5 : 1).toException();
     }
-    if (!BodyHeaders.mayCome(request)) {
-      forward(here, request, null, () -> places.giveBack(1));
+    if (!BodyHeaders.mayHaveBody(request)) {
+      forward(loopState, request, null, () -> places.release(1));
       return;
     }
     BodyCollector body = new BodyCollector(request, bodyBytes);
     Runnable release =
         () -> {
-          places.giveBack(1);
+          places.release(1);
           body.release();
         };
     body.collect(
         vertx,
         config.bounds().bodyMillis(),
-        whole -> forward(here, request, whole, release),
+        whole -> forward(loopState, request, whole, release),
         problem -> {
           release.run();
-          refuseHere(request, problem, beganNanos);
+          rejectAndRecord(request, problem, beganNanos);
         },
         release);
-    if (asksFirst) {
+    if (expectsContinue) {
       request.response().writeContinue();
     }
   }
@@ -281,61 +281,63 @@ final class GatewayRequestHandler implements RequestListener {
     return Problem.of(
             ProblemCode.METHOD_NOT_ALLOWED,
             "This method is not supported. Use one of: " + methods + ".")
-        .allowing(methods);
+        .withAllowedMethods(methods);
   }
 
   /** Forwards a fully received request. One that starts a purchase must first be admitted. */
   private void forward(
-      Here here, HttpServerRequest request, @Nullable Buffer body, Runnable release) {
+      LoopState loopState, HttpServerRequest request, @Nullable Buffer body, Runnable release) {
     long beganNanos = EventLoopMailbox.nanos();
-    long waitedNanos = here.loop().behindNanos(beganNanos);
+    long waitedNanos = loopState.loop().lagNanos(beganNanos);
     TrafficClass trafficClass = TrafficClass.of(request);
     boolean begins = trafficClass == TrafficClass.BEGINNINGS;
     if (begins) {
       try {
-        admission.pass(beganNanos);
-        if (measured != null) {
-          measured.enter(beganNanos);
+        admission.admit(beganNanos);
+        if (adaptiveAdmission != null) {
+          adaptiveAdmission.acquire(beganNanos);
         }
       } catch (ProblemException e) {
         release.run();
-        refuseHere(request, e.problem(), beganNanos);
+        rejectAndRecord(request, e.problem(), beganNanos);
         return;
       }
     }
     if (trafficClass == TrafficClass.FEEDS) {
-      open.put(request, vertx.getOrCreateContext());
+      openFeeds.put(request, vertx.getOrCreateContext());
     }
     new ForwardedRequest(
             this,
-            here.feeds(),
+            loopState.feeds(),
             request,
             body,
-            new ForwardedRequest.Ending() {
+            new ForwardedRequest.CompletionListener() {
               private boolean begun;
               private boolean turnedAway;
 
               @Override
-              public void answered(int status) {
+              public void onResponse(int status) {
                 long nanos = EventLoopMailbox.nanos() - beganNanos;
-                metricRegistry.answered("forwarded", method(request), status, nanos);
-                begun = isWork(status);
+                metricRegistry.recordResponse("forwarded", methodLabel(request), status, nanos);
+                begun = consumesAdmission(status);
                 turnedAway = status == UNAVAILABLE;
               }
 
               @Override
-              public void ended() {
-                open.remove(request);
+              public void onEnded() {
+                openFeeds.remove(request);
                 release.run();
                 if (begins && !begun) {
-                  admission.giveBack();
+                  admission.returnPermit();
                 }
-                if (begins && measured != null) {
-                  measured.leave(
+                if (begins && adaptiveAdmission != null) {
+                  adaptiveAdmission.release(
                       beganNanos,
                       EventLoopMailbox.nanos(),
                       waitedNanos,
-                      turnedAway ? Ended.TURNED_AWAY : begun ? Ended.ANSWERED : Ended.WITHOUT_WORK);
+                      turnedAway
+                          ? Completion.REJECTED
+                          : begun ? Completion.SERVED : Completion.WITHOUT_WORK);
                 }
               }
             })
@@ -346,12 +348,12 @@ final class GatewayRequestHandler implements RequestListener {
    * Only data nodes know keys and rate limits, so requests that they reject for these must not use
    * up the gateway's admissions.
    */
-  private static boolean isWork(int status) {
+  private static boolean consumesAdmission(int status) {
     return status != KEY_UNKNOWN && status != TOO_MANY;
   }
 
   /** Metrics keep every label value, so clients must not choose it. */
-  private static String method(HttpServerRequest request) {
+  private static String methodLabel(HttpServerRequest request) {
     return METHODS.contains(request.method()) ? request.method().name() : "other";
   }
 
@@ -361,24 +363,24 @@ final class GatewayRequestHandler implements RequestListener {
   }
 
   /** Copies the client's headers, and adds its address and the gateway's own headers. */
-  void headers(HttpServerRequest request, HttpClientRequest forwarded) {
+  void setForwardedHeaders(HttpServerRequest request, HttpClientRequest forwarded) {
     ForwardedHeaders.copy(request.headers(), forwarded.headers());
-    if (BodyCollector.packs(request)) {
-      forwarded.putHeader(HttpHeaders.CONTENT_ENCODING, BodyBuffer.PACKED);
+    if (BodyCollector.shouldCompress(request)) {
+      forwarded.putHeader(HttpHeaders.CONTENT_ENCODING, BodyBuffer.GZIP);
     }
     String path = String.valueOf(request.path());
     if (TrafficClass.of(request) == TrafficClass.FEEDS) {
       forwarded.putHeader(LiveFeed.SHARED, "yes");
     } else if (path.endsWith(FIGURES)) {
       String feed = path.substring(0, path.length() - FIGURES.length()) + "/changes";
-      long watching = open.keySet().stream().filter(each -> feed.equals(each.path())).count();
+      long watching = openFeeds.keySet().stream().filter(each -> feed.equals(each.path())).count();
       forwarded.putHeader(LiveFeed.WATCHING, Long.toString(watching));
     }
     HostAndPort host = request.authority();
     if (host != null) {
       forwarded.authority(host);
     }
-    ClientConnection client = config.proxies().connection(request);
+    ClientConnection client = config.proxies().clientConnection(request);
     if (client != null) {
       forwarded.headers().set("x-forwarded-for", client.address().getHostAddress());
       if (client.port() > 0) {
@@ -392,17 +394,17 @@ final class GatewayRequestHandler implements RequestListener {
   }
 
   /** Rejects a request without forwarding it, and records it in metrics as data nodes do. */
-  private void refuseHere(HttpServerRequest request, Problem problem, long beganNanos) {
-    metricRegistry.answered(
-        NO_ROUTE, method(request), problem.status(), EventLoopMailbox.nanos() - beganNanos);
-    refuse(request, problem);
+  private void rejectAndRecord(HttpServerRequest request, Problem problem, long beganNanos) {
+    metricRegistry.recordResponse(
+        NO_ROUTE, methodLabel(request), problem.status(), EventLoopMailbox.nanos() - beganNanos);
+    reject(request, problem);
   }
 
-  void refuse(HttpServerRequest request, Problem problem) {
-    writer.refuse(request, problem);
+  void reject(HttpServerRequest request, Problem problem) {
+    writer.reject(request, problem);
   }
 
-  void retried() {
+  void countRetry() {
     retries.increment();
   }
 
@@ -414,8 +416,8 @@ final class GatewayRequestHandler implements RequestListener {
     return config.tls() != null;
   }
 
-  long answerMillis() {
-    return config.answerMillis();
+  long timeoutMillis() {
+    return config.timeoutMillis();
   }
 
   Vertx vertx() {

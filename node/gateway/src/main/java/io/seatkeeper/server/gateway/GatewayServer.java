@@ -34,10 +34,10 @@ public final class GatewayServer implements AutoCloseable {
   private static final int CONNECT_MILLIS = 1_000;
 
   /** Less than a data node keeps an idle connection. */
-  private static final int KEEP_SECONDS = 30;
+  private static final int KEEP_ALIVE_SECONDS = 30;
 
   /** A data node writes to a live feed every ten seconds. */
-  private static final int SILENT_SECONDS = 60;
+  private static final int READ_IDLE_SECONDS = 60;
 
   private static final int MAX_CONNECTIONS = 1024;
 
@@ -46,7 +46,7 @@ public final class GatewayServer implements AutoCloseable {
 
   private final GatewayConfig config;
   private final @Nullable PeerCertificates certificates;
-  private final @Nullable PeerCertificates shown;
+  private final @Nullable PeerCertificates httpsCertificates;
   private final TimeSource time = TimeSource.SYSTEM;
   private final MetricRegistry metricRegistry = new MetricRegistry(time);
   private final GatewayRequestHandler requestHandler;
@@ -56,23 +56,23 @@ public final class GatewayServer implements AutoCloseable {
   private GatewayServer(
       GatewayConfig config,
       @Nullable PeerCertificates certificates,
-      @Nullable PeerCertificates shown)
+      @Nullable PeerCertificates httpsCertificates)
       throws IOException {
     this.config = config;
     this.certificates = certificates;
-    this.shown = shown;
-    Vertx vertx = Listeners.vertx();
-    int answerSeconds = (int) TimeUnit.MILLISECONDS.toSeconds(config.answerMillis()) + 1;
-    int requestSeconds = Math.max(SILENT_SECONDS, 2 * answerSeconds);
+    this.httpsCertificates = httpsCertificates;
+    Vertx vertx = Listeners.newVertx();
+    int answerSeconds = (int) TimeUnit.MILLISECONDS.toSeconds(config.timeoutMillis()) + 1;
+    int requestSeconds = Math.max(READ_IDLE_SECONDS, 2 * answerSeconds);
     Map<TrafficClass, HttpClient> clients = new EnumMap<>(TrafficClass.class);
-    clients.put(TrafficClass.REQUESTS, client(vertx, MAX_CONNECTIONS, requestSeconds));
-    clients.put(TrafficClass.BEGINNINGS, client(vertx, MAX_CONNECTIONS, requestSeconds));
-    clients.put(TrafficClass.JOINS, client(vertx, MAX_JOINING, requestSeconds));
-    clients.put(TrafficClass.FEEDS, client(vertx, config.watchers(), SILENT_SECONDS));
+    clients.put(TrafficClass.REQUESTS, createHttpClient(vertx, MAX_CONNECTIONS, requestSeconds));
+    clients.put(TrafficClass.BEGINNINGS, createHttpClient(vertx, MAX_CONNECTIONS, requestSeconds));
+    clients.put(TrafficClass.JOINS, createHttpClient(vertx, MAX_JOINING, requestSeconds));
+    clients.put(TrafficClass.FEEDS, createHttpClient(vertx, config.watchers(), READ_IDLE_SECONDS));
     DataNodes nodes = new DataNodes(config.nodes(), time);
     this.requestHandler =
         new GatewayRequestHandler(config, vertx, nodes, clients, metricRegistry, time);
-    nodes.watch(vertx, client(vertx, 2, SILENT_SECONDS), config.tls() != null);
+    nodes.startPolling(vertx, createHttpClient(vertx, 2, READ_IDLE_SECONDS), config.tls() != null);
     if (certificates != null) {
       metricRegistry.gauge(
           "certificate.expiry.timestamp.seconds",
@@ -80,9 +80,9 @@ public final class GatewayServer implements AutoCloseable {
           () -> certificates.firstExpiry().toEpochMilli() / 1000.0);
     }
     List<TlsPort> others = new ArrayList<>();
-    if (shown != null && config.https() != null) {
-      HttpsSettings.watch(shown, metricRegistry);
-      others.add(new HttpsPort(config.host(), config.https().port(), shown));
+    if (httpsCertificates != null && config.https() != null) {
+      HttpsSettings.registerExpiryMetric(httpsCertificates, metricRegistry);
+      others.add(new HttpsPort(config.host(), config.https().port(), httpsCertificates));
     }
     this.listeners =
         Listeners.open(
@@ -111,7 +111,7 @@ public final class GatewayServer implements AutoCloseable {
     }
     PeerCertificates shown = null;
     try {
-      shown = config.https() == null ? null : config.https().open();
+      shown = config.https() == null ? null : config.https().loadCertificates();
       GatewayServer gateway = new GatewayServer(config, certificates, shown);
       LOG.info("Up to {} people may watch live maps here (gateway.watchers)", config.watchers());
       return gateway;
@@ -128,11 +128,11 @@ public final class GatewayServer implements AutoCloseable {
     }
   }
 
-  private HttpClient client(Vertx vertx, int connections, int silentSeconds) {
+  private HttpClient createHttpClient(Vertx vertx, int connections, int silentSeconds) {
     HttpClientOptions options =
         new HttpClientOptions()
             .setConnectTimeout(CONNECT_MILLIS)
-            .setKeepAliveTimeout(KEEP_SECONDS)
+            .setKeepAliveTimeout(KEEP_ALIVE_SECONDS)
             .setReadIdleTimeout(silentSeconds)
             .setMaxHeaderSize(Listeners.MAX_HEADER_BYTES)
             .setTcpNoDelay(true);
@@ -146,7 +146,7 @@ public final class GatewayServer implements AutoCloseable {
 
   public String statusLine() {
     return "gateway: %d of %d data nodes are ready"
-        .formatted(requestHandler.nodes().ready(), requestHandler.nodes().all().size());
+        .formatted(requestHandler.nodes().readyCount(), requestHandler.nodes().all().size());
   }
 
   public int port() {
@@ -163,7 +163,7 @@ public final class GatewayServer implements AutoCloseable {
       return;
     }
     closed = true;
-    requestHandler.stop();
+    requestHandler.markNotReady();
     try {
       time.sleep(Duration.ofMillis(config.bounds().drainMillis()));
     } catch (InterruptedException _) {
@@ -173,7 +173,7 @@ public final class GatewayServer implements AutoCloseable {
     requestHandler.drain();
     listeners.close();
     close(certificates);
-    close(shown);
+    close(httpsCertificates);
     metricRegistry.close();
     LOG.info("The gateway has stopped");
   }

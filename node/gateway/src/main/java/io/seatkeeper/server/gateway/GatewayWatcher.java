@@ -13,10 +13,10 @@ final class GatewayWatcher {
   private boolean gone;
 
   /** The number of the first message of the shared feed that was not sent yet. */
-  long next;
+  long nextMessage;
 
   /** Its index among the shared feed's watchers. */
-  int place;
+  int index;
 
   /** The time since which its write queue has been full; 0 if it is not. */
   long fullSinceNanos;
@@ -36,34 +36,34 @@ final class GatewayWatcher {
   }
 
   /** Replaces the listener that is called when the watcher is gone. */
-  void whenGone(Runnable heard) {
+  void setCloseListener(Runnable listener) {
     HttpServerResponse response = response();
-    response.exceptionHandler(_ -> go(heard));
-    response.closeHandler(_ -> go(heard));
-    response.endHandler(_ -> go(heard));
+    response.exceptionHandler(_ -> notifyClosed(listener));
+    response.closeHandler(_ -> notifyClosed(listener));
+    response.endHandler(_ -> notifyClosed(listener));
   }
 
-  private void go(Runnable heard) {
+  private void notifyClosed(Runnable listener) {
     if (!gone) {
       gone = true;
-      heard.run();
+      listener.run();
       left.run();
     }
   }
 
-  boolean isGone() {
+  boolean isClosed() {
     return gone || response().ended() || response().closed();
   }
 
   /** Ends the response; the browser reconnects with the last id that it received. */
   void end() {
-    if (!isGone()) {
+    if (!isClosed()) {
       var _ = response().end();
     }
   }
 
   /** Ends the response without waiting for unread data. */
-  void cutOff() {
-    RequestAborter.cutOff(request);
+  void abort() {
+    RequestAborter.abortStalled(request);
   }
 }

@@ -37,15 +37,15 @@ final class LeaderCache {
       Set.of(HttpMethod.POST, HttpMethod.PUT, HttpMethod.PATCH, HttpMethod.DELETE);
 
   private final LongSupplier nanoTime;
-  private final Map<String, Word> byEvent = new ConcurrentHashMap<>();
+  private final Map<String, Routing> byEvent = new ConcurrentHashMap<>();
 
   /**
    * The routing of an event's writes until a deadline.
    *
    * @param leader null to spread them
    */
-  private record Word(@Nullable DataNode leader, long untilNanos) {
-    boolean holdsAt(long nanos) {
+  private record Routing(@Nullable DataNode leader, long untilNanos) {
+    boolean isValidAt(long nanos) {
       return untilNanos - nanos > 0;
     }
   }
@@ -64,35 +64,36 @@ final class LeaderCache {
   }
 
   /** Returns the leader if it should get the event's next write; otherwise null. */
-  @Nullable DataNode of(String event, String path) {
-    Word word = byEvent.get(event);
-    DataNode leader = word != null && word.holdsAt(nanoTime.getAsLong()) ? word.leader() : null;
+  @Nullable DataNode preferredLeader(String event, String path) {
+    Routing routing = byEvent.get(event);
+    DataNode leader =
+        routing != null && routing.isValidAt(nanoTime.getAsLong()) ? routing.leader() : null;
     return leader != null && leader.isReady() && !leader.isSuspect() && !isBusy(leader, path)
         ? leader
         : null;
   }
 
   private static boolean isBusy(DataNode node, String path) {
-    return node.underWay(TrafficClass.REQUESTS) + node.underWay(TrafficClass.BEGINNINGS)
+    return node.inFlight(TrafficClass.REQUESTS) + node.inFlight(TrafficClass.BEGINNINGS)
         >= (ORDERS.matcher(path).matches() ? BUSY_REQUESTS_FOR_ORDERS : BUSY_REQUESTS);
   }
 
-  void leads(String event, DataNode node) {
+  void recordLeader(String event, DataNode node) {
     long now = nanoTime.getAsLong();
     byEvent.merge(
         event,
-        new Word(node, now + FRESH_NANOS),
-        (before, fresh) -> before.leader() == null && before.holdsAt(now) ? before : fresh);
+        new Routing(node, now + FRESH_NANOS),
+        (before, fresh) -> before.leader() == null && before.isValidAt(now) ? before : fresh);
   }
 
-  void turnedAway(String event, DataNode node) {
+  void recordRejection(String event, DataNode node) {
     long until = nanoTime.getAsLong() + SPREAD_NANOS;
     byEvent.computeIfPresent(
-        event, (_, before) -> node.equals(before.leader()) ? new Word(null, until) : before);
+        event, (_, before) -> node.equals(before.leader()) ? new Routing(null, until) : before);
   }
 
-  void tidy() {
+  void evictExpired() {
     long now = nanoTime.getAsLong();
-    byEvent.values().removeIf(word -> !word.holdsAt(now));
+    byEvent.values().removeIf(routing -> !routing.isValidAt(now));
   }
 }

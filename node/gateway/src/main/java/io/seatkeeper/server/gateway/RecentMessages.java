@@ -9,14 +9,14 @@ import java.util.concurrent.TimeUnit;
  * The latest messages of a feed, numbered in arrival order, with the event's version after each.
  */
 final class RecentMessages {
-  private static final int MOST = 512;
+  private static final int MAX_MESSAGES = 512;
   private static final int MAX_BYTES = 1024 * 1024;
 
   /**
    * After this time, every watcher has the messages that follow a change without raising the
    * version.
    */
-  private static final long TOLD_NANOS = TimeUnit.SECONDS.toNanos(5);
+  private static final long REDELIVERY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final Deque<Message> messages = new ArrayDeque<>();
   private long firstNumber;
@@ -36,7 +36,7 @@ final class RecentMessages {
   void add(Buffer text, long version, long nowNanos) {
     messages.add(new Message(text, version, nowNanos));
     bytes += text.length();
-    while (messages.size() > MOST || (bytes > MAX_BYTES && messages.size() > 1)) {
+    while (messages.size() > MAX_MESSAGES || (bytes > MAX_BYTES && messages.size() > 1)) {
       Message oldest = messages.remove();
       bytes -= oldest.text().length();
       versionBefore = oldest.version();
@@ -44,11 +44,11 @@ final class RecentMessages {
     }
   }
 
-  long end() {
+  long nextNumber() {
     return firstNumber + messages.size();
   }
 
-  boolean has(long number) {
+  boolean isRetained(long number) {
     return number >= firstNumber;
   }
 
@@ -57,7 +57,7 @@ final class RecentMessages {
    * is too old. Messages just after that version's change are repeated, since the watcher may have
    * missed them.
    */
-  long after(long version, long nowNanos) {
+  long firstAfterVersion(long version, long nowNanos) {
     long known = versionBefore;
     long number = firstNumber;
     long next = firstNumber;
@@ -69,7 +69,7 @@ final class RecentMessages {
       if (message.version() > version) {
         return next;
       }
-      if (message.version() > known || nowNanos - message.atNanos() > TOLD_NANOS) {
+      if (message.version() > known || nowNanos - message.atNanos() > REDELIVERY_NANOS) {
         next = number;
       }
       known = message.version();
@@ -78,14 +78,14 @@ final class RecentMessages {
   }
 
   /** Returns the messages from a number on. Cached, since nearly all watchers need the same. */
-  Buffer from(long number) {
-    if (joinedFrom != number || joinedEnd != end()) {
+  Buffer textFrom(long number) {
+    if (joinedFrom != number || joinedEnd != nextNumber()) {
       joined = Buffer.buffer();
       messages.stream()
           .skip(number - firstNumber)
           .forEach(message -> joined.appendBuffer(message.text()));
       joinedFrom = number;
-      joinedEnd = end();
+      joinedEnd = nextNumber();
     }
     return joined;
   }

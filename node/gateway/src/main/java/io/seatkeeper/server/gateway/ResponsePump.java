@@ -32,7 +32,7 @@ final class ResponsePump {
    * @param ended called once at the end, with true if the stream broke off
    */
   void start(Consumer<Boolean> ended) {
-    from.handler(this::pass);
+    from.handler(this::forwardChunk);
     from.endHandler(_ -> end(ended, false));
     from.exceptionHandler(_ -> end(ended, true));
   }
@@ -51,7 +51,7 @@ final class ResponsePump {
     }
   }
 
-  private void pass(Buffer piece) {
+  private void forwardChunk(Buffer piece) {
     if (stopped || to.ended() || to.closed()) {
       return;
     }

@@ -18,12 +18,12 @@ import java.util.concurrent.TimeUnit;
  * watchers, which bounds the output per second.
  */
 final class SharedFeed {
-  private static final long PAUSE_NANOS_AN_ONLOOKER = 50_000;
+  private static final long PAUSE_NANOS_PER_WATCHER = 50_000;
   private static final long LAG_NANOS =
       TimeUnit.MILLISECONDS.toNanos(LiveFeedLimits.DEFAULT.lagMillis());
 
   /** The delay before a watcher with a full write queue is checked again. */
-  private static final long LOOK_AGAIN_MILLIS = 500;
+  private static final long RECHECK_MILLIS = 500;
 
   /** Watchers written to before the feed yields the event loop. */
   private static final int MAX_A_TURN = 256;
@@ -34,13 +34,13 @@ final class SharedFeed {
   private final FeedStreamParser parser;
   private final Runnable ended;
   private final RecentMessages recent;
-  private final List<GatewayWatcher> onlookers = new ArrayList<>();
+  private final List<GatewayWatcher> watchers = new ArrayList<>();
   private final Set<CatchUpFeed> waiting = new LinkedHashSet<>();
-  private Buffer begun = Buffer.buffer();
+  private Buffer partialMessage = Buffer.buffer();
   private boolean sending;
-  private boolean lookingAgain;
+  private boolean recheckScheduled;
   private long sentNanos;
-  private boolean over;
+  private boolean finished;
 
   /**
    * Continues a feed from a parser's position.
@@ -64,137 +64,138 @@ final class SharedFeed {
 
   void start(GatewayWatcher first) {
     add(first);
-    upstreamStream.answer().handler(this::take);
-    upstreamStream.answer().endHandler(_ -> lost());
-    upstreamStream.answer().exceptionHandler(_ -> lost());
+    upstreamStream.response().handler(this::onChunk);
+    upstreamStream.response().endHandler(_ -> onUpstreamEnded());
+    upstreamStream.response().exceptionHandler(_ -> onUpstreamEnded());
   }
 
   /** Adds a watcher at an event version; false if that version is not buffered. */
   boolean join(GatewayWatcher gatewayWatcher, long version) {
-    long next = recent.after(version, time.nanos());
+    long next = recent.firstAfterVersion(version, time.nanos());
     if (next < 0) {
       return false;
     }
-    gatewayWatcher.next = next;
+    gatewayWatcher.nextMessage = next;
     add(gatewayWatcher);
     send(gatewayWatcher);
-    sendSoon();
+    scheduleSend();
     return true;
   }
 
-  void waits(CatchUpFeed early) {
+  void deferJoin(CatchUpFeed early) {
     waiting.add(early);
   }
 
   private void add(GatewayWatcher gatewayWatcher) {
-    gatewayWatcher.place = onlookers.size();
-    onlookers.add(gatewayWatcher);
-    gatewayWatcher.whenGone(() -> remove(gatewayWatcher));
+    gatewayWatcher.index = watchers.size();
+    watchers.add(gatewayWatcher);
+    gatewayWatcher.setCloseListener(() -> remove(gatewayWatcher));
   }
 
   private void remove(GatewayWatcher gatewayWatcher) {
-    GatewayWatcher last = onlookers.removeLast();
+    GatewayWatcher last = watchers.removeLast();
     if (last != gatewayWatcher) {
-      onlookers.set(gatewayWatcher.place, last);
-      last.place = gatewayWatcher.place;
+      watchers.set(gatewayWatcher.index, last);
+      last.index = gatewayWatcher.index;
     }
-    if (onlookers.isEmpty() && !over) {
-      over = true;
+    if (watchers.isEmpty() && !finished) {
+      finished = true;
       ended.run();
-      upstreamStream.drop();
+      upstreamStream.cancel();
     }
   }
 
   /** The data node is lost or has ended the feed. All watchers reconnect with their last id. */
-  private void lost() {
-    if (over) {
+  private void onUpstreamEnded() {
+    if (finished) {
       return;
     }
-    over = true;
+    finished = true;
     ended.run();
     upstreamStream.released().run();
-    for (GatewayWatcher gatewayWatcher : List.copyOf(onlookers)) {
+    for (GatewayWatcher gatewayWatcher : List.copyOf(watchers)) {
       send(gatewayWatcher);
       gatewayWatcher.end();
     }
   }
 
-  private void take(Buffer piece) {
+  private void onChunk(Buffer piece) {
     int start = 0;
-    int end = parser.next(piece, 0);
+    int end = parser.readToMessageEnd(piece, 0);
     while (end >= 0) {
-      recent.add(begun.appendBuffer(piece, start, end - start), parser.version(), time.nanos());
-      begun = Buffer.buffer();
+      recent.add(
+          partialMessage.appendBuffer(piece, start, end - start), parser.version(), time.nanos());
+      partialMessage = Buffer.buffer();
       start = end;
-      end = parser.next(piece, start);
+      end = parser.readToMessageEnd(piece, start);
     }
-    begun.appendBuffer(piece, start, piece.length() - start);
+    partialMessage.appendBuffer(piece, start, piece.length() - start);
     if (start > 0) {
-      waiting.removeIf(CatchUpFeed::join);
-      sendSoon();
+      waiting.removeIf(CatchUpFeed::tryJoinSharedFeed);
+      scheduleSend();
     }
   }
 
   /** Schedules a write to all watchers, after a pause that grows with their number. */
-  private void sendSoon() {
-    if (sending || over) {
+  private void scheduleSend() {
+    if (sending || finished) {
       return;
     }
     sending = true;
-    long dueNanos = sentNanos + onlookers.size() * PAUSE_NANOS_AN_ONLOOKER;
+    long dueNanos = sentNanos + watchers.size() * PAUSE_NANOS_PER_WATCHER;
     long millis = TimeUnit.NANOSECONDS.toMillis(dueNanos - time.nanos());
-    vertx.setTimer(Math.max(1, millis), _ -> sendTo(onlookers.size(), recent.end()));
+    vertx.setTimer(Math.max(1, millis), _ -> sendBatch(watchers.size(), recent.nextNumber()));
   }
 
   /** Writes to the watchers below an index, last first, so that removals skip none. */
-  private void sendTo(int places, long end) {
+  private void sendBatch(int places, long end) {
     int rest = Math.max(0, places - MAX_A_TURN);
     for (int place = places - 1; place >= rest; place--) {
-      if (place < onlookers.size()) {
-        send(onlookers.get(place));
+      if (place < watchers.size()) {
+        send(watchers.get(place));
       }
     }
     if (rest > 0) {
-      vertx.runOnContext(_ -> sendTo(rest, end));
+      vertx.runOnContext(_ -> sendBatch(rest, end));
       return;
     }
     sending = false;
     sentNanos = time.nanos();
-    if (recent.end() > end) {
-      sendSoon();
+    if (recent.nextNumber() > end) {
+      scheduleSend();
     }
   }
 
   private void send(GatewayWatcher gatewayWatcher) {
-    if (gatewayWatcher.next == recent.end() || gatewayWatcher.isGone()) {
+    if (gatewayWatcher.nextMessage == recent.nextNumber() || gatewayWatcher.isClosed()) {
       return;
     }
     if (gatewayWatcher.response().writeQueueFull()) {
-      lags(gatewayWatcher);
-    } else if (recent.has(gatewayWatcher.next)) {
+      handleSlowWatcher(gatewayWatcher);
+    } else if (recent.isRetained(gatewayWatcher.nextMessage)) {
       gatewayWatcher.fullSinceNanos = 0;
-      var _ = gatewayWatcher.response().write(recent.from(gatewayWatcher.next));
-      gatewayWatcher.next = recent.end();
+      var _ = gatewayWatcher.response().write(recent.textFrom(gatewayWatcher.nextMessage));
+      gatewayWatcher.nextMessage = recent.nextNumber();
     } else {
       gatewayWatcher.end();
     }
   }
 
-  private void lags(GatewayWatcher gatewayWatcher) {
+  private void handleSlowWatcher(GatewayWatcher gatewayWatcher) {
     long nowNanos = time.nanos();
     if (gatewayWatcher.fullSinceNanos == 0) {
       gatewayWatcher.fullSinceNanos = nowNanos;
     } else if (nowNanos - gatewayWatcher.fullSinceNanos > LAG_NANOS) {
-      gatewayWatcher.cutOff();
+      gatewayWatcher.abort();
       return;
     }
-    if (!lookingAgain) {
-      lookingAgain = true;
+    if (!recheckScheduled) {
+      recheckScheduled = true;
       vertx.setTimer(
-          LOOK_AGAIN_MILLIS,
+          RECHECK_MILLIS,
           _ -> {
-            lookingAgain = false;
-            sendSoon();
+            recheckScheduled = false;
+            scheduleSend();
           });
     }
   }

@@ -7,13 +7,13 @@ import io.vertx.core.http.HttpClientResponse;
  *
  * @param released hears once that the data node has nothing to do with it any more
  */
-record UpstreamStream(HttpClientResponse answer, Runnable released) {
+record UpstreamStream(HttpClientResponse response, Runnable released) {
   /** Cancels the upstream request. */
-  void drop() {
-    answer.handler(_ -> {});
-    answer.endHandler(_ -> {});
-    answer.exceptionHandler(_ -> {});
-    var _ = answer.request().reset();
+  void cancel() {
+    response.handler(_ -> {});
+    response.endHandler(_ -> {});
+    response.exceptionHandler(_ -> {});
+    var _ = response.request().reset();
     released.run();
   }
 }

@@ -31,7 +31,7 @@ class DataNodeMonitorTest {
   void shouldKeepANodeReadyUntilItMissesASecondHealthCheck() {
     // Loads the client's classes, which can take longer than a health check may.
     client
-        .request(node.request(HttpMethod.GET, "/", false))
+        .request(node.requestOptions(HttpMethod.GET, "/", false))
         .compose(HttpClientRequest::send)
         .await();
     checkOnce("it is ready", node::isReady);

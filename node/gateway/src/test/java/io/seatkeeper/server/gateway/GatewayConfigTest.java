@@ -14,7 +14,7 @@ class GatewayConfigTest {
     "16, 1024, 512",
   })
   void shouldLetAsManyWatchAsHeapAndFilesAllow(long heapMegabytes, long files, int watchers) {
-    assertThat(GatewayConfig.watchersThatFit(heapMegabytes * 1024 * 1024, files))
+    assertThat(GatewayConfig.defaultMaxWatchers(heapMegabytes * 1024 * 1024, files))
         .isEqualTo(watchers);
   }
 }

@@ -21,9 +21,9 @@ class LeaderCacheTest {
 
   @BeforeEach
   void hearTheLeader() {
-    leader.ready(true);
-    other.ready(true);
-    leaderCache.leads("gala", leader);
+    leader.setReady(true);
+    other.setReady(true);
+    leaderCache.recordLeader("gala", leader);
   }
 
   @ParameterizedTest
@@ -40,64 +40,64 @@ class LeaderCacheTest {
 
   @Test
   void shouldKnowTheLeaderOfThatEventOnly() {
-    assertThat(leaderCache.of("gala", HOLDS)).isSameAs(leader);
-    assertThat(leaderCache.of("matinee", HOLDS)).isNull();
+    assertThat(leaderCache.preferredLeader("gala", HOLDS)).isSameAs(leader);
+    assertThat(leaderCache.preferredLeader("matinee", HOLDS)).isNull();
   }
 
   @Test
   void shouldForgetALeaderThatHasFallenSilent() {
     nowNanos += LeaderCache.FRESH_NANOS;
 
-    assertThat(leaderCache.of("gala", HOLDS)).isNull();
+    assertThat(leaderCache.preferredLeader("gala", HOLDS)).isNull();
   }
 
   @Test
   void shouldFollowTheNextLeaderAtOnce() {
-    leaderCache.leads("gala", other);
+    leaderCache.recordLeader("gala", other);
 
-    assertThat(leaderCache.of("gala", HOLDS)).isSameAs(other);
+    assertThat(leaderCache.preferredLeader("gala", HOLDS)).isSameAs(other);
   }
 
   @Test
   void shouldPassOverALeaderWhoseConnectionWasLost() {
-    leader.suspect();
+    leader.markSuspect();
 
-    assertThat(leaderCache.of("gala", HOLDS)).isNull();
+    assertThat(leaderCache.preferredLeader("gala", HOLDS)).isNull();
   }
 
   @Test
   void shouldPassOverALeaderWhileItIsBusy() {
     IntStream.range(0, LeaderCache.BUSY_REQUESTS)
-        .forEach(_ -> leader.begin(TrafficClass.BEGINNINGS));
-    assertThat(leaderCache.of("gala", HOLDS)).isNull();
+        .forEach(_ -> leader.onRequestStarted(TrafficClass.BEGINNINGS));
+    assertThat(leaderCache.preferredLeader("gala", HOLDS)).isNull();
 
-    leader.end(TrafficClass.BEGINNINGS);
+    leader.onRequestEnded(TrafficClass.BEGINNINGS);
 
-    assertThat(leaderCache.of("gala", HOLDS)).isSameAs(leader);
+    assertThat(leaderCache.preferredLeader("gala", HOLDS)).isSameAs(leader);
   }
 
   @Test
   void shouldSendOrdersToABusyLeaderUpToAHigherLimit() {
     IntStream.range(1, LeaderCache.BUSY_REQUESTS_FOR_ORDERS)
-        .forEach(_ -> leader.begin(TrafficClass.REQUESTS));
-    assertThat(leaderCache.of("gala", PAYMENT)).isSameAs(leader);
+        .forEach(_ -> leader.onRequestStarted(TrafficClass.REQUESTS));
+    assertThat(leaderCache.preferredLeader("gala", PAYMENT)).isSameAs(leader);
 
-    leader.begin(TrafficClass.REQUESTS);
+    leader.onRequestStarted(TrafficClass.REQUESTS);
 
-    assertThat(leaderCache.of("gala", PAYMENT)).isNull();
+    assertThat(leaderCache.preferredLeader("gala", PAYMENT)).isNull();
   }
 
   @Test
   void shouldSpreadForAWhileAfterTheLeaderHasTurnedSomebodyAway() {
-    leaderCache.turnedAway("gala", leader);
+    leaderCache.recordRejection("gala", leader);
     nowNanos += LeaderCache.SPREAD_NANOS - 1;
-    leaderCache.tidy();
-    leaderCache.leads("gala", leader);
-    assertThat(leaderCache.of("gala", HOLDS)).isNull();
+    leaderCache.evictExpired();
+    leaderCache.recordLeader("gala", leader);
+    assertThat(leaderCache.preferredLeader("gala", HOLDS)).isNull();
 
     nowNanos++;
-    leaderCache.leads("gala", leader);
+    leaderCache.recordLeader("gala", leader);
 
-    assertThat(leaderCache.of("gala", HOLDS)).isSameAs(leader);
+    assertThat(leaderCache.preferredLeader("gala", HOLDS)).isSameAs(leader);
   }
 }

@@ -146,11 +146,11 @@ class PlacesTest {
             feeds.apply(client));
     GatewayRequestHandler requestHandler =
         new GatewayRequestHandler(config, vertx, nodes, clients, metricRegistry, TimeSource.SYSTEM);
-    nodes.watch(vertx, client, false);
+    nodes.startPolling(vertx, client, false);
     return vertx
         .createHttpServer()
         .connectionHandler(connection -> connection.closeHandler(_ -> left = true))
-        .requestHandler(requestHandler.on(new EventLoopMailbox(vertx.getOrCreateContext())))
+        .requestHandler(requestHandler.handlerFor(new EventLoopMailbox(vertx.getOrCreateContext())))
         .listen(0, "127.0.0.1")
         .toCompletionStage()
         .toCompletableFuture()

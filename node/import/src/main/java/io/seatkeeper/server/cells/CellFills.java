@@ -22,7 +22,7 @@ public final class CellFills {
     }
   }
 
-  public int at(int line, int column) {
+  public int colourAt(int line, int column) {
     return colours.getOrDefault(new Spot(line, column), NONE);
   }
 

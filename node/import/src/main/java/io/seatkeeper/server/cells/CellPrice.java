@@ -20,25 +20,25 @@ public final class CellPrice {
 
   private static final Pattern LAST =
       Pattern.compile("(?<=[\\p{L}\\d:])[ (:-]++(" + PRICE.pattern() + ")\\)?$");
-  private static final int LONGEST_NAMED = 80;
+  private static final int MAX_TEXT_LENGTH = 80;
   private static final Pattern NO_DIGIT = Pattern.compile("\\D");
 
   private CellPrice() {}
 
-  public static boolean isOne(String cell) {
+  public static boolean isPrice(String cell) {
     return PRICE.matcher(cell).matches();
   }
 
   /** The price at the end of a text such as "Gold €45"; empty for none. "Class 12" has none. */
-  static String in(String text) {
+  static String findTrailingPrice(String text) {
     Matcher last = LAST.matcher(text);
     boolean isNamed =
-        text.length() <= LONGEST_NAMED && last.find() && !SeatRangeCell.isNumber(last.group(1));
-    return isNamed ? last.group(1) : isOne(text) && text.length() > 1 ? text : "";
+        text.length() <= MAX_TEXT_LENGTH && last.find() && !SeatRangeCell.isNumber(last.group(1));
+    return isNamed ? last.group(1) : isPrice(text) && text.length() > 1 ? text : "";
   }
 
   /** The amount in one spelling; a text that is no price in small letters. */
-  public static String amount(String cell) {
+  public static String normaliseAmount(String cell) {
     Matcher price = PRICE.matcher(cell);
     if (!price.matches()) {
       return cell.toLowerCase(Locale.ROOT);

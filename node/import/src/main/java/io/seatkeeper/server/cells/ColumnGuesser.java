@@ -11,10 +11,10 @@ import java.util.stream.IntStream;
 
 /** Infers the columns of a list without headers from their contents. */
 public final class ColumnGuesser {
-  private static final int TELLING_LINES = 400;
+  private static final int SAMPLE_LINES = 400;
 
   /** A row's name is a letter or a number, seldom more. */
-  private static final int LONGEST_ROW = 4;
+  private static final int MAX_ROW_NAME_LENGTH = 4;
 
   private static final Pattern SEAT =
       Pattern.compile("\\p{L}{0,3}[ -]?\\d{1,6}\\p{L}?(\\s*[-–—]\\s*\\d{1,6})?");
@@ -29,7 +29,7 @@ public final class ColumnGuesser {
    *
    * @param changes cells that differ from the one above
    */
-  private record Content(
+  private record ColumnStats(
       int column,
       int filled,
       int changes,
@@ -38,7 +38,7 @@ public final class ColumnGuesser {
       int money,
       int letters,
       int ranges) {
-    static Content of(List<SheetRow> lines, int column) {
+    static ColumnStats of(List<SheetRow> lines, int column) {
       int filled = 0;
       int changes = 0;
       int seats = 0;
@@ -60,7 +60,7 @@ public final class ColumnGuesser {
           above = cell;
         }
       }
-      return new Content(column, filled, changes, texts.size(), seats, money, letters, ranges);
+      return new ColumnStats(column, filled, changes, texts.size(), seats, money, letters, ranges);
     }
 
     boolean isMoney() {
@@ -76,84 +76,89 @@ public final class ColumnGuesser {
     }
 
     /** Whether all values differ, as line numbers do. */
-    boolean runs() {
+    boolean isAllDistinct() {
       return distinct == filled && filled > 1;
     }
 
     boolean isShort() {
-      return letters <= LONGEST_ROW * filled;
+      return letters <= MAX_ROW_NAME_LENGTH * filled;
     }
   }
 
   /** Returns the known mapping with guesses for the other columns. */
-  public static SeatListColumnMapping of(List<SheetRow> lines, SeatListColumnMapping known) {
-    List<SheetRow> telling = lines.stream().limit(TELLING_LINES).toList();
-    int width = telling.stream().mapToInt(SheetRow::width).max().orElse(0);
-    List<String> words = known.words(width);
-    List<Content> free =
+  public static SeatListColumnMapping guess(List<SheetRow> lines, SeatListColumnMapping known) {
+    List<SheetRow> sample = lines.stream().limit(SAMPLE_LINES).toList();
+    int width = sample.stream().mapToInt(SheetRow::width).max().orElse(0);
+    List<String> words = known.optionValues(width);
+    List<ColumnStats> free =
         new ArrayList<>(
             IntStream.range(0, width)
                 .filter(column -> words.get(column).isEmpty())
-                .mapToObj(column -> Content.of(telling, column))
+                .mapToObj(column -> ColumnStats.of(sample, column))
                 .filter(content -> content.filled() > 0)
                 .toList());
-    boolean hasRanges = free.stream().anyMatch(Content::hasRanges);
+    boolean hasRanges = free.stream().anyMatch(ColumnStats::hasRanges);
     SeatListColumnMapping columns = known;
     if (!columns.has(Column.SEAT)) {
       columns =
-          take(
+          assignFirstCandidate(
               columns,
               Column.SEAT,
               free,
               free.stream()
-                  .filter(Content::hasSeats)
+                  .filter(ColumnStats::hasSeats)
                   .sorted(
-                      Comparator.comparing((Content each) -> !each.hasRanges())
-                          .thenComparing(each -> each.runs() && free.size() > 2)
-                          .thenComparing(Comparator.comparingInt(Content::changes).reversed()))
+                      Comparator.comparing((ColumnStats each) -> !each.hasRanges())
+                          .thenComparing(each -> each.isAllDistinct() && free.size() > 2)
+                          .thenComparing(Comparator.comparingInt(ColumnStats::changes).reversed()))
                   .toList());
     }
     if (!columns.has(Column.PRICE)) {
-      columns = take(columns, Column.PRICE, free, free.stream().filter(Content::isMoney).toList());
+      columns =
+          assignFirstCandidate(
+              columns, Column.PRICE, free, free.stream().filter(ColumnStats::isMoney).toList());
     }
     if (!columns.has(Column.ROW)) {
       columns =
-          take(
+          assignFirstCandidate(
               columns,
               Column.ROW,
               free,
               free.stream()
-                  .filter(each -> each.isShort() && (hasRanges || !each.runs()))
-                  .sorted(Comparator.comparingInt(Content::changes).reversed())
+                  .filter(each -> each.isShort() && (hasRanges || !each.isAllDistinct()))
+                  .sorted(Comparator.comparingInt(ColumnStats::changes).reversed())
                   .toList());
     }
-    int seat = columns.at(Column.SEAT);
+    int seat = columns.indexOf(Column.SEAT);
     if (!columns.has(Column.SECTION)) {
       columns =
-          take(
+          assignFirstCandidate(
               columns,
               Column.SECTION,
               free,
-              free.stream().filter(each -> each.column() < seat && !each.runs()).toList());
+              free.stream().filter(each -> each.column() < seat && !each.isAllDistinct()).toList());
     }
     if (!columns.has(Column.CATEGORY)) {
       columns =
-          take(
+          assignFirstCandidate(
               columns,
               Column.CATEGORY,
               free,
-              free.stream().filter(each -> each.column() > seat && !each.runs()).toList());
+              free.stream().filter(each -> each.column() > seat && !each.isAllDistinct()).toList());
     }
     return columns;
   }
 
   /** Gives the first of some columns a meaning, if there is one. */
-  private static SeatListColumnMapping take(
-      SeatListColumnMapping columns, Column meaning, List<Content> free, List<Content> likely) {
+  private static SeatListColumnMapping assignFirstCandidate(
+      SeatListColumnMapping columns,
+      Column meaning,
+      List<ColumnStats> free,
+      List<ColumnStats> likely) {
     if (likely.isEmpty()) {
       return columns;
     }
     free.remove(likely.getFirst());
-    return columns.with(meaning, List.of(likely.getFirst().column()));
+    return columns.withColumn(meaning, List.of(likely.getFirst().column()));
   }
 }

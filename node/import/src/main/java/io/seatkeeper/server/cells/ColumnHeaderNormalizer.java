@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /** Normalises a column header, however people and databases write it. */
 public final class ColumnHeaderNormalizer {
   /** No header is longer. */
-  private static final int LONGEST_HEADER = 40;
+  private static final int MAX_HEADER_LENGTH = 40;
 
   private static final Pattern ACCENTS = Pattern.compile("\\p{M}+");
   private static final Pattern BETWEEN = Pattern.compile("[^\\p{L}\\p{N}]+");
@@ -19,7 +19,7 @@ public final class ColumnHeaderNormalizer {
   private static final Pattern HUMP = Pattern.compile("(?<=\\p{Ll})(?=\\p{Lu}\\p{Ll})");
 
   /** Words that are ignored beside another one, as in "No. of the seat" or "Preis in EUR". */
-  private static final Set<String> BESIDE =
+  private static final Set<String> FILLER_WORDS =
       Set.of(
           ("nr no n num numero number nummer name nom nombre nome label bezeichnung is of the de du"
                   + " la le des del di della in en eur euro chf usd gbp")
@@ -34,7 +34,7 @@ public final class ColumnHeaderNormalizer {
   private ColumnHeaderNormalizer() {}
 
   /** Removes accents, punctuation and filler words; empty if the text cannot be a header. */
-  public static String plain(String header) {
+  public static String normalise(String header) {
     List<String> words = words(header);
     if (words.isEmpty()) {
       return "";
@@ -43,17 +43,17 @@ public final class ColumnHeaderNormalizer {
       return "seatcount";
     }
     String telling =
-        words.stream().filter(word -> !BESIDE.contains(word)).collect(Collectors.joining());
+        words.stream().filter(word -> !FILLER_WORDS.contains(word)).collect(Collectors.joining());
     return telling.isEmpty() ? String.join("", words) : telling;
   }
 
-  /** Like {@link #plain}, but keeps filler words. */
-  public static String joined(String header) {
+  /** Like {@link #normalise}, but keeps filler words. */
+  public static String normaliseAllWords(String header) {
     return String.join("", words(header));
   }
 
   private static List<String> words(String header) {
-    if (header.length() > LONGEST_HEADER || hasDigit(header)) {
+    if (header.length() > MAX_HEADER_LENGTH || hasDigit(header)) {
       return List.of();
     }
     String apart =

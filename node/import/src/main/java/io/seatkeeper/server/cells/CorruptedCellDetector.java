@@ -16,8 +16,9 @@ public final class CorruptedCellDetector {
    * @param what the column's name in the message
    * @param hasRanges whether the column has texts such as 1-12, which CSV then has as dates
    */
-  public static @Nullable String told(String cell, String what, boolean hasRanges) {
-    if (DateCorruptedRange.isOfWorkbook(cell) || (hasRanges && DateCorruptedRange.isOne(cell))) {
+  public static @Nullable String describeCorruption(String cell, String what, boolean hasRanges) {
+    if (DateCorruptedRange.isWorkbookDate(cell)
+        || (hasRanges && DateCorruptedRange.looksLikeDate(cell))) {
       return "The spreadsheet has turned this line's "
           + what
           + " into a date, as it does with values such as 1-2. Format the column as text and enter"

@@ -27,28 +27,28 @@ public final class DateCorruptedRange {
   /** No text of a cell has this sign. */
   private static final String MARK = "\0";
 
-  private static final int SHORTEST = 4;
+  private static final int MIN_LENGTH = 4;
 
   private DateCorruptedRange() {}
 
   /** Returns the cell text that represents a workbook's date, given in ISO 8601. */
-  public static String ofWorkbook(String date) {
+  public static String markWorkbookDate(String date) {
     return MARK + date;
   }
 
-  public static boolean isOfWorkbook(String cell) {
+  public static boolean isWorkbookDate(String cell) {
     return cell.startsWith(MARK);
   }
 
   /** A cell as people would read it. */
-  public static String shown(String cell) {
-    return isOfWorkbook(cell)
+  public static String displayText(String cell) {
+    return isWorkbookDate(cell)
         ? cell.substring(MARK.length()).replaceFirst("T00:00(:00)?$", "")
         : cell;
   }
 
-  public static boolean isOne(String cell) {
-    return cell.length() >= SHORTEST
+  public static boolean looksLikeDate(String cell) {
+    return cell.length() >= MIN_LENGTH
         && !SeatRangeCell.isNumber(cell)
         && DATE.matcher(cell).matches();
   }

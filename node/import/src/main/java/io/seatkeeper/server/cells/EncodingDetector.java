@@ -27,11 +27,11 @@ import java.util.stream.Stream;
  */
 public final class EncodingDetector {
   /** Excel's CSV encoding when it does not save UTF-8. */
-  private static final String USUAL = "windows-1252";
+  private static final String DEFAULT_CHARSET = "windows-1252";
 
   private static final int MAX_WORDS = 300;
   private static final int SHOWN_WORDS = 3;
-  private static final int LONGEST_WORD = 60;
+  private static final int MAX_WORD_LENGTH = 60;
 
   /** Letters besides a to z in German, French, Spanish, Italian and Portuguese. */
   private static final List<String> WESTERN =
@@ -59,9 +59,9 @@ public final class EncodingDetector {
     this.words = words;
   }
 
-  private static List<Charset> all() {
+  private static List<Charset> supportedCharsets() {
     return Stream.of(
-            USUAL,
+            DEFAULT_CHARSET,
             "windows-1250",
             "windows-1251",
             "windows-1253",
@@ -74,7 +74,7 @@ public final class EncodingDetector {
         .toList();
   }
 
-  public static boolean isKnown(String name) {
+  public static boolean isSupported(String name) {
     try {
       return Charset.isSupported(name);
     } catch (IllegalCharsetNameException _) {
@@ -85,7 +85,7 @@ public final class EncodingDetector {
   /**
    * A known encoding. Windows has added characters to some, and still calls them by their names.
    */
-  public static Charset named(String name) {
+  public static Charset charsetForName(String name) {
     Charset named = Charset.forName(name);
     return switch (named.name()) {
       case "Shift_JIS" -> Charset.forName("windows-31j");
@@ -100,32 +100,32 @@ public final class EncodingDetector {
    * decode alike, only the first. The default is the only result if it yields western words, or if
    * none is plausible.
    */
-  public static Map<Charset, String> likely(byte[] bytes) {
-    List<byte[]> telling = telling(bytes);
-    Map<Charset, String> likely = CjkEncoding.likely(bytes, 2);
+  public static Map<Charset, String> findCandidates(byte[] bytes) {
+    List<byte[]> telling = nonAsciiWords(bytes);
+    Map<Charset, String> likely = CjkEncoding.findCandidates(bytes, 2);
     Set<String> read = new LinkedHashSet<>();
-    for (Charset each : all()) {
+    for (Charset each : supportedCharsets()) {
       EncodingDetector detector = of(telling, each);
-      if (each.name().equals(USUAL) && detector.isIn(WESTERN)) {
-        return Map.of(each, detector.shown());
+      if (each.name().equals(DEFAULT_CHARSET) && detector.fitsAlphabet(WESTERN)) {
+        return Map.of(each, detector.sampleWords());
       }
-      if (detector.makesSense() && read.add(String.join("\n", detector.words))) {
-        likely.put(each, detector.shown());
+      if (detector.isPlausible() && read.add(String.join("\n", detector.words))) {
+        likely.put(each, detector.sampleWords());
       }
     }
     if (likely.isEmpty()) {
-      likely.putAll(CjkEncoding.likely(bytes, 1));
+      likely.putAll(CjkEncoding.findCandidates(bytes, 1));
     }
-    Charset usual = Charset.forName(USUAL);
+    Charset usual = Charset.forName(DEFAULT_CHARSET);
     return likely.isEmpty() ? Map.of(usual, "") : likely;
   }
 
   /** The line of the first letter that is not in UTF-8, where nearly all are; -1 for none. */
-  public static int strayByte(byte[] bytes) {
+  public static int findMixedEncodingLine(byte[] bytes) {
     String text = new String(bytes, UTF_8);
     long strange = text.chars().filter(letter -> letter > 0x7F).count();
     long stray = text.chars().filter(letter -> letter == '\uFFFD').count();
-    return 2 * stray < strange && CjkEncoding.likely(bytes, 2).isEmpty()
+    return 2 * stray < strange && CjkEncoding.findCandidates(bytes, 2).isEmpty()
         ? 1
             + (int)
                 text.chars().limit(text.indexOf('\uFFFD')).filter(letter -> letter == '\n').count()
@@ -145,13 +145,13 @@ public final class EncodingDetector {
   }
 
   /** Returns the first distinct words that contain a non-ASCII byte. */
-  private static List<byte[]> telling(byte[] bytes) {
+  private static List<byte[]> nonAsciiWords(byte[] bytes) {
     Map<ByteBuffer, byte[]> words = new LinkedHashMap<>();
     int start = 0;
     boolean tells = false;
     for (int at = 0; at <= bytes.length && words.size() < MAX_WORDS; at++) {
       if (at == bytes.length || !isInWord(bytes[at])) {
-        if (tells && at - start <= LONGEST_WORD) {
+        if (tells && at - start <= MAX_WORD_LENGTH) {
           byte[] word = Arrays.copyOfRange(bytes, start, at);
           words.putIfAbsent(ByteBuffer.wrap(word), word);
         }
@@ -168,33 +168,33 @@ public final class EncodingDetector {
     return one < 0 || Character.isLetterOrDigit(one);
   }
 
-  private boolean makesSense() {
-    return isIn(WESTERN)
-        || isIn(OTHER)
-        || isIn(Character.UnicodeScript.CYRILLIC)
-        || isIn(Character.UnicodeScript.GREEK);
+  private boolean isPlausible() {
+    return fitsAlphabet(WESTERN)
+        || fitsAlphabet(OTHER)
+        || fitsAlphabet(Character.UnicodeScript.CYRILLIC)
+        || fitsAlphabet(Character.UnicodeScript.GREEK);
   }
 
-  private boolean isIn(Character.UnicodeScript script) {
+  private boolean fitsAlphabet(Character.UnicodeScript script) {
     return words.stream().allMatch(EncodingDetector::isWord)
-        && letters().allMatch(letter -> isOf(letter, script));
+        && nonAsciiLetters().allMatch(letter -> isInScript(letter, script));
   }
 
   /** Whether one of some languages has all the letters. */
-  private boolean isIn(List<String> languages) {
+  private boolean fitsAlphabet(List<String> languages) {
     return words.stream().allMatch(EncodingDetector::isWord)
         && languages.stream()
-            .anyMatch(known -> letters().allMatch(letter -> known.indexOf(letter) >= 0));
+            .anyMatch(known -> nonAsciiLetters().allMatch(letter -> known.indexOf(letter) >= 0));
   }
 
-  private IntStream letters() {
+  private IntStream nonAsciiLetters() {
     return String.join("", words)
         .toLowerCase(Locale.ROOT)
         .chars()
         .filter(letter -> letter > 0x7F && Character.isLetter(letter) && !isOrdinal(letter));
   }
 
-  private static boolean isOf(int letter, Character.UnicodeScript script) {
+  private static boolean isInScript(int letter, Character.UnicodeScript script) {
     return Character.UnicodeScript.of(letter) == script;
   }
 
@@ -217,7 +217,7 @@ public final class EncodingDetector {
         continue;
       }
       boolean isOdd =
-          (script != null && !isOf(letter, script))
+          (script != null && !isInScript(letter, script))
               || (at > 0
                   && Character.isUpperCase(letter)
                   && Character.isLowerCase(word.charAt(at - 1)))
@@ -237,7 +237,7 @@ public final class EncodingDetector {
   }
 
   /** Prefers the longest words, which reveal the most. */
-  private String shown() {
+  private String sampleWords() {
     return words.stream()
         .filter(word -> word.chars().anyMatch(Character::isLetter))
         .sorted(Comparator.comparingInt(String::length).reversed())
@@ -246,7 +246,7 @@ public final class EncodingDetector {
   }
 
   /** The kind of Unicode of a text that begins with an ASCII character, or a byte order mark. */
-  public static Charset unicodeOf(byte[] first) {
+  public static Charset detectUnicodeCharset(byte[] first) {
     if (first.length < 2) {
       return UTF_8;
     }

@@ -35,7 +35,7 @@ public final class ListDateParser {
   private static final LocalDate DAY_ZERO = LocalDate.of(1899, 12, 30);
 
   private static final Pattern SERIAL = Pattern.compile("[4-7]\\d{4}");
-  private static final int LONGEST = 60;
+  private static final int MAX_LENGTH = 60;
 
   private boolean hasDayFirst;
   private boolean hasMonthFirst;
@@ -44,7 +44,7 @@ public final class ListDateParser {
   public static final class NoDateException extends Exception {
     NoDateException(String cell, String why) {
       super(
-          ExampleCollector.cut(cell) + " " + why + ". Write it as in 2027-03-31.",
+          ExampleCollector.truncate(cell) + " " + why + ". Write it as in 2027-03-31.",
           null,
           false,
           false);
@@ -56,8 +56,8 @@ public final class ListDateParser {
     for (String cell : cells) {
       Matcher numbers = NUMBERS.matcher(withoutTime(cell));
       if (numbers.matches() && numbers.group(1).length() < 3) {
-        hasDayFirst |= number(numbers, 1) > 12;
-        hasMonthFirst |= number(numbers, 3) > 12;
+        hasDayFirst |= groupAsInt(numbers, 1) > 12;
+        hasMonthFirst |= groupAsInt(numbers, 3) > 12;
       }
     }
   }
@@ -69,7 +69,7 @@ public final class ListDateParser {
         for (TextStyle style :
             List.of(TextStyle.FULL, TextStyle.SHORT, TextStyle.SHORT_STANDALONE)) {
           months.put(
-              ColumnHeaderNormalizer.plain(month.getDisplayName(style, Locale.of(language))),
+              ColumnHeaderNormalizer.normalise(month.getDisplayName(style, Locale.of(language))),
               month.getValue());
         }
       }
@@ -78,9 +78,9 @@ public final class ListDateParser {
   }
 
   private static String withoutTime(String cell) {
-    return cell.length() > LONGEST
+    return cell.length() > MAX_LENGTH
         ? ""
-        : TIME.matcher(DateCorruptedRange.shown(cell)).replaceFirst("");
+        : TIME.matcher(DateCorruptedRange.displayText(cell)).replaceFirst("");
   }
 
   /**
@@ -90,37 +90,37 @@ public final class ListDateParser {
    */
   public Instant read(String cell, ZoneId zone, boolean isEnd) throws NoDateException {
     try {
-      LocalDate day = day(cell);
-      Matcher time = TIME.matcher(DateCorruptedRange.shown(cell));
+      LocalDate day = parseDate(cell);
+      Matcher time = TIME.matcher(DateCorruptedRange.displayText(cell));
       if (!time.find()) {
         return day.plusDays(isEnd ? 1 : 0).atStartOfDay(zone).toInstant();
       }
       String half = Objects.requireNonNullElse(time.group(3), "").toLowerCase(Locale.ROOT);
-      int hour = number(time, 1);
+      int hour = groupAsInt(time, 1);
       hour = half.equals("am") ? hour % 12 : half.equals("pm") ? hour % 12 + 12 : hour;
       ZoneId its =
           time.group(4) == null ? zone : ZoneOffset.of(time.group(4).toUpperCase(Locale.ROOT));
       // Programs write a day without a time as its midnight.
-      boolean isDay = isEnd && hour == 0 && number(time, 2) == 0 && time.group(4) == null;
-      return day.plusDays(isDay ? 1 : 0).atTime(hour, number(time, 2)).atZone(its).toInstant();
+      boolean isDay = isEnd && hour == 0 && groupAsInt(time, 2) == 0 && time.group(4) == null;
+      return day.plusDays(isDay ? 1 : 0).atTime(hour, groupAsInt(time, 2)).atZone(its).toInstant();
     } catch (DateTimeException _) {
       throw new NoDateException(cell, "is not a date");
     }
   }
 
-  private LocalDate day(String cell) throws NoDateException {
+  private LocalDate parseDate(String cell) throws NoDateException {
     String text = withoutTime(cell);
     if (SERIAL.matcher(text).matches()) {
       return DAY_ZERO.plusDays(Integer.parseInt(text));
     }
     Matcher numbers = NUMBERS.matcher(text);
     if (!numbers.matches()) {
-      return inWords(text, cell);
+      return parseWithMonthName(text, cell);
     }
-    int first = number(numbers, 1);
-    int second = number(numbers, 3);
+    int first = groupAsInt(numbers, 1);
+    int second = groupAsInt(numbers, 3);
     if (numbers.group(1).length() > 2) {
-      return LocalDate.of(year(first), second, number(numbers, 4));
+      return LocalDate.of(expandYear(first), second, groupAsInt(numbers, 4));
     }
     boolean isClear =
         numbers.group(2).equals(".") || first == second || Math.max(first, second) > 12;
@@ -129,16 +129,18 @@ public final class ListDateParser {
     }
     boolean isMonthFirst = isClear ? second > 12 : hasMonthFirst;
     return LocalDate.of(
-        year(number(numbers, 4)), isMonthFirst ? first : second, isMonthFirst ? second : first);
+        expandYear(groupAsInt(numbers, 4)),
+        isMonthFirst ? first : second,
+        isMonthFirst ? second : first);
   }
 
   /** As in "31 March 2027", "Mar 31, 2027" or "31-Mar-27". */
-  private static LocalDate inWords(String text, String cell) throws NoDateException {
+  private static LocalDate parseWithMonthName(String text, String cell) throws NoDateException {
     List<Integer> numbers = new ArrayList<>();
     int month = 0;
     for (MatchResult part : PART.matcher(text).results().toList()) {
       if (part.group(1) == null) {
-        month = MONTHS.getOrDefault(ColumnHeaderNormalizer.plain(part.group()), month);
+        month = MONTHS.getOrDefault(ColumnHeaderNormalizer.normalise(part.group()), month);
       } else {
         numbers.add(Integer.parseInt(part.group(1)));
       }
@@ -147,14 +149,14 @@ public final class ListDateParser {
       throw new NoDateException(cell, "is not a date with a day, a month and a year");
     }
     List<Integer> dayFirst = numbers.getFirst() > 31 ? numbers.reversed() : numbers;
-    return LocalDate.of(year(dayFirst.getLast()), month, dayFirst.getFirst());
+    return LocalDate.of(expandYear(dayFirst.getLast()), month, dayFirst.getFirst());
   }
 
-  private static int year(int written) {
+  private static int expandYear(int written) {
     return written < 100 ? 2000 + written : written;
   }
 
-  private static int number(Matcher found, int group) {
+  private static int groupAsInt(Matcher found, int group) {
     return Integer.parseInt(found.group(group));
   }
 }

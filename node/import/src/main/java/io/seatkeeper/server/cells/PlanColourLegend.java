@@ -72,25 +72,26 @@ public final class PlanColourLegend {
     used.remove(CellFills.NONE);
     plan =
         SpreadsheetSeatPlan.of(
-            lines.stream().map(row -> withoutKey(row, used, ofSections)).toList());
+            lines.stream().map(row -> extractLegend(row, used, ofSections)).toList());
     Set<Integer> left = plan.places().stream().map(this::colourOf).collect(Collectors.toSet());
-    used.forEach(colour -> meanings.putIfAbsent(colour, new Meaning(nameOf(colour), "", false)));
+    used.forEach(
+        colour -> meanings.putIfAbsent(colour, new Meaning(colourName(colour), "", false)));
     meanings.keySet().retainAll(left.size() < 2 ? Set.of() : left);
-    numberNamesakes();
+    numberDuplicateNames();
   }
 
-  private SheetRow withoutKey(
+  private SheetRow extractLegend(
       SheetRow row, Set<Integer> used, Map<String, Set<Integer>> ofSections) {
     List<String> cells = new ArrayList<>(row.cells());
     for (int column = 0; column < row.width(); column++) {
-      int colour = fills.at(row.number(), column);
-      int end = used.contains(colour) ? endOfKey(row, column) : column;
+      int colour = fills.colourAt(row.number(), column);
+      int end = used.contains(colour) ? endOfLegendEntry(row, column) : column;
       List<String> texts = cells.subList(column, end);
       List<String> said = texts.stream().filter(text -> !text.isEmpty()).toList();
       if (!said.isEmpty()) {
-        boolean hasPrice = said.size() > 1 && CellPrice.isOne(said.getLast());
+        boolean hasPrice = said.size() > 1 && CellPrice.isPrice(said.getLast());
         String name = hasPrice ? said.getFirst() : String.join(" ", said);
-        String price = hasPrice ? said.getLast() : CellPrice.in(name);
+        String price = hasPrice ? said.getLast() : CellPrice.findTrailingPrice(name);
         meanings.putIfAbsent(colour, new Meaning(name, price, true));
         boolean isHeading =
             price.isEmpty() && Set.of(colour).equals(ofSections.get(row.cell(column)));
@@ -103,28 +104,29 @@ public final class PlanColourLegend {
   }
 
   /** Returns the column after a coloured cell's legend text; its own column if it is no legend. */
-  private int endOfKey(SheetRow row, int column) {
+  private int endOfLegendEntry(SheetRow row, int column) {
     String own = row.cell(column);
     int end = column + 1;
     while (end <= column + 3
         && !row.cell(end).isEmpty()
-        && fills.at(row.number(), end) == CellFills.NONE) {
+        && fills.colourAt(row.number(), end) == CellFills.NONE) {
       end++;
     }
     if (own.isEmpty()) {
       boolean standsAlone =
-          row.cell(column - 1).isEmpty() && fills.at(row.number(), column - 1) == CellFills.NONE;
+          row.cell(column - 1).isEmpty()
+              && fills.colourAt(row.number(), column - 1) == CellFills.NONE;
       return standsAlone && end <= column + 3 && row.cell(end).isEmpty() ? end : column;
     }
     boolean hasPrice =
-        end == column + 2 && row.cell(end).isEmpty() && CellPrice.isOne(row.cell(column + 1));
-    if (SpreadsheetSeatPlan.isSeatOrRow(own) && row.filled() > (hasPrice ? 2 : 1)) {
+        end == column + 2 && row.cell(end).isEmpty() && CellPrice.isPrice(row.cell(column + 1));
+    if (SpreadsheetSeatPlan.isSeatOrRow(own) && row.filledCellCount() > (hasPrice ? 2 : 1)) {
       return column;
     }
     return SpreadsheetSeatPlan.isStage(own) ? column : column + (hasPrice ? 2 : 1);
   }
 
-  private static String nameOf(int colour) {
+  private static String colourName(int colour) {
     int red = colour >> 16;
     int green = colour >> 8 & 0xFF;
     int blue = colour & 0xFF;
@@ -137,7 +139,7 @@ public final class PlanColourLegend {
   }
 
   /** Each colour is a category of its own, though two may both be blue. */
-  private void numberNamesakes() {
+  private void numberDuplicateNames() {
     Map<String, Integer> counts = new HashMap<>();
     meanings.replaceAll(
         (_, meaning) -> {
@@ -154,7 +156,7 @@ public final class PlanColourLegend {
   }
 
   public int colourOf(SpreadsheetSeatPlan.Place place) {
-    return fills.at(place.line(), place.column());
+    return fills.colourAt(place.line(), place.column());
   }
 
   /** By colour, those of the key first; none where colours tell no seats apart. */

@@ -28,9 +28,9 @@ final class PlanSideColumns {
           "preise");
 
   /** Odd and even numbers on two sides step by two. */
-  private static final int LARGEST_STEP = 2;
+  private static final int MAX_STEP = 2;
 
-  private static final int LEAST_NUMBERS = 4;
+  private static final int MIN_NUMBERS = 4;
 
   private PlanSideColumns() {}
 
@@ -40,16 +40,16 @@ final class PlanSideColumns {
     Map<Integer, int[]> counts = new TreeMap<>();
     Map<Integer, Cell> headings = new HashMap<>();
     for (SpreadsheetSeatPlanRow line : lines) {
-      List<Cell> numbers = line.numbered();
+      List<Cell> numbers = line.numberedCells();
       if (numbers.isEmpty()) {
         line.filled().stream()
             .filter(cell -> isHeading(cell.text()))
             .forEach(cell -> headings.put(cell.column(), cell));
       }
-      for (int at = 0; at < numbers.size() && numbers.size() >= LEAST_NUMBERS; at++) {
+      for (int at = 0; at < numbers.size() && numbers.size() >= MIN_NUMBERS; at++) {
         int[] count = counts.computeIfAbsent(numbers.get(at).column(), _ -> new int[2]);
         count[0]++;
-        count[1] += isStray(numbers, at) ? 1 : 0;
+        count[1] += isOutOfSequence(numbers, at) ? 1 : 0;
       }
     }
     Set<Integer> beside = new TreeSet<>();
@@ -62,10 +62,10 @@ final class PlanSideColumns {
           }
         });
     List<SpreadsheetSeatPlanRow> rows =
-        lines.stream().filter(line -> line.numbered().size() > 1).toList();
+        lines.stream().filter(line -> line.numberedCells().size() > 1).toList();
     // The numbers that name the rows are read as such.
     for (boolean atTheLeft : List.of(true, false)) {
-      int column = SpreadsheetSeatPlanRow.numbersOfRows(rows, atTheLeft);
+      int column = SpreadsheetSeatPlanRow.findRowNumberColumn(rows, atTheLeft);
       if (!headings.containsKey(column)) {
         beside.remove(column);
       }
@@ -87,11 +87,11 @@ final class PlanSideColumns {
   }
 
   private static boolean isHeading(String text) {
-    Column called = SeatListColumnMapping.called(text);
+    Column called = SeatListColumnMapping.meaningOf(text);
     return called == Column.PRICE
         || called == Column.CATEGORY
         || called == Column.COUNT
-        || HEADINGS.contains(ColumnHeaderNormalizer.plain(text))
+        || HEADINGS.contains(ColumnHeaderNormalizer.normalise(text))
         || (text.length() == 1 && Character.getType(text.charAt(0)) == Character.CURRENCY_SYMBOL);
   }
 
@@ -100,7 +100,7 @@ final class PlanSideColumns {
   }
 
   /** Whether a number continues the seats on neither side, or stands alone and repeats one. */
-  private static boolean isStray(List<Cell> numbers, int at) {
+  private static boolean isOutOfSequence(List<Cell> numbers, int at) {
     Cell cell = numbers.get(at);
     boolean continues = false;
     boolean touches = false;
@@ -111,7 +111,7 @@ final class PlanSideColumns {
           other != at
               && next.letters().equals(cell.letters())
               && (step > 0 || !isPlainNumber(next))
-              && step <= LARGEST_STEP;
+              && step <= MAX_STEP;
       touches |= Math.abs(next.column() - cell.column()) == 1;
     }
     return isPlainNumber(cell)

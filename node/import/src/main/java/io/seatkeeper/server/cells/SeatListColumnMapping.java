@@ -20,7 +20,7 @@ public final class SeatListColumnMapping {
    * Possible meanings of ambiguous headers, used only if no other column has that meaning: a
    * running number is no seat, and Rang is a row in French but a section in German.
    */
-  private static final Map<String, List<Column>> UNSURE =
+  private static final Map<String, List<Column>> AMBIGUOUS_HEADERS =
       Map.ofEntries(
           Map.entry("rang", List.of(Column.ROW, Column.SECTION)),
           Map.entry("tisch", List.of(Column.ROW)),
@@ -100,15 +100,15 @@ public final class SeatListColumnMapping {
             + " pasillodespues pasillotras corridoiodopo");
 
     private final String words;
-    private final String word = name().toLowerCase(Locale.ROOT);
+    private final String optionValue = name().toLowerCase(Locale.ROOT);
 
     Column(String words) {
       this.words = " " + words + " ";
     }
 
     /** Returns its name in the {@code columns} option. */
-    public String word() {
-      return word;
+    public String optionValue() {
+      return optionValue;
     }
   }
 
@@ -122,7 +122,7 @@ public final class SeatListColumnMapping {
     if (hasNumber(row)) {
       return null;
     }
-    SeatListColumnMapping named = named(row);
+    SeatListColumnMapping named = fromHeaderNames(row);
     boolean hasAreas = named.has(Column.SECTION) && named.has(Column.CAPACITY);
     return hasAreas || (named.hasSeats() && named.columns.size() > 1) ? named : null;
   }
@@ -138,16 +138,16 @@ public final class SeatListColumnMapping {
   }
 
   /** The columns that a line names, whether it is a header or not. */
-  public static SeatListColumnMapping named(SheetRow row) {
+  public static SeatListColumnMapping fromHeaderNames(SheetRow row) {
     Map<Column, List<Integer>> found = new EnumMap<>(Column.class);
     for (int column = 0; column < row.cells().size(); column++) {
-      Column called = called(row.cell(column));
+      Column called = meaningOf(row.cell(column));
       if (called != null) {
         found.putIfAbsent(called, List.of(column));
       }
     }
     for (int column = 0; column < row.cells().size(); column++) {
-      for (Column each : maybe(row.cell(column))) {
+      for (Column each : possibleMeanings(row.cell(column))) {
         if (found.putIfAbsent(each, List.of(column)) == null) {
           break;
         }
@@ -157,7 +157,7 @@ public final class SeatListColumnMapping {
   }
 
   /** The columns by the words of the option {@code columns}. */
-  public static SeatListColumnMapping chosen(List<String> words) {
+  public static SeatListColumnMapping fromOption(List<String> words) {
     Map<Column, List<Integer>> found = new EnumMap<>(Column.class);
     for (int column = 0; column < words.size(); column++) {
       if (!words.get(column).isEmpty()) {
@@ -171,8 +171,8 @@ public final class SeatListColumnMapping {
   }
 
   /** Returns a header's unambiguous meaning, or null. */
-  public static @Nullable Column called(String header) {
-    String word = ColumnHeaderNormalizer.plain(header);
+  public static @Nullable Column meaningOf(String header) {
+    String word = ColumnHeaderNormalizer.normalise(header);
     for (Column each : Column.values()) {
       if (!word.isEmpty() && each.words.contains(" " + word + " ")) {
         return each;
@@ -182,8 +182,8 @@ public final class SeatListColumnMapping {
   }
 
   /** Returns an ambiguous header's possible meanings, the most likely first. */
-  public static List<Column> maybe(String header) {
-    return UNSURE.getOrDefault(ColumnHeaderNormalizer.plain(header), List.of());
+  public static List<Column> possibleMeanings(String header) {
+    return AMBIGUOUS_HEADERS.getOrDefault(ColumnHeaderNormalizer.normalise(header), List.of());
   }
 
   private static boolean isDigit(char letter) {
@@ -200,7 +200,7 @@ public final class SeatListColumnMapping {
   }
 
   /** Returns the first index of a column; -1 if it is absent. */
-  public int at(Column column) {
+  public int indexOf(Column column) {
     List<Integer> at = columns.get(column);
     return at == null ? -1 : at.getFirst();
   }
@@ -220,22 +220,22 @@ public final class SeatListColumnMapping {
   }
 
   /** A line with the text of the one above where it has none; most are not copied for that. */
-  public SheetRow inherit(SheetRow row, SheetRow above, Column column) {
+  public SheetRow fillFromAbove(SheetRow row, SheetRow above, Column column) {
     SheetRow whole = row;
     for (int at : columns.getOrDefault(column, List.of())) {
       if (row.cell(at).isEmpty() && !above.cell(at).isEmpty()) {
-        whole = whole.with(at, above.cell(at));
+        whole = whole.withCell(at, above.cell(at));
       }
     }
     return whole;
   }
 
-  public List<Column> all() {
+  public List<Column> mappedColumns() {
     return all;
   }
 
   /** Returns each column's meaning, as named in the {@code columns} option. */
-  public List<String> words(int width) {
+  public List<String> optionValues(int width) {
     List<String> words = new ArrayList<>(Collections.nCopies(width, ""));
     columns.forEach(
         (column, places) -> {
@@ -243,14 +243,14 @@ public final class SeatListColumnMapping {
             while (words.size() <= at) {
               words.add("");
             }
-            words.set(at, column.word());
+            words.set(at, column.optionValue());
           }
         });
     return words;
   }
 
   /** The same with another meaning of some columns; null for none. */
-  public SeatListColumnMapping with(@Nullable Column column, List<Integer> places) {
+  public SeatListColumnMapping withColumn(@Nullable Column column, List<Integer> places) {
     Map<Column, List<Integer>> changed = new EnumMap<>(Column.class);
     columns.forEach(
         (each, at) -> {

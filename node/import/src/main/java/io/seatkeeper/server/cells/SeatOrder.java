@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 /** The seat numbers of a row as listed, and the layout that their order implies. */
 public final class SeatOrder {
   private static final int NO_NUMBER = -1;
-  private static final int LONGEST_NUMBER = 6;
+  private static final int MAX_DIGITS = 6;
 
   /** Beyond this, numbers begin anew with a block, as in 110 and 201. */
   private static final int MAX_MISSING = 30;
@@ -36,22 +36,22 @@ public final class SeatOrder {
   public SeatOrder(List<String> names) {
     this.names = names;
     String middle = names.isEmpty() ? "" : names.get(names.size() / 2);
-    String letters = middle.substring(0, endOf(middle, 0, false));
-    this.numbers = names.stream().mapToInt(name -> number(name, letters)).toArray();
+    String letters = middle.substring(0, endOfCharacterRun(middle, 0, false));
+    this.numbers = names.stream().mapToInt(name -> parseSeatNumber(name, letters)).toArray();
     this.numbered = Arrays.stream(numbers).filter(number -> number != NO_NUMBER).toArray();
     this.sorted = Arrays.stream(numbered).sorted().toArray();
   }
 
   /** The number behind the letters that the seats of the row begin with. */
-  private static int number(String name, String letters) {
+  private static int parseSeatNumber(String name, String letters) {
     int from = letters.length();
-    int end = name.startsWith(letters) ? endOf(name, from, true) : from;
-    return end == from || end - from > LONGEST_NUMBER
+    int end = name.startsWith(letters) ? endOfCharacterRun(name, from, true) : from;
+    return end == from || end - from > MAX_DIGITS
         ? NO_NUMBER
         : Integer.parseInt(name, from, end, 10);
   }
 
-  private static int endOf(String name, int from, boolean digits) {
+  private static int endOfCharacterRun(String name, int from, boolean digits) {
     int end = from;
     while (end < name.length() && Character.isDigit(name.charAt(end)) == digits) {
       end++;
@@ -64,47 +64,47 @@ public final class SeatOrder {
     if (2 * count <= numbers.length) {
       return Kind.AS_TEXT;
     }
-    if (runs(0, count, 1) || runs(0, count, -1)) {
+    if (isMonotonic(0, count, 1) || isMonotonic(0, count, -1)) {
       return endsOnOneSide() ? Kind.IN_LINE_OR_SIDES : Kind.IN_LINE;
     }
     int side = 1;
     while (side < count && numbered[side] % 2 == numbered[0] % 2) {
       side++;
     }
-    if (side < count && isOneSide(side, count)) {
+    if (side < count && hasSingleParity(side, count)) {
       for (int way = -1; way <= 1; way += 2) {
-        if (runs(0, side, way) && runs(side, count, -way)) {
+        if (isMonotonic(0, side, way) && isMonotonic(side, count, -way)) {
           return Kind.ACROSS_SIDES;
         }
       }
-      if ((runs(0, side, 1) && runs(side, count, 1))
-          || (runs(0, side, -1) && runs(side, count, -1))) {
+      if ((isMonotonic(0, side, 1) && isMonotonic(side, count, 1))
+          || (isMonotonic(0, side, -1) && isMonotonic(side, count, -1))) {
         return Kind.SIDE_AFTER_SIDE;
       }
     }
     return names.equals(names.stream().sorted().toList()) ? Kind.AS_TEXT : Kind.NONE;
   }
 
-  private boolean runs(int from, int to, int way) {
+  private boolean isMonotonic(int from, int to, int way) {
     return IntStream.range(from + 1, to)
         .allMatch(at -> way * (numbered[at] - numbered[at - 1]) >= 0);
   }
 
-  private boolean isOneSide(int from, int to) {
+  private boolean hasSingleParity(int from, int to) {
     return IntStream.range(from, to).allMatch(at -> numbered[at] % 2 == numbered[from] % 2);
   }
 
   private boolean endsOnOneSide() {
     int last = sorted.length - 1;
     return last > 2
-        && !isOneSide()
+        && !hasSingleParity()
         && sorted[last] - sorted[last - 1] == 2
         && sorted[last - 1] - sorted[last - 2] == 2;
   }
 
   /** Whether all its numbers are odd, or all even. */
-  public boolean isOneSide() {
-    return isOneSide(0, numbered.length);
+  public boolean hasSingleParity() {
+    return hasSingleParity(0, numbered.length);
   }
 
   /** Whether a seat, counted from 0, has an odd number. */
@@ -117,7 +117,7 @@ public final class SeatOrder {
    *
    * @param hasSides whether neighbours are two numbers apart
    */
-  public int missing(int seat, int other, boolean hasSides) {
+  public int countMissingBetween(int seat, int other, boolean hasSides) {
     int low = Math.min(numbers[seat], numbers[other]);
     int high = Math.max(numbers[seat], numbers[other]);
     int step = hasSides ? 2 : 1;

@@ -19,7 +19,7 @@ public record SeatPhrase(String section, String row, String seats) {
   private static final String SEAT =
       "(?:seats?|platz|plätze|sitze?|places?|sièges?|asientos?|butacas?|post[oi]|stoel|lugar)";
   private static final String BETWEEN = "[ ,;:./-]";
-  private static final int LONGEST = 200;
+  private static final int MAX_LENGTH = 200;
   private static final Pattern WESTERN =
       Pattern.compile(
           "(?iu)(?:(.*?)"
@@ -40,7 +40,7 @@ public record SeatPhrase(String section, String row, String seats) {
 
   /** Reads a cell; null when it names no row. */
   public static @Nullable SeatPhrase of(String cell) {
-    if (cell.length() > LONGEST) {
+    if (cell.length() > MAX_LENGTH) {
       return null;
     }
     for (Pattern pattern : List.of(WESTERN, ASIAN)) {

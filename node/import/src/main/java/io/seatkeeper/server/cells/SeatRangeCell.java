@@ -52,21 +52,21 @@ public record SeatRangeCell(
    */
   public static SeatRangeCell of(String cell, boolean mayNameRow, SheetRow sheetRow) {
     if (isNumber(cell)) {
-      return one(cell);
+      return singleSeat(cell);
     }
     Matcher withRow = WITH_ROW.matcher(cell);
     if (mayNameRow && withRow.matches()) {
       String to = withRow.group(3);
-      return seats(withRow.group(2) + (to == null ? "" : "-" + to), sheetRow)
-          .in("", withRow.group(1));
+      return parseSeats(withRow.group(2) + (to == null ? "" : "-" + to), sheetRow)
+          .withSectionAndRow("", withRow.group(1));
     }
     SeatPhrase place = SeatPhrase.of(cell);
     return place == null
-        ? seats(cell, sheetRow)
-        : seats(place.seats(), sheetRow).in(place.section(), place.row());
+        ? parseSeats(cell, sheetRow)
+        : parseSeats(place.seats(), sheetRow).withSectionAndRow(place.section(), place.row());
   }
 
-  private static SeatRangeCell seats(String text, SheetRow sheetRow) {
+  private static SeatRangeCell parseSeats(String text, SheetRow sheetRow) {
     Matcher many = HOW_MANY.matcher(text);
     String said =
         many.matches() ? "1-" + Objects.requireNonNullElse(many.group(1), many.group(2)) : text;
@@ -74,7 +74,7 @@ public record SeatRangeCell(
     if (!TWO_NUMBERS.matcher(said).find()
         || DECIMAL.matcher(said).matches()
         || (!isRange && DOTTED.matcher(said).matches())) {
-      return one(text);
+      return singleSeat(text);
     }
     SeatRangeCell seats = new SeatRangeParser(sheetRow).read(said);
     if (seats != null) {
@@ -83,29 +83,29 @@ public record SeatRangeCell(
     // A name such as A-1-3 has no blanks or commas; other ranges must not shrink to one seat.
     boolean isName =
         said.indexOf(' ') < 0 && said.indexOf(',') < 0 && !RANGE.matcher(said).matches();
-    return isRange && !isName ? NONE : one(text);
+    return isRange && !isName ? NONE : singleSeat(text);
   }
 
-  private static SeatRangeCell one(String name) {
+  private static SeatRangeCell singleSeat(String name) {
     return new SeatRangeCell("", "", List.of(name), List.of(), false);
   }
 
-  private SeatRangeCell in(String section, String row) {
+  private SeatRangeCell withSectionAndRow(String section, String row) {
     return new SeatRangeCell(section, row, names, aisles, namesSides);
   }
 
   /** Whether its only name may have been meant as something else. */
-  public boolean isStrange() {
+  public boolean hasUnusualName() {
     return names.size() == 1
         && !isNumber(names.getFirst())
         && !USUAL.matcher(names.getFirst()).matches();
   }
 
   /** The rows of a line that has several, as in {@code 1-3} or {@code A-C}; most have one. */
-  public static List<String> rows(String row) {
+  public static List<String> expandRowRange(String row) {
     List<String> rows = List.of();
     if (RANGE.matcher(row).matches()) {
-      rows = seats(row, new SheetRow(0, List.of())).names();
+      rows = parseSeats(row, new SheetRow(0, List.of())).names();
     } else if (LETTERS.matcher(row).matches()) {
       rows =
           IntStream.rangeClosed(row.charAt(0), row.charAt(row.length() - 1))

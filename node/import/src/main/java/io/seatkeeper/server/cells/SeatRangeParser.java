@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Parses a list or range of seats, such as "1-12, 12b, 13-20" or "from 1 to 19 odd". */
 final class SeatRangeParser {
   private static final int MAX_IN_RANGE = 1_000;
-  private static final int LONGEST_NUMBER = 6;
+  private static final int MAX_DIGITS = 6;
   private static final Pattern WORD =
       Pattern.compile("\\d++[A-Za-z](?![\\p{L}\\d])|\\d+|\\p{L}+|\\.{2,}|[^\\s()\\[\\].:°#]");
   private static final Pattern NO_LETTERS = Pattern.compile("[^\\p{L}]+");
@@ -22,7 +22,7 @@ final class SeatRangeParser {
   private static final Set<String> AISLES = words("| aisle gang allée couloir pasillo corridoio");
   private static final Set<String> ODD = words("odd ungerade impair impairs impar impares dispari");
   private static final Set<String> EVEN = words("even gerade pair pairs par pares pari");
-  private static final Set<String> IDLE =
+  private static final Set<String> FILLER_WORDS =
       words(
           "seat seats number numbers no nos nr n from platz plätze sitz sitze von place places"
               + " siège sièges de du asiento asientos butacas del desde posto posti da dal 番 号");
@@ -60,7 +60,7 @@ final class SeatRangeParser {
         part.add(word);
         continue;
       }
-      if (!take(part)) {
+      if (!parsePart(part)) {
         return null;
       }
       part.clear();
@@ -68,11 +68,11 @@ final class SeatRangeParser {
         aisles.add(names.size() - 1);
       }
     }
-    return take(part) ? new SeatRangeCell("", "", names, aisles, namesSides) : null;
+    return parsePart(part) ? new SeatRangeCell("", "", names, aisles, namesSides) : null;
   }
 
   /** Takes a range, or single seats. */
-  private boolean take(List<String> part) {
+  private boolean parsePart(List<String> part) {
     List<String> numbers = new ArrayList<>();
     int parity = -1;
     int joinedAt = -1;
@@ -86,7 +86,7 @@ final class SeatRangeParser {
       } else if (ODD.contains(small) || EVEN.contains(small)) {
         parity = ODD.contains(small) ? 1 : 0;
       } else {
-        isStrange |= !IDLE.contains(small);
+        isStrange |= !FILLER_WORDS.contains(small);
       }
     }
     // People say more of a side, such as "odd numbers, on the left".
@@ -97,18 +97,20 @@ final class SeatRangeParser {
       names.addAll(numbers);
       return true;
     }
-    return numbers.size() == 2 && joinedAt == 1 && range(numbers.get(0), numbers.get(1), parity);
+    return numbers.size() == 2
+        && joinedAt == 1
+        && expandRange(numbers.get(0), numbers.get(1), parity);
   }
 
   /** In many theatres odd numbers are on one side and even ones on the other. */
-  private boolean range(String first, String last, int said) {
-    if (!isCounted(first) || !isCounted(last)) {
+  private boolean expandRange(String first, String last, int said) {
+    if (!isRangeBound(first) || !isRangeBound(last)) {
       return false;
     }
     int from = Integer.parseInt(first);
     int to = Integer.parseInt(last);
     boolean isLineOfOneSide =
-        (to - from) % 2 == 0 && row.cells().stream().anyMatch(SeatRangeParser::namesSide);
+        (to - from) % 2 == 0 && row.cells().stream().anyMatch(SeatRangeParser::mentionsOddOrEven);
     int parity = said < 0 && isLineOfOneSide ? from % 2 : said;
     if ((from > to && parity < 0) || Math.abs(to - from) > MAX_IN_RANGE) {
       return false;
@@ -123,11 +125,11 @@ final class SeatRangeParser {
     return true;
   }
 
-  private static boolean isCounted(String word) {
-    return word.length() <= LONGEST_NUMBER && SeatRangeCell.isNumber(word);
+  private static boolean isRangeBound(String word) {
+    return word.length() <= MAX_DIGITS && SeatRangeCell.isNumber(word);
   }
 
-  private static boolean namesSide(String text) {
+  private static boolean mentionsOddOrEven(String text) {
     return NO_LETTERS
         .splitAsStream(text.toLowerCase(Locale.ROOT))
         .anyMatch(word -> ODD.contains(word) || EVEN.contains(word));

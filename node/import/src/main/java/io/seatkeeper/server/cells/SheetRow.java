@@ -17,7 +17,7 @@ public record SheetRow(int number, List<String> cells) {
       Set.of("total", "totals", "sum", "summe", "gesamt", "somme", "totale", "suma", "totaux");
 
   private static final String FIRST_LETTERS = "GSTgst";
-  private static final int LONGEST_TOTAL = 8;
+  private static final int MAX_TOTAL_LENGTH = 8;
 
   public SheetRow {
     cells = List.copyOf(cells);
@@ -29,7 +29,7 @@ public record SheetRow(int number, List<String> cells) {
   }
 
   /** The same with a text in a column. */
-  public SheetRow with(int column, String text) {
+  public SheetRow withCell(int column, String text) {
     List<String> changed = new ArrayList<>(cells);
     changed.addAll(Collections.nCopies(Math.max(0, column + 1 - cells.size()), ""));
     changed.set(column, text);
@@ -54,14 +54,14 @@ public record SheetRow(int number, List<String> cells) {
     for (String cell : cells) {
       if (!cell.isEmpty()) {
         return FIRST_LETTERS.indexOf(cell.charAt(0)) >= 0
-            && cell.length() <= LONGEST_TOTAL
+            && cell.length() <= MAX_TOTAL_LENGTH
             && TOTALS.contains(cell.toLowerCase(Locale.ROOT).replace(":", ""));
       }
     }
     return false;
   }
 
-  public long filled() {
+  public long filledCellCount() {
     long filled = 0;
     for (String cell : cells) {
       filled += cell.isEmpty() ? 0 : 1;

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * name at the side, and the names of sections above their rows.
  */
 public final class SpreadsheetSeatPlan {
-  private static final int TELLING_LINES = 200;
+  private static final int SAMPLE_LINES = 200;
 
   /** Up to LXXXIX. */
   private static final String ROMAN = "(?=[IVXL]{4})(?:XL|L?X{0,3})(?:IX|IV|V?I{0,3})";
@@ -48,7 +48,7 @@ public final class SpreadsheetSeatPlan {
           "podium");
 
   /** Labels between rows that do not name a section. */
-  private static final Set<String> WAYS =
+  private static final Set<String> PASSAGE_WORDS =
       Set.of(
           "aisle",
           "gangway",
@@ -75,7 +75,7 @@ public final class SpreadsheetSeatPlan {
       int line, int column, String section, String row, String seat, boolean accessible) {}
 
   private final List<Place> places = new ArrayList<>();
-  private final List<String> unread = new ArrayList<>();
+  private final List<String> ignoredTexts = new ArrayList<>();
   private final Map<String, Integer> countedRows = new HashMap<>();
   private List<Cell> sections = List.of();
   private List<Cell> headings = List.of();
@@ -88,19 +88,19 @@ public final class SpreadsheetSeatPlan {
   /**
    * Whether rows form a plan, in which numbers continue from cell to cell.
    *
-   * @param leastWidth the minimum width that distinguishes a plan from a list
+   * @param minWidth the minimum width that distinguishes a plan from a list
    */
-  public static boolean isOne(List<SheetRow> lines, int leastWidth) {
+  public static boolean isPlan(List<SheetRow> lines, int minWidth) {
     int numbered = 0;
     int counting = 0;
     boolean isWide = false;
-    for (SheetRow each : lines.subList(0, Math.min(lines.size(), TELLING_LINES))) {
+    for (SheetRow each : lines.subList(0, Math.min(lines.size(), SAMPLE_LINES))) {
       SpreadsheetSeatPlanRow line = SpreadsheetSeatPlanRow.of(each);
-      int pairs = line.numbered().size() - 1;
-      int steps = line.steps();
+      int pairs = line.numberedCells().size() - 1;
+      int steps = line.countConsecutiveNumbers();
       numbered += pairs > 1 ? 1 : 0;
       counting += steps > 1 && 2 * steps >= pairs ? 1 : 0;
-      isWide |= steps > 2 && each.width() >= leastWidth;
+      isWide |= steps > 2 && each.width() >= minWidth;
     }
     return isWide
         && counting > 1
@@ -112,33 +112,33 @@ public final class SpreadsheetSeatPlan {
     SpreadsheetSeatPlan plan = new SpreadsheetSeatPlan();
     List<SpreadsheetSeatPlanRow> lines =
         PlanSideColumns.remove(
-            sheet.stream().map(SpreadsheetSeatPlanRow::of).toList(), plan.unread::add);
+            sheet.stream().map(SpreadsheetSeatPlanRow::of).toList(), plan.ignoredTexts::add);
     List<SpreadsheetSeatPlanRow> rows = lines.stream().filter(SpreadsheetSeatPlan::isRow).toList();
     Set<Integer> sides =
         new HashSet<>(
             List.of(
-                SpreadsheetSeatPlanRow.numbersOfRows(rows, true),
-                SpreadsheetSeatPlanRow.numbersOfRows(rows, false)));
+                SpreadsheetSeatPlanRow.findRowNumberColumn(rows, true),
+                SpreadsheetSeatPlanRow.findRowNumberColumn(rows, false)));
     boolean areNamed =
-        rows.stream().filter(row -> nameOf(row, sides).isEmpty()).count() * 2 < rows.size();
+        rows.stream().filter(row -> rowNameOf(row, sides).isEmpty()).count() * 2 < rows.size();
     for (SpreadsheetSeatPlanRow line : lines) {
       if (!isRow(line)) {
-        plan.takeTexts(line);
+        plan.readHeadings(line);
       } else if (areNamed
-          && nameOf(line, sides).isEmpty()
+          && rowNameOf(line, sides).isEmpty()
           && (line.equals(rows.getFirst()) || line.equals(rows.getLast()))) {
         // It counts the columns.
-        plan.unread.add("line " + line.number() + " (numbers without a row)");
+        plan.ignoredTexts.add("line " + line.number() + " (numbers without a row)");
       } else {
-        plan.takeRow(line, sides);
+        plan.readSeatRow(line, sides);
       }
     }
-    plan.headings.forEach(heading -> plan.unread.add(heading.text()));
+    plan.headings.forEach(heading -> plan.ignoredTexts.add(heading.text()));
     return plan;
   }
 
   private static boolean isRow(SpreadsheetSeatPlanRow line) {
-    int seats = line.numbered().size();
+    int seats = line.numberedCells().size();
     return seats > 1
         || (seats == 1
             && line.filled().stream()
@@ -150,16 +150,16 @@ public final class SpreadsheetSeatPlan {
   }
 
   static boolean isStage(String text) {
-    return STAGE.contains(ColumnHeaderNormalizer.plain(text));
+    return STAGE.contains(ColumnHeaderNormalizer.normalise(text));
   }
 
   /** The name that a cell gives its row; empty for a seat or another text. */
-  private static String rowIn(SpreadsheetSeatPlanRow line, Cell cell, Set<Integer> sides) {
+  private static String rowNameInCell(SpreadsheetSeatPlanRow line, Cell cell, Set<Integer> sides) {
     if (cell.isNumbered() && cell.letters().isEmpty()) {
       return sides.contains(cell.column()) ? cell.text() : "";
     }
     Matcher row = ROW.matcher(cell.text());
-    if (!row.matches() || (cell.isNumbered() && cell.letters().equals(lettersOf(line)))) {
+    if (!row.matches() || (cell.isNumbered() && cell.letters().equals(seatPrefixOf(line)))) {
       return "";
     }
     return Stream.of(row.group(1), row.group(2), row.group(3))
@@ -169,28 +169,28 @@ public final class SpreadsheetSeatPlan {
   }
 
   /** Returns the seats' common prefix, as in A1, A2, A3. */
-  private static String lettersOf(SpreadsheetSeatPlanRow line) {
+  private static String seatPrefixOf(SpreadsheetSeatPlanRow line) {
     return line.filled().get(line.filled().size() / 2).letters();
   }
 
-  private static String nameOf(SpreadsheetSeatPlanRow line, Set<Integer> sides) {
+  private static String rowNameOf(SpreadsheetSeatPlanRow line, Set<Integer> sides) {
     return line.filled().stream()
-        .map(cell -> rowIn(line, cell, sides))
+        .map(cell -> rowNameInCell(line, cell, sides))
         .filter(name -> !name.isEmpty())
         .findFirst()
-        .orElseGet(() -> lettersOf(line));
+        .orElseGet(() -> seatPrefixOf(line));
   }
 
-  private void takeTexts(SpreadsheetSeatPlanRow line) {
+  private void readHeadings(SpreadsheetSeatPlanRow line) {
     List<Cell> texts = new ArrayList<>();
     boolean isStage = false;
     for (Cell cell : line.filled()) {
-      String word = ColumnHeaderNormalizer.plain(cell.text());
+      String word = ColumnHeaderNormalizer.normalise(cell.text());
       if (STAGE.contains(word)) {
         stageLine = line.number();
         stage = cell.text();
         isStage = true;
-      } else if (!WAYS.contains(word)) {
+      } else if (!PASSAGE_WORDS.contains(word)) {
         texts.add(cell);
       }
     }
@@ -199,33 +199,33 @@ public final class SpreadsheetSeatPlan {
         if (title.isEmpty() && places.isEmpty()) {
           title = heading.text();
         } else {
-          unread.add(heading.text());
+          ignoredTexts.add(heading.text());
         }
       }
       headings = texts;
     }
   }
 
-  private void takeRow(SpreadsheetSeatPlanRow line, Set<Integer> sides) {
+  private void readSeatRow(SpreadsheetSeatPlanRow line, Set<Integer> sides) {
     sections = headings.isEmpty() ? sections : headings;
     headings = List.of();
-    String name = nameOf(line, sides);
+    String name = rowNameOf(line, sides);
     List<Cell> seats = new ArrayList<>();
     for (Cell cell : line.filled()) {
-      String row = rowIn(line, cell, sides);
+      String row = rowNameInCell(line, cell, sides);
       if (row.isEmpty() && cell.isNumbered()) {
         seats.add(cell);
       } else if (!row.equals(name) || row.isEmpty()) {
-        takeBeside(line, cell, row.isEmpty() && cell.equals(line.filled().getFirst()));
+        readSideText(line, cell, row.isEmpty() && cell.equals(line.filled().getFirst()));
       }
     }
     Map<String, String> rows = new HashMap<>();
     int start = 0;
     for (int end = 1; end <= seats.size(); end++) {
       if (end == seats.size() || seats.get(end).column() > seats.get(end - 1).column() + 1) {
-        String section = sectionOver(seats.get(start).column(), seats.get(end - 1).column());
+        String section = nearestSection(seats.get(start).column(), seats.get(end - 1).column());
         String row =
-            rows.computeIfAbsent(section, _ -> name.isEmpty() ? countedRow(section) : name);
+            rows.computeIfAbsent(section, _ -> name.isEmpty() ? nextRowNumber(section) : name);
         for (Cell seat : seats.subList(start, end)) {
           String called = seat.letters().equals(row) ? seat.name() : seat.letters() + seat.name();
           places.add(
@@ -237,23 +237,23 @@ public final class SpreadsheetSeatPlan {
   }
 
   /** Takes a text in a row's line: before the row it names the section. */
-  private void takeBeside(SpreadsheetSeatPlanRow line, Cell cell, boolean isFirst) {
-    String word = ColumnHeaderNormalizer.plain(cell.text());
-    if (WAYS.contains(word)) {
+  private void readSideText(SpreadsheetSeatPlanRow line, Cell cell, boolean isFirst) {
+    String word = ColumnHeaderNormalizer.normalise(cell.text());
+    if (PASSAGE_WORDS.contains(word)) {
       return;
     }
     if (isFirst && Character.isLetter(cell.text().codePointAt(0)) && !STAGE.contains(word)) {
       sections = List.of(cell);
     } else {
-      unread.add(cell.text() + " (line " + line.number() + ")");
+      ignoredTexts.add(cell.text() + " (line " + line.number() + ")");
     }
   }
 
-  private String countedRow(String section) {
+  private String nextRowNumber(String section) {
     return countedRows.merge(section, 1, Integer::sum).toString();
   }
 
-  private String sectionOver(int from, int to) {
+  private String nearestSection(int from, int to) {
     return sections.stream()
         .min(
             Comparator.comparingInt(
@@ -268,8 +268,8 @@ public final class SpreadsheetSeatPlan {
   }
 
   /** Texts that are neither a seat, a row, a section nor the stage. */
-  public List<String> unread() {
-    return unread;
+  public List<String> ignoredTexts() {
+    return ignoredTexts;
   }
 
   /** Returns the text above everything else; empty if there is none. */

@@ -56,14 +56,14 @@ record SpreadsheetSeatPlanRow(int number, List<SpreadsheetSeatPlanRow.Cell> fill
             .mapToObj(column -> Cell.of(column, sheetRow.cell(column)))
             .toList();
     return new SpreadsheetSeatPlanRow(
-        sheetRow.number(), Objects.requireNonNullElse(lettered(cells), cells));
+        sheetRow.number(), Objects.requireNonNullElse(parseLetteredSeats(cells), cells));
   }
 
   /**
    * Reads a numbered row with lettered seats: {@code A7 B7 C7}, {@code 7A 7B 7C}, or {@code 7 A B
    * C}. Each seat gets its letter's position as its number. Null for any other row.
    */
-  private static @Nullable List<Cell> lettered(List<Cell> cells) {
+  private static @Nullable List<Cell> parseLetteredSeats(List<Cell> cells) {
     Set<String> rows = new HashSet<>();
     Set<String> letters = new HashSet<>();
     int bare = 0;
@@ -109,13 +109,13 @@ record SpreadsheetSeatPlanRow(int number, List<SpreadsheetSeatPlanRow.Cell> fill
         : "";
   }
 
-  List<Cell> numbered() {
+  List<Cell> numberedCells() {
     return filled.stream().filter(Cell::isNumbered).toList();
   }
 
   /** Counts the numbers that differ by 1 or 2 from the previous one, as a row's seats do. */
-  int steps() {
-    List<Cell> cells = numbered();
+  int countConsecutiveNumbers() {
+    List<Cell> cells = numberedCells();
     return (int)
         IntStream.range(1, cells.size())
             .map(at -> Math.abs(cells.get(at).number() - cells.get(at - 1).number()))
@@ -127,10 +127,10 @@ record SpreadsheetSeatPlanRow(int number, List<SpreadsheetSeatPlanRow.Cell> fill
    * The column at one side in which rows have their numbers; -1 for none. They count down the
    * sheet, and mostly do not fit the seats beside them.
    */
-  static int numbersOfRows(List<SpreadsheetSeatPlanRow> rows, boolean atTheLeft) {
+  static int findRowNumberColumn(List<SpreadsheetSeatPlanRow> rows, boolean atTheLeft) {
     List<List<Cell>> lines =
         rows.stream()
-            .map(row -> atTheLeft ? row.numbered() : row.numbered().reversed())
+            .map(row -> atTheLeft ? row.numberedCells() : row.numberedCells().reversed())
             .filter(cells -> cells.size() > 2)
             .toList();
     if (lines.size() < 2) {

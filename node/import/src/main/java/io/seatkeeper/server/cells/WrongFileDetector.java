@@ -11,16 +11,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WrongFileDetector {
   /** The length of the prefix that identifies a file type. */
-  public static final int TELLING_BYTES = 2_048;
+  public static final int SAMPLE_BYTES = 2_048;
 
   private static final String TRACE =
       " Trace it in the chart editor of the box office, or upload the seats as a list in .xlsx or"
           + " CSV.";
   private static final String SAVE = " Open it in a spreadsheet, and save it as .xlsx or CSV.";
 
-  private record Kind(Pattern beginning, String told) {
-    Kind(String beginning, String told) {
-      this(Pattern.compile(beginning, Pattern.DOTALL | Pattern.CASE_INSENSITIVE), told);
+  private record Kind(Pattern signature, String advice) {
+    Kind(String signature, String advice) {
+      this(Pattern.compile(signature, Pattern.DOTALL | Pattern.CASE_INSENSITIVE), advice);
     }
   }
 
@@ -56,23 +56,25 @@ public final class WrongFileDetector {
 
   private WrongFileDetector() {}
 
-  /** Like {@link #told}, but also rejects JSON. */
-  public static @Nullable String toldOfTable(byte[] bytes) {
-    return JSON.beginning().matcher(beginning(bytes)).lookingAt() ? JSON.told() : told(bytes);
+  /** Like {@link #describeWrongType}, but also rejects JSON. */
+  public static @Nullable String describeIfNotTable(byte[] bytes) {
+    return JSON.signature().matcher(decodePrefix(bytes)).lookingAt()
+        ? JSON.advice()
+        : describeWrongType(bytes);
   }
 
   /** Returns advice for the user about a recognised file type; null for any other. */
-  public static @Nullable String told(byte[] bytes) {
-    String beginning = beginning(bytes);
+  public static @Nullable String describeWrongType(byte[] bytes) {
+    String beginning = decodePrefix(bytes);
     for (Kind kind : KINDS) {
-      if (kind.beginning().matcher(beginning).lookingAt()) {
-        return kind.told();
+      if (kind.signature().matcher(beginning).lookingAt()) {
+        return kind.advice();
       }
     }
     return null;
   }
 
-  private static String beginning(byte[] bytes) {
-    return new String(bytes, 0, Math.min(bytes.length, TELLING_BYTES), StandardCharsets.ISO_8859_1);
+  private static String decodePrefix(byte[] bytes) {
+    return new String(bytes, 0, Math.min(bytes.length, SAMPLE_BYTES), StandardCharsets.ISO_8859_1);
   }
 }

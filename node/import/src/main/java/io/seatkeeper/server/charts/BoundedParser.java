@@ -15,33 +15,33 @@ final class BoundedParser extends JsonParserDelegate {
   static final int MAX_NAMES = 2_000_000;
 
   /** The overhead of one name, in characters. */
-  private static final int NAME_ITSELF = 16;
+  private static final int NAME_OVERHEAD = 16;
 
   private final int[] names;
   private int depth;
-  private int all;
+  private int totalLength;
 
   /**
-   * @param deepest how deeply {@code parser} lets anything be nested
+   * @param maxDepth how deeply {@code parser} lets anything be nested
    */
-  BoundedParser(JsonParser parser, int deepest) {
+  BoundedParser(JsonParser parser, int maxDepth) {
     super(parser);
-    this.names = new int[deepest + 2];
+    this.names = new int[maxDepth + 2];
   }
 
   @Override
   public JsonToken nextToken() throws IOException {
     JsonToken token = super.nextToken();
     if (token == JsonToken.FIELD_NAME) {
-      int more = currentName().length() + NAME_ITSELF;
+      int more = currentName().length() + NAME_OVERHEAD;
       names[depth] += more;
-      all += more;
-      if (all > MAX_NAMES) {
+      totalLength += more;
+      if (totalLength > MAX_NAMES) {
         throw new StreamConstraintsException("too many field names", currentLocation());
       }
     } else if (token != null && token.isStructStart()) {
       depth++;
-      all -= names[depth];
+      totalLength -= names[depth];
       names[depth] = 0;
     } else if (token != null && token.isStructEnd()) {
       depth--;

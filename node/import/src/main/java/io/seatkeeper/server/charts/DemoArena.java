@@ -2,8 +2,8 @@ package io.seatkeeper.server.charts;
 
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.server.charts.Drawing.Position;
-import io.seatkeeper.server.charts.ImportResult.Imported;
-import io.seatkeeper.server.charts.ImportResult.Refused;
+import io.seatkeeper.server.charts.ImportResult.Failure;
+import io.seatkeeper.server.charts.ImportResult.Success;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -46,8 +46,8 @@ public final class DemoArena {
   /** The arena as a venue, read from its drawing. */
   public static Venue venue() {
     return switch (DrawingImporter.read(drawing())) {
-      case Imported imported -> imported.venue();
-      case Refused(List<ImportError> faults, _) ->
+      case Success imported -> imported.venue();
+      case Failure(List<ImportError> faults, _) ->
           throw new IllegalStateException("the bundled arena has import errors: " + faults);
     };
   }
@@ -57,21 +57,21 @@ public final class DemoArena {
         () -> {
           out.field("name", "Lantern Arena");
           out.field("venueType", "ZONES");
-          out.objectField("categories", () -> out.list("list", this::categories));
-          out.objectField("zones", () -> out.list("list", this::zones));
-          out.objectField("subChart", this::subChart);
+          out.objectField("categories", () -> out.list("list", this::writeCategories));
+          out.objectField("zones", () -> out.list("list", this::writeZones));
+          out.objectField("subChart", this::writeSubChart);
         });
   }
 
-  private void categories() {
-    category(PREMIUM, "Premium", "#f5b84c");
-    category(STANDING, "Standing", "#f0718a");
-    category(LOWER, "Lower tier", "#3fb6c9");
-    category(UPPER, "Upper tier", "#7c86f0");
-    category(BOX, "Boxes & terrace", "#58c48d");
+  private void writeCategories() {
+    writeCategory(PREMIUM, "Premium", "#f5b84c");
+    writeCategory(STANDING, "Standing", "#f0718a");
+    writeCategory(LOWER, "Lower tier", "#3fb6c9");
+    writeCategory(UPPER, "Upper tier", "#7c86f0");
+    writeCategory(BOX, "Boxes & terrace", "#58c48d");
   }
 
-  private void category(String key, String label, String color) {
+  private void writeCategory(String key, String label, String color) {
     out.object(
         () -> {
           out.field("key", key);
@@ -81,13 +81,13 @@ public final class DemoArena {
         });
   }
 
-  private void zones() {
-    zone("floor", "Floor");
-    zone("lower", "Lower tier");
-    zone("upper", "Upper tier");
+  private void writeZones() {
+    writeZone("floor", "Floor");
+    writeZone("lower", "Lower tier");
+    writeZone("upper", "Upper tier");
   }
 
-  private void zone(String key, String label) {
+  private void writeZone(String key, String label) {
     out.object(
         () -> {
           out.field("key", key);
@@ -95,30 +95,30 @@ public final class DemoArena {
         });
   }
 
-  private void subChart() {
+  private void writeSubChart() {
     out.point("focalPoint", new Position(0, -60));
-    out.list("shapes", this::stage);
-    out.list("generalAdmissionAreas", this::standing);
+    out.list("shapes", this::writeStage);
+    out.list("generalAdmissionAreas", this::writeStandingAreas);
     out.list(
         "sections",
         () -> {
-          floorSeats();
-          terrace("Terrace L", -1);
-          terrace("Terrace R", 1);
-          lowerTier();
-          boxes();
-          upperTier();
+          writeFloorSeats();
+          writeTerrace("Terrace L", -1);
+          writeTerrace("Terrace R", 1);
+          writeLowerTier();
+          writeBoxes();
+          writeUpperTier();
         });
   }
 
-  private void stage() {
-    rectangle("STAGE", new Position(0, -160), 640, 200);
-    rectangle("", new Position(0, 30), 60, 180);
-    rectangle("", new Position(0, 140), 150, 60);
-    rectangle("SOUND", new Position(0, 545), 110, 40);
+  private void writeStage() {
+    writeRectangle("STAGE", new Position(0, -160), 640, 200);
+    writeRectangle("", new Position(0, 30), 60, 180);
+    writeRectangle("", new Position(0, 140), 150, 60);
+    writeRectangle("SOUND", new Position(0, 545), 110, 40);
   }
 
-  private void rectangle(String label, Position center, double width, double height) {
+  private void writeRectangle(String label, Position center, double width, double height) {
     out.object(
         () -> {
           out.field("label", label);
@@ -128,10 +128,10 @@ public final class DemoArena {
         });
   }
 
-  private void standing() {
-    area("Golden Circle Left", PREMIUM, 500, goldenCircle(-1));
-    area("Golden Circle Right", PREMIUM, 500, goldenCircle(1));
-    area("Standing", STANDING, 2_616, standingFloor());
+  private void writeStandingAreas() {
+    writeArea("Golden Circle Left", PREMIUM, 500, goldenCircle(-1));
+    writeArea("Golden Circle Right", PREMIUM, 500, goldenCircle(1));
+    writeArea("Standing", STANDING, 2_616, standingFloor());
   }
 
   /** The floor on one side of the catwalk, {@code side} -1 or 1. */
@@ -169,7 +169,7 @@ public final class DemoArena {
         new Position(-510, 500));
   }
 
-  private void area(String label, String category, int capacity, List<Position> points) {
+  private void writeArea(String label, String category, int capacity, List<Position> points) {
     out.object(
         () -> {
           out.field("label", label);
@@ -180,11 +180,11 @@ public final class DemoArena {
   }
 
   /** Three blocks of seats on the floor, their rows bent towards the stage. */
-  private void floorSeats() {
+  private void writeFloorSeats() {
     int width = 24;
     for (int block = 0; block < 3; block++) {
       double middle = (block - 1) * (width * SEAT_PITCH + 24);
-      section(
+      writeSection(
           "F" + (block + 1),
           "floor",
           PREMIUM,
@@ -192,7 +192,7 @@ public final class DemoArena {
           () -> {
             for (int row = 0; row < 16; row++) {
               double y = 630 + row * ROW_PITCH;
-              row(
+              writeRow(
                   row,
                   width,
                   seat -> {
@@ -205,8 +205,8 @@ public final class DemoArena {
   }
 
   /** Tables of four chairs beside the stage, sold by the chair; {@code side} is -1 or 1. */
-  private void terrace(String label, int side) {
-    section(
+  private void writeTerrace(String label, int side) {
+    writeSection(
         label,
         "floor",
         BOX,
@@ -215,31 +215,32 @@ public final class DemoArena {
           for (int table = 0; table < 12; table++) {
             Position center =
                 new Position(side * (400 + table % 4 * 52), -240 + Math.floorDiv(table, 4) * 56);
-            table(table + 1, false, center, 4);
+            writeTable(table + 1, false, center, 4);
           }
         });
   }
 
-  private void lowerTier() {
+  private void writeLowerTier() {
     List<DemoArenaBlock> blocks = DemoArenaBowl.blocks(4, 3, 3);
     for (int number = 0; number < blocks.size(); number++) {
       DemoArenaBlock block = blocks.get(number);
-      section(
+      writeSection(
           String.valueOf(101 + number),
           "lower",
           LOWER,
           "rows",
           () -> {
             for (int row = 0; row < LOWER_ROWS; row++) {
-              bowlRow(block, row, LOWER_DEPTH + row * ROW_PITCH, row < PREMIUM_ROWS ? PREMIUM : "");
+              writeBowlRow(
+                  block, row, LOWER_DEPTH + row * ROW_PITCH, row < PREMIUM_ROWS ? PREMIUM : "");
             }
-            platform(block);
+            writeWheelchairRow(block);
           });
     }
   }
 
   /** Places for wheelchairs behind a block, each with one for a companion beside it. */
-  private void platform(DemoArenaBlock block) {
+  private void writeWheelchairRow(DemoArenaBlock block) {
     int pairs = (int) (block.rowLength(PLATFORM_DEPTH) / (4 * SEAT_PITCH));
     int seats = 2 * pairs;
     out.object(
@@ -258,25 +259,25 @@ public final class DemoArena {
         });
   }
 
-  private void upperTier() {
+  private void writeUpperTier() {
     List<DemoArenaBlock> blocks = DemoArenaBowl.blocks(5, 5, 3);
     for (int number = 0; number < blocks.size(); number++) {
       DemoArenaBlock block = blocks.get(number);
-      section(
+      writeSection(
           String.valueOf(201 + number),
           "upper",
           UPPER,
           "rows",
           () -> {
             for (int row = 0; row < UPPER_ROWS; row++) {
-              bowlRow(block, row, UPPER_DEPTH + row * ROW_PITCH, "");
+              writeBowlRow(block, row, UPPER_DEPTH + row * ROW_PITCH, "");
             }
           });
     }
   }
 
   /** The ring between the tiers: tables sold whole around, booths at the two ends. */
-  private void boxes() {
+  private void writeBoxes() {
     List<Position> places = new ArrayList<>();
     for (DemoArenaBlock block : DemoArenaBowl.blocks(4, 1, 1)) {
       double length = block.rowLength(BOX_DEPTH);
@@ -286,17 +287,17 @@ public final class DemoArena {
       }
     }
     int booths = 6;
-    section(
+    writeSection(
         "Box",
         "lower",
         BOX,
         "tables",
         () -> {
           for (int box = booths; box < places.size() - booths; box++) {
-            table(box + 1, true, places.get(box), 6);
+            writeTable(box + 1, true, places.get(box), 6);
           }
         });
-    section(
+    writeSection(
         "Booth",
         "lower",
         BOX,
@@ -304,13 +305,13 @@ public final class DemoArena {
         () -> {
           for (int box = 0; box < places.size(); box++) {
             if (box < booths || box >= places.size() - booths) {
-              booth(box + 1, places.get(box));
+              writeBooth(box + 1, places.get(box));
             }
           }
         });
   }
 
-  private void booth(int number, Position center) {
+  private void writeBooth(int number, Position center) {
     out.object(
         () -> {
           out.field("label", String.valueOf(number));
@@ -320,7 +321,7 @@ public final class DemoArena {
         });
   }
 
-  private void table(int number, boolean whole, Position center, int chairs) {
+  private void writeTable(int number, boolean whole, Position center, int chairs) {
     out.object(
         () -> {
           out.field("label", String.valueOf(number));
@@ -340,7 +341,7 @@ public final class DemoArena {
         });
   }
 
-  private void section(
+  private void writeSection(
       String label,
       String zone,
       String category,
@@ -359,14 +360,14 @@ public final class DemoArena {
   /** Maps a seat's index in its row, from 0, to its position. */
   @FunctionalInterface
   private interface SeatPlace {
-    Position of(int seat);
+    Position positionOf(int seat);
   }
 
-  private void row(int row, int seats, SeatPlace place) {
-    row(row, seats, "", place);
+  private void writeRow(int row, int seats, SeatPlace place) {
+    writeRow(row, seats, "", place);
   }
 
-  private void row(int row, int seats, String category, SeatPlace place) {
+  private void writeRow(int row, int seats, String category, SeatPlace place) {
     out.object(
         () -> {
           out.field("label", String.valueOf((char) ('A' + row)));
@@ -374,15 +375,16 @@ public final class DemoArena {
               "seats",
               () -> {
                 for (int seat = 0; seat < seats; seat++) {
-                  out.seat(String.valueOf(seat + 1), category, place.of(seat));
+                  out.seat(String.valueOf(seat + 1), category, place.positionOf(seat));
                 }
               });
         });
   }
 
   /** A row of the bowl, numbered from the left as one faces the stage. */
-  private void bowlRow(DemoArenaBlock block, int row, double depth, String category) {
+  private void writeBowlRow(DemoArenaBlock block, int row, double depth, String category) {
     int seats = 1 + (int) ((block.rowLength(depth) - AISLE) / SEAT_PITCH);
-    row(row, seats, category, seat -> block.point(-(seat - (seats - 1) / 2.0) * SEAT_PITCH, depth));
+    writeRow(
+        row, seats, category, seat -> block.point(-(seat - (seats - 1) / 2.0) * SEAT_PITCH, depth));
   }
 }

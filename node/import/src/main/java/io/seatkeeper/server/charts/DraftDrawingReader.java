@@ -40,9 +40,11 @@ public final class DraftDrawingReader {
       parser.skipChildren();
       DrawingImporter.checkEnd(parser);
       return new Draft(
-          drawing.name(), places(drawing), reader.knowsVersion() ? List.of() : other());
+          drawing.name(),
+          countPlaces(drawing),
+          reader.knowsVersion() ? List.of() : wrongFormatErrors());
     } catch (BoundedStream.TooLongException _) {
-      return refused(
+      return rejectedDraft(
           new ImportError(
               "",
               "",
@@ -51,15 +53,15 @@ public final class DraftDrawingReader {
                   + (MAX_BYTES >> 20)
                   + " MiB for a draft: remove pictures, or split the venue."));
     } catch (IOException e) {
-      return refused(DrawingImporter.faultOf(e));
+      return rejectedDraft(DrawingImporter.toImportError(e));
     }
   }
 
-  private static Draft refused(ImportError error) {
+  private static Draft rejectedDraft(ImportError error) {
     return new Draft("", 0, List.of(error));
   }
 
-  private static List<ImportError> other() {
+  private static List<ImportError> wrongFormatErrors() {
     return List.of(
         new ImportError(
             NativeDrawingReader.VERSION_FIELD,
@@ -70,17 +72,17 @@ public final class DraftDrawingReader {
                 + " format."));
   }
 
-  private static long places(Drawing drawing) {
+  private static long countPlaces(Drawing drawing) {
     long places = 0;
     for (Floor floor : drawing.floors()) {
       for (Part part : floor.parts()) {
         places += part.rows().stream().mapToLong(row -> row.seats().size()).sum();
-        places += part.tables().stream().mapToLong(DraftDrawingReader::places).sum();
+        places += part.tables().stream().mapToLong(DraftDrawingReader::countPlaces).sum();
         places += part.booths().size();
         places +=
             part.areas().stream()
                 .mapToDouble(Drawing.Area::capacity)
-                .filter(people -> people >= 1 && people <= DrawingImporter.LARGEST_AREA)
+                .filter(people -> people >= 1 && people <= DrawingImporter.MAX_AREA_CAPACITY)
                 .mapToLong(people -> (long) people)
                 .sum();
       }
@@ -88,7 +90,7 @@ public final class DraftDrawingReader {
     return places;
   }
 
-  private static long places(Table table) {
+  private static long countPlaces(Table table) {
     return table.whole() ? 1 : table.chairs().size();
   }
 }

@@ -86,12 +86,12 @@ record Drawing(
    * @param label empty where the parts make it
    * @param displayed what people read instead; empty where the parts make it
    */
-  record Given(String label, String displayed) {
-    static final Given NOTHING = new Given("", "");
+  record ExplicitLabels(String label, String displayed) {
+    static final ExplicitLabels NOTHING = new ExplicitLabels("", "");
   }
 
   /** Something with a label of its own. */
-  sealed interface Labelled permits Seat, Table, Booth, Area {
+  sealed interface LabelledObject permits Seat, Table, Booth, Area {
     String place();
 
     String label();
@@ -99,7 +99,7 @@ record Drawing(
     /** Returns the label shown to buyers; empty if it is the same. */
     String displayed();
 
-    Given given();
+    ExplicitLabels given();
   }
 
   /**
@@ -122,8 +122,8 @@ record Drawing(
       boolean accessible,
       boolean companion,
       boolean restrictedView,
-      Given given)
-      implements Labelled {
+      ExplicitLabels given)
+      implements LabelledObject {
     /** A seat with a free view and a label of its parts. */
     Seat(
         String within,
@@ -146,7 +146,7 @@ record Drawing(
           accessible,
           companion,
           false,
-          Given.NOTHING);
+          ExplicitLabels.NOTHING);
     }
 
     /** The location prefix of a seat from a list, whose order is its line number. */
@@ -157,19 +157,19 @@ record Drawing(
       return within.equals(OF_LIST) ? within + order : within + ".seats[" + order + "]";
     }
 
-    Seat at(Position other) {
-      return with(label, categoryKey, other);
+    Seat withPosition(Position other) {
+      return copyWith(label, categoryKey, other);
     }
 
-    Seat called(String other) {
-      return with(other, categoryKey, at);
+    Seat withLabel(String other) {
+      return copyWith(other, categoryKey, at);
     }
 
-    Seat in(String category) {
-      return with(label, category, at);
+    Seat withCategory(String category) {
+      return copyWith(label, category, at);
     }
 
-    private Seat with(String label, String categoryKey, Position at) {
+    private Seat copyWith(String label, String categoryKey, Position at) {
       return new Seat(
           within,
           order,
@@ -193,8 +193,8 @@ record Drawing(
       boolean whole,
       Shape shape,
       List<Seat> chairs,
-      Given given)
-      implements Labelled {}
+      ExplicitLabels given)
+      implements LabelledObject {}
 
   record Booth(
       String place,
@@ -204,8 +204,8 @@ record Drawing(
       boolean accessible,
       boolean restrictedView,
       Shape shape,
-      Given given)
-      implements Labelled {}
+      ExplicitLabels given)
+      implements LabelledObject {}
 
   /**
    * Places without numbers.
@@ -221,8 +221,8 @@ record Drawing(
       double capacity,
       boolean restrictedView,
       Shape shape,
-      Given given)
-      implements Labelled {
+      ExplicitLabels given)
+      implements LabelledObject {
     /** An area with a free view and a label of its parts. */
     Area(
         String place,
@@ -232,7 +232,16 @@ record Drawing(
         boolean whole,
         double capacity,
         Shape shape) {
-      this(place, label, displayed, categoryKey, whole, capacity, false, shape, Given.NOTHING);
+      this(
+          place,
+          label,
+          displayed,
+          categoryKey,
+          whole,
+          capacity,
+          false,
+          shape,
+          ExplicitLabels.NOTHING);
     }
   }
 
@@ -250,8 +259,8 @@ record Drawing(
 
     /** Whether it lies where things can be drawn. */
     boolean isDrawable() {
-      return Math.abs(x) <= DrawingImporter.FARTHEST_COORDINATE
-          && Math.abs(y) <= DrawingImporter.FARTHEST_COORDINATE;
+      return Math.abs(x) <= DrawingImporter.MAX_COORDINATE
+          && Math.abs(y) <= DrawingImporter.MAX_COORDINATE;
     }
   }
 
@@ -262,7 +271,7 @@ record Drawing(
    */
   record Shape(Position center, List<Position> corners) {
     /** An upright rectangle that reaches so far from its middle. */
-    static Shape around(Position center, Position reach) {
+    static Shape rectangleAround(Position center, Position reach) {
       return new Shape(
           center,
           List.of(

@@ -36,7 +36,7 @@ final class DrawingCursor {
   }
 
   /** Longer than any key, and short enough to quote in errors. */
-  static final int LONGEST_NAME = 5_000;
+  static final int MAX_NAME_LENGTH = 5_000;
 
   /** The limit on the total length of all distinct names. */
   static final int MAX_CHARACTERS = 32_000_000;
@@ -51,24 +51,24 @@ final class DrawingCursor {
 
   private final JsonParser parser;
   private final ImportErrors errors;
-  private final int mostObjects;
+  private final int maxObjects;
   private final Map<String, String> shared = new HashMap<>();
   private int elements;
   private int objects;
   private int characters;
   private int corners;
 
-  DrawingCursor(JsonParser parser, ImportErrors errors, int mostObjects) {
+  DrawingCursor(JsonParser parser, ImportErrors errors, int maxObjects) {
     this.parser = parser;
     this.errors = errors;
-    this.mostObjects = mostObjects;
+    this.maxObjects = maxObjects;
   }
 
   /** Counts sellable objects, so that an oversized drawing is not read to its end. */
   void countObjects(int more) throws TooManyException {
     objects += more;
-    if (objects > mostObjects) {
-      throw new TooManyException(mostObjects + " objects");
+    if (objects > maxObjects) {
+      throw new TooManyException(maxObjects + " objects");
     }
   }
 
@@ -80,8 +80,8 @@ final class DrawingCursor {
     }
   }
 
-  void object(FieldReader reader) throws IOException {
-    if (!standsOn(JsonToken.START_OBJECT, "an object")) {
+  void readObject(FieldReader reader) throws IOException {
+    if (!expectToken(JsonToken.START_OBJECT, "an object")) {
       return;
     }
     while (parser.nextToken() == JsonToken.FIELD_NAME) {
@@ -92,8 +92,8 @@ final class DrawingCursor {
     }
   }
 
-  void array(Reader reader) throws IOException {
-    if (!standsOn(JsonToken.START_ARRAY, "a list")) {
+  void readArray(Reader reader) throws IOException {
+    if (!expectToken(JsonToken.START_ARRAY, "a list")) {
       return;
     }
     while (parser.nextToken() != JsonToken.END_ARRAY) {
@@ -109,36 +109,36 @@ final class DrawingCursor {
     }
   }
 
-  private boolean standsOn(JsonToken expected, String what) throws IOException {
+  private boolean expectToken(JsonToken expected, String what) throws IOException {
     if (parser.currentToken() == expected) {
       return true;
     }
     if (parser.currentToken() != JsonToken.VALUE_NULL) {
-      wrongType(what);
+      reportWrongType(what);
     }
     return false;
   }
 
   /** Returns the current string or number as text; empty for null. */
   String text() throws IOException {
-    String text = anyText();
-    if (text.length() <= LONGEST_NAME) {
-      return kept(text);
+    String text = unboundedText();
+    if (text.length() <= MAX_NAME_LENGTH) {
+      return intern(text);
     }
-    fault(
+    reportError(
         ImportError.Code.BEYOND_LIMITS,
-        "The name here has more than " + LONGEST_NAME + " characters: choose a shorter one.");
-    return kept(text.substring(0, LONGEST_NAME));
+        "The name here has more than " + MAX_NAME_LENGTH + " characters: choose a shorter one.");
+    return intern(text.substring(0, MAX_NAME_LENGTH));
   }
 
   /** Like {@link #text}, but truncates a long value without an error. */
-  String beginning() throws IOException {
-    String text = anyText();
-    return kept(text.substring(0, Math.min(text.length(), DrawingImporter.LONGEST_LABEL + 1)));
+  String truncatedText() throws IOException {
+    String text = unboundedText();
+    return intern(text.substring(0, Math.min(text.length(), DrawingImporter.MAX_LABEL_LENGTH + 1)));
   }
 
   /** Deduplicates a string and counts it towards the limit. */
-  private String kept(String text) throws TooManyException {
+  private String intern(String text) throws TooManyException {
     String known = shared.get(text);
     if (known != null) {
       return known;
@@ -153,22 +153,22 @@ final class DrawingCursor {
     return text;
   }
 
-  private String anyText() throws IOException {
+  private String unboundedText() throws IOException {
     return switch (parser.currentToken()) {
-      case VALUE_STRING -> whole(parser.getText());
+      case VALUE_STRING -> checkSurrogates(parser.getText());
       case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> parser.getText();
       case VALUE_NULL -> "";
       default -> {
-        wrongType("a string");
+        reportWrongType("a string");
         yield "";
       }
     };
   }
 
   /** Other encodings cannot represent a lone surrogate, so two labels could become one. */
-  private String whole(String text) {
-    if (hasHalf(text)) {
-      fault(
+  private String checkSurrogates(String text) {
+    if (hasLoneSurrogate(text)) {
+      reportError(
           ImportError.Code.BAD_JSON,
           "The text here has an incomplete character, an escape between \\ud800 and \\udfff without"
               + " its other half: correct it.");
@@ -176,7 +176,7 @@ final class DrawingCursor {
     return text;
   }
 
-  private static boolean hasHalf(String text) {
+  private static boolean hasLoneSurrogate(String text) {
     for (int at = 0; at < text.length(); at += Character.charCount(text.codePointAt(at))) {
       int point = text.codePointAt(at);
       if (point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE) {
@@ -200,7 +200,7 @@ final class DrawingCursor {
       case VALUE_TRUE -> true;
       case VALUE_FALSE, VALUE_NULL -> false;
       default -> {
-        wrongType("true or false");
+        reportWrongType("true or false");
         yield false;
       }
     };
@@ -228,7 +228,7 @@ final class DrawingCursor {
       return Position.UNKNOWN;
     }
     double[] at = {Double.NaN, Double.NaN};
-    object(
+    readObject(
         name -> {
           switch (name) {
             case "x" -> at[0] = number();
@@ -240,9 +240,9 @@ final class DrawingCursor {
   }
 
   /** Reads an array of x and y; unknown for anything else. */
-  Position pair() throws IOException {
+  Position coordinatePair() throws IOException {
     List<Double> pair = new ArrayList<>();
-    array(() -> pair.add(number()));
+    readArray(() -> pair.add(number()));
     return pair.size() == 2 ? new Position(pair.get(0), pair.get(1)) : Position.UNKNOWN;
   }
 
@@ -254,22 +254,22 @@ final class DrawingCursor {
   }
 
   /** Returns the current JSON path, such as {@code subChart.rows[0].seats[1]}. */
-  String place() {
+  String jsonPath() {
     StringBuilder place = new StringBuilder();
     JsonStreamContext context = parser.getParsingContext();
     if (parser.currentToken() == JsonToken.START_OBJECT
         || parser.currentToken() == JsonToken.START_ARRAY) {
       context = context.getParent();
     }
-    appendPlace(place, context);
+    appendPath(place, context);
     return place.toString();
   }
 
-  private static void appendPlace(StringBuilder place, JsonStreamContext context) {
+  private static void appendPath(StringBuilder place, JsonStreamContext context) {
     if (context == null || context.inRoot()) {
       return;
     }
-    appendPlace(place, context.getParent());
+    appendPath(place, context.getParent());
     if (context.inArray()) {
       place.append('[').append(context.getCurrentIndex()).append(']');
     } else {
@@ -277,12 +277,12 @@ final class DrawingCursor {
     }
   }
 
-  void fault(ImportError.Code code, String message) {
-    errors.add(place(), "", code, message);
+  void reportError(ImportError.Code code, String message) {
+    errors.add(jsonPath(), "", code, message);
   }
 
-  private void wrongType(String expected) {
-    fault(
+  private void reportWrongType(String expected) {
+    reportError(
         ImportError.Code.WRONG_TYPE,
         "Expected " + expected + " here: export the drawing again, or correct the value.");
   }

@@ -32,14 +32,14 @@ final class DrawingDecoder extends FilterReader {
   /** The text of a drawing, without a byte order mark. */
   static Reader of(InputStream drawing) throws IOException {
     byte[] first = drawing.readNBytes(3);
-    Charset charset = EncodingDetector.unicodeOf(first);
-    int marked = new String(first, charset).indexOf(MARK) == 0 ? marked(charset) : 0;
+    Charset charset = EncodingDetector.detectUnicodeCharset(first);
+    int marked = new String(first, charset).indexOf(MARK) == 0 ? byteOrderMarkLength(charset) : 0;
     InputStream rest = new ByteArrayInputStream(Arrays.copyOfRange(first, marked, first.length));
     InputStream all = new SequenceInputStream(rest, drawing);
     return new DrawingDecoder(new InputStreamReader(all, charset.newDecoder()), charset);
   }
 
-  private static int marked(Charset charset) {
+  private static int byteOrderMarkLength(Charset charset) {
     return charset.equals(UTF_8) ? 3 : 2;
   }
 
@@ -49,9 +49,9 @@ final class DrawingDecoder extends FilterReader {
    * @throws CharConversionException when its encoding is not known; the message is for people
    */
   @Override
-  public int read(char[] characters, int from, int most) throws IOException {
+  public int read(char[] characters, int from, int length) throws IOException {
     try {
-      return super.read(characters, from, most);
+      return super.read(characters, from, length);
     } catch (CharacterCodingException e) {
       CharConversionException refused =
           new CharConversionException(

@@ -35,7 +35,7 @@ final class DrawingFieldWriter {
   }
 
   /** Writes the field even if the text is empty. */
-  void needed(String name, String text) throws IOException {
+  void requiredText(String name, String text) throws IOException {
     json.writeStringField(name, text);
   }
 
@@ -66,12 +66,12 @@ final class DrawingFieldWriter {
     }
   }
 
-  void at(Position at) throws IOException {
+  void writePosition(Position at) throws IOException {
     number("x", at.x());
     number("y", at.y());
   }
 
-  void pair(Position at) throws IOException {
+  void writeCoordinatePair(Position at) throws IOException {
     json.writeStartArray();
     number(at.x());
     number(at.y());

@@ -12,8 +12,8 @@ import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.server.cells.WrongFileDetector;
-import io.seatkeeper.server.charts.ImportResult.Imported;
-import io.seatkeeper.server.charts.ImportResult.Refused;
+import io.seatkeeper.server.charts.ImportResult.Failure;
+import io.seatkeeper.server.charts.ImportResult.Success;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.network.UploadLimits;
 import io.seatkeeper.server.sheets.BoundedStream;
@@ -40,35 +40,35 @@ public final class DrawingImporter {
   public static final int MAX_OBJECTS = 200_000;
 
   /** The limit on listed errors. */
-  public static final int MAX_FAULTS = 1_000;
+  public static final int MAX_ERRORS = 1_000;
 
   /** The maximum distance from the origin along each axis, in drawing units. */
-  public static final double FARTHEST_COORDINATE = 1_000_000;
+  public static final double MAX_COORDINATE = 1_000_000;
 
-  public static final int LARGEST_AREA = 1_000_000;
+  public static final int MAX_AREA_CAPACITY = 1_000_000;
 
   /** The longest category key that a request for prices can carry. */
-  static final int LONGEST_KEY = FieldLimits.MAX_CHARACTERS;
+  static final int MAX_KEY_LENGTH = FieldLimits.MAX_CHARACTERS;
 
-  public static final int LONGEST_LABEL = 200;
+  public static final int MAX_LABEL_LENGTH = 200;
 
   /** The limit on array elements: objects and their containers. */
   static final int MAX_ELEMENTS = 500_000;
 
-  private static final int DEEPEST = 64;
-  private static final int LONGEST_TEXT = 100_000;
+  private static final int MAX_DEPTH = 64;
+  private static final int MAX_TEXT_LENGTH = 100_000;
 
-  private static final int LONGEST_NAME = 1_000;
-  private static final int LONGEST_NUMBER = 400;
+  private static final int MAX_NAME_LENGTH = 1_000;
+  private static final int MAX_NUMBER_LENGTH = 400;
 
   private static final JsonFactory JSON =
       JsonFactory.builder()
           .streamReadConstraints(
               StreamReadConstraints.builder()
-                  .maxNestingDepth(DEEPEST)
-                  .maxStringLength(LONGEST_TEXT)
-                  .maxNameLength(LONGEST_NAME)
-                  .maxNumberLength(LONGEST_NUMBER)
+                  .maxNestingDepth(MAX_DEPTH)
+                  .maxStringLength(MAX_TEXT_LENGTH)
+                  .maxNameLength(MAX_NAME_LENGTH)
+                  .maxNumberLength(MAX_NUMBER_LENGTH)
                   .build())
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
@@ -107,20 +107,21 @@ public final class DrawingImporter {
       VenueAssembler assembler = assembler(source, errors, behaviour);
       Venue venue = assembler == null ? null : assembler.assemble();
       return assembler == null || venue == null || !errors.isEmpty()
-          ? new Refused(errors.list(), null)
-          : new Imported(venue, errors.notes(), null, Map.of(), assembler.details());
+          ? new Failure(errors.list(), null)
+          : new Success(venue, errors.notes(), null, Map.of(), assembler.details());
     } catch (IOException e) {
-      ImportError error = faultOf(e);
-      String other = error.code() == ImportError.Code.BAD_JSON ? otherKind(source) : null;
-      return new Refused(
+      ImportError error = toImportError(e);
+      String other =
+          error.code() == ImportError.Code.BAD_JSON ? describeWrongFileType(source) : null;
+      return new Failure(
           List.of(other == null ? error : new ImportError("", "", error.code(), other)), null);
     }
   }
 
   /** Returns advice about a file that is not JSON; null if its type is unknown. */
-  private static @Nullable String otherKind(Source source) {
+  private static @Nullable String describeWrongFileType(Source source) {
     try (InputStream file = source.open()) {
-      return WrongFileDetector.told(file.readNBytes(WrongFileDetector.TELLING_BYTES));
+      return WrongFileDetector.describeWrongType(file.readNBytes(WrongFileDetector.SAMPLE_BYTES));
     } catch (IOException _) {
       return null;
     }
@@ -137,17 +138,17 @@ public final class DrawingImporter {
 
   /** A parser that is bounded in all that can be long. */
   static JsonParser parser(Reader text) throws IOException {
-    return new BoundedParser(JSON.createParser(text), DEEPEST);
+    return new BoundedParser(JSON.createParser(text), MAX_DEPTH);
   }
 
   private static @Nullable Drawing readDrawing(Source source, ImportErrors errors)
       throws IOException {
     RereadableJson json = () -> DrawingDecoder.of(new BoundedStream(source.open(), MAX_BYTES));
-    Format format = detect(json);
+    Format format = detectFormat(json);
     if (format == Format.UNKNOWN) {
-      RereadableJson plan = PretixApiResponse.plan(json);
+      RereadableJson plan = PretixApiResponse.extractPlan(json);
       json = plan == null ? json : plan;
-      format = plan == null ? format : detect(plan);
+      format = plan == null ? format : detectFormat(plan);
     }
     if (format == Format.UNKNOWN) {
       errors.add(
@@ -177,7 +178,7 @@ public final class DrawingImporter {
   /**
    * Looks for what tells the formats apart; through all of the JSON when there is no such thing.
    */
-  private static Format detect(RereadableJson json) throws IOException {
+  private static Format detectFormat(RereadableJson json) throws IOException {
     try (JsonParser parser = parser(json.open())) {
       JsonToken first = parser.nextToken();
       if (first == null) {
@@ -225,7 +226,7 @@ public final class DrawingImporter {
     return format;
   }
 
-  static ImportError faultOf(IOException e) {
+  static ImportError toImportError(IOException e) {
     return switch (e) {
       case BoundedStream.TooLongException _ ->
           new ImportError(
@@ -240,30 +241,30 @@ public final class DrawingImporter {
               "", "", ImportError.Code.TOO_MANY_OBJECTS, String.valueOf(tooMany.getMessage()));
       case StreamConstraintsException limit ->
           new ImportError(
-              position(limit.getLocation()),
+              describeLocation(limit.getLocation()),
               "",
               ImportError.Code.BEYOND_LIMITS,
               "The JSON is nested deeper than "
-                  + DEEPEST
+                  + MAX_DEPTH
                   + " levels, or has a name of more than "
-                  + LONGEST_NAME
+                  + MAX_NAME_LENGTH
                   + " characters, a number of more than "
-                  + LONGEST_NUMBER
+                  + MAX_NUMBER_LENGTH
                   + " or a text of more than "
-                  + LONGEST_TEXT
+                  + MAX_TEXT_LENGTH
                   + ", or tens of thousands of fields in an object. No drawing needs that: export"
                   + " it again.");
       case JsonProcessingException syntax ->
           new ImportError(
-              position(syntax.getLocation()),
+              describeLocation(syntax.getLocation()),
               "",
               ImportError.Code.BAD_JSON,
               "The drawing is not valid JSON at "
-                  + position(syntax.getLocation())
+                  + describeLocation(syntax.getLocation())
                   + ": "
                   + (syntax instanceof JsonProcessingExceptionAt
                       ? syntax.getOriginalMessage()
-                      : JsonSyntaxHint.told(String.valueOf(syntax.getOriginalMessage())))
+                      : JsonSyntaxHint.explain(String.valueOf(syntax.getOriginalMessage())))
                   + ". Export it again, or correct it there.");
       case ZipException _, EOFException _ ->
           new ImportError(
@@ -276,7 +277,7 @@ public final class DrawingImporter {
     };
   }
 
-  private static String position(JsonLocation location) {
+  private static String describeLocation(JsonLocation location) {
     return location == null
         ? "an unknown position"
         : "line " + location.getLineNr() + ", column " + location.getColumnNr();

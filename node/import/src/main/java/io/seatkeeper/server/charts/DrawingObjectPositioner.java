@@ -4,7 +4,7 @@ import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.Outline;
 import io.seatkeeper.server.charts.Drawing.Area;
 import io.seatkeeper.server.charts.Drawing.Booth;
-import io.seatkeeper.server.charts.Drawing.Labelled;
+import io.seatkeeper.server.charts.Drawing.LabelledObject;
 import io.seatkeeper.server.charts.Drawing.Part;
 import io.seatkeeper.server.charts.Drawing.Position;
 import io.seatkeeper.server.charts.Drawing.Row;
@@ -27,11 +27,11 @@ final class DrawingObjectPositioner {
   /** Seats.io's placeholder for a missing label. */
   private static final String UNLABELLED = "?";
 
-  private static final int CATEGORIES_TOLD = 5;
+  private static final int MAX_LISTED_CATEGORIES = 5;
 
   private final ImportErrors errors;
   private final Map<String, Integer> categories;
-  private final Map<String, Labelled> named = new HashMap<>();
+  private final Map<String, LabelledObject> byLabel = new HashMap<>();
   private final Map<String, Integer> repeated = new HashMap<>();
 
   /**
@@ -43,14 +43,14 @@ final class DrawingObjectPositioner {
   }
 
   /** Includes objects that could not be positioned. */
-  int named() {
-    return named.size();
+  int labelCount() {
+    return byLabel.size();
   }
 
   /** Notes how many seats were renamed because of duplicate labels. */
-  void noteRepeated() {
+  void reportRenamedSeats() {
     if (!repeated.isEmpty()) {
-      errors.note(
+      errors.addNote(
           "Seats with the same name as another: "
               + repeated.values().stream().mapToInt(count -> count - 1).sum()
               + ". They are told apart by a number, such as "
@@ -60,10 +60,10 @@ final class DrawingObjectPositioner {
   }
 
   /** The seats of a row, in order. A row without a name in a section is called like the section. */
-  List<PositionedDrawingObject> row(Part part, Row row) {
+  List<PositionedDrawingObject> positionRow(Part part, Row row) {
     boolean nameless = !part.section().isEmpty() && row.label().equals(UNLABELLED);
     String name = nameless ? "" : row.label();
-    if (unlabelled(row.place(), "row", name)) {
+    if (reportIfUnlabelled(row.place(), "row", name)) {
       return List.of();
     }
     Position offset = part.offset().plus(row.offset());
@@ -75,21 +75,22 @@ final class DrawingObjectPositioner {
   }
 
   /** The chairs of a table that is sold by the chair, or the whole table. */
-  List<PositionedDrawingObject> table(Part part, Table table) {
+  List<PositionedDrawingObject> positionTable(Part part, Table table) {
     boolean labelled = !table.label().isEmpty() && !table.label().equals(UNLABELLED);
     if (!labelled && table.given().label().isEmpty()) {
-      missingLabel(table.place(), "table");
+      reportMissingLabel(table.place(), "table");
       return List.of();
     }
     List<PositionedDrawingObject> placed = new ArrayList<>();
     if (table.whole()) {
-      PositionedDrawingObject whole = wholeTable(part, table);
+      PositionedDrawingObject whole = positionWholeTable(part, table);
       if (whole != null) {
         placed.add(whole);
       }
     } else {
       for (Seat chair : table.chairs()) {
-        Seat owned = chair.categoryKey().isEmpty() ? chair.in(table.categoryKey()) : chair;
+        Seat owned =
+            chair.categoryKey().isEmpty() ? chair.withCategory(table.categoryKey()) : chair;
         Group chairs = new Group(table.label(), table.displayed());
         addSeat(placed, part, chairs, part.offset(), owned);
       }
@@ -105,9 +106,9 @@ final class DrawingObjectPositioner {
   private void addSeat(
       List<PositionedDrawingObject> placed, Part part, Group row, Position offset, Seat seat) {
     String label = label(seat, "seat", part.prefix(), row.label());
-    String displayed = displayed(seat, "seat", part, row);
+    String displayed = displayedLabel(seat, "seat", part, row);
     int category = category(part, seat::place, label, seat.categoryKey());
-    Position at = drawable(offset.plus(seat.at()), seat::place, label);
+    Position at = validatePosition(offset.plus(seat.at()), seat::place, label);
     if (!label.isEmpty() && category >= 0 && at != null) {
       placed.add(
           new PositionedDrawingObject(
@@ -115,8 +116,8 @@ final class DrawingObjectPositioner {
               displayed,
               ObjectKind.SEAT,
               category,
-              tenths(at.x()),
-              tenths(at.y()),
+              toTenths(at.x()),
+              toTenths(at.y()),
               seat.accessible(),
               seat.companion(),
               seat.restrictedView(),
@@ -125,7 +126,7 @@ final class DrawingObjectPositioner {
     }
   }
 
-  private @Nullable PositionedDrawingObject wholeTable(Part part, Table table) {
+  private @Nullable PositionedDrawingObject positionWholeTable(Part part, Table table) {
     String label = label(table, "table", part.prefix(), "");
     if (table.chairs().isEmpty()) {
       errors.add(
@@ -150,7 +151,7 @@ final class DrawingObjectPositioner {
               + label
               + " is sold whole but its chairs are in the categories "
               + keys.stream()
-                  .limit(CATEGORIES_TOLD)
+                  .limit(MAX_LISTED_CATEGORIES)
                   .map(key -> key.isEmpty() ? "(none)" : key)
                   .collect(Collectors.joining(", "))
               + ": give all chairs one category, or sell the table by the chair.");
@@ -158,15 +159,15 @@ final class DrawingObjectPositioner {
     }
     Position center = table.shape().center();
     if (Double.isNaN(center.x())) {
-      center = ShapeReader.middle(table.chairs().stream().map(Seat::at).toList());
+      center = ShapeReader.boundingBoxCentre(table.chairs().stream().map(Seat::at).toList());
     }
     boolean accessible = table.chairs().stream().anyMatch(Seat::accessible);
-    return shaped(
+    return positionShape(
         part,
-        new Thing(
+        new ShapedObject(
             table.place(),
             label,
-            displayed(table, "table", part, Group.NONE),
+            displayedLabel(table, "table", part, Group.NONE),
             ObjectKind.TABLE,
             keys.getFirst(),
             accessible,
@@ -176,14 +177,14 @@ final class DrawingObjectPositioner {
   }
 
   /** A booth, or null when it has a fault. */
-  @Nullable PositionedDrawingObject booth(Part part, Booth booth) {
+  @Nullable PositionedDrawingObject positionBooth(Part part, Booth booth) {
     String label = label(booth, "booth", part.prefix(), "");
-    return shaped(
+    return positionShape(
         part,
-        new Thing(
+        new ShapedObject(
             booth.place(),
             label,
-            displayed(booth, "booth", part, Group.NONE),
+            displayedLabel(booth, "booth", part, Group.NONE),
             ObjectKind.BOOTH,
             booth.categoryKey(),
             booth.accessible(),
@@ -196,11 +197,11 @@ final class DrawingObjectPositioner {
    * An area, or null when it has a fault. One that is sold whole has one buyer: it is sold like a
    * table.
    */
-  @Nullable PositionedDrawingObject area(Part part, Area area) {
+  @Nullable PositionedDrawingObject positionArea(Part part, Area area) {
     String label = label(area, "area", part.prefix(), "");
     boolean sound =
         area.capacity() >= 1
-            && area.capacity() <= DrawingImporter.LARGEST_AREA
+            && area.capacity() <= DrawingImporter.MAX_AREA_CAPACITY
             && area.capacity() == Math.rint(area.capacity());
     if (!sound) {
       errors.add(
@@ -210,16 +211,16 @@ final class DrawingObjectPositioner {
           "Area "
               + label
               + " has no usable capacity: give it a whole number from 1 to "
-              + DrawingImporter.LARGEST_AREA
+              + DrawingImporter.MAX_AREA_CAPACITY
               + ".");
     }
     PositionedDrawingObject placed =
-        shaped(
+        positionShape(
             part,
-            new Thing(
+            new ShapedObject(
                 area.place(),
                 label,
-                displayed(area, "area", part, Group.NONE),
+                displayedLabel(area, "area", part, Group.NONE),
                 area.whole() ? ObjectKind.TABLE : ObjectKind.AREA,
                 area.categoryKey(),
                 false,
@@ -229,7 +230,7 @@ final class DrawingObjectPositioner {
     return sound ? placed : null;
   }
 
-  private record Thing(
+  private record ShapedObject(
       String place,
       String label,
       String displayed,
@@ -240,10 +241,10 @@ final class DrawingObjectPositioner {
       int capacity,
       Shape shape) {}
 
-  private @Nullable PositionedDrawingObject shaped(Part part, Thing thing) {
+  private @Nullable PositionedDrawingObject positionShape(Part part, ShapedObject thing) {
     int category = category(part, thing::place, thing.label(), thing.categoryKey());
     Position at = part.offset().plus(thing.shape().center());
-    if (drawable(at, thing::place, thing.label()) == null
+    if (validatePosition(at, thing::place, thing.label()) == null
         || thing.label().isEmpty()
         || category < 0) {
       return null;
@@ -253,8 +254,8 @@ final class DrawingObjectPositioner {
         thing.displayed(),
         thing.kind(),
         category,
-        tenths(at.x()),
-        tenths(at.y()),
+        toTenths(at.x()),
+        toTenths(at.y()),
         thing.accessible(),
         false,
         thing.restrictedView(),
@@ -263,43 +264,43 @@ final class DrawingObjectPositioner {
   }
 
   /** The whole label of an object, or empty when it can have none. */
-  private String label(Labelled thing, String what, String prefix, String group) {
+  private String label(LabelledObject thing, String what, String prefix, String group) {
     if (!thing.given().label().isEmpty()) {
       String given = thing.given().label();
-      return isSound(thing, what, given) ? unique(thing, given) : "";
+      return validateLabel(thing, what, given) ? claimUniqueLabel(thing, given) : "";
     }
     String own = thing.label();
     if (own.isEmpty() || own.equals(UNLABELLED)) {
-      missingLabel(thing.place(), what);
+      reportMissingLabel(thing.place(), what);
       return "";
     }
-    String label = SeatLabelParts.joined(prefix, group, own);
-    return isSound(thing, what, label) ? unique(thing, label) : "";
+    String label = SeatLabelParts.join(prefix, group, own);
+    return validateLabel(thing, what, label) ? claimUniqueLabel(thing, label) : "";
   }
 
   /** Returns the label shown to buyers; empty if it is the same. */
-  private String displayed(Labelled thing, String what, Part part, Group group) {
+  private String displayedLabel(LabelledObject thing, String what, Part part, Group group) {
     if (!thing.given().displayed().isEmpty()) {
       String given = thing.given().displayed();
-      return isSound(thing, what, given) ? given : "";
+      return validateLabel(thing, what, given) ? given : "";
     }
     if (part.displayed().isEmpty() && group.displayed().isEmpty() && thing.displayed().isEmpty()) {
       return "";
     }
     String displayed =
-        SeatLabelParts.joined(
-            either(part.displayed(), part.section()),
-            either(group.displayed(), group.label()),
-            either(thing.displayed(), thing.label()));
-    return isSound(thing, what, displayed) ? displayed : "";
+        SeatLabelParts.join(
+            firstNonEmpty(part.displayed(), part.section()),
+            firstNonEmpty(group.displayed(), group.label()),
+            firstNonEmpty(thing.displayed(), thing.label()));
+    return validateLabel(thing, what, displayed) ? displayed : "";
   }
 
-  private static String either(String displayed, String label) {
+  private static String firstNonEmpty(String displayed, String label) {
     return displayed.isEmpty() ? label : displayed;
   }
 
-  private boolean isSound(Labelled thing, String what, String label) {
-    if (label.length() > DrawingImporter.LONGEST_LABEL
+  private boolean validateLabel(LabelledObject thing, String what, String label) {
+    if (label.length() > DrawingImporter.MAX_LABEL_LENGTH
         || label.chars().anyMatch(Character::isISOControl)) {
       errors.add(
           thing.place(),
@@ -308,20 +309,20 @@ final class DrawingObjectPositioner {
           "The label of this "
               + what
               + " has control characters or more than "
-              + DrawingImporter.LONGEST_LABEL
+              + DrawingImporter.MAX_LABEL_LENGTH
               + " characters: choose a shorter, plain one.");
       return false;
     }
     return true;
   }
 
-  private String unique(Labelled thing, String label) {
-    Labelled first = named.putIfAbsent(label, thing);
+  private String claimUniqueLabel(LabelledObject thing, String label) {
+    LabelledObject first = byLabel.putIfAbsent(label, thing);
     if (first == null) {
       return label;
     }
     if (first instanceof Seat one && thing instanceof Seat other && !one.id().equals(other.id())) {
-      return numbered(label, other);
+      return numberDuplicateLabel(label, other);
     }
     errors.add(
         thing.place(),
@@ -336,24 +337,24 @@ final class DrawingObjectPositioner {
   }
 
   /** A label for a seat that shares its name, but not its id, with another one. */
-  private String numbered(String label, Seat seat) {
+  private String numberDuplicateLabel(String label, Seat seat) {
     String free;
     do {
       free = label + " (" + repeated.merge(label, 2, (count, _) -> count + 1) + ")";
-    } while (named.putIfAbsent(free, seat) != null);
+    } while (byLabel.putIfAbsent(free, seat) != null);
     return free;
   }
 
   /** Whether a row or section is marked as unlabelled, which is then reported. */
-  boolean unlabelled(String place, String what, String label) {
+  boolean reportIfUnlabelled(String place, String what, String label) {
     if (label.equals(UNLABELLED)) {
-      missingLabel(place, what);
+      reportMissingLabel(place, what);
       return true;
     }
     return false;
   }
 
-  private void missingLabel(String place, String what) {
+  private void reportMissingLabel(String place, String what) {
     errors.add(
         place,
         "",
@@ -386,7 +387,7 @@ final class DrawingObjectPositioner {
     return category;
   }
 
-  private @Nullable Position drawable(Position at, Supplier<String> place, String label) {
+  private @Nullable Position validatePosition(Position at, Supplier<String> place, String label) {
     if (at.isDrawable()) {
       return at;
     }
@@ -396,7 +397,7 @@ final class DrawingObjectPositioner {
         ImportError.Code.BAD_POSITION,
         nameOf(label)
             + " has no usable position: its coordinates must be numbers no farther than "
-            + (long) DrawingImporter.FARTHEST_COORDINATE
+            + (long) DrawingImporter.MAX_COORDINATE
             + " from the origin.");
     return null;
   }
@@ -414,12 +415,12 @@ final class DrawingObjectPositioner {
       if (!at.isDrawable()) {
         return List.of();
       }
-      points.add(new Outline.Point(tenths(at.x()), tenths(at.y())));
+      points.add(new Outline.Point(toTenths(at.x()), toTenths(at.y())));
     }
     return points;
   }
 
-  static int tenths(double units) {
+  static int toTenths(double units) {
     return (int) Math.round(units * 10);
   }
 }

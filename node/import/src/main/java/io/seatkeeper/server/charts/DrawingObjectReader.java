@@ -2,7 +2,7 @@ package io.seatkeeper.server.charts;
 
 import io.seatkeeper.server.charts.Drawing.Area;
 import io.seatkeeper.server.charts.Drawing.Booth;
-import io.seatkeeper.server.charts.Drawing.Given;
+import io.seatkeeper.server.charts.Drawing.ExplicitLabels;
 import io.seatkeeper.server.charts.Drawing.Part;
 import io.seatkeeper.server.charts.Drawing.Position;
 import io.seatkeeper.server.charts.Drawing.Row;
@@ -20,7 +20,7 @@ import java.util.List;
  */
 final class DrawingObjectReader {
   /** The limit on the JSON that the chart editor may store with an element, in characters. */
-  static final int LONGEST_PLAN = 20_000;
+  static final int MAX_PLAN_LENGTH = 20_000;
 
   /** A letter's height is this part of a text's: so much of a decoration the map fills with it. */
   static final double LETTER_PART = 0.3;
@@ -29,7 +29,7 @@ final class DrawingObjectReader {
   private final ImportErrors errors;
   private final String place;
   private final NameFields names;
-  private final GeometryFields plane;
+  private final GeometryFields geometry;
   private final List<Row> rows = new ArrayList<>();
   private final List<Seat> seats = new ArrayList<>();
   private String type = "";
@@ -50,38 +50,38 @@ final class DrawingObjectReader {
   DrawingObjectReader(DrawingCursor cursor, ImportErrors errors) {
     this.cursor = cursor;
     this.errors = errors;
-    this.place = cursor.place();
+    this.place = cursor.jsonPath();
     this.names = new NameFields(cursor);
-    this.plane = new GeometryFields(cursor);
+    this.geometry = new GeometryFields(cursor);
   }
 
   void readInto(FloorContent floor) throws IOException {
-    cursor.object(this::field);
-    if (!plane.at().isDrawable()) {
+    cursor.readObject(this::readField);
+    if (!geometry.position().isDrawable()) {
       errors.add(
           place,
           names.name(),
           ImportError.Code.BAD_POSITION,
           "This element has no usable position: give it an x and a y, no farther than "
-              + (long) DrawingImporter.FARTHEST_COORDINATE
+              + (long) DrawingImporter.MAX_COORDINATE
               + " from the origin.");
       return;
     }
-    cursor.countObjects(objects());
+    cursor.countObjects(objectCount());
     switch (type) {
-      case "block" -> floor.add(part(turnedRows(), List.of(), List.of(), List.of()));
-      case "table" -> floor.add(part(List.of(), List.of(table()), List.of(), List.of()));
-      case "booth" -> floor.add(part(List.of(), List.of(), List.of(booth()), List.of()));
-      case "area" -> floor.add(part(List.of(), List.of(), List.of(), List.of(area())));
+      case "block" -> floor.add(buildPart(rotatedRows(), List.of(), List.of(), List.of()));
+      case "table" -> floor.add(buildPart(List.of(), List.of(table()), List.of(), List.of()));
+      case "booth" -> floor.add(buildPart(List.of(), List.of(), List.of(booth()), List.of()));
+      case "area" -> floor.add(buildPart(List.of(), List.of(), List.of(), List.of(area())));
       case "shape" -> {
-        Scenery shape = new Scenery(text, color, plane.drawn());
+        Scenery shape = new Scenery(text, color, geometry.absoluteShape());
         if (kind.equals("stage")) {
           floor.addStage(shape);
         } else {
           floor.add(shape);
         }
       }
-      case "text" -> floor.add(new Scenery(text, color, letters()));
+      case "text" -> floor.add(new Scenery(text, color, textShape()));
       default ->
           errors.add(
               place,
@@ -92,7 +92,7 @@ final class DrawingObjectReader {
     }
   }
 
-  private int objects() {
+  private int objectCount() {
     return switch (type) {
       case "block" -> rows.stream().mapToInt(row -> row.seats().size()).sum();
       case "table" -> whole ? 1 : seats.size();
@@ -101,7 +101,7 @@ final class DrawingObjectReader {
     };
   }
 
-  private void field(String field) throws IOException {
+  private void readField(String field) throws IOException {
     switch (field) {
       case "type" -> type = cursor.text();
       case "section" -> section = cursor.text();
@@ -110,37 +110,37 @@ final class DrawingObjectReader {
       case "entrance" -> entrance = cursor.text();
       case "category" -> category = cursor.text();
       case "kind" -> kind = cursor.text();
-      case "text" -> text = cursor.beginning();
-      case "color" -> color = cursor.beginning();
+      case "text" -> text = cursor.truncatedText();
+      case "color" -> color = cursor.truncatedText();
       case "capacity" -> capacity = cursor.number();
       case "size" -> size = cursor.number();
       case "whole" -> whole = cursor.flag();
       case "wheelchair" -> wheelchair = cursor.flag();
       case "restrictedView" -> restrictedView = cursor.flag();
-      case "rows" -> cursor.array(() -> rows.add(row()));
-      case "seats" -> cursor.array(() -> seats.add(seat(place, seats.size())));
+      case "rows" -> cursor.readArray(() -> rows.add(row()));
+      case "seats" -> cursor.readArray(() -> seats.add(seat(place, seats.size())));
       case "plan" -> checkPlan();
       default -> {
-        names.field(field);
-        plane.field(field);
+        names.readField(field);
+        geometry.readField(field);
       }
     }
   }
 
   private void checkPlan() throws IOException {
-    String at = cursor.place();
-    if (cursor.skip() > LONGEST_PLAN) {
+    String at = cursor.jsonPath();
+    if (cursor.skip() > MAX_PLAN_LENGTH) {
       errors.add(
           at,
           "",
           ImportError.Code.BEYOND_LIMITS,
           "The plan is longer than the maximum of "
-              + LONGEST_PLAN
+              + MAX_PLAN_LENGTH
               + " characters: remove it, since only the seats are needed.");
     }
   }
 
-  private Part part(List<Row> rows, List<Table> tables, List<Booth> booths, List<Area> areas) {
+  private Part buildPart(List<Row> rows, List<Table> tables, List<Booth> booths, List<Area> areas) {
     return new Part(
         place,
         section,
@@ -149,7 +149,7 @@ final class DrawingObjectReader {
         zone,
         entrance,
         category,
-        plane.at(),
+        geometry.position(),
         rows,
         tables,
         booths,
@@ -161,20 +161,20 @@ final class DrawingObjectReader {
     List<Seat> inRow = new ArrayList<>();
     List<Integer> aisles = new ArrayList<>();
     boolean[] hasAisles = {false};
-    String at = cursor.place();
-    cursor.object(
+    String at = cursor.jsonPath();
+    cursor.readObject(
         field -> {
           switch (field) {
-            case "seats" -> cursor.array(() -> inRow.add(seat(at, inRow.size())));
+            case "seats" -> cursor.readArray(() -> inRow.add(seat(at, inRow.size())));
             case "aisles" -> {
               hasAisles[0] = !cursor.isNull();
-              cursor.array(() -> aisles.add((int) cursor.number()));
+              cursor.readArray(() -> aisles.add((int) cursor.number()));
             }
-            default -> row.field(field);
+            default -> row.readField(field);
           }
         });
     return new Row(
-        at, row.name(), row.shown(), Position.ORIGIN, inRow, hasAisles[0] ? aisles : null);
+        at, row.name(), row.displayedName(), Position.ORIGIN, inRow, hasAisles[0] ? aisles : null);
   }
 
   private Seat seat(String within, int order) throws IOException {
@@ -188,7 +188,7 @@ final class DrawingObjectReader {
           boolean restrictedView;
         };
     NameFields seat = new NameFields(cursor);
-    cursor.object(
+    cursor.readObject(
         field -> {
           switch (field) {
             case "category" -> read.category = cursor.text();
@@ -197,7 +197,7 @@ final class DrawingObjectReader {
             case "wheelchair" -> read.wheelchair = cursor.flag();
             case "companion" -> read.companion = cursor.flag();
             case "restrictedView" -> read.restrictedView = cursor.flag();
-            default -> seat.field(field);
+            default -> seat.readField(field);
           }
         });
     return new Seat(
@@ -205,17 +205,17 @@ final class DrawingObjectReader {
         order,
         "",
         seat.name(),
-        seat.shown(),
+        seat.displayedName(),
         read.category,
         new Position(read.x, read.y),
         read.wheelchair,
         read.companion,
         read.restrictedView,
-        seat.given());
+        seat.explicitLabels());
   }
 
-  private List<Row> turnedRows() {
-    return plane.isTurned()
+  private List<Row> rotatedRows() {
+    return geometry.isRotated()
         ? rows.stream()
             .map(
                 row ->
@@ -224,15 +224,15 @@ final class DrawingObjectReader {
                         row.label(),
                         row.displayed(),
                         row.offset(),
-                        turned(row.seats()),
+                        rotateSeats(row.seats()),
                         row.aisles()))
             .toList()
         : rows;
   }
 
-  private List<Seat> turned(List<Seat> drawn) {
-    return plane.isTurned()
-        ? drawn.stream().map(seat -> seat.at(plane.turned(seat.at()))).toList()
+  private List<Seat> rotateSeats(List<Seat> drawn) {
+    return geometry.isRotated()
+        ? drawn.stream().map(seat -> seat.withPosition(geometry.rotate(seat.at()))).toList()
         : drawn;
   }
 
@@ -240,48 +240,50 @@ final class DrawingObjectReader {
     return new Table(
         place,
         names.name(),
-        names.shown(),
+        names.displayedName(),
         category,
         whole,
-        plane.around(),
-        turned(seats),
-        names.given());
+        geometry.relativeShape(),
+        rotateSeats(seats),
+        names.explicitLabels());
   }
 
   private Booth booth() throws IOException {
     return new Booth(
         place,
         names.name(),
-        names.shown(),
+        names.displayedName(),
         category,
         wheelchair,
         restrictedView,
-        plane.around(),
-        names.given());
+        geometry.relativeShape(),
+        names.explicitLabels());
   }
 
   private Area area() throws IOException {
     return new Area(
         place,
         names.name(),
-        names.shown(),
+        names.displayedName(),
         category,
         whole,
         capacity,
         restrictedView,
-        plane.around(),
-        names.given());
+        geometry.relativeShape(),
+        names.explicitLabels());
   }
 
   /** A point; one with a size is a line so high that the map writes letters of that size on it. */
-  private Shape letters() {
-    if (!(size > 0 && size < DrawingImporter.FARTHEST_COORDINATE)) {
-      return new Shape(plane.at(), List.of());
+  private Shape textShape() {
+    if (!(size > 0 && size < DrawingImporter.MAX_COORDINATE)) {
+      return new Shape(geometry.position(), List.of());
     }
     Position half = new Position(0, size / LETTER_PART / 2);
     return new Shape(
-        plane.at(),
-        List.of(plane.at().plus(new Position(-half.x(), -half.y())), plane.at().plus(half)));
+        geometry.position(),
+        List.of(
+            geometry.position().plus(new Position(-half.x(), -half.y())),
+            geometry.position().plus(half)));
   }
 
   /** The fields that name a thing, a row or a seat. */
@@ -296,7 +298,7 @@ final class DrawingObjectReader {
       this.cursor = cursor;
     }
 
-    void field(String field) throws IOException {
+    void readField(String field) throws IOException {
       switch (field) {
         case "name" -> name = cursor.text();
         case "shown" -> shown = cursor.text();
@@ -310,12 +312,14 @@ final class DrawingObjectReader {
       return name;
     }
 
-    String shown() {
+    String displayedName() {
       return shown;
     }
 
-    Given given() {
-      return label.isEmpty() && labelShown.isEmpty() ? Given.NOTHING : new Given(label, labelShown);
+    ExplicitLabels explicitLabels() {
+      return label.isEmpty() && labelShown.isEmpty()
+          ? ExplicitLabels.NOTHING
+          : new ExplicitLabels(label, labelShown);
     }
   }
 }

@@ -48,7 +48,7 @@ final class DrawingObjectWriter {
       } else if (venue.object(next).kind() == ObjectKind.SEAT) {
         next = writeChairs(next, end);
       } else {
-        writeAlone(next++);
+        writeStandalone(next++);
       }
     }
   }
@@ -60,7 +60,7 @@ final class DrawingObjectWriter {
     int next = start;
     while (next < end && venue.runAt(next) >= 0 && sectionOf(next).equals(section)) {
       int after = venue.runEnd(venue.runAt(next));
-      List<VenueObject> seats = objects(next, after);
+      List<VenueObject> seats = objectsInRange(next, after);
       Group group = Group.of(section, seats);
       Line last = rows.isEmpty() ? null : rows.getLast();
       if (last != null && !group.name().isEmpty() && last.group().equals(group)) {
@@ -72,12 +72,12 @@ final class DrawingObjectWriter {
       next = after;
     }
     List<VenueObject> seats = rows.stream().flatMap(row -> row.seats().stream()).toList();
-    Position at = middle(seats);
-    int category = usualCategory(seats);
+    Position at = centreOf(seats);
+    int category = commonestCategory(seats);
     json.object(
         () -> {
-          json.needed("type", "block");
-          place(section, at);
+          json.requiredText("type", "block");
+          writePositionAndSection(section, at);
           json.text("category", venue.categories().get(category).key());
           json.list(
               "rows",
@@ -114,13 +114,13 @@ final class DrawingObjectWriter {
           for (VenueObject seat : row.seats()) {
             json.object(
                 () -> {
-                  names(SeatLabelParts.of(section, row.group(), seat));
+                  writeNames(SeatLabelParts.of(section, row.group(), seat));
                   json.number("x", seat.x() / 10.0 - at.x());
                   json.number("y", seat.y() / 10.0 - at.y());
                   if (seat.category() != category) {
                     json.text("category", venue.categories().get(seat.category()).key());
                   }
-                  json.flag("wheelchair", isMarked(seat));
+                  json.flag("wheelchair", isMarkedAccessible(seat));
                   json.flag("companion", seat.companion());
                   json.flag("restrictedView", seat.restrictedView());
                 });
@@ -131,20 +131,20 @@ final class DrawingObjectWriter {
   /** Writes a table that is sold by the chair, and returns what comes after it. */
   private int writeChairs(int start, int end) throws IOException {
     Section section = sectionOf(start);
-    Group group = Group.of(section, objects(start, start + 1));
+    Group group = Group.of(section, objectsInRange(start, start + 1));
     int next = start + 1;
     while (next < end
         && venue.runAt(next) < 0
         && venue.object(next).kind() == ObjectKind.SEAT
         && sectionOf(next).equals(section)
-        && Group.of(section, objects(next, next + 1)).name().equals(group.name())) {
+        && Group.of(section, objectsInRange(next, next + 1)).name().equals(group.name())) {
       next++;
     }
-    List<VenueObject> chairs = objects(start, next);
+    List<VenueObject> chairs = objectsInRange(start, next);
     Group all = Group.of(section, chairs);
     Group table = all.name().isEmpty() ? new Group(chairs.getFirst().label(), "") : all;
-    Position at = middle(chairs);
-    int category = usualCategory(chairs);
+    Position at = centreOf(chairs);
+    int category = commonestCategory(chairs);
     double reach =
         chairs.stream()
             .mapToDouble(chair -> Math.hypot(chair.x() / 10.0 - at.x(), chair.y() / 10.0 - at.y()))
@@ -152,13 +152,13 @@ final class DrawingObjectWriter {
             .orElse(0);
     json.object(
         () -> {
-          json.needed("type", "table");
-          json.needed("name", table.name());
+          json.requiredText("type", "table");
+          json.requiredText("name", table.name());
           json.text("shown", table.shown());
-          place(section, at);
+          writePositionAndSection(section, at);
           json.text("category", venue.categories().get(category).key());
           if (reach >= 1) {
-            json.needed("shape", "round");
+            json.requiredText("shape", "round");
             json.number("width", Math.rint(reach));
             json.number("height", Math.rint(reach));
           }
@@ -167,18 +167,19 @@ final class DrawingObjectWriter {
     return next;
   }
 
-  private void writeAlone(int index) throws IOException {
+  private void writeStandalone(int index) throws IOException {
     VenueObject object = venue.object(index);
     Section section = sectionOf(index);
     Position at = new Position(object.x() / 10.0, object.y() / 10.0);
     boolean table =
-        object.kind() == ObjectKind.TABLE && (object.capacity() <= MAX_CHAIRS || isMarked(object));
+        object.kind() == ObjectKind.TABLE
+            && (object.capacity() <= MAX_CHAIRS || isMarkedAccessible(object));
     boolean area = !table && object.kind() != ObjectKind.BOOTH;
     json.object(
         () -> {
-          json.needed("type", table ? "table" : area ? "area" : "booth");
-          names(SeatLabelParts.of(section, Group.NONE, object));
-          place(section, at);
+          json.requiredText("type", table ? "table" : area ? "area" : "booth");
+          writeNames(SeatLabelParts.of(section, Group.NONE, object));
+          writePositionAndSection(section, at);
           json.text("category", venue.categories().get(object.category()).key());
           json.flag("whole", object.kind() == ObjectKind.TABLE);
           if (area) {
@@ -189,9 +190,9 @@ final class DrawingObjectWriter {
             outline(outline, at, !area);
           }
           if (table) {
-            json.list("seats", () -> chairsAround(object, outline));
+            json.list("seats", () -> writeChairsAround(object, outline));
           } else {
-            json.flag("wheelchair", isMarked(object));
+            json.flag("wheelchair", isMarkedAccessible(object));
             json.flag("restrictedView", object.restrictedView());
           }
         });
@@ -200,12 +201,13 @@ final class DrawingObjectWriter {
   /** Writes a width and height if they yield exactly the same corners, otherwise the corners. */
   private void outline(Outline outline, Position at, boolean maySize) throws IOException {
     List<Outline.Point> corners = outline.points();
-    double width = size(corners.stream().mapToInt(Outline.Point::x).toArray());
-    double height = size(corners.stream().mapToInt(Outline.Point::y).toArray());
+    double width = extentOf(corners.stream().mapToInt(Outline.Point::x).toArray());
+    double height = extentOf(corners.stream().mapToInt(Outline.Point::y).toArray());
     boolean round = corners.size() == GeometryFields.ROUND_CORNERS;
     boolean sized =
         maySize
-            && DrawingObjectPositioner.corners(at, GeometryFields.sized(round, width, height))
+            && DrawingObjectPositioner.corners(
+                    at, GeometryFields.outlineOfSize(round, width, height))
                 .equals(corners);
     if (sized) {
       json.text("shape", round ? "round" : "");
@@ -217,23 +219,24 @@ final class DrawingObjectWriter {
         "outline",
         () -> {
           for (Outline.Point corner : corners) {
-            json.pair(new Position(corner.x() / 10.0 - at.x(), corner.y() / 10.0 - at.y()));
+            json.writeCoordinatePair(
+                new Position(corner.x() / 10.0 - at.x(), corner.y() / 10.0 - at.y()));
           }
         });
   }
 
-  private static double size(int[] coordinates) {
+  private static double extentOf(int[] coordinates) {
     return (IntStream.of(coordinates).max().orElse(0) - IntStream.of(coordinates).min().orElse(0))
         / 10.0;
   }
 
   /** A venue does not say where the chairs of a whole table stand: they stand around it. */
-  private void chairsAround(VenueObject table, @Nullable Outline outline) throws IOException {
+  private void writeChairsAround(VenueObject table, @Nullable Outline outline) throws IOException {
     double width = ARM;
     double height = ARM;
     if (outline != null) {
-      width += size(outline.points().stream().mapToInt(Outline.Point::x).toArray()) / 2;
-      height += size(outline.points().stream().mapToInt(Outline.Point::y).toArray()) / 2;
+      width += extentOf(outline.points().stream().mapToInt(Outline.Point::x).toArray()) / 2;
+      height += extentOf(outline.points().stream().mapToInt(Outline.Point::y).toArray()) / 2;
     }
     for (int chair = 0; chair < table.capacity(); chair++) {
       double angle = 2 * Math.PI * chair / table.capacity();
@@ -246,21 +249,21 @@ final class DrawingObjectWriter {
             json.text("name", name);
             json.number("x", x);
             json.number("y", y);
-            json.flag("wheelchair", first && isMarked(table));
+            json.flag("wheelchair", first && isMarkedAccessible(table));
             json.flag("restrictedView", table.restrictedView());
           });
     }
   }
 
-  private void names(SeatLabelParts seatLabelParts) throws IOException {
+  private void writeNames(SeatLabelParts seatLabelParts) throws IOException {
     json.text("name", seatLabelParts.name());
     json.text("shown", seatLabelParts.shown());
     json.text("label", seatLabelParts.label());
     json.text("labelShown", seatLabelParts.labelShown());
   }
 
-  private void place(Section section, Position at) throws IOException {
-    json.at(at);
+  private void writePositionAndSection(Section section, Position at) throws IOException {
+    json.writePosition(at);
     json.text("section", section.label());
     json.text("sectionShown", section.displayedLabel());
     json.text("zone", section.zone());
@@ -268,7 +271,7 @@ final class DrawingObjectWriter {
   }
 
   /** Whether a place is for wheelchairs by itself, not by its category. */
-  private boolean isMarked(VenueObject object) {
+  private boolean isMarkedAccessible(VenueObject object) {
     boolean byCategory =
         !object.companion() && venue.categories().get(object.category()).accessible();
     return object.accessible() && !byCategory;
@@ -278,7 +281,7 @@ final class DrawingObjectWriter {
     return venue.sections().get(venue.object(object).section());
   }
 
-  private List<VenueObject> objects(int start, int end) {
+  private List<VenueObject> objectsInRange(int start, int end) {
     List<VenueObject> objects = new ArrayList<>(end - start);
     for (int object = start; object < end; object++) {
       objects.add(venue.object(object));
@@ -286,7 +289,7 @@ final class DrawingObjectWriter {
     return objects;
   }
 
-  private int usualCategory(List<VenueObject> seats) {
+  private int commonestCategory(List<VenueObject> seats) {
     int[] counts = new int[venue.categories().size()];
     seats.forEach(seat -> counts[seat.category()]++);
     return IntStream.range(0, counts.length)
@@ -295,9 +298,9 @@ final class DrawingObjectWriter {
   }
 
   /** The middle of some seats, in whole drawing units. */
-  private static Position middle(List<VenueObject> seats) {
+  private static Position centreOf(List<VenueObject> seats) {
     Position middle =
-        ShapeReader.middle(
+        ShapeReader.boundingBoxCentre(
             seats.stream().map(seat -> new Position(seat.x() / 10.0, seat.y() / 10.0)).toList());
     return new Position(Math.rint(middle.x()), Math.rint(middle.y()));
   }

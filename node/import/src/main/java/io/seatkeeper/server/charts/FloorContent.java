@@ -32,10 +32,10 @@ final class FloorContent {
 
   void add(Part part) {
     parts.add(part);
-    include(part.offset());
+    extendBounds(part.offset());
     for (Row row : part.rows()) {
       for (Seat seat : row.seats()) {
-        include(part.offset().plus(seat.at()));
+        extendBounds(part.offset().plus(seat.at()));
       }
     }
   }
@@ -52,7 +52,7 @@ final class FloorContent {
     }
   }
 
-  private void include(Position at) {
+  private void extendBounds(Position at) {
     left = Math.min(left, at.x());
     right = Math.max(right, at.x());
     upper = Math.min(upper, at.y());
@@ -63,7 +63,7 @@ final class FloorContent {
    * Returns a point in front of the stage's centre, behind the first row, from which the audience
    * looks up. Null without a stage.
    */
-  @Nullable Position bestPlace() {
+  @Nullable Position defaultFocalPoint() {
     Position audience = new Position((left + right) / 2, (upper + lower) / 2);
     Position front = stageFront(audience);
     if (front == null) {

@@ -34,29 +34,29 @@ final class FocalPointFinder {
   }
 
   /** The point, in drawing units; null when no single one explains the distances. */
-  static @Nullable Position of(Venue venue, int[] objects) {
+  static @Nullable Position findFor(Venue venue, int[] objects) {
     return objects.length == 0 ? null : new FocalPointFinder(venue, objects).find();
   }
 
   private @Nullable Position find() {
-    Position found = first();
+    Position found = initialEstimate();
     for (int round = 0; round < ROUNDS; round++) {
-      found = nearer(found);
+      found = refineEstimate(found);
     }
     for (double step : STEPS) {
       Position rounded =
           new Position(
               Math.round(found.x() / 10 / step) * step, Math.round(found.y() / 10 / step) * step);
-      if (explains(rounded, 0)) {
+      if (matchesDistances(rounded, 0)) {
         return rounded;
       }
     }
     Position exact = new Position(found.x() / 10, found.y() / 10);
-    return explains(exact, 1) ? exact : null;
+    return matchesDistances(exact, 1) ? exact : null;
   }
 
   /** Whether the objects stand so far from a point as the venue says. */
-  private boolean explains(Position focus, int tolerance) {
+  private boolean matchesDistances(Position focus, int tolerance) {
     for (int index : objects) {
       VenueObject object = venue.object(index);
       long distance =
@@ -69,7 +69,7 @@ final class FocalPointFinder {
   }
 
   /** The squares of distances differ from each other linearly in the point's coordinates. */
-  private Position first() {
+  private Position initialEstimate() {
     double xx = 0;
     double xy = 0;
     double yy = 0;
@@ -94,11 +94,11 @@ final class FocalPointFinder {
       double y = (yb * xx - xb * xy) / determinant / 2;
       return new Position(middleX + x, middleY + y);
     }
-    return besideLine(xx, xy, yy, xb, yb, -sum / objects.length);
+    return estimateForCollinear(xx, xy, yy, xb, yb, -sum / objects.length);
   }
 
   /** Two points explain objects in a line, one on each side of it: the upper one is taken. */
-  private Position besideLine(
+  private Position estimateForCollinear(
       double xx, double xy, double yy, double xb, double yb, double squared) {
     double length = Math.hypot(xx > yy ? xx : xy, xx > yy ? xy : yy);
     double alongX = length > 0 ? (xx > yy ? xx : xy) / length : 1;
@@ -112,7 +112,7 @@ final class FocalPointFinder {
   }
 
   /** One step of least squares on the distances themselves. */
-  private Position nearer(Position focus) {
+  private Position refineEstimate(Position focus) {
     double xx = 0;
     double xy = 0;
     double yy = 0;

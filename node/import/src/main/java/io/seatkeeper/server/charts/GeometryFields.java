@@ -27,7 +27,7 @@ final class GeometryFields {
     this.cursor = cursor;
   }
 
-  void field(String field) throws IOException {
+  void readField(String field) throws IOException {
     switch (field) {
       case "x" -> x = cursor.number();
       case "y" -> y = cursor.number();
@@ -36,27 +36,27 @@ final class GeometryFields {
       case "height" -> height = cursor.number();
       case "shape" -> round = cursor.text().equals("round");
       case "outline" ->
-          cursor.array(
+          cursor.readArray(
               () -> {
                 if (outline.size() < MAX_CORNERS) {
-                  outline.add(cursor.pair());
+                  outline.add(cursor.coordinatePair());
                 }
               });
       default -> {}
     }
   }
 
-  Position at() {
+  Position position() {
     return new Position(x, y);
   }
 
-  boolean isTurned() {
+  boolean isRotated() {
     return Double.isFinite(degrees) && degrees % 360 != 0;
   }
 
   /** Rotates a point that is relative to the element's position. */
-  Position turned(Position point) {
-    if (!isTurned()) {
+  Position rotate(Position point) {
+    if (!isRotated()) {
       return point;
     }
     double angle = Math.toRadians(degrees);
@@ -69,7 +69,7 @@ final class GeometryFields {
    * Returns the outline relative to the element's position. Its centre is that position, or the
    * outline's own centre if the position lies outside.
    */
-  Shape around() throws IOException {
+  Shape relativeShape() throws IOException {
     List<Position> corners = corners();
     if (corners.isEmpty()) {
       return new Shape(Position.ORIGIN, corners);
@@ -79,13 +79,14 @@ final class GeometryFields {
             && corners.stream().mapToDouble(Position::x).max().orElse(0) > 0
             && corners.stream().mapToDouble(Position::y).min().orElse(0) < 0
             && corners.stream().mapToDouble(Position::y).max().orElse(0) > 0;
-    return new Shape(inside ? Position.ORIGIN : ShapeReader.middle(corners), corners);
+    return new Shape(inside ? Position.ORIGIN : ShapeReader.boundingBoxCentre(corners), corners);
   }
 
   /** Returns the outline relative to the floor's origin. */
-  Shape drawn() throws IOException {
-    List<Position> corners = corners().stream().map(corner -> corner.plus(at())).toList();
-    return new Shape(corners.isEmpty() ? at() : ShapeReader.middle(corners), corners);
+  Shape absoluteShape() throws IOException {
+    List<Position> corners = corners().stream().map(corner -> corner.plus(position())).toList();
+    return new Shape(
+        corners.isEmpty() ? position() : ShapeReader.boundingBoxCentre(corners), corners);
   }
 
   private List<Position> corners() throws IOException {
@@ -94,14 +95,14 @@ final class GeometryFields {
       corners = List.of();
       if (width > 0 && height > 0) {
         cursor.countCorners(round ? ROUND_CORNERS : 4);
-        corners = sized(round, width, height);
+        corners = outlineOfSize(round, width, height);
       }
     }
-    return isTurned() ? corners.stream().map(this::turned).toList() : corners;
+    return isRotated() ? corners.stream().map(this::rotate).toList() : corners;
   }
 
   /** The outline of a thing with a width and a height. */
-  static List<Position> sized(boolean round, double width, double height) {
+  static List<Position> outlineOfSize(boolean round, double width, double height) {
     double right = width / 2;
     double lower = height / 2;
     if (!round) {

@@ -7,26 +7,26 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects the notes and a limited number of errors from one drawing's import. */
 final class ImportErrors {
-  private final List<ImportError> faults = new ArrayList<>();
+  private final List<ImportError> errors = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
   private @Nullable SeatListImportQuestion question;
-  private long more;
+  private long omitted;
 
   void add(String place, String label, ImportError.Code code, String message) {
-    if (faults.size() < DrawingImporter.MAX_FAULTS - 1) {
-      faults.add(new ImportError(place, label, code, message));
+    if (errors.size() < DrawingImporter.MAX_ERRORS - 1) {
+      errors.add(new ImportError(place, label, code, message));
     } else {
-      more++;
+      omitted++;
     }
   }
 
   /** Adds a remark that does not prevent the import: one sentence per kind. */
-  void note(String sentence) {
+  void addNote(String sentence) {
     notes.add(sentence);
   }
 
   /** Sets the question whose answer would resolve an error. Only the first is kept. */
-  void ask(SeatListImportQuestion asked) {
+  void setQuestion(SeatListImportQuestion asked) {
     question = question == null ? asked : question;
   }
 
@@ -39,19 +39,19 @@ final class ImportErrors {
   }
 
   boolean isEmpty() {
-    return faults.isEmpty();
+    return errors.isEmpty();
   }
 
   /** The faults in the order in which they were found. */
   List<ImportError> list() {
-    List<ImportError> all = new ArrayList<>(faults);
-    if (more > 0) {
+    List<ImportError> all = new ArrayList<>(errors);
+    if (omitted > 0) {
       all.add(
           new ImportError(
               "",
               "",
               ImportError.Code.MORE_FAULTS,
-              "There are " + more + " more errors: correct these first, then import again."));
+              "There are " + omitted + " more errors: correct these first, then import again."));
     }
     return all;
   }

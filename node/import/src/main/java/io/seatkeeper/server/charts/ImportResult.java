@@ -17,14 +17,14 @@ public sealed interface ImportResult {
    * @param list how a seat list was read; null for a drawing
    * @param prices by category, as a list writes them
    */
-  record Imported(
+  record Success(
       Venue venue,
       List<String> notes,
       @Nullable ListSample list,
       Map<String, String> prices,
       ChartDetails details)
       implements ImportResult {
-    public Imported {
+    public Success {
       notes = List.copyOf(notes);
     }
   }
@@ -33,12 +33,12 @@ public sealed interface ImportResult {
    * The drawing cannot be sold from.
    *
    * @param faults at least one, in the order in which they were found; at most {@link
-   *     DrawingImporter#MAX_FAULTS}, the last one then saying that there are more
+   *     DrawingImporter#MAX_ERRORS}, the last one then saying that there are more
    * @param question whose answer would make them go away; null for none
    */
-  record Refused(List<ImportError> faults, @Nullable SeatListImportQuestion question)
+  record Failure(List<ImportError> faults, @Nullable SeatListImportQuestion question)
       implements ImportResult {
-    public Refused {
+    public Failure {
       faults = List.copyOf(faults);
     }
   }

@@ -25,14 +25,15 @@ final class ImportedSeatRow {
    * @param aisles the seats with an aisle before them, counted from 0
    * @param lacksNumbers whether an aisle is there only because numbers are missing
    */
-  record Laid(List<Seat> seats, List<Integer> places, List<Integer> aisles, boolean lacksNumbers) {
+  record RowLayout(
+      List<Seat> seats, List<Integer> places, List<Integer> aisles, boolean lacksNumbers) {
     int width() {
       return places.getLast() + 1;
     }
   }
 
   /** Ends the neighbours with the seat that was listed last. */
-  void aisle() {
+  void addAisle() {
     if (!seats.isEmpty()) {
       aislesAfter.set(seats.size() - 1);
     }
@@ -51,10 +52,10 @@ final class ImportedSeatRow {
    *
    * @param hasSides whether neighbours are two numbers apart
    */
-  Laid lay(SeatOrder numbers, Order order, boolean hasSides) {
+  RowLayout layOut(SeatOrder numbers, Order order, boolean hasSides) {
     List<Integer> from = new ArrayList<>(IntStream.range(0, seats.size()).boxed().toList());
     Comparator<Integer> counted =
-        Comparator.comparing(seat -> seats.get(seat).label(), SeatListAutoLayout.AS_COUNTED);
+        Comparator.comparing(seat -> seats.get(seat).label(), SeatListAutoLayout.NATURAL_ORDER);
     if (order == Order.COUNTED) {
       from.sort(counted);
     } else if (order == Order.SIDES) {
@@ -72,19 +73,20 @@ final class ImportedSeatRow {
     for (int at = 1; at < from.size(); at++) {
       int left = from.get(at - 1);
       int right = from.get(at);
-      boolean isSaid = aislesAfter.get(order == Order.SIDES ? before(numbers, left, right) : left);
-      int gap = Math.max(isSaid ? 1 : 0, numbers.missing(left, right, hasSides));
+      boolean isSaid =
+          aislesAfter.get(order == Order.SIDES ? seatBeforeAisle(numbers, left, right) : left);
+      int gap = Math.max(isSaid ? 1 : 0, numbers.countMissingBetween(left, right, hasSides));
       places.add(places.getLast() + 1 + gap);
       if (gap > 0) {
         aisles.add(at);
         lacksNumbers |= !isSaid;
       }
     }
-    return new Laid(from.stream().map(seats::get).toList(), places, aisles, lacksNumbers);
+    return new RowLayout(from.stream().map(seats::get).toList(), places, aisles, lacksNumbers);
   }
 
   /** The seat after which the list would say an aisle between two, where a side is turned round. */
-  private int before(SeatOrder numbers, int left, int right) {
+  private int seatBeforeAisle(SeatOrder numbers, int left, int right) {
     int seat = Math.min(left, right);
     boolean isMiddle = numbers.isOdd(left) != numbers.isOdd(right);
     while (isMiddle && numbers.isOdd(seat + 1) == numbers.isOdd(seat)) {

@@ -9,7 +9,7 @@ import java.util.Map;
  */
 final class JsonSyntaxHint {
   /** Hints by a fragment of the library's message; the first match wins. */
-  private static final List<Map.Entry<String, String>> TOLD =
+  private static final List<Map.Entry<String, String>> HINTS =
       List.of(
           Map.entry("end-of-input", "It ends too early: a part of the file is missing"),
           Map.entry("close marker", "A closing bracket has no opening bracket"),
@@ -31,9 +31,9 @@ final class JsonSyntaxHint {
   private JsonSyntaxHint() {}
 
   /** A sentence without its full stop. */
-  static String told(String ofLibrary) {
-    return TOLD.stream()
-        .filter(told -> ofLibrary.contains(told.getKey()))
+  static String explain(String ofLibrary) {
+    return HINTS.stream()
+        .filter(hint -> ofLibrary.contains(hint.getKey()))
         .map(Map.Entry::getValue)
         .findFirst()
         .orElse("There is an unexpected character");

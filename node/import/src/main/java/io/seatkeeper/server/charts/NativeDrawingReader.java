@@ -36,20 +36,20 @@ final class NativeDrawingReader {
 
   Drawing read() throws IOException {
     Set<String> fields = new HashSet<>();
-    cursor.object(
+    cursor.readObject(
         field -> {
           fields.add(field);
           switch (field) {
-            case VERSION_FIELD -> version();
+            case VERSION_FIELD -> readVersion();
             case "name" -> name = cursor.text();
-            case "categories" -> cursor.array(() -> categories.add(category()));
-            case "zones" -> cursor.array(() -> zones.add(zone()));
-            case "floors" -> cursor.array(() -> floors.add(floor()));
+            case "categories" -> cursor.readArray(() -> categories.add(category()));
+            case "zones" -> cursor.readArray(() -> zones.add(zone()));
+            case "floors" -> cursor.readArray(() -> floors.add(floor()));
             default -> {}
           }
         });
     for (String needed : List.of("name", "categories", "floors")) {
-      require(fields.contains(needed), "", needed, "The drawing");
+      requireField(fields.contains(needed), "", needed, "The drawing");
     }
     return new Drawing(name, categories, zones, joinSections(floors));
   }
@@ -58,10 +58,10 @@ final class NativeDrawingReader {
     return knowsVersion;
   }
 
-  private void version() throws IOException {
+  private void readVersion() throws IOException {
     knowsVersion = cursor.number() == VERSION;
     if (!knowsVersion) {
-      cursor.fault(
+      cursor.reportError(
           ImportError.Code.UNKNOWN_FORMAT,
           "The drawing uses version "
               + cursor.text()
@@ -80,8 +80,8 @@ final class NativeDrawingReader {
           boolean named;
           boolean wheelchair;
         };
-    String place = cursor.place();
-    cursor.object(
+    String place = cursor.jsonPath();
+    cursor.readObject(
         field -> {
           switch (field) {
             case "key" -> read.key = cursor.text();
@@ -89,12 +89,12 @@ final class NativeDrawingReader {
               read.named = !cursor.isNull();
               read.name = cursor.text();
             }
-            case "color" -> read.color = cursor.beginning();
+            case "color" -> read.color = cursor.truncatedText();
             case "wheelchair" -> read.wheelchair = cursor.flag();
             default -> {}
           }
         });
-    require(read.named, place, "name", "This category");
+    requireField(read.named, place, "name", "This category");
     return new DrawnCategory(place, read.key, read.name, read.color, read.wheelchair);
   }
 
@@ -105,13 +105,13 @@ final class NativeDrawingReader {
           String name = "";
           @Nullable Position focus;
         };
-    String place = cursor.place();
-    cursor.object(
+    String place = cursor.jsonPath();
+    cursor.readObject(
         field -> {
           switch (field) {
             case "key" -> read.key = cursor.text();
             case "name" -> read.name = cursor.text();
-            case "focus" -> read.focus = focus();
+            case "focus" -> read.focus = readFocalPoint();
             default -> {}
           }
         });
@@ -125,29 +125,29 @@ final class NativeDrawingReader {
           boolean filled;
         };
     FloorContent content = new FloorContent();
-    String place = cursor.place();
-    cursor.object(
+    String place = cursor.jsonPath();
+    cursor.readObject(
         field -> {
           switch (field) {
-            case "focus" -> read.focus = focus();
+            case "focus" -> read.focus = readFocalPoint();
             case "things" -> {
               read.filled = !cursor.isNull();
-              cursor.array(() -> new DrawingObjectReader(cursor, errors).readInto(content));
+              cursor.readArray(() -> new DrawingObjectReader(cursor, errors).readInto(content));
             }
             default -> {}
           }
         });
-    require(read.filled, place, "things", "This floor");
-    Position focus = read.focus == null ? content.bestPlace() : read.focus;
+    requireField(read.filled, place, "things", "This floor");
+    Position focus = read.focus == null ? content.defaultFocalPoint() : read.focus;
     return new Floor(place, focus, content.parts(), content.scenery());
   }
 
   /** Returns null for a missing point, and for an invalid one, which is reported. */
-  private @Nullable Position focus() throws IOException {
+  private @Nullable Position readFocalPoint() throws IOException {
     if (cursor.isNull()) {
       return null;
     }
-    String place = cursor.place();
+    String place = cursor.jsonPath();
     Position focus = cursor.position();
     if (focus.isDrawable()) {
       return focus;
@@ -160,7 +160,7 @@ final class NativeDrawingReader {
     return null;
   }
 
-  private void require(boolean present, String place, String field, String what) {
+  private void requireField(boolean present, String place, String field, String what) {
     if (!present) {
       errors.add(
           place,
@@ -175,7 +175,7 @@ final class NativeDrawingReader {
     Map<String, Part> known = new HashMap<>();
     for (Floor floor : floors) {
       for (Part part : floor.parts()) {
-        known.merge(part.section(), part, NativeDrawingReader::filled);
+        known.merge(part.section(), part, NativeDrawingReader::fillMissingFields);
       }
     }
     return floors.stream()
@@ -185,20 +185,22 @@ final class NativeDrawingReader {
                     floor.place(),
                     floor.focalPoint(),
                     floor.parts().stream()
-                        .map(part -> filled(part, known.getOrDefault(part.section(), part)))
+                        .map(
+                            part ->
+                                fillMissingFields(part, known.getOrDefault(part.section(), part)))
                         .toList(),
                     floor.scenery()))
         .toList();
   }
 
-  private static Part filled(Part part, Part other) {
+  private static Part fillMissingFields(Part part, Part other) {
     return new Part(
         part.place(),
         part.section(),
-        either(part.displayed(), other.displayed()),
+        firstNonEmpty(part.displayed(), other.displayed()),
         part.prefix(),
-        either(part.zone(), other.zone()),
-        either(part.entrance(), other.entrance()),
+        firstNonEmpty(part.zone(), other.zone()),
+        firstNonEmpty(part.entrance(), other.entrance()),
         part.categoryKey(),
         part.offset(),
         part.rows(),
@@ -207,7 +209,7 @@ final class NativeDrawingReader {
         part.areas());
   }
 
-  private static String either(String text, String other) {
+  private static String firstNonEmpty(String text, String other) {
     return text.isEmpty() ? other : text;
   }
 }

@@ -9,7 +9,7 @@ import io.seatkeeper.core.chart.Outline;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.Zone;
 import io.seatkeeper.server.charts.Drawing.Position;
-import io.seatkeeper.server.charts.VenueFloors.HouseFloor;
+import io.seatkeeper.server.charts.VenueFloors.VenueFloor;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,18 +29,18 @@ public final class NativeDrawingWriter {
 
   private final Venue venue;
   private final DrawingFieldWriter json;
-  private final VenueFloors house;
+  private final VenueFloors venueFloors;
   private int decoration;
 
   private NativeDrawingWriter(Venue venue, JsonGenerator json) {
     this.venue = venue;
     this.json = new DrawingFieldWriter(json);
-    this.house = new VenueFloors(venue);
+    this.venueFloors = new VenueFloors(venue);
   }
 
   /** The drawing, in UTF-8. */
   public static byte[] write(Venue imported) {
-    Venue venue = IndexPreservingVenueRevision.drawn(imported);
+    Venue venue = IndexPreservingVenueRevision.inChartOrder(imported);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(1024 + 40 * venue.objectCount());
     try (JsonGenerator json = new JsonFactory().createGenerator(bytes)) {
       new NativeDrawingWriter(venue, json).write();
@@ -54,7 +54,7 @@ public final class NativeDrawingWriter {
     json.object(
         () -> {
           json.number(NativeDrawingReader.VERSION_FIELD, NativeDrawingReader.VERSION);
-          json.needed("name", venue.name());
+          json.requiredText("name", venue.name());
           json.list("categories", this::categories);
           if (!venue.zones().isEmpty()) {
             json.list("zones", this::zones);
@@ -67,8 +67,8 @@ public final class NativeDrawingWriter {
     for (Category category : venue.categories()) {
       json.object(
           () -> {
-            json.needed("key", category.key());
-            json.needed("name", category.label());
+            json.requiredText("key", category.key());
+            json.requiredText("name", category.label());
             json.text("color", category.color());
             json.flag("wheelchair", category.accessible());
           });
@@ -79,11 +79,11 @@ public final class NativeDrawingWriter {
     for (Zone zone : venue.zones()) {
       json.object(
           () -> {
-            json.needed("key", zone.key());
+            json.requiredText("key", zone.key());
             json.text("name", zone.label());
-            Position focus = house.focusOfZone(zone.key());
+            Position focus = venueFloors.focusOfZone(zone.key());
             if (focus != null) {
-              json.object("focus", () -> json.at(focus));
+              json.object("focus", () -> json.writePosition(focus));
             }
           });
     }
@@ -91,9 +91,9 @@ public final class NativeDrawingWriter {
 
   private void floors() throws IOException {
     DrawingObjectWriter things = new DrawingObjectWriter(venue, json);
-    List<HouseFloor> floors = house.floors();
+    List<VenueFloor> floors = venueFloors.floors();
     for (int number = 0; number < floors.size(); number++) {
-      HouseFloor floor = floors.get(number);
+      VenueFloor floor = floors.get(number);
       boolean last = number == floors.size() - 1;
       int end = last ? venue.objectCount() : floors.get(number + 1).start();
       int lower = last ? Integer.MAX_VALUE : floors.get(number + 1).upper();
@@ -101,7 +101,7 @@ public final class NativeDrawingWriter {
           () -> {
             Position focus = floor.focus();
             if (focus != null) {
-              json.object("focus", () -> json.at(focus));
+              json.object("focus", () -> json.writePosition(focus));
             }
             json.list(
                 "things",
@@ -130,16 +130,16 @@ public final class NativeDrawingWriter {
         new Position(
             (2L * drawn.x() + drawn.width()) / 20.0, (2L * drawn.y() + drawn.height()) / 20.0);
     if (drawn.width() == 0 && !drawn.text().isEmpty()) {
-      json.needed("type", "text");
-      json.at(at);
+      json.requiredText("type", "text");
+      json.writePosition(at);
       json.text("text", drawn.text());
       if (drawn.height() > 0) {
         json.number("size", drawn.height() / 10.0 * DrawingObjectReader.LETTER_PART);
       }
     } else {
-      json.needed("type", "shape");
-      json.needed("kind", STAGE.matcher(drawn.text()).find() ? "stage" : "other");
-      json.at(at);
+      json.requiredText("type", "shape");
+      json.requiredText("kind", STAGE.matcher(drawn.text()).find() ? "stage" : "other");
+      json.writePosition(at);
       json.text("text", drawn.text());
       json.list("outline", () -> outline(corners(drawn), at));
     }
@@ -160,7 +160,8 @@ public final class NativeDrawingWriter {
 
   private void outline(List<Outline.Point> corners, Position from) throws IOException {
     for (Outline.Point corner : corners) {
-      json.pair(new Position(corner.x() / 10.0 - from.x(), corner.y() / 10.0 - from.y()));
+      json.writeCoordinatePair(
+          new Position(corner.x() / 10.0 - from.x(), corner.y() / 10.0 - from.y()));
     }
   }
 }

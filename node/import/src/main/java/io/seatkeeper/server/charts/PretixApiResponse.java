@@ -16,8 +16,8 @@ final class PretixApiResponse {
   private PretixApiResponse() {}
 
   /** Returns the plan's JSON, or null if there is none. The response must be valid JSON. */
-  static @Nullable RereadableJson plan(RereadableJson answer) throws IOException {
-    try (JsonParser parser = DrawingImporter.parser(answer.open())) {
+  static @Nullable RereadableJson extractPlan(RereadableJson response) throws IOException {
+    try (JsonParser parser = DrawingImporter.parser(response.open())) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         return null;
       }
@@ -28,10 +28,10 @@ final class PretixApiResponse {
         parser.skipChildren();
         if (isLayout && value == JsonToken.START_OBJECT) {
           long end = parser.currentLocation().getCharOffset();
-          return () -> new Excerpt(after(answer, start), end - start);
+          return () -> new Excerpt(openAtOffset(response, start), end - start);
         }
         if (isLayout && value == JsonToken.VALUE_STRING) {
-          RereadableJson text = () -> new Quoted(after(answer, start + 1));
+          RereadableJson text = () -> new JsonStringReader(openAtOffset(response, start + 1));
           return beginsAnObject(text) ? text : null;
         }
       }
@@ -52,7 +52,7 @@ final class PretixApiResponse {
     }
   }
 
-  private static Reader after(RereadableJson text, long characters) throws IOException {
+  private static Reader openAtOffset(RereadableJson text, long characters) throws IOException {
     Reader reader = text.open();
     reader.skip(characters);
     return reader;
@@ -68,40 +68,40 @@ final class PretixApiResponse {
     }
 
     @Override
-    public int read(char[] characters, int from, int most) throws IOException {
-      int read = left == 0 ? -1 : super.read(characters, from, (int) Math.min(most, left));
+    public int read(char[] characters, int from, int length) throws IOException {
+      int read = left == 0 ? -1 : super.read(characters, from, (int) Math.min(length, left));
       left -= Math.max(0, read);
       return read;
     }
   }
 
   /** Decodes a JSON string, starting after its opening quote. */
-  private static final class Quoted extends FilterReader {
+  private static final class JsonStringReader extends FilterReader {
     private static final String ESCAPED = "bfnrt";
     private static final String MEANT = "\b\f\n\r\t";
     private static final int HEX_DIGITS = 4;
 
     private boolean ended;
 
-    private Quoted(Reader text) {
+    private JsonStringReader(Reader text) {
       super(new BufferedReader(text));
     }
 
     @Override
-    public int read(char[] characters, int from, int most) throws IOException {
+    public int read(char[] characters, int from, int length) throws IOException {
       int read = 0;
-      while (read < most && !ended) {
+      while (read < length && !ended) {
         int next = in.read();
         if (next == '"' || next < 0) {
           ended = true;
         } else {
-          characters[from + read++] = next == '\\' ? escaped() : (char) next;
+          characters[from + read++] = next == '\\' ? readEscape() : (char) next;
         }
       }
-      return read == 0 && most > 0 ? -1 : read;
+      return read == 0 && length > 0 ? -1 : read;
     }
 
-    private char escaped() throws IOException {
+    private char readEscape() throws IOException {
       int escape = in.read();
       if (escape != 'u') {
         int known = ESCAPED.indexOf(escape);

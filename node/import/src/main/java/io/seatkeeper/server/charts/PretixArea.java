@@ -27,15 +27,16 @@ record PretixArea(
           String category = "";
           double capacity = Double.NaN;
         };
-    String place = cursor.place();
+    String place = cursor.jsonPath();
     ShapeReader shape = new ShapeReader(cursor);
-    cursor.object(
+    cursor.readObject(
         field -> {
           switch (field) {
-            case "color" -> read.color = cursor.beginning();
-            case "text" -> read.text = cursor.isObject() ? nestedText(cursor) : cursor.beginning();
-            case "name" -> read.name = cursor.beginning();
-            case "category" -> read.category = cursor.beginning();
+            case "color" -> read.color = cursor.truncatedText();
+            case "text" ->
+                read.text = cursor.isObject() ? nestedText(cursor) : cursor.truncatedText();
+            case "name" -> read.name = cursor.truncatedText();
+            case "category" -> read.category = cursor.truncatedText();
             case "capacity" -> read.capacity = cursor.number();
             case "position",
                 "rotation",
@@ -56,16 +57,16 @@ record PretixArea(
 
   private static String nestedText(DrawingCursor cursor) throws IOException {
     String[] text = {""};
-    cursor.object(
+    cursor.readObject(
         field -> {
           if (field.equals("text")) {
-            text[0] = cursor.beginning();
+            text[0] = cursor.truncatedText();
           }
         });
     return text[0];
   }
 
-  boolean isForPeople() {
+  boolean hasCapacity() {
     return capacity > 0;
   }
 
@@ -74,20 +75,21 @@ record PretixArea(
   }
 
   /** The same in a zone that stands somewhere. */
-  PretixArea moved(Position by) {
-    return in(new Shape(shape.center().plus(by), shape.corners().stream().map(by::plus).toList()));
+  PretixArea translate(Position by) {
+    return withShape(
+        new Shape(shape.center().plus(by), shape.corners().stream().map(by::plus).toList()));
   }
 
-  PretixArea in(Shape other) {
+  PretixArea withShape(Shape other) {
     return new PretixArea(place, text, color, other, capacity, category);
   }
 
-  Scenery scenery() {
+  Scenery toScenery() {
     return new Scenery(text, color, shape);
   }
 
   /** As it is sold; without a category it is one of its own. */
-  Area area() {
+  Area toArea() {
     return new Area(
         place, name(), "", category.isEmpty() ? name() : category, false, capacity, shape);
   }

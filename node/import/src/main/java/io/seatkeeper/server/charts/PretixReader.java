@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  */
 final class PretixReader {
   /** Fields that pretix and its editor write for their own use. */
-  private static final Set<String> OF_THE_EDITOR =
+  private static final Set<String> EDITOR_FIELDS =
       Set.of(
           "size",
           "uuid",
@@ -33,7 +33,7 @@ final class PretixReader {
           "shape",
           "border_color");
 
-  private static final int FIELDS_TOLD = 30;
+  private static final int MAX_LISTED_FIELDS = 30;
 
   /** From the middle of an area that has no shape to its corner; seats are 25 apart. */
   private static final Position AREA_REACH = new Position(150, 50);
@@ -53,74 +53,79 @@ final class PretixReader {
   }
 
   Drawing read() throws IOException {
-    cursor.object(
+    cursor.readObject(
         field -> {
           switch (field) {
             case "name" -> name = cursor.text();
             case "categories" -> {
               hasCategories = true;
-              cursor.array(() -> categories.add(category()));
+              cursor.readArray(() -> categories.add(category()));
             }
-            case "zones" -> cursor.array(this::zone);
+            case "zones" -> cursor.readArray(this::zone);
             // No field of pretix, but houses add it.
-            case "standing", "standing_areas" -> standing(field);
-            default -> leaveOut(field);
+            case "standing", "standing_areas" -> readStandingAreas(field);
+            default -> recordIgnoredField(field);
           }
         });
-    require(!name.isEmpty(), "", "name");
-    require(hasCategories, "", "categories");
+    requireField(!name.isEmpty(), "", "name");
+    requireField(hasCategories, "", "categories");
     if (!unread.isEmpty()) {
-      errors.note("These fields of the plan were not read: " + String.join(", ", unread) + ".");
+      errors.addNote("These fields of the plan were not read: " + String.join(", ", unread) + ".");
     }
-    sellAreas();
+    addStandingAreas();
     List<Scenery> scenery =
-        areas.stream().filter(area -> !area.isForPeople()).map(PretixArea::scenery).toList();
+        areas.stream().filter(area -> !area.hasCapacity()).map(PretixArea::toScenery).toList();
     Floor floor = new Floor("zones", null, parts, scenery);
     return new Drawing(name, categories, List.of(), List.of(floor));
   }
 
-  private void standing(String field) throws IOException {
+  private void readStandingAreas(String field) throws IOException {
     DrawingCursor.Reader one =
         () -> {
           PretixArea area =
               cursor.isObject()
-                  ? PretixArea.read(cursor, inner -> leaveOut(field + "." + inner))
+                  ? PretixArea.read(cursor, inner -> recordIgnoredField(field + "." + inner))
                   : null;
-          if (area != null && area.isForPeople()) {
+          if (area != null && area.hasCapacity()) {
             areas.add(area);
           } else {
-            leaveOut(field);
+            recordIgnoredField(field);
           }
         };
     if (cursor.isArray()) {
-      cursor.array(one);
+      cursor.readArray(one);
     } else {
       one.read();
     }
   }
 
   /** Areas that do not say where they are stand behind the seats. */
-  private void sellAreas() throws IOException {
+  private void addStandingAreas() throws IOException {
     List<Area> sold = new ArrayList<>();
-    ExampleCollector told = new ExampleCollector();
+    ExampleCollector examples = new ExampleCollector();
     Set<String> keys =
         categories.stream().map(DrawnCategory::key).collect(Collectors.toCollection(HashSet::new));
-    List<PretixArea> standing = areas.stream().filter(PretixArea::isForPeople).toList();
-    Position behind = standing.isEmpty() ? Position.ORIGIN : behindTheSeats();
+    List<PretixArea> standing = areas.stream().filter(PretixArea::hasCapacity).toList();
+    Position behind = standing.isEmpty() ? Position.ORIGIN : positionBehindSeats();
     for (PretixArea area : standing) {
       Position at = behind.plus(new Position(0, 2.5 * AREA_REACH.y() * (sold.size() + 0.7)));
       boolean isPlaced = area.shape().center().isDrawable();
-      sold.add((isPlaced ? area : area.in(Drawing.Shape.around(at, AREA_REACH))).area());
+      sold.add(
+          (isPlaced ? area : area.withShape(Drawing.Shape.rectangleAround(at, AREA_REACH)))
+              .toArea());
       if (area.category().isEmpty() && keys.add(area.name())) {
         categories.add(
             new DrawnCategory(area.place(), area.name(), area.name(), area.color(), false));
       }
-      told.add(
+      examples.add(
           () ->
-              ExampleCollector.cut(area.name()) + " (" + Math.round(area.capacity()) + " people)");
+              ExampleCollector.truncate(area.name())
+                  + " ("
+                  + Math.round(area.capacity())
+                  + " people)");
     }
     cursor.countObjects(sold.size());
-    told.note(errors::note, "These areas are for sale as standing places");
+    examples.report(errors::addNote, "These areas are for sale as standing places");
     if (!sold.isEmpty()) {
       parts.add(
           new Part(
@@ -128,7 +133,7 @@ final class PretixReader {
     }
   }
 
-  private Position behindTheSeats() {
+  private Position positionBehindSeats() {
     List<Position> seats = new ArrayList<>(List.of(Position.ORIGIN));
     for (Part part : parts) {
       for (Row row : part.rows()) {
@@ -137,23 +142,23 @@ final class PretixReader {
     }
     seats.removeIf(seat -> !seat.isDrawable());
     double last = seats.stream().mapToDouble(Position::y).max().orElse(0);
-    return new Position(ShapeReader.middle(seats).x(), last);
+    return new Position(ShapeReader.boundingBoxCentre(seats).x(), last);
   }
 
-  private void leaveOut(String field) {
-    if (!cursor.isNull() && !OF_THE_EDITOR.contains(field) && unread.size() < FIELDS_TOLD) {
-      unread.add(ExampleCollector.cut(field));
+  private void recordIgnoredField(String field) {
+    if (!cursor.isNull() && !EDITOR_FIELDS.contains(field) && unread.size() < MAX_LISTED_FIELDS) {
+      unread.add(ExampleCollector.truncate(field));
     }
   }
 
   private DrawnCategory category() throws IOException {
     String[] category = {"", ""};
-    String place = cursor.place();
-    cursor.object(
+    String place = cursor.jsonPath();
+    cursor.readObject(
         field -> {
           switch (field) {
             case "name" -> category[0] = cursor.text();
-            case "color" -> category[1] = cursor.beginning();
+            case "color" -> category[1] = cursor.truncatedText();
             default -> {}
           }
         });
@@ -170,8 +175,8 @@ final class PretixReader {
         };
     List<Row> rows = new ArrayList<>();
     List<PretixArea> its = new ArrayList<>();
-    String place = cursor.place();
-    cursor.object(
+    String place = cursor.jsonPath();
+    cursor.readObject(
         field -> {
           switch (field) {
             case "name" -> read.name = cursor.text();
@@ -179,16 +184,17 @@ final class PretixReader {
             case "position" -> read.at = cursor.position();
             case "rows" -> {
               read.hasRows = true;
-              cursor.array(() -> rows.add(row()));
+              cursor.readArray(() -> rows.add(row()));
             }
-            case "areas" -> cursor.array(() -> its.add(PretixArea.read(cursor, this::leaveOut)));
-            default -> leaveOut(field);
+            case "areas" ->
+                cursor.readArray(() -> its.add(PretixArea.read(cursor, this::recordIgnoredField)));
+            default -> recordIgnoredField(field);
           }
         });
-    require(read.at.isDrawable(), place, "position");
-    require(read.hasRows, place, "rows");
+    requireField(read.at.isDrawable(), place, "position");
+    requireField(read.hasRows, place, "rows");
     Position at = read.at.isDrawable() ? read.at : Position.ORIGIN;
-    its.forEach(area -> areas.add(area.moved(at)));
+    its.forEach(area -> areas.add(area.translate(at)));
     String name = read.name.isEmpty() ? read.id : read.name;
     parts.add(
         new Part(place, name, "", name, "", "", "", at, rows, List.of(), List.of(), List.of()));
@@ -203,8 +209,8 @@ final class PretixReader {
           Position at = Position.ORIGIN;
         };
     List<Seat> seats = new ArrayList<>();
-    String place = cursor.place();
-    cursor.object(
+    String place = cursor.jsonPath();
+    cursor.readObject(
         field -> {
           switch (field) {
             case "row_number" -> {
@@ -214,28 +220,28 @@ final class PretixReader {
             case "position" -> read.at = cursor.isNull() ? Position.ORIGIN : cursor.position();
             case "seats" -> {
               read.hasSeats = true;
-              cursor.array(() -> seats.add(seat(place, seats.size())));
+              cursor.readArray(() -> seats.add(seat(place, seats.size())));
             }
-            default -> leaveOut(field);
+            default -> recordIgnoredField(field);
           }
         });
-    require(read.hasNumber, place, "row_number");
-    require(read.hasSeats, place, "seats");
+    requireField(read.hasNumber, place, "row_number");
+    requireField(read.hasSeats, place, "seats");
     cursor.countObjects(seats.size());
     for (int at = 0; at < seats.size(); at++) {
-      seats.set(at, numbered(seats.get(at), read.number + "-", at + 1));
+      seats.set(at, normaliseSeatNumber(seats.get(at), read.number + "-", at + 1));
     }
     return new Row(place, read.number, "", read.at, seats);
   }
 
   /** Some editors write the row before each number, others leave the numbers out. */
-  private static Seat numbered(Seat seat, String row, int order) {
+  private static Seat normaliseSeatNumber(Seat seat, String row, int order) {
     String number = seat.label();
     if (number.isBlank()) {
-      return seat.called(Integer.toString(order));
+      return seat.withLabel(Integer.toString(order));
     }
     return number.startsWith(row) && number.length() > row.length()
-        ? seat.called(number.substring(row.length()))
+        ? seat.withLabel(number.substring(row.length()))
         : seat;
   }
 
@@ -249,7 +255,7 @@ final class PretixReader {
           String category = "";
           Position at = Position.UNKNOWN;
         };
-    cursor.object(
+    cursor.readObject(
         field -> {
           switch (field) {
             case "seat_guid" -> read.guid = cursor.text();
@@ -261,7 +267,7 @@ final class PretixReader {
             // No field of pretix, but houses add it.
             case "wheelchair", "accessible" -> read.accessible |= cursor.isTrue();
             case "position" -> read.at = cursor.position();
-            default -> leaveOut(field);
+            default -> recordIgnoredField(field);
           }
         });
     Seat seat =
@@ -276,12 +282,12 @@ final class PretixReader {
             read.accessible,
             false);
     if (!read.hasNumber) {
-      require(false, seat.place(), "seat_number");
+      requireField(false, seat.place(), "seat_number");
     }
     return seat;
   }
 
-  private void require(boolean present, String place, String field) {
+  private void requireField(boolean present, String place, String field) {
     if (!present) {
       errors.add(
           place,

@@ -45,15 +45,17 @@ final class SeatCountGuard implements RowInspector {
       return;
     }
     SeatListColumnMapping named =
-        columns == null && lines >= SeatListHeaderRow.WITHIN ? null : SeatListColumnMapping.of(row);
+        columns == null && lines >= SeatListHeaderRow.MAX_SEARCH_ROWS
+            ? null
+            : SeatListColumnMapping.of(row);
     lines++;
     if (named != null) {
       columns = named;
     } else if (columns != null
-        && SeatRangeCell.isNumber(row.cell(columns.at(Column.SEAT)))
+        && SeatRangeCell.isNumber(row.cell(columns.indexOf(Column.SEAT)))
         && !row.isTotal()) {
       places++;
-      SeatListReader.requirePlaces(places, row);
+      SeatListReader.checkPlaceLimit(places, row);
     }
   }
 }

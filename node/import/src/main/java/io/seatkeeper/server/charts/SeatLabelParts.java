@@ -27,33 +27,33 @@ record SeatLabelParts(String name, String shown, String label, String labelShown
 
     /** Derives the group from the labels of a row's seats or a table's chairs. */
     static Group of(Section section, List<VenueObject> seats) {
-      String name = shared(section.label(), seats.stream().map(VenueObject::label).toList());
+      String name = commonRowName(section.label(), seats.stream().map(VenueObject::label).toList());
       String shown =
-          shared(
-              SeatLabelRowSplitter.label(section),
-              seats.stream().map(SeatLabelRowSplitter::label).toList());
+          commonRowName(
+              SeatLabelRowSplitter.displayedLabel(section),
+              seats.stream().map(SeatLabelRowSplitter::displayedLabel).toList());
       return name.equals(NO_NAME)
           ? NONE
           : new Group(name, shown.equals(name) || name.isEmpty() ? "" : shown);
     }
 
     /** Returns the text between the section and the last dash before the labels differ. */
-    private static String shared(String section, List<String> labels) {
+    private static String commonRowName(String section, List<String> labels) {
       String first = labels.getFirst();
       int start = section.isEmpty() ? 0 : section.length() + 1;
       int same = first.length();
       for (String label : labels) {
-        if (!isIn(section, label)) {
+        if (!isPrefixOf(section, label)) {
           return "";
         }
-        same = Math.min(same, sameLength(first, label));
+        same = Math.min(same, commonPrefixLength(first, label));
       }
       // A number of one seat may be how another one begins: 1 and 12.
       int end = first.lastIndexOf('-', labels.size() > 1 ? same - 1 : same);
       return end > start ? first.substring(start, end) : "";
     }
 
-    private static int sameLength(String one, String other) {
+    private static int commonPrefixLength(String one, String other) {
       int most = Math.min(one.length(), other.length());
       int same = 0;
       while (same < most && one.charAt(same) == other.charAt(same)) {
@@ -65,37 +65,39 @@ record SeatLabelParts(String name, String shown, String label, String labelShown
 
   /** The names of a seat in a row, of a chair at a table, or of what stands alone. */
   static SeatLabelParts of(Section section, Group group, VenueObject object) {
-    String name = rest(object.label(), section.label(), group.name());
+    String name = stripPrefix(object.label(), section.label(), group.name());
     boolean made =
         !name.isEmpty()
             && !name.equals(NO_NAME)
-            && joined(section.label(), group.name(), name).equals(object.label());
+            && join(section.label(), group.name(), name).equals(object.label());
     String named = name.isEmpty() || name.equals(NO_NAME) ? object.label() : name;
-    String read = SeatLabelRowSplitter.label(object);
+    String read = SeatLabelRowSplitter.displayedLabel(object);
     String groupShown = group.shown().isEmpty() ? group.name() : group.shown();
-    String shown = rest(read, SeatLabelRowSplitter.label(section), groupShown);
+    String shown = stripPrefix(read, SeatLabelRowSplitter.displayedLabel(section), groupShown);
     shown = shown.equals(named) ? "" : shown;
     boolean nothingShown =
         section.displayedLabel().isEmpty() && group.shown().isEmpty() && shown.isEmpty();
     String shownByParts =
         nothingShown
             ? object.label()
-            : joined(
-                SeatLabelRowSplitter.label(section), groupShown, shown.isEmpty() ? named : shown);
+            : join(
+                SeatLabelRowSplitter.displayedLabel(section),
+                groupShown,
+                shown.isEmpty() ? named : shown);
     return shownByParts.equals(read)
         ? new SeatLabelParts(named, shown, made ? "" : object.label(), "")
         : new SeatLabelParts(named, "", made ? "" : object.label(), read);
   }
 
   /** Returns the label without its section and row; the whole label if they do not match. */
-  private static String rest(String label, String section, String group) {
-    String before = joined(section, group);
-    return isIn(before, label)
+  private static String stripPrefix(String label, String section, String group) {
+    String before = join(section, group);
+    return isPrefixOf(before, label)
         ? label.substring(before.isEmpty() ? 0 : before.length() + 1)
         : label;
   }
 
-  private static boolean isIn(String before, String label) {
+  private static boolean isPrefixOf(String before, String label) {
     return before.isEmpty()
         || (label.length() > before.length()
             && label.startsWith(before)
@@ -103,7 +105,7 @@ record SeatLabelParts(String name, String shown, String label, String labelShown
   }
 
   /** The parts of a label that are not empty, with dashes between them. */
-  static String joined(String... parts) {
+  static String join(String... parts) {
     StringBuilder label = new StringBuilder();
     for (String part : parts) {
       if (!part.isEmpty()) {

@@ -31,7 +31,7 @@ public final class SeatLabelRowSplitter {
 
     static KnownRows of(Set<String> beginnings) {
       long[] dashes =
-          beginnings.stream().mapToLong(SeatLabelRowSplitter::dashes).distinct().toArray();
+          beginnings.stream().mapToLong(SeatLabelRowSplitter::countDashes).distinct().toArray();
       return new KnownRows(beginnings, dashes.length == 1 ? (int) dashes[0] : 0);
     }
   }
@@ -40,12 +40,12 @@ public final class SeatLabelRowSplitter {
     this.venue = venue;
   }
 
-  public static String label(VenueObject object) {
+  public static String displayedLabel(VenueObject object) {
     return object.displayedLabel().isEmpty() ? object.label() : object.displayedLabel();
   }
 
   /** Returns the name shown to buyers; empty if there is none. */
-  public static String label(Section section) {
+  public static String displayedLabel(Section section) {
     return section.displayedLabel().isEmpty() ? section.label() : section.displayedLabel();
   }
 
@@ -55,18 +55,20 @@ public final class SeatLabelRowSplitter {
     if (object.kind() != ObjectKind.SEAT) {
       return "";
     }
-    String label = label(object);
-    String section = label(venue.sections().get(object.section()));
+    String label = displayedLabel(object);
+    String section = displayedLabel(venue.sections().get(object.section()));
     int start = !section.isEmpty() && label.startsWith(section + "-") ? section.length() + 1 : 0;
     int spot = venue.spotOf(seat);
     int run = spot < 0 ? -1 : venue.runAt(spot);
-    int end = run < 0 ? label.lastIndexOf('-') : end(run);
+    int end = run < 0 ? label.lastIndexOf('-') : rowNameEnd(run);
     return end > start ? label.substring(start, end) : "";
   }
 
   /** Returns the index of the dash after the row in a run's labels; -1 if there is none. */
-  int end(int run) {
-    return hasNeighbours(run) ? endBySeats(run) : endByOtherRows(venue.drawn(venue.runStart(run)));
+  int rowNameEnd(int run) {
+    return hasNeighbours(run)
+        ? rowEndFromNeighbours(run)
+        : rowEndFromOtherRows(venue.objectAtSpot(venue.runStart(run)));
   }
 
   private boolean hasNeighbours(int run) {
@@ -74,11 +76,11 @@ public final class SeatLabelRowSplitter {
   }
 
   /** Neighbours have the same label up to there. */
-  private int endBySeats(int run) {
-    String first = label(venue.drawn(venue.runStart(run)));
+  private int rowEndFromNeighbours(int run) {
+    String first = displayedLabel(venue.objectAtSpot(venue.runStart(run)));
     int shared = first.length();
     for (int seat = venue.runStart(run) + 1; seat < venue.runEnd(run); seat++) {
-      String label = label(venue.drawn(seat));
+      String label = displayedLabel(venue.objectAtSpot(seat));
       int same = 0;
       while (same < shared && same < label.length() && label.charAt(same) == first.charAt(same)) {
         same++;
@@ -92,8 +94,8 @@ public final class SeatLabelRowSplitter {
    * For a lone seat, uses another part of its row, or else the section's rows if all their names
    * have equally many dashes.
    */
-  private int endByOtherRows(VenueObject seat) {
-    String label = label(seat);
+  private int rowEndFromOtherRows(VenueObject seat) {
+    String label = displayedLabel(seat);
     int last = label.lastIndexOf('-');
     if (label.indexOf('-') == last) {
       return last;
@@ -107,18 +109,18 @@ public final class SeatLabelRowSplitter {
         return end;
       }
     }
-    return others.dashes > 0 ? dash(label, others.dashes) : last;
+    return others.dashes > 0 ? indexOfNthDash(label, others.dashes) : last;
   }
 
   private Map<Integer, KnownRows> rowsBySection() {
     Map<Integer, Set<String>> found = new HashMap<>();
     for (int run = 0; run < venue.runCount(); run++) {
-      VenueObject first = venue.drawn(venue.runStart(run));
-      int end = hasNeighbours(run) ? endBySeats(run) : -1;
+      VenueObject first = venue.objectAtSpot(venue.runStart(run));
+      int end = hasNeighbours(run) ? rowEndFromNeighbours(run) : -1;
       if (end >= 0) {
         found
             .computeIfAbsent(first.section(), _ -> new HashSet<>())
-            .add(label(first).substring(0, end + 1));
+            .add(displayedLabel(first).substring(0, end + 1));
       }
     }
     Map<Integer, KnownRows> known = new HashMap<>();
@@ -126,12 +128,12 @@ public final class SeatLabelRowSplitter {
     return known;
   }
 
-  private static long dashes(String row) {
+  private static long countDashes(String row) {
     return row.chars().filter(letter -> letter == '-').count();
   }
 
   /** Returns the index of the nth dash, from 1, or of the last if there are fewer. */
-  private static int dash(String label, int number) {
+  private static int indexOfNthDash(String label, int number) {
     int at = label.indexOf('-');
     for (int dash = 1; dash < number && label.indexOf('-', at + 1) >= 0; dash++) {
       at = label.indexOf('-', at + 1);

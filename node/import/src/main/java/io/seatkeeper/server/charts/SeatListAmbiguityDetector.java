@@ -17,15 +17,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Detects ambiguous headers in a list by examining the values below them. */
 final class SeatListAmbiguityDetector {
-  private static final int TELLING_LINES = 1_000;
+  private static final int SAMPLE_LINES = 1_000;
 
   /** No venue has more. */
   private static final int MAX_CATEGORIES = 12;
 
-  private static final int LEAST_PRICE = 5;
+  private static final int MIN_PRICE = 5;
 
   /** A row's name is a letter or a number, seldom more. */
-  private static final int LONGEST_ROW = 3;
+  private static final int MAX_ROW_NAME_LENGTH = 3;
 
   private static final Pattern WHOLE = Pattern.compile("\\d{1,4}");
   private static final Pattern NUMBER = Pattern.compile("\\d{1,6}([.,]\\d{1,2})?");
@@ -43,7 +43,7 @@ final class SeatListAmbiguityDetector {
    * @param proposal the most likely mapping
    * @param guess describes the reading that is used if the user is not asked
    */
-  record Doubt(
+  record Ambiguity(
       Code code,
       List<Integer> about,
       List<String> choices,
@@ -67,64 +67,70 @@ final class SeatListAmbiguityDetector {
   }
 
   /** Returns the first ambiguity, or null. */
-  @Nullable Doubt in(SeatListColumnMapping columns) {
-    Doubt doubt = rowOrSection(columns);
-    doubt = doubt == null ? twoColumns(columns) : doubt;
+  @Nullable Ambiguity findAmbiguity(SeatListColumnMapping columns) {
+    Ambiguity doubt = rowOrSection(columns);
+    doubt = doubt == null ? findDuplicateColumns(columns) : doubt;
     doubt = doubt == null ? missingSection(columns) : doubt;
     doubt = doubt == null ? nameOrCount(columns) : doubt;
     return doubt == null ? priceOrCategory(columns) : doubt;
   }
 
-  private String named(int column) {
+  private String describeColumn(int column) {
     return "column " + (column + 1) + " (" + header.cell(column) + ")";
   }
 
   /** Rang is a row in French, and a section in German. */
-  private @Nullable Doubt rowOrSection(SeatListColumnMapping columns) {
-    int row = columns.at(Column.ROW);
+  private @Nullable Ambiguity rowOrSection(SeatListColumnMapping columns) {
+    int row = columns.indexOf(Column.ROW);
     boolean isSure =
-        !SeatListColumnMapping.maybe(header.cell(row)).contains(Column.SECTION)
+        !SeatListColumnMapping.possibleMeanings(header.cell(row)).contains(Column.SECTION)
             || header.cells().stream().anyMatch(cell -> FRENCH.matcher(cell).matches());
     if (isSure) {
       return null;
     }
     boolean isShort =
         lines.stream()
-            .limit(TELLING_LINES)
-            .allMatch(sheetRow -> sheetRow.cell(row).length() <= LONGEST_ROW);
-    return new Doubt(
+            .limit(SAMPLE_LINES)
+            .allMatch(sheetRow -> sheetRow.cell(row).length() <= MAX_ROW_NAME_LENGTH);
+    return new Ambiguity(
         Code.ROW_OR_SECTION,
         List.of(row),
         List.of("row", "section"),
-        isShort ? columns : columns.with(Column.SECTION, List.of(row)),
-        "It is not clear whether " + named(row) + " has the row or the section.",
+        isShort ? columns : columns.withColumn(Column.SECTION, List.of(row)),
+        "It is not clear whether " + describeColumn(row) + " has the row or the section.",
         "It was read as the row.");
   }
 
   /** Finds two columns with the same meaning and different values. */
-  private @Nullable Doubt twoColumns(SeatListColumnMapping columns) {
-    List<String> words = columns.words(header.width());
+  private @Nullable Ambiguity findDuplicateColumns(SeatListColumnMapping columns) {
+    List<String> words = columns.optionValues(header.width());
     for (int column = 0; column < header.width(); column++) {
-      Column called = words.get(column).isEmpty() ? meaning(header.cell(column)) : null;
-      int first = called == null ? -1 : columns.at(called);
-      if (called != null && first >= 0 && differ(first, column)) {
+      Column called = words.get(column).isEmpty() ? headerMeaning(header.cell(column)) : null;
+      int first = called == null ? -1 : columns.indexOf(called);
+      if (called != null && first >= 0 && columnsDiffer(first, column)) {
         String word = called.name().toLowerCase(Locale.ROOT);
         boolean isSection = called == Column.SECTION;
-        return new Doubt(
+        return new Ambiguity(
             Code.TWO_COLUMNS,
             List.of(first, column),
             List.of(word, isSection ? "category" : "section", ""),
-            isSection ? columns.with(called, List.of(column)) : columns,
-            "Both " + named(first) + " and " + named(column) + " could contain the " + word + ".",
+            isSection ? columns.withColumn(called, List.of(column)) : columns,
+            "Both "
+                + describeColumn(first)
+                + " and "
+                + describeColumn(column)
+                + " could contain the "
+                + word
+                + ".",
             "The first was used.");
       }
     }
     return null;
   }
 
-  private static @Nullable Column meaning(String header) {
-    Column called = SeatListColumnMapping.called(header);
-    if (called == null && SeatListColumnMapping.maybe(header).contains(Column.SECTION)) {
+  private static @Nullable Column headerMeaning(String header) {
+    Column called = SeatListColumnMapping.meaningOf(header);
+    if (called == null && SeatListColumnMapping.possibleMeanings(header).contains(Column.SECTION)) {
       return Column.SECTION;
     }
     return called == Column.SECTION
@@ -135,9 +141,9 @@ final class SeatListAmbiguityDetector {
         : null;
   }
 
-  private boolean differ(int one, int other) {
+  private boolean columnsDiffer(int one, int other) {
     return lines.stream()
-        .limit(TELLING_LINES)
+        .limit(SAMPLE_LINES)
         .anyMatch(
             sheetRow ->
                 !sheetRow.cell(one).isEmpty()
@@ -146,41 +152,43 @@ final class SeatListAmbiguityDetector {
   }
 
   /** Duplicate seats may be in different sections, named in an unrecognised column. */
-  private @Nullable Doubt missingSection(SeatListColumnMapping columns) {
+  private @Nullable Ambiguity missingSection(SeatListColumnMapping columns) {
     boolean hasHeadings =
-        lines.stream().limit(TELLING_LINES).anyMatch(sheetRow -> sheetRow.filled() == 1);
+        lines.stream().limit(SAMPLE_LINES).anyMatch(sheetRow -> sheetRow.filledCellCount() == 1);
     if (columns.has(Column.SECTION)
         || columns.has(Column.X)
         || !columns.has(Column.SEAT)
         || hasHeadings
-        || isUnique(columns, -1)) {
+        || areSeatsUnique(columns, -1)) {
       return null;
     }
-    List<String> words = columns.words(header.width());
+    List<String> words = columns.optionValues(header.width());
     return IntStream.range(0, header.width())
-        .filter(column -> words.get(column).isEmpty() && isName(column))
-        .filter(column -> isUnique(columns, column))
+        .filter(column -> words.get(column).isEmpty() && hasRepeatedNames(column))
+        .filter(column -> areSeatsUnique(columns, column))
         .mapToObj(
             column ->
-                new Doubt(
+                new Ambiguity(
                     Code.MISSING_SECTION,
                     List.of(column),
                     List.of("section", ""),
-                    columns.with(Column.SECTION, List.of(column)),
-                    "Some seats appear twice, unless " + named(column) + " has their section.",
+                    columns.withColumn(Column.SECTION, List.of(column)),
+                    "Some seats appear twice, unless "
+                        + describeColumn(column)
+                        + " has their section.",
                     "It was left out."))
         .findFirst()
         .orElse(null);
   }
 
   /** Whether a column has names for many lines each, and no remarks or running numbers. */
-  private boolean isName(int column) {
+  private boolean hasRepeatedNames(int column) {
     long distinct = lines.stream().map(sheetRow -> sheetRow.cell(column)).distinct().count();
     return distinct > 1 && 2 * distinct <= lines.size();
   }
 
   /** Whether no seat is there twice, where a column has the section; -1 for none. */
-  private boolean isUnique(SeatListColumnMapping columns, int section) {
+  private boolean areSeatsUnique(SeatListColumnMapping columns, int section) {
     Set<String> seats = new HashSet<>();
     String row = "";
     String name = "";
@@ -196,7 +204,7 @@ final class SeatListAmbiguityDetector {
   }
 
   /** If every row has one line with a number, that may be its seat count. */
-  private @Nullable Doubt nameOrCount(SeatListColumnMapping columns) {
+  private @Nullable Ambiguity nameOrCount(SeatListColumnMapping columns) {
     if (!columns.has(Column.SEAT) || columns.has(Column.X)) {
       return null;
     }
@@ -217,28 +225,28 @@ final class SeatListAmbiguityDetector {
       }
       most = Math.max(most, Integer.parseInt(seats));
     }
-    int seat = columns.at(Column.SEAT);
+    int seat = columns.indexOf(Column.SEAT);
     boolean hasRows = columns.has(Column.ROW);
     return rows.size() < 2 || most < 2
         ? null
-        : new Doubt(
+        : new Ambiguity(
             Code.NAME_OR_COUNT,
             List.of(seat),
             List.of("seat", "count", "capacity"),
-            columns.with(hasRows ? Column.COUNT : Column.CAPACITY, List.of(seat)),
+            columns.withColumn(hasRows ? Column.COUNT : Column.CAPACITY, List.of(seat)),
             "It is not clear whether "
-                + named(seat)
+                + describeColumn(seat)
                 + " has the number of one seat or how many seats there are.",
             "It was read as one seat.");
   }
 
   /** Prices that count from 1 are categories; categories that are called 45 and 30 are prices. */
-  private @Nullable Doubt priceOrCategory(SeatListColumnMapping columns) {
+  private @Nullable Ambiguity priceOrCategory(SeatListColumnMapping columns) {
     if (columns.has(Column.PRICE) == columns.has(Column.CATEGORY)) {
       return null;
     }
     boolean isPrice = columns.has(Column.PRICE);
-    int at = columns.at(isPrice ? Column.PRICE : Column.CATEGORY);
+    int at = columns.indexOf(isPrice ? Column.PRICE : Column.CATEGORY);
     Set<String> texts = new HashSet<>();
     for (SheetRow sheetRow : lines) {
       String text = sheetRow.cell(at);
@@ -253,16 +261,16 @@ final class SeatListAmbiguityDetector {
             .mapToObj(Integer::toString)
             .allMatch(texts::contains);
     boolean isDear =
-        texts.stream().allMatch(text -> Double.parseDouble(text.replace(',', '.')) >= LEAST_PRICE);
+        texts.stream().allMatch(text -> Double.parseDouble(text.replace(',', '.')) >= MIN_PRICE);
     if (texts.isEmpty() || (isPrice ? !counts : !isDear)) {
       return null;
     }
-    return new Doubt(
+    return new Ambiguity(
         Code.PRICE_OR_CATEGORY,
         List.of(at),
         List.of("price", "category"),
-        columns.with(isPrice ? Column.CATEGORY : Column.PRICE, List.of(at)),
-        "It is not clear whether " + named(at) + " has prices or categories.",
+        columns.withColumn(isPrice ? Column.CATEGORY : Column.PRICE, List.of(at)),
+        "It is not clear whether " + describeColumn(at) + " has prices or categories.",
         "They were read as " + (isPrice ? "prices." : "categories."));
   }
 }

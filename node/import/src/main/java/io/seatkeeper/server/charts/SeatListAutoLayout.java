@@ -32,8 +32,9 @@ final class SeatListAutoLayout {
       Set.of("right", "rechts", "droite", "derecha", "destra", "r");
 
   /** Names as people count: 2 before 10, Z before AA. Names that differ at all are two. */
-  static final Comparator<String> AS_COUNTED =
-      ((Comparator<String>) SeatListAutoLayout::compare).thenComparing(Comparator.naturalOrder());
+  static final Comparator<String> NATURAL_ORDER =
+      ((Comparator<String>) SeatListAutoLayout::compareNaturally)
+          .thenComparing(Comparator.naturalOrder());
 
   private SeatListAutoLayout() {}
 
@@ -45,7 +46,7 @@ final class SeatListAutoLayout {
    */
   record Block(String name, int width, int height) {}
 
-  private static int compare(String one, String other) {
+  private static int compareNaturally(String one, String other) {
     if (isPlainNumber(one) && isPlainNumber(other)) {
       return one.length() == other.length()
           ? one.compareTo(other)
@@ -62,7 +63,7 @@ final class SeatListAutoLayout {
     while (at < one.length() && otherAt < other.length()) {
       int end = endOfPart(one, at);
       int otherEnd = endOfPart(other, otherAt);
-      int order = compare(one, at, end, other, otherAt, otherEnd);
+      int order = compareNaturally(one, at, end, other, otherAt, otherEnd);
       if (order != 0) {
         return order;
       }
@@ -73,12 +74,13 @@ final class SeatListAutoLayout {
   }
 
   /** Compares a part of a name, which is all digits or has none: numbers come first. */
-  private static int compare(String one, int at, int end, String other, int otherAt, int otherEnd) {
+  private static int compareNaturally(
+      String one, int at, int end, String other, int otherAt, int otherEnd) {
     if (isNumber(one, at) != isNumber(other, otherAt)) {
       return isNumber(one, at) ? -1 : 1;
     }
-    int from = isNumber(one, at) ? withoutZeros(one, at, end) : at;
-    int otherFrom = isNumber(other, otherAt) ? withoutZeros(other, otherAt, otherEnd) : otherAt;
+    int from = isNumber(one, at) ? skipLeadingZeros(one, at, end) : at;
+    int otherFrom = isNumber(other, otherAt) ? skipLeadingZeros(other, otherAt, otherEnd) : otherAt;
     int order = Integer.compare(end - from, otherEnd - otherFrom);
     return order != 0 || one.regionMatches(from, other, otherFrom, end - from)
         ? order
@@ -93,7 +95,7 @@ final class SeatListAutoLayout {
     return end;
   }
 
-  private static int withoutZeros(String text, int start, int end) {
+  private static int skipLeadingZeros(String text, int start, int end) {
     int from = start;
     while (from < end - 1 && text.charAt(from) == '0') {
       from++;
@@ -120,28 +122,28 @@ final class SeatListAutoLayout {
   }
 
   /** The upper left corner of each block, by name. */
-  static Map<String, Position> place(List<Block> blocks) {
+  static Map<String, Position> placeBlocks(List<Block> blocks) {
     Map<String, Position> corners = new LinkedHashMap<>();
     int down = 0;
-    for (List<Block> band : bands(blocks)) {
+    for (List<Block> band : groupSideBySide(blocks)) {
       int width =
-          band.stream().mapToInt(SeatListAutoLayout::across).sum() + AISLE * (band.size() - 1);
+          band.stream().mapToInt(SeatListAutoLayout::blockWidth).sum() + AISLE * (band.size() - 1);
       int left = -width / 2;
       for (Block block : band) {
         corners.put(block.name(), new Position(left, down));
-        left += across(block) + AISLE;
+        left += blockWidth(block) + AISLE;
       }
       down += band.stream().mapToInt(Block::height).max().orElse(0) * PITCH + AISLE;
     }
     return corners;
   }
 
-  private static int across(Block block) {
+  private static int blockWidth(Block block) {
     return (block.width() - 1) * PITCH;
   }
 
   /** Blocks side by side, those nearest to the stage first. */
-  private static List<List<Block>> bands(List<Block> blocks) {
+  private static List<List<Block>> groupSideBySide(List<Block> blocks) {
     Map<String, List<Block>> named = new LinkedHashMap<>();
     for (Block block : blocks) {
       named.computeIfAbsent(withoutSide(block.name()), _ -> new ArrayList<>()).add(block);

@@ -37,7 +37,8 @@ final class SeatListCategories {
    * Returns a line's category. Without categories each price is one, and without prices each
    * section.
    */
-  String of(SeatListColumnMapping columns, SheetRow headers, SheetRow row, String section) {
+  String categoryOfRow(
+      SeatListColumnMapping columns, SheetRow headers, SheetRow row, String section) {
     String named = columns.cell(row, Column.CATEGORY);
     String price = columns.cell(row, Column.PRICE);
     String said = !named.isEmpty() ? named : !price.isEmpty() ? price : section;
@@ -47,20 +48,20 @@ final class SeatListCategories {
         drawn.containsKey(written)
             ? written
             : spellings.computeIfAbsent(
-                isPrice ? CellPrice.amount(written) : written.toLowerCase(Locale.ROOT),
+                isPrice ? CellPrice.normaliseAmount(written) : written.toLowerCase(Locale.ROOT),
                 _ -> written);
     if (!drawn.containsKey(key)) {
       // A number alone says nothing to buyers, and reads like a price.
       boolean isBare = named.equals(key) && BARE.matcher(key).matches();
-      String header = headers.cell(columns.at(Column.CATEGORY));
+      String header = headers.cell(columns.indexOf(Column.CATEGORY));
       add(key, isBare ? (header.isEmpty() ? "Category" : header) + " " + key : key, "");
     }
-    costs(key, price);
+    recordPrice(key, price);
     return key;
   }
 
   /** Returns the category of a section's uncoloured seats. */
-  String ofSection(String section) {
+  String categoryOfSection(String section) {
     String key = section.isEmpty() ? ONLY_CATEGORY : section;
     add(key, key, "");
     return key;
@@ -68,7 +69,7 @@ final class SeatListCategories {
 
   void addColour(int colour, PlanColourLegend.Meaning meaning) {
     add(meaning.name(), meaning.name(), "#" + HexFormat.of().toHexDigits(colour).substring(2));
-    costs(meaning.name(), meaning.price());
+    recordPrice(meaning.name(), meaning.price());
   }
 
   private void add(String key, String name, String colour) {
@@ -76,13 +77,13 @@ final class SeatListCategories {
     drawn.putIfAbsent(key, new DrawnCategory("", key, name, shown, false));
   }
 
-  private void costs(String key, String price) {
+  private void recordPrice(String key, String price) {
     if (!price.isEmpty()) {
       prices.computeIfAbsent(key, _ -> new LinkedHashSet<>()).add(price);
     }
   }
 
-  List<DrawnCategory> drawn() {
+  List<DrawnCategory> toDrawnCategories() {
     return List.copyOf(drawn.values());
   }
 
@@ -92,7 +93,7 @@ final class SeatListCategories {
     prices.forEach(
         (key, written) -> {
           String first = written.iterator().next();
-          if (CellPrice.isOne(first) && isOneAmount(written)) {
+          if (CellPrice.isPrice(first) && isOneAmount(written)) {
             single.put(key, first);
           }
         });
@@ -100,13 +101,13 @@ final class SeatListCategories {
   }
 
   private static boolean isOneAmount(Set<String> written) {
-    return written.stream().map(CellPrice::amount).distinct().limit(2).count() == 1;
+    return written.stream().map(CellPrice::normaliseAmount).distinct().limit(2).count() == 1;
   }
 
   /** Notes how the categories were derived, and which have several prices. */
-  void tell(SeatListColumnMapping columns, ImportErrors errors) {
+  void reportNotes(SeatListColumnMapping columns, ImportErrors errors) {
     if (!columns.has(Column.CATEGORY) && drawn.size() > 1) {
-      errors.note(
+      errors.addNote(
           "The list has no categories: each "
               + (columns.has(Column.PRICE) ? "price" : "section")
               + " became a category.");
@@ -115,10 +116,10 @@ final class SeatListCategories {
     prices.forEach(
         (key, written) -> {
           if (!isOneAmount(written)) {
-            mixed.add(() -> ExampleCollector.cut(key));
+            mixed.add(() -> ExampleCollector.truncate(key));
           }
         });
-    mixed.note(
-        errors::note, "These categories have several prices in the list, but only one was used");
+    mixed.report(
+        errors::addNote, "These categories have several prices in the list, but only one was used");
   }
 }

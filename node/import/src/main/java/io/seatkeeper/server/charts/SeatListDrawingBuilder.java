@@ -39,7 +39,7 @@ final class SeatListDrawingBuilder {
   private final @Nullable SeatOrderResolver resolver;
 
   static final class Section {
-    final Map<String, ImportedSeatRow> rows = new TreeMap<>(SeatListAutoLayout.AS_COUNTED);
+    final Map<String, ImportedSeatRow> rows = new TreeMap<>(SeatListAutoLayout.NATURAL_ORDER);
     final List<Area> areas = new ArrayList<>();
 
     /** Areas that are called as the section is. */
@@ -72,22 +72,22 @@ final class SeatListDrawingBuilder {
    * @param sections by name, as the list has them
    * @param stage null where the list has none
    */
-  static SeatListDrawingBuilder placed(
+  static SeatListDrawingBuilder withPositions(
       Map<String, Section> sections, SeatListCategories categories, @Nullable Position stage) {
     return new SeatListDrawingBuilder(sections, categories, null, stage);
   }
 
   /** Creates a builder for a list with only names. */
-  static SeatListDrawingBuilder laid(
+  static SeatListDrawingBuilder withAutoLayout(
       Map<String, Section> sections, SeatListCategories categories, SeatOrderResolver resolver) {
     return new SeatListDrawingBuilder(
         sections, categories, resolver, new Position(0, -3.0 * SeatListAutoLayout.PITCH));
   }
 
   /** Draws it, with a stage where that has a name. */
-  Drawing drawing(String title, String stageName) {
+  Drawing build(String title, String stageName) {
     Map<String, Position> corners =
-        SeatListAutoLayout.place(
+        SeatListAutoLayout.placeBlocks(
             sections.entrySet().stream()
                 .map(
                     each ->
@@ -95,7 +95,7 @@ final class SeatListDrawingBuilder {
                             each.getKey(), width(each.getValue()), each.getValue().height()))
                 .toList());
     boolean placed = resolver == null;
-    UnaryOperator<Position> scale = placed ? scale() : stretch(corners);
+    UnaryOperator<Position> scale = placed ? scaleToSeatPitch() : gridToCentimetres(corners);
     List<Part> parts = new ArrayList<>();
     sections.forEach(
         (name, section) -> {
@@ -108,7 +108,8 @@ final class SeatListDrawingBuilder {
                   rows.add(
                       resolver == null
                           ? placedRow(row, seats, scale)
-                          : laidRow(width, rows.size(), row, resolver.of(seats), scale)));
+                          : autoLayoutRow(
+                              width, rows.size(), row, resolver.layoutOf(seats), scale)));
           List<Area> areas = areas(section, width, section.areas, 0, scale);
           parts.add(
               new Part("", name, "", name, "", "", "", corner, rows, List.of(), List.of(), areas));
@@ -122,7 +123,7 @@ final class SeatListDrawingBuilder {
     Position focus = stage == null ? null : scale.apply(stage);
     return new Drawing(
         title,
-        categories.drawn(),
+        categories.toDrawnCategories(),
         List.of(),
         List.of(
             new Floor(
@@ -144,11 +145,11 @@ final class SeatListDrawingBuilder {
             .summaryStatistics();
     double across = Math.max(2 * SEAT_CENTIMETRES, (seats.getMax() - seats.getMin()) / 4);
     return new Drawing.Scenery(
-        name, "", Shape.around(middle, new Position(across, ROW_CENTIMETRES / 2)));
+        name, "", Shape.rectangleAround(middle, new Position(across, ROW_CENTIMETRES / 2)));
   }
 
   /** Converts the layout's grid to centimetres, unless the venue would be too large to draw. */
-  private UnaryOperator<Position> stretch(Map<String, Position> corners) {
+  private UnaryOperator<Position> gridToCentimetres(Map<String, Position> corners) {
     double across = SEAT_CENTIMETRES / SeatListAutoLayout.PITCH;
     double down = ROW_CENTIMETRES / SeatListAutoLayout.PITCH;
     UnaryOperator<Position> real = at -> new Position(at.x() * across, at.y() * down);
@@ -157,7 +158,8 @@ final class SeatListDrawingBuilder {
             .allMatch(
                 each -> {
                   Position corner = corners.getOrDefault(each.getKey(), Position.ORIGIN);
-                  Position end = corner.plus(at(width(each.getValue()), each.getValue().height()));
+                  Position end =
+                      corner.plus(gridPosition(width(each.getValue()), each.getValue().height()));
                   return real.apply(corner).isDrawable() && real.apply(end).isDrawable();
                 });
     return fits ? real : at -> at;
@@ -166,11 +168,11 @@ final class SeatListDrawingBuilder {
   /**
    * Lists count in metres, in pixels or in seats: neighbours are to stand as far apart as usual.
    */
-  private UnaryOperator<Position> scale() {
+  private UnaryOperator<Position> scaleToSeatPitch() {
     List<Double> gaps = new ArrayList<>();
     for (Section section : sections.values()) {
       for (ImportedSeatRow row : section.rows.values()) {
-        List<Seat> seats = along(row).stream().map(row.seats::get).toList();
+        List<Seat> seats = orderSeatsByPosition(row).stream().map(row.seats::get).toList();
         for (int seat = 1; seat < seats.size(); seat++) {
           Position one = seats.get(seat - 1).at();
           Position next = seats.get(seat).at();
@@ -187,7 +189,7 @@ final class SeatListDrawingBuilder {
   /**
    * The seats from one end to the other, by their places in the list; rows may run down the map.
    */
-  private static List<Integer> along(ImportedSeatRow row) {
+  private static List<Integer> orderSeatsByPosition(ImportedSeatRow row) {
     DoubleSummaryStatistics across =
         row.seats.stream().mapToDouble(seat -> seat.at().x()).summaryStatistics();
     DoubleSummaryStatistics down =
@@ -202,9 +204,12 @@ final class SeatListDrawingBuilder {
   }
 
   private static Row placedRow(String name, ImportedSeatRow row, UnaryOperator<Position> scale) {
-    List<Integer> order = along(row);
+    List<Integer> order = orderSeatsByPosition(row);
     List<Seat> seats =
-        order.stream().map(row.seats::get).map(seat -> seat.at(scale.apply(seat.at()))).toList();
+        order.stream()
+            .map(row.seats::get)
+            .map(seat -> seat.withPosition(scale.apply(seat.at())))
+            .toList();
     List<Integer> aisles =
         new ArrayList<>(
             AisleDetector.find(
@@ -212,8 +217,8 @@ final class SeatListDrawingBuilder {
                     .map(
                         seat ->
                             new Outline.Point(
-                                DrawingObjectPositioner.tenths(seat.at().x()),
-                                DrawingObjectPositioner.tenths(seat.at().y())))
+                                DrawingObjectPositioner.toTenths(seat.at().x()),
+                                DrawingObjectPositioner.toTenths(seat.at().y())))
                     .toList()));
     IntStream.range(1, order.size())
         .filter(at -> row.hasAisleAfter(Math.min(order.get(at - 1), order.get(at))))
@@ -221,14 +226,20 @@ final class SeatListDrawingBuilder {
     return new Row("", name, "", Position.ORIGIN, seats, aisles);
   }
 
-  private static Row laidRow(
-      int width, int number, String name, ImportedSeatRow.Laid row, UnaryOperator<Position> scale) {
+  private static Row autoLayoutRow(
+      int width,
+      int number,
+      String name,
+      ImportedSeatRow.RowLayout row,
+      UnaryOperator<Position> scale) {
     double left = (width - row.width()) / 2.0;
     List<Seat> seats = new ArrayList<>();
     row.seats()
         .forEach(
             seat ->
-                seats.add(seat.at(scale.apply(at(left + row.places().get(seats.size()), number)))));
+                seats.add(
+                    seat.withPosition(
+                        scale.apply(gridPosition(left + row.places().get(seats.size()), number)))));
     return new Row("", name, "", Position.ORIGIN, seats, row.aisles());
   }
 
@@ -239,7 +250,7 @@ final class SeatListDrawingBuilder {
       return 1;
     }
     int seats =
-        section.rows.values().stream().mapToInt(row -> known.of(row).width()).max().orElse(1);
+        section.rows.values().stream().mapToInt(row -> known.layoutOf(row).width()).max().orElse(1);
     return section.areas.isEmpty() && section.whole.isEmpty() ? seats : Math.max(seats, AREA_SEATS);
   }
 
@@ -253,8 +264,9 @@ final class SeatListDrawingBuilder {
       Shape shape =
           resolver == null
               ? new Shape(scale.apply(area.shape().center()), List.of())
-              : Shape.around(
-                  scale.apply(at((width - 1) / 2.0, row)), scale.apply(at(width / 2.0, 0.9)));
+              : Shape.rectangleAround(
+                  scale.apply(gridPosition((width - 1) / 2.0, row)),
+                  scale.apply(gridPosition(width / 2.0, 0.9)));
       drawn.add(
           new Area(
               area.place(), area.label(), "", area.categoryKey(), false, area.capacity(), shape));
@@ -262,7 +274,7 @@ final class SeatListDrawingBuilder {
     return drawn;
   }
 
-  private static Position at(double column, double row) {
+  private static Position gridPosition(double column, double row) {
     return new Position(column * SeatListAutoLayout.PITCH, row * SeatListAutoLayout.PITCH);
   }
 }

@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
  */
 record SeatListHeaderRow(int header, SeatListColumnMapping columns, boolean isChosen) {
   /** A title and some remarks may stand above the headers. */
-  static final int WITHIN = 30;
+  static final int MAX_SEARCH_ROWS = 30;
 
   static final String OPTION = "columns";
 
   /** Returns the index of the header row; -1 if there is none. */
   static int find(List<SheetRow> lines) {
-    for (int line = 0; line < Math.min(WITHIN, lines.size()); line++) {
+    for (int line = 0; line < Math.min(MAX_SEARCH_ROWS, lines.size()); line++) {
       if (SeatListColumnMapping.of(lines.get(line)) != null) {
         return line;
       }
@@ -42,9 +42,9 @@ record SeatListHeaderRow(int header, SeatListColumnMapping columns, boolean isCh
   static @Nullable SeatListHeaderRow of(
       List<SheetRow> lines, SeatListImportOptions options, ImportErrors errors) {
     int found = find(lines);
-    int header = found >= 0 ? found : likely(lines);
+    int header = found >= 0 ? found : guessHeaderIndex(lines);
     if (!options.columns().isEmpty()) {
-      SeatListColumnMapping chosen = SeatListColumnMapping.chosen(options.columns());
+      SeatListColumnMapping chosen = SeatListColumnMapping.fromOption(options.columns());
       if (!chosen.hasSeats() && !chosen.has(Column.CAPACITY)) {
         errors.add("", "", ImportError.Code.MISSING_FIELD, "Specify which column has the seats.");
         return null;
@@ -53,15 +53,15 @@ record SeatListHeaderRow(int header, SeatListColumnMapping columns, boolean isCh
     }
     SeatListColumnMapping columns = found < 0 ? null : SeatListColumnMapping.of(lines.get(found));
     if (columns == null) {
-      return unnamed(lines, header, errors);
+      return inferWithoutHeaders(lines, header, errors);
     }
     SeatListAmbiguityDetector ambiguities =
         new SeatListAmbiguityDetector(lines.get(found), lines.subList(found + 1, lines.size()));
-    SeatListAmbiguityDetector.Doubt doubt = ambiguities.in(columns);
+    SeatListAmbiguityDetector.Ambiguity doubt = ambiguities.findAmbiguity(columns);
     if (doubt != null) {
       SeatListImportQuestion question =
           doubt.question(SeatListSampler.sample(lines, found, doubt.proposal()));
-      errors.ask(question);
+      errors.setQuestion(question);
       if (options.asks()) {
         errors.add(
             "line " + lines.get(found).number(),
@@ -73,37 +73,38 @@ record SeatListHeaderRow(int header, SeatListColumnMapping columns, boolean isCh
                 + ", or write a clearer header.");
         return null;
       }
-      errors.note(doubt.message() + " " + doubt.guess());
+      errors.addNote(doubt.message() + " " + doubt.guess());
     }
     return new SeatListHeaderRow(found, columns, false);
   }
 
   /** A list without known headers is clear if a column says section, row and seat in words. */
-  private static @Nullable SeatListHeaderRow unnamed(
+  private static @Nullable SeatListHeaderRow inferWithoutHeaders(
       List<SheetRow> lines, int header, ImportErrors errors) {
-    List<SheetRow> first = lines.stream().skip(header + 1L).limit(WITHIN).toList();
+    List<SheetRow> first = lines.stream().skip(header + 1L).limit(MAX_SEARCH_ROWS).toList();
     for (int column = 0; !first.isEmpty() && column < first.getFirst().width(); column++) {
       int at = column;
       if (first.stream().allMatch(line -> SeatPhrase.of(line.cell(at)) != null)) {
         SeatListColumnMapping named =
             header < 0
-                ? SeatListColumnMapping.chosen(List.of())
-                : SeatListColumnMapping.named(lines.get(header));
-        return new SeatListHeaderRow(header, named.with(Column.SEAT, List.of(at)), true);
+                ? SeatListColumnMapping.fromOption(List.of())
+                : SeatListColumnMapping.fromHeaderNames(lines.get(header));
+        return new SeatListHeaderRow(header, named.withColumn(Column.SEAT, List.of(at)), true);
       }
     }
-    for (int line = 0; line < Math.min(WITHIN, lines.size() - 1); line++) {
+    for (int line = 0; line < Math.min(MAX_SEARCH_ROWS, lines.size() - 1); line++) {
       SheetRow named = lines.get(line);
       String only = named.cell(named.width() - 1).replaceFirst("(?i)[ _-]?id$", "");
-      if (SeatListColumnMapping.called(only) == Column.SEAT
-          && lines.stream().skip(line).allMatch(each -> each.filled() <= 1)) {
+      if (SeatListColumnMapping.meaningOf(only) == Column.SEAT
+          && lines.stream().skip(line).allMatch(each -> each.filledCellCount() <= 1)) {
         return new SeatListHeaderRow(
             line,
-            SeatListColumnMapping.chosen(List.of()).with(Column.SEAT, List.of(named.width() - 1)),
+            SeatListColumnMapping.fromOption(List.of())
+                .withColumn(Column.SEAT, List.of(named.width() - 1)),
             true);
       }
     }
-    Set<String> marks = SymbolSeatPlan.signs(lines);
+    Set<String> marks = SymbolSeatPlan.findSymbols(lines);
     if (!marks.isEmpty()) {
       errors.add(
           "",
@@ -122,17 +123,18 @@ record SeatListHeaderRow(int header, SeatListColumnMapping columns, boolean isCh
         "No header line was found for the columns. Write headers such as Section, Row and Seat"
             + " above the seats.");
     if (!lines.isEmpty()) {
-      errors.ask(withoutHeaders(lines, header));
+      errors.setQuestion(missingHeadersQuestion(lines, header));
     }
     return null;
   }
 
-  private static SeatListImportQuestion withoutHeaders(List<SheetRow> lines, int header) {
+  private static SeatListImportQuestion missingHeadersQuestion(List<SheetRow> lines, int header) {
     SeatListColumnMapping named =
         header < 0
-            ? SeatListColumnMapping.chosen(List.of())
-            : SeatListColumnMapping.named(lines.get(header));
-    SeatListColumnMapping guess = ColumnGuesser.of(lines.subList(header + 1, lines.size()), named);
+            ? SeatListColumnMapping.fromOption(List.of())
+            : SeatListColumnMapping.fromHeaderNames(lines.get(header));
+    SeatListColumnMapping guess =
+        ColumnGuesser.guess(lines.subList(header + 1, lines.size()), named);
     ListSample sample = SeatListSampler.sample(lines, header, guess);
     return new SeatListImportQuestion(
         Code.NO_HEADERS,
@@ -146,13 +148,14 @@ record SeatListHeaderRow(int header, SeatListColumnMapping columns, boolean isCh
   }
 
   /** Finds unrecognised headers: a row of words with numbers below it; -1 if there is none. */
-  private static int likely(List<SheetRow> lines) {
-    int width = lines.stream().limit(WITHIN).mapToInt(SheetRow::width).max().orElse(0);
-    for (int line = 0; line < Math.min(WITHIN, lines.size() - 1); line++) {
-      if (hasDigits(lines.get(line)) && lines.get(line).filled() >= Math.min(2, width)) {
+  private static int guessHeaderIndex(List<SheetRow> lines) {
+    int width = lines.stream().limit(MAX_SEARCH_ROWS).mapToInt(SheetRow::width).max().orElse(0);
+    for (int line = 0; line < Math.min(MAX_SEARCH_ROWS, lines.size() - 1); line++) {
+      if (hasDigits(lines.get(line)) && lines.get(line).filledCellCount() >= Math.min(2, width)) {
         return -1;
       }
-      if (lines.get(line).filled() >= Math.min(2, width) && hasDigits(lines.get(line + 1))) {
+      if (lines.get(line).filledCellCount() >= Math.min(2, width)
+          && hasDigits(lines.get(line + 1))) {
         return line;
       }
     }

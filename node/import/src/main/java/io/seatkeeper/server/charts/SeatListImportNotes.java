@@ -18,7 +18,7 @@ import java.util.Set;
  * handled.
  */
 final class SeatListImportNotes {
-  private static final int COLUMNS_TOLD = 30;
+  private static final int MAX_LISTED_COLUMNS = 30;
 
   /** Words that mark a seat as not for sale. */
   private static final Set<String> TAKEN =
@@ -49,8 +49,8 @@ final class SeatListImportNotes {
   private int companions;
   private int restricted;
 
-  private static String named(SheetRow row, String text) {
-    return "line " + row.number() + " (" + ExampleCollector.cut(text) + ")";
+  private static String describeLine(SheetRow row, String text) {
+    return "line " + row.number() + " (" + ExampleCollector.truncate(text) + ")";
   }
 
   /**
@@ -58,24 +58,24 @@ final class SeatListImportNotes {
    *
    * @param venues the column by which the lines were chosen; -1 for none
    */
-  void below(SheetRow headers, SeatListColumnMapping columns, int venues) {
+  void setHeaders(SheetRow headers, SeatListColumnMapping columns, int venues) {
     this.venues = venues;
     this.headers = headers;
-    this.words = columns.words(0);
+    this.words = columns.optionValues(0);
     unreadHere.clear();
   }
 
-  void leaveOut(SheetRow row) {
-    leftOut.add(() -> named(row, String.join(" ", row.cells()).strip()));
+  void recordSkippedRow(SheetRow row) {
+    leftOut.add(() -> describeLine(row, String.join(" ", row.cells()).strip()));
   }
 
   /** Counts the values in a seat row's unmapped columns. */
-  void look(SheetRow row) {
+  void recordIgnoredCells(SheetRow row) {
     for (int column = 0; column < row.cells().size(); column++) {
       if (column != venues
           && !row.cell(column).isEmpty()
           && (column >= words.size() || words.get(column).isEmpty())) {
-        Map<String, Integer> texts = unreadHere.computeIfAbsent(column, this::textsOf);
+        Map<String, Integer> texts = unreadHere.computeIfAbsent(column, this::valueCountsOf);
         if (texts.size() < MAX_MARKS || texts.containsKey(row.cell(column))) {
           texts.merge(row.cell(column), 1, Integer::sum);
         }
@@ -83,63 +83,64 @@ final class SeatListImportNotes {
     }
   }
 
-  private Map<String, Integer> textsOf(int column) {
+  private Map<String, Integer> valueCountsOf(int column) {
     String header = headers.cell(column);
     String name =
         "Column "
             + (column + 1)
-            + (header.isEmpty() ? "" : " (" + ExampleCollector.cut(header) + ")");
+            + (header.isEmpty() ? "" : " (" + ExampleCollector.truncate(header) + ")");
     return unread.computeIfAbsent(name, _ -> new LinkedHashMap<>());
   }
 
   /** Records a seat cell that is unusual or was interpreted from words. */
-  void read(SheetRow row, String cell, SeatRangeCell seats) {
-    if (seats.isStrange()) {
-      strange.add(() -> named(row, cell));
+  void recordSeatCell(SheetRow row, String cell, SeatRangeCell seats) {
+    if (seats.hasUnusualName()) {
+      strange.add(() -> describeLine(row, cell));
     } else if (seats.names().size() > 1 && cell.chars().anyMatch(Character::isLetter)) {
-      guessed.add(() -> named(row, cell) + " as " + seats.names().size() + " seats");
+      guessed.add(() -> describeLine(row, cell) + " as " + seats.names().size() + " seats");
     }
   }
 
-  void count(Seat seat) {
+  void countMarkings(Seat seat) {
     accessible += seat.accessible() ? 1 : 0;
     companions += seat.companion() ? 1 : 0;
     restricted += seat.restrictedView() ? 1 : 0;
   }
 
-  void tell(ImportErrors errors) {
-    leftOut.note(errors::note, "Left out because they contain no seat");
-    guessed.note(errors::note, "Seats described in words were read");
-    strange.note(errors::note, "Each of these was read as the name of one seat");
+  void report(ImportErrors errors) {
+    leftOut.report(errors::addNote, "Left out because they contain no seat");
+    guessed.report(errors::addNote, "Seats described in words were read");
+    strange.report(errors::addNote, "Each of these was read as the name of one seat");
     unread.entrySet().stream()
-        .limit(COLUMNS_TOLD)
+        .limit(MAX_LISTED_COLUMNS)
         .forEach(
             column ->
-                errors.note(
+                errors.addNote(
                     column.getKey()
                         + " was not read."
-                        + marks(column.getKey(), column.getValue())));
-    if (unread.size() > COLUMNS_TOLD) {
-      errors.note("Further columns that were not read: " + (unread.size() - COLUMNS_TOLD) + ".");
+                        + describeMarkings(column.getKey(), column.getValue())));
+    if (unread.size() > MAX_LISTED_COLUMNS) {
+      errors.addNote(
+          "Further columns that were not read: " + (unread.size() - MAX_LISTED_COLUMNS) + ".");
     }
-    marked(errors, "Wheelchair spaces", accessible);
-    marked(errors, "Companion seats", companions);
-    marked(errors, "Seats with a restricted view", restricted);
+    reportMarkingCount(errors, "Wheelchair spaces", accessible);
+    reportMarkingCount(errors, "Companion seats", companions);
+    reportMarkingCount(errors, "Seats with a restricted view", restricted);
   }
 
-  private static void marked(ImportErrors errors, String what, int count) {
+  private static void reportMarkingCount(ImportErrors errors, String what, int count) {
     if (count > 0) {
-      errors.note(what + ": " + count + ".");
+      errors.addNote(what + ": " + count + ".");
     }
   }
 
   /** Describes the seat markings found in an unmapped column. */
-  private static String marks(String name, Map<String, Integer> texts) {
+  private static String describeMarkings(String name, Map<String, Integer> texts) {
     StringBuilder said = new StringBuilder();
     String small = name.toLowerCase(Locale.ROOT);
     boolean hasTaken = TAKEN.stream().anyMatch(word -> small.endsWith("(" + word + ")"));
     for (Map.Entry<String, Integer> text : texts.entrySet()) {
-      Column called = SeatListColumnMapping.called(text.getKey());
+      Column called = SeatListColumnMapping.meaningOf(text.getKey());
       boolean isMark = called != null && MARKS.contains(called);
       boolean isTaken = TAKEN.contains(text.getKey().toLowerCase(Locale.ROOT));
       hasTaken |= isTaken;

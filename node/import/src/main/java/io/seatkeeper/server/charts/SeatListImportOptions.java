@@ -36,7 +36,8 @@ public record SeatListImportOptions(
   /** Reads all venues of a list as one. */
   public static final String ALL_VENUES = "*";
 
-  public static final List<String> COLUMNS = Stream.of(Column.values()).map(Column::word).toList();
+  public static final List<String> COLUMNS =
+      Stream.of(Column.values()).map(Column::optionValue).toList();
 
   public enum Order {
     LISTED,
@@ -45,7 +46,7 @@ public record SeatListImportOptions(
     SIDES;
 
     /** Returns its name in the {@code order} option. */
-    public String word() {
+    public String optionValue() {
       return name().toLowerCase(Locale.ROOT);
     }
   }

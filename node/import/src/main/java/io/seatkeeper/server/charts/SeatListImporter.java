@@ -11,8 +11,8 @@ import io.seatkeeper.server.cells.SeatListColumnMapping;
 import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.cells.WrongFileDetector;
 import io.seatkeeper.server.chartdetails.ChartDetails;
-import io.seatkeeper.server.charts.ImportResult.Imported;
-import io.seatkeeper.server.charts.ImportResult.Refused;
+import io.seatkeeper.server.charts.ImportResult.Failure;
+import io.seatkeeper.server.charts.ImportResult.Success;
 import io.seatkeeper.server.question.ListSample;
 import io.seatkeeper.server.question.SeatListImportQuestion;
 import io.seatkeeper.server.sheets.NamedSheet;
@@ -35,7 +35,7 @@ public final class SeatListImporter {
   private SeatListImporter() {}
 
   public static boolean isEncoding(String name) {
-    return EncodingDetector.isKnown(name);
+    return EncodingDetector.isSupported(name);
   }
 
   public static ImportResult read(DrawingImporter.Source source, SeatListImportOptions options) {
@@ -51,9 +51,9 @@ public final class SeatListImporter {
       DrawingImporter.Source source, SeatListImportOptions options, int behaviour) {
     ImportErrors errors = new ImportErrors();
     try {
-      Drawn drawn =
-          draw(
-              TableFile.bytes(source.open()),
+      ParsedList drawn =
+          parseList(
+              TableFile.readBytes(source.open()),
               options,
               errors,
               new UnsupportedChartFeatureFilter(behaviour));
@@ -62,32 +62,33 @@ public final class SeatListImporter {
         noteOverlaps(venue, errors);
       }
       return drawn == null || venue == null || !errors.isEmpty()
-          ? new Refused(errors.list(), errors.question())
-          : new Imported(venue, errors.notes(), drawn.sample, drawn.prices, ChartDetails.NONE);
+          ? new Failure(errors.list(), errors.question())
+          : new Success(venue, errors.notes(), drawn.sample, drawn.prices, ChartDetails.NONE);
     } catch (RowCollector.TooMuchException e) {
-      return refused("", ImportError.Code.TOO_LARGE, e);
+      return toFailure("", ImportError.Code.TOO_LARGE, e);
     } catch (TableFile.UnreadableException e) {
-      return refused(
-          e.place(),
-          e.place().isEmpty() ? ImportError.Code.UNKNOWN_FORMAT : ImportError.Code.BAD_LABEL,
+      return toFailure(
+          e.location(),
+          e.location().isEmpty() ? ImportError.Code.UNKNOWN_FORMAT : ImportError.Code.BAD_LABEL,
           e);
     } catch (IOException _) {
       errors.add("", "", ImportError.Code.UNKNOWN_FORMAT, "This file is damaged. Send it again.");
-      return new Refused(errors.list(), null);
+      return new Failure(errors.list(), null);
     }
   }
 
   /** Omits the list's rows, which take as much memory as the venue built from them. */
-  private record Drawn(VenueAssembler assembler, ListSample sample, Map<String, String> prices) {}
+  private record ParsedList(
+      VenueAssembler assembler, ListSample sample, Map<String, String> prices) {}
 
   /** Null, with a fault, where it is not clear what the list says. */
-  private static @Nullable Drawn draw(
+  private static @Nullable ParsedList parseList(
       byte[] bytes,
       SeatListImportOptions options,
       ImportErrors errors,
-      UnsupportedChartFeatureFilter kept)
+      UnsupportedChartFeatureFilter filter)
       throws IOException {
-    String other = WrongFileDetector.toldOfTable(bytes);
+    String other = WrongFileDetector.describeIfNotTable(bytes);
     if (other != null) {
       errors.add("", "", ImportError.Code.UNKNOWN_FORMAT, other);
       return null;
@@ -96,40 +97,41 @@ public final class SeatListImporter {
         TableFile.read(bytes, options.encoding(), sheet -> new SeatCountGuard(sheet, options));
     List<SheetRow> all =
         file.isBook()
-            ? SheetSelector.lines(file.sheets(), options, errors)
-            : text(file, options, errors);
-    noteHidden(file, all, errors);
+            ? SheetSelector.selectRows(file.sheets(), options, errors)
+            : rowsOfTextFile(file, options, errors);
+    reportHiddenRows(file, all, errors);
     SeatListCategories categories = new SeatListCategories();
     if (errors.isEmpty() && options.columns().isEmpty() && SpreadsheetSeatPlanReader.isPlan(all)) {
       CellFills fills =
           file.sheets().stream()
               .filter(sheet -> file.isBook() && sheet.lines().equals(all))
               .min(Comparator.comparing(sheet -> !sheet.name().equals(options.sheet())))
-              .map(sheet -> SheetFills.of(bytes, sheet.name()))
+              .map(sheet -> SheetFills.read(bytes, sheet.name()))
               .orElseGet(CellFills::new);
-      return new Drawn(
+      return new ParsedList(
           new VenueAssembler(
-              SpreadsheetSeatPlanReader.read(all, fills, categories, errors), errors, kept),
-          SeatListSampler.sample(all, 0, SeatListColumnMapping.chosen(List.of())),
+              SpreadsheetSeatPlanReader.read(all, fills, categories, errors), errors, filter),
+          SeatListSampler.sample(all, 0, SeatListColumnMapping.fromOption(List.of())),
           categories.prices());
     }
-    List<SheetRow> lines = errors.isEmpty() ? SeatListVenueFilter.lines(all, options, errors) : all;
+    List<SheetRow> lines =
+        errors.isEmpty() ? SeatListVenueFilter.filterRows(all, options, errors) : all;
     SeatListHeaderRow row = errors.isEmpty() ? SeatListHeaderRow.of(lines, options, errors) : null;
     if (row == null) {
       return null;
     }
     ListSample sample = SeatListSampler.sample(lines, row.header(), row.columns());
     Drawing drawing = new SeatListReader(lines, row, categories, errors).read(options, sample);
-    return new Drawn(new VenueAssembler(drawing, errors, kept), sample, categories.prices());
+    return new ParsedList(new VenueAssembler(drawing, errors, filter), sample, categories.prices());
   }
 
-  private static void noteHidden(TableFile file, List<SheetRow> read, ImportErrors errors) {
+  private static void reportHiddenRows(TableFile file, List<SheetRow> read, ImportErrors errors) {
     for (NamedSheet sheet : file.sheets()) {
       boolean isRead =
           read.equals(sheet.lines())
               || file.sheets().stream().noneMatch(other -> read.equals(other.lines()));
       if (errors.isEmpty() && isRead) {
-        sheet.noteHidden(errors::note);
+        sheet.reportHiddenRows(errors::addNote);
       }
     }
   }
@@ -144,19 +146,19 @@ public final class SeatListImporter {
         covered.add(seat::label);
       }
     }
-    covered.note(
-        errors::note,
+    covered.report(
+        errors::addNote,
         "These seats are on the same spot as another, so buyers cannot tap them. Check the X and Y"
             + " columns, or remove them");
   }
 
-  private static Refused refused(String place, ImportError.Code code, IOException told) {
-    return new Refused(
-        List.of(new ImportError(place, "", code, String.valueOf(told.getMessage()))), null);
+  private static Failure toFailure(String place, ImportError.Code code, IOException cause) {
+    return new Failure(
+        List.of(new ImportError(place, "", code, String.valueOf(cause.getMessage()))), null);
   }
 
   /** The lines of a text, with a note or a question where its encoding was guessed. */
-  private static List<SheetRow> text(
+  private static List<SheetRow> rowsOfTextFile(
       TableFile file, SeatListImportOptions options, ImportErrors errors) {
     List<SheetRow> lines = file.sheets().getFirst().lines();
     String note = file.encodingNote();
@@ -172,16 +174,16 @@ public final class SeatListImporter {
           .forEach(
               (charset, example) ->
                   choices.add(new SeatListImportQuestion.Choice(charset.name(), example)));
-      errors.ask(
+      errors.setQuestion(
           new SeatListImportQuestion(
               SeatListImportQuestion.Code.ENCODING,
               "encoding",
               choices.getFirst().value(),
               List.of(),
               choices,
-              SeatListSampler.sample(lines, 0, SeatListColumnMapping.chosen(List.of()))));
+              SeatListSampler.sample(lines, 0, SeatListColumnMapping.fromOption(List.of()))));
     } else if (note != null) {
-      errors.note(note);
+      errors.addNote(note);
     }
     return lines;
   }

@@ -79,7 +79,7 @@ final class SeatListReader {
   Drawing read(SeatListImportOptions options, ListSample sample)
       throws RowCollector.TooMuchException {
     SeatListColumnMapping columns = listHeaderRow.columns();
-    below(
+    setHeaders(
         listHeaderRow.header() < 0 ? NOTHING : lines.get(listHeaderRow.header()), columns, options);
     placed = columns.has(Column.X) && columns.has(Column.Y);
     SheetRow above = NOTHING;
@@ -87,42 +87,44 @@ final class SeatListReader {
       SeatListColumnMapping named = sheetRow.isEmpty() ? null : SeatListColumnMapping.of(sheetRow);
       if (named != null && !sheetRow.cells().equals(headers.cells()) && !listHeaderRow.isChosen()) {
         columns = named;
-        below(sheetRow, columns, options);
+        setHeaders(sheetRow, columns, options);
         above = NOTHING;
       } else if (named == null && !sheetRow.isEmpty()) {
-        above = take(columns, sheetRow, above);
+        above = readRow(columns, sheetRow, above);
       }
     }
-    names.note(errors);
-    names.unused().forEach(notes::leaveOut);
-    notes.tell(errors);
-    categories.tell(columns, errors);
+    names.reportSections(errors);
+    names.unusedHeadings().forEach(notes::recordSkippedRow);
+    notes.report(errors);
+    categories.reportNotes(columns, errors);
     String title = title(lines.subList(0, Math.max(0, listHeaderRow.header())));
     if (placed) {
-      return SeatListDrawingBuilder.placed(sections, categories, null).drawing(title, "");
+      return SeatListDrawingBuilder.withPositions(sections, categories, null).build(title, "");
     }
     SeatOrderResolver resolver = new SeatOrderResolver(sections, options.order());
-    resolver.tell(errors, options.asks() && errors.isEmpty(), sample);
-    return SeatListDrawingBuilder.laid(sections, categories, resolver).drawing(title, "");
+    resolver.reportOrder(errors, options.asks() && errors.isEmpty(), sample);
+    return SeatListDrawingBuilder.withAutoLayout(sections, categories, resolver).build(title, "");
   }
 
-  private void below(
+  private void setHeaders(
       SheetRow sheetRow, SeatListColumnMapping columns, SeatListImportOptions options) {
     headers = sheetRow;
-    notes.below(
-        sheetRow, columns, options.venue().isEmpty() ? -1 : SeatListVenueFilter.column(sheetRow));
-    List<String> words = columns.words(sheetRow.width());
+    notes.setHeaders(
+        sheetRow,
+        columns,
+        options.venue().isEmpty() ? -1 : SeatListVenueFilter.findVenueColumn(sheetRow));
+    List<String> words = columns.optionValues(sheetRow.width());
     blockColumn =
         IntStream.range(0, sheetRow.width())
             .filter(
                 at ->
                     words.get(at).isEmpty()
-                        && SeatListColumnMapping.called(sheetRow.cell(at)) == Column.SECTION)
+                        && SeatListColumnMapping.meaningOf(sheetRow.cell(at)) == Column.SECTION)
             .findFirst()
             .orElse(-1);
   }
 
-  private static String place(SheetRow sheetRow) {
+  private static String describeLine(SheetRow sheetRow) {
     return "line " + sheetRow.number();
   }
 
@@ -139,41 +141,41 @@ final class SeatListReader {
    *
    * @return the row that the next one inherits from
    */
-  private SheetRow take(SeatListColumnMapping columns, SheetRow sheetRow, SheetRow above)
+  private SheetRow readRow(SeatListColumnMapping columns, SheetRow sheetRow, SheetRow above)
       throws RowCollector.TooMuchException {
     String seat = seatsOf(columns, sheetRow);
     String capacity = columns.cell(sheetRow, Column.CAPACITY);
     if (lastRow != null && SeatRangeCell.isAisle(seat)) {
-      lastRow.aisle();
+      lastRow.addAisle();
       return above;
     }
-    if (namesNothing(seat, capacity) || sheetRow.isTotal()) {
-      if (names.take(sheetRow, columns)) {
+    if (lacksSeatAndCapacity(seat, capacity) || sheetRow.isTotal()) {
+      if (names.acceptHeading(sheetRow, columns)) {
         return NOTHING;
       }
-      notes.leaveOut(sheetRow);
+      notes.recordSkippedRow(sheetRow);
       return above;
     }
-    notes.look(sheetRow);
-    SheetRow whole = columns.inherit(sheetRow, above, Column.SECTION);
+    notes.recordIgnoredCells(sheetRow);
+    SheetRow whole = columns.fillFromAbove(sheetRow, above, Column.SECTION);
     if (columns.cell(above, Column.SECTION).equals(columns.cell(whole, Column.SECTION))) {
-      whole = seat.isEmpty() ? whole : columns.inherit(whole, above, Column.ROW);
-      whole = columns.inherit(whole, above, Column.CATEGORY);
-      whole = columns.inherit(whole, above, Column.PRICE);
+      whole = seat.isEmpty() ? whole : columns.fillFromAbove(whole, above, Column.ROW);
+      whole = columns.fillFromAbove(whole, above, Column.CATEGORY);
+      whole = columns.fillFromAbove(whole, above, Column.PRICE);
     }
-    if (isSpoiled(columns, whole)) {
+    if (reportCorruptedCells(columns, whole)) {
       return whole;
     }
     if (seat.isEmpty()) {
-      count(sheetRow, 1);
-      area(columns, whole, capacity);
+      countPlaces(sheetRow, 1);
+      addArea(columns, whole, capacity);
     } else {
-      seats(columns, whole, seat);
+      readSeats(columns, whole, seat);
     }
     return whole;
   }
 
-  private static boolean namesNothing(String seat, String capacity) {
+  private static boolean lacksSeatAndCapacity(String seat, String capacity) {
     return !SeatRangeCell.isNumber(seat)
         && (!NAMED.matcher(seat + capacity).find()
             || NOTHING_THERE.contains(seat.toLowerCase(Locale.ROOT)));
@@ -183,14 +185,14 @@ final class SeatListReader {
    * Whether a date or an error stands where a name should; in columns that nobody reads they do no
    * harm.
    */
-  private boolean isSpoiled(SeatListColumnMapping columns, SheetRow sheetRow) {
+  private boolean reportCorruptedCells(SeatListColumnMapping columns, SheetRow sheetRow) {
     boolean isSpoiled = false;
-    for (Column column : columns.all()) {
-      String told =
-          CorruptedCellDetector.told(
-              columns.cell(sheetRow, column), column.word(), NUMBERED.contains(column));
-      if (told != null) {
-        errors.add(place(sheetRow), "", ImportError.Code.BAD_LABEL, told);
+    for (Column column : columns.mappedColumns()) {
+      String message =
+          CorruptedCellDetector.describeCorruption(
+              columns.cell(sheetRow, column), column.optionValue(), NUMBERED.contains(column));
+      if (message != null) {
+        errors.add(describeLine(sheetRow), "", ImportError.Code.BAD_LABEL, message);
         isSpoiled = true;
       }
     }
@@ -210,12 +212,12 @@ final class SeatListReader {
   }
 
   /** One line can say a thousand seats in each of many rows. */
-  private void count(SheetRow sheetRow, int more) throws RowCollector.TooMuchException {
+  private void countPlaces(SheetRow sheetRow, int more) throws RowCollector.TooMuchException {
     places += more;
-    requirePlaces(places, sheetRow);
+    checkPlaceLimit(places, sheetRow);
   }
 
-  static void requirePlaces(int places, SheetRow sheetRow) throws RowCollector.TooMuchException {
+  static void checkPlaceLimit(int places, SheetRow sheetRow) throws RowCollector.TooMuchException {
     if (places > DrawingImporter.MAX_OBJECTS) {
       throw new RowCollector.TooMuchException(
           "The list has more than "
@@ -226,36 +228,37 @@ final class SeatListReader {
     }
   }
 
-  private void seats(SeatListColumnMapping columns, SheetRow sheetRow, String seat)
+  private void readSeats(SeatListColumnMapping columns, SheetRow sheetRow, String seat)
       throws RowCollector.TooMuchException {
     SeatRangeCell seats = SeatRangeCell.of(seat, !columns.has(Column.ROW), sheetRow);
     if (seats.names().isEmpty() || (placed && seats.names().size() > 1)) {
       errors.add(
-          place(sheetRow),
+          describeLine(sheetRow),
           seat,
           ImportError.Code.BAD_LABEL,
           "Write a line for each of the seats "
-              + ExampleCollector.cut(seat)
+              + ExampleCollector.truncate(seat)
               + (placed ? "." : ", or write them as in 1-10, 12-20."));
       return;
     }
-    notes.read(sheetRow, seat, seats);
+    notes.recordSeatCell(sheetRow, seat, seats);
     String section = names.section(sheetRow, columns);
     section = section.isEmpty() ? seats.section() : section;
     String row = seats.row().isEmpty() ? columns.cell(sheetRow, Column.ROW) : seats.row();
-    for (String each : seats.names().size() > 1 ? SeatRangeCell.rows(row) : List.of(row)) {
-      count(sheetRow, seats.names().size());
-      add(columns, sheetRow, seats, section, section(section).row(each));
+    for (String each :
+        seats.names().size() > 1 ? SeatRangeCell.expandRowRange(row) : List.of(row)) {
+      countPlaces(sheetRow, seats.names().size());
+      addSeatsToRow(columns, sheetRow, seats, section, section(section).row(each));
     }
   }
 
-  private void add(
+  private void addSeatsToRow(
       SeatListColumnMapping columns,
       SheetRow sheetRow,
       SeatRangeCell seats,
       String section,
       ImportedSeatRow row) {
-    String category = categories.of(columns, headers, sheetRow, section);
+    String category = categories.categoryOfRow(columns, headers, sheetRow, section);
     String aisles = columns.cell(sheetRow, Column.AISLE);
     Set<String> after =
         seats.names().size() == 1 || aisles.isEmpty()
@@ -264,21 +267,21 @@ final class SeatListReader {
     String block = sheetRow.cell(blockColumn);
     if (!block.isEmpty()
         && !block.equals(Objects.requireNonNullElse(blocks.put(row, block), block))) {
-      row.aisle();
+      row.addAisle();
     }
     row.namesSides |= seats.namesSides();
     for (int at = 0; at < seats.names().size(); at++) {
       String name = seats.names().get(at);
       row.seats.add(seat(columns, sheetRow, name, category));
-      notes.count(row.seats.getLast());
+      notes.countMarkings(row.seats.getLast());
       if (after.contains(name) || seats.aisles().contains(at)) {
-        row.aisle();
+        row.addAisle();
       }
     }
     // Where it names no seat of the line, it says yes or no of the last.
-    if (says(columns, sheetRow, Column.AISLE)
+    if (isFlagSet(columns, sheetRow, Column.AISLE)
         && seats.names().stream().noneMatch(after::contains)) {
-      row.aisle();
+      row.addAisle();
     }
     lastRow = row;
   }
@@ -293,13 +296,14 @@ final class SeatListReader {
         "",
         category,
         position(columns, sheetRow),
-        says(columns, sheetRow, Column.ACCESSIBLE),
-        says(columns, sheetRow, Column.COMPANION),
-        says(columns, sheetRow, Column.RESTRICTED),
-        Drawing.Given.NOTHING);
+        isFlagSet(columns, sheetRow, Column.ACCESSIBLE),
+        isFlagSet(columns, sheetRow, Column.COMPANION),
+        isFlagSet(columns, sheetRow, Column.RESTRICTED),
+        Drawing.ExplicitLabels.NOTHING);
   }
 
-  private static boolean says(SeatListColumnMapping columns, SheetRow sheetRow, Column column) {
+  private static boolean isFlagSet(
+      SeatListColumnMapping columns, SheetRow sheetRow, Column column) {
     return columns.has(column)
         && !NO.contains(columns.cell(sheetRow, column).toLowerCase(Locale.ROOT));
   }
@@ -307,23 +311,24 @@ final class SeatListReader {
   private Position position(SeatListColumnMapping columns, SheetRow sheetRow) {
     return placed
         ? new Position(
-            number(columns.cell(sheetRow, Column.X)), number(columns.cell(sheetRow, Column.Y)))
+            parseNumber(columns.cell(sheetRow, Column.X)),
+            parseNumber(columns.cell(sheetRow, Column.Y)))
         : Position.UNKNOWN;
   }
 
-  private void area(SeatListColumnMapping columns, SheetRow sheetRow, String capacity) {
+  private void addArea(SeatListColumnMapping columns, SheetRow sheetRow, String capacity) {
     String row = columns.cell(sheetRow, Column.ROW);
     String section = names.section(sheetRow, columns);
     SeatListDrawingBuilder.Section content = section(section);
     (row.isEmpty() ? content.whole : content.areas)
         .add(
             new Area(
-                place(sheetRow),
+                describeLine(sheetRow),
                 row.isEmpty() ? section : row,
                 "",
-                categories.of(columns, headers, sheetRow, section),
+                categories.categoryOfRow(columns, headers, sheetRow, section),
                 false,
-                number(capacity),
+                parseNumber(capacity),
                 new Shape(position(columns, sheetRow), List.of())));
   }
 
@@ -331,7 +336,7 @@ final class SeatListReader {
     return sections.computeIfAbsent(name, _ -> new SeatListDrawingBuilder.Section());
   }
 
-  private static double number(String text) {
+  private static double parseNumber(String text) {
     try {
       return Double.parseDouble(text.replace(',', '.'));
     } catch (NumberFormatException _) {

@@ -12,13 +12,13 @@ import java.util.function.IntFunction;
 public final class SeatListSampler {
   private static final int MAX_LINES = 6;
   private static final int MAX_COLUMNS = 40;
-  private static final int LONGEST_CELL = 80;
+  private static final int MAX_CELL_LENGTH = 80;
 
   private SeatListSampler() {}
 
   /** The lines from one on, headers included. */
   public static ListSample sample(List<SheetRow> lines, int from, SeatListColumnMapping columns) {
-    return sample(lines, from, MAX_COLUMNS, columns::words);
+    return sample(lines, from, MAX_COLUMNS, columns::optionValues);
   }
 
   /**
@@ -42,12 +42,15 @@ public final class SeatListSampler {
                 line ->
                     new Line(
                         line.number(),
-                        line.cells().stream().limit(width).map(SeatListSampler::shown).toList()))
+                        line.cells().stream()
+                            .limit(width)
+                            .map(SeatListSampler::previewText)
+                            .toList()))
             .toList());
   }
 
-  private static String shown(String cell) {
-    String text = DateCorruptedRange.shown(cell);
-    return text.length() > LONGEST_CELL ? text.substring(0, LONGEST_CELL) + "…" : text;
+  private static String previewText(String cell) {
+    String text = DateCorruptedRange.displayText(cell);
+    return text.length() > MAX_CELL_LENGTH ? text.substring(0, MAX_CELL_LENGTH) + "…" : text;
   }
 }

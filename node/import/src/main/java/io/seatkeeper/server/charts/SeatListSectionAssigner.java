@@ -20,7 +20,7 @@ final class SeatListSectionAssigner {
   private static final int LONGEST_LETTER = 2;
 
   private final Set<String> sections = new LinkedHashSet<>();
-  private final List<SheetRow> taken = new ArrayList<>();
+  private final List<SheetRow> headings = new ArrayList<>();
   private String current = "";
 
   /** Sections as they are written first, by their small letters: Stalls and STALLS are one. */
@@ -47,7 +47,7 @@ final class SeatListSectionAssigner {
 
   private static boolean isHeading(SheetRow sheetRow, SeatListColumnMapping columns) {
     return !columns.has(Column.SECTION)
-        && sheetRow.filled() == 1
+        && sheetRow.filledCellCount() == 1
         && Character.isLetter(textOf(sheetRow).codePointAt(0))
         && !sheetRow.isTotal();
   }
@@ -57,10 +57,10 @@ final class SeatListSectionAssigner {
   }
 
   /** Takes a line without a seat; false when it is no heading. */
-  boolean take(SheetRow sheetRow, SeatListColumnMapping columns) {
+  boolean acceptHeading(SheetRow sheetRow, SeatListColumnMapping columns) {
     boolean isHeading = isHeading(sheetRow, columns);
     if (isHeading) {
-      taken.add(sheetRow);
+      headings.add(sheetRow);
       current = textOf(sheetRow);
     }
     return isHeading;
@@ -86,13 +86,13 @@ final class SeatListSectionAssigner {
   }
 
   /** Lines that look like headings, and have no seats below them. */
-  List<SheetRow> unused() {
-    return taken.stream().filter(sheetRow -> !sections.contains(textOf(sheetRow))).toList();
+  List<SheetRow> unusedHeadings() {
+    return headings.stream().filter(sheetRow -> !sections.contains(textOf(sheetRow))).toList();
   }
 
-  void note(ImportErrors errors) {
+  void reportSections(ImportErrors errors) {
     if (!sections.isEmpty()) {
-      errors.note(
+      errors.addNote(
           "These lines appear alone above seats and were read as sections: "
               + String.join(", ", sections)
               + ".");

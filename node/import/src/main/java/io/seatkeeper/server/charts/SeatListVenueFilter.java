@@ -39,10 +39,10 @@ final class SeatListVenueFilter {
   private SeatListVenueFilter() {}
 
   /** The list without the other venues; with a fault when it is not clear which is meant. */
-  static List<SheetRow> lines(
+  static List<SheetRow> filterRows(
       List<SheetRow> lines, SeatListImportOptions options, ImportErrors errors) {
     int header = SeatListHeaderRow.find(lines);
-    int column = header < 0 ? -1 : column(lines.get(header));
+    int column = header < 0 ? -1 : findVenueColumn(lines.get(header));
     boolean isSaid = !options.venue().isEmpty();
     // Who says what the columns are may have made sections of the venues.
     boolean isRead =
@@ -71,43 +71,43 @@ final class SeatListVenueFilter {
     }
     venues.remove("");
     if (venues.size() > 1) {
-      tell(lines, header, venues, options.asks(), errors);
+      reportMultipleVenues(lines, header, venues, options.asks(), errors);
     }
     return lines;
   }
 
   /** Returns the index of the venue column; -1 if there is none. */
-  static int column(SheetRow headers) {
+  static int findVenueColumn(SheetRow headers) {
     return IntStream.range(0, headers.width())
-        .filter(column -> HEADERS.contains(ColumnHeaderNormalizer.plain(headers.cell(column))))
+        .filter(column -> HEADERS.contains(ColumnHeaderNormalizer.normalise(headers.cell(column))))
         .findFirst()
         .orElse(-1);
   }
 
-  private static void tell(
+  private static void reportMultipleVenues(
       List<SheetRow> lines,
       int header,
       Map<String, List<SheetRow>> venues,
       boolean asks,
       ImportErrors errors) {
-    SeatListColumnMapping columns = SeatListColumnMapping.named(lines.get(header));
+    SeatListColumnMapping columns = SeatListColumnMapping.fromHeaderNames(lines.get(header));
     String first = venues.keySet().iterator().next();
     String several =
         "The list has "
             + venues.size()
             + " venues. Say which one you mean, as in venue="
-            + ExampleCollector.cut(first)
+            + ExampleCollector.truncate(first)
             + ".";
     boolean areTwice = shareSeats(venues.values(), columns);
     if (!asks && !areTwice) {
-      errors.note(several + " They were read as one.");
+      errors.addNote(several + " They were read as one.");
       return;
     }
     List<Choice> choices = new ArrayList<>();
     venues.keySet().stream().limit(MAX_CHOICES).forEach(name -> choices.add(new Choice(name, "")));
     choices.add(new Choice(SeatListImportOptions.ALL_VENUES, ""));
     errors.add("line " + lines.get(header).number(), "", ImportError.Code.UNCLEAR, several);
-    errors.ask(
+    errors.setQuestion(
         new SeatListImportQuestion(
             SeatListImportQuestion.Code.VENUE,
             "venue",

@@ -3,7 +3,7 @@ package io.seatkeeper.server.charts;
 import io.seatkeeper.server.cells.SeatOrder;
 import io.seatkeeper.server.cells.SeatOrder.Kind;
 import io.seatkeeper.server.charts.Drawing.Seat;
-import io.seatkeeper.server.charts.ImportedSeatRow.Laid;
+import io.seatkeeper.server.charts.ImportedSeatRow.RowLayout;
 import io.seatkeeper.server.charts.SeatListImportOptions.Order;
 import io.seatkeeper.server.question.ListSample;
 import io.seatkeeper.server.question.SeatListImportQuestion;
@@ -25,62 +25,72 @@ final class SeatOrderResolver {
   private static final int SHOWN_SEATS = 12;
 
   /** Two seats are in order, whichever comes first. */
-  private static final int LEAST_TELLING = 3;
+  private static final int MIN_SEATS_FOR_ORDER = 3;
 
-  private record Known(String name, ImportedSeatRow row, SeatOrder numbers, Kind kind) {}
+  private record RowInfo(String name, ImportedSeatRow row, SeatOrder numbers, Kind kind) {}
 
-  private final Map<ImportedSeatRow, Known> rows = new LinkedHashMap<>();
-  private final Map<ImportedSeatRow, Laid> laid = new HashMap<>();
-  private final @Nullable Order said;
+  private final Map<ImportedSeatRow, RowInfo> rows = new LinkedHashMap<>();
+  private final Map<ImportedSeatRow, RowLayout> laid = new HashMap<>();
+  private final @Nullable Order requestedOrder;
   private final boolean hasOrder;
   private final boolean hasSides;
 
   /**
    * Looks at all rows: one alone may be in order by chance.
    *
-   * @param said null where the list is to tell
+   * @param requestedOrder null where the list is to tell
    */
-  SeatOrderResolver(Map<String, SeatListDrawingBuilder.Section> sections, @Nullable Order said) {
-    this.said = said;
+  SeatOrderResolver(
+      Map<String, SeatListDrawingBuilder.Section> sections, @Nullable Order requestedOrder) {
+    this.requestedOrder = requestedOrder;
     sections.forEach(
         (section, content) ->
             content.rows.forEach(
                 (name, row) -> {
                   SeatOrder numbers = row.numbers();
                   rows.put(
-                      row, new Known((section + " " + name).strip(), row, numbers, numbers.kind()));
+                      row,
+                      new RowInfo((section + " " + name).strip(), row, numbers, numbers.kind()));
                 }));
-    List<Known> telling =
-        rows.values().stream().filter(each -> each.row().seats.size() >= LEAST_TELLING).toList();
+    List<RowInfo> telling =
+        rows.values().stream()
+            .filter(each -> each.row().seats.size() >= MIN_SEATS_FOR_ORDER)
+            .toList();
     hasOrder =
         2 * telling.stream().filter(each -> each.kind() == Kind.NONE).count() <= telling.size();
     hasSides =
-        telling.stream().anyMatch(each -> each.numbers().isOneSide() || isSided(each, order(each)));
+        telling.stream()
+            .anyMatch(
+                each -> each.numbers().hasSingleParity() || hasOddAndEvenSides(each, order(each)));
   }
 
   /** A row from the left. */
-  Laid of(ImportedSeatRow row) {
-    Known known = Objects.requireNonNull(rows.get(row));
-    return laid.computeIfAbsent(row, _ -> lay(known, order(known)));
+  RowLayout layoutOf(ImportedSeatRow row) {
+    RowInfo known = Objects.requireNonNull(rows.get(row));
+    return laid.computeIfAbsent(row, _ -> layOut(known, order(known)));
   }
 
-  private Laid lay(Known known, Order order) {
-    boolean isOneSide = known.numbers().isOneSide() && (hasSides || known.row().namesSides);
-    return known.row().lay(known.numbers(), order, isOneSide || isSided(known, order));
+  private RowLayout layOut(RowInfo known, Order order) {
+    boolean isOneSide = known.numbers().hasSingleParity() && (hasSides || known.row().namesSides);
+    return known
+        .row()
+        .layOut(known.numbers(), order, isOneSide || hasOddAndEvenSides(known, order));
   }
 
-  private static boolean isSided(Known known, Order order) {
+  private static boolean hasOddAndEvenSides(RowInfo known, Order order) {
     return order == Order.SIDES
         || (order == Order.LISTED
             && (known.kind() == Kind.ACROSS_SIDES || known.kind() == Kind.SIDE_AFTER_SIDE));
   }
 
-  private Order order(Known known) {
-    if (said != null) {
-      return said;
+  private Order order(RowInfo known) {
+    if (requestedOrder != null) {
+      return requestedOrder;
     }
-    if (known.row().namesSides && !known.numbers().isOneSide()) {
-      return known.kind() == Kind.ACROSS_SIDES && isTurned(known) ? Order.LISTED : Order.SIDES;
+    if (known.row().namesSides && !known.numbers().hasSingleParity()) {
+      return known.kind() == Kind.ACROSS_SIDES && hasSeveralSeatsPerSide(known)
+          ? Order.LISTED
+          : Order.SIDES;
     }
     return switch (hasOrder ? known.kind() : Kind.NONE) {
       case IN_LINE, IN_LINE_OR_SIDES, ACROSS_SIDES -> Order.LISTED;
@@ -90,15 +100,15 @@ final class SeatOrderResolver {
   }
 
   /** Whether a range counts down: a side of one seat has no direction. */
-  private static boolean isTurned(Known known) {
+  private static boolean hasSeveralSeatsPerSide(RowInfo known) {
     int last = known.row().seats.size() - 1;
     SeatOrder numbers = known.numbers();
     return numbers.isOdd(0) == numbers.isOdd(1) && numbers.isOdd(last) == numbers.isOdd(last - 1);
   }
 
   /** Lists that are sorted by category have each row in pieces, which tells nothing. */
-  private boolean isUnclear(Known known) {
-    return said == null
+  private boolean isUnclear(RowInfo known) {
+    return requestedOrder == null
         && !known.row().namesSides
         && switch (known.kind()) {
           case SIDE_AFTER_SIDE, IN_LINE_OR_SIDES -> true;
@@ -112,66 +122,66 @@ final class SeatOrderResolver {
    *
    * @param asks whether an unclear order is a fault
    */
-  void tell(ImportErrors errors, boolean asks, ListSample list) {
-    Known unclear = rows.values().stream().filter(this::isUnclear).findFirst().orElse(null);
+  void reportOrder(ImportErrors errors, boolean asks, ListSample list) {
+    RowInfo unclear = rows.values().stream().filter(this::isUnclear).findFirst().orElse(null);
     if (unclear != null) {
       String doubt =
           "The order of the seats in "
-              + named(unclear)
+              + describeRow(unclear)
               + " is not clear. Specify order=listed, order=counted, or order=sides for odd and"
               + " even numbers on two sides.";
       if (asks) {
         errors.add(unclear.row().seats.getFirst().place(), "", ImportError.Code.UNCLEAR, doubt);
-        errors.ask(question(unclear, list));
+        errors.setQuestion(question(unclear, list));
       } else {
-        errors.note(doubt + " They were read as " + shown(of(unclear.row())) + ".");
+        errors.addNote(doubt + " They were read as " + previewRow(layoutOf(unclear.row())) + ".");
       }
     }
-    note(
+    reportMatchingRows(
         errors,
         "Odd and even numbers are on two sides",
-        each -> isSided(each, order(each)) && !each.numbers().isOneSide());
-    note(
+        each -> hasOddAndEvenSides(each, order(each)) && !each.numbers().hasSingleParity());
+    reportMatchingRows(
         errors,
         "Missing numbers became gaps, across which seats are not adjacent,",
-        each -> of(each.row()).lacksNumbers());
+        each -> layoutOf(each.row()).lacksNumbers());
   }
 
-  private void note(ImportErrors errors, String what, Predicate<Known> where) {
-    List<Known> found = rows.values().stream().filter(where).toList();
+  private void reportMatchingRows(ImportErrors errors, String what, Predicate<RowInfo> where) {
+    List<RowInfo> found = rows.values().stream().filter(where).toList();
     if (!found.isEmpty()) {
-      errors.note(
+      errors.addNote(
           what
               + " in "
               + (found.size() == 1 ? "" : found.size() + " rows, such as ")
-              + named(found.getFirst())
+              + describeRow(found.getFirst())
               + ": "
-              + shown(of(found.getFirst().row()))
+              + previewRow(layoutOf(found.getFirst().row()))
               + ".");
     }
   }
 
-  private static String named(Known known) {
+  private static String describeRow(RowInfo known) {
     return known.name().isEmpty() ? "the row" : "row " + known.name();
   }
 
-  private SeatListImportQuestion question(Known known, ListSample list) {
+  private SeatListImportQuestion question(RowInfo known, ListSample list) {
     Map<String, Choice> choices = new LinkedHashMap<>();
     for (Order order : List.of(order(known), Order.SIDES, Order.COUNTED, Order.LISTED)) {
-      String example = shown(lay(known, order));
-      choices.putIfAbsent(example, new Choice(order.word(), example));
+      String example = previewRow(layOut(known, order));
+      choices.putIfAbsent(example, new Choice(order.optionValue(), example));
     }
     return new SeatListImportQuestion(
         SeatListImportQuestion.Code.ORDER,
         "order",
-        order(known).word(),
+        order(known).optionValue(),
         List.of(),
         List.copyOf(choices.values()),
         list);
   }
 
   /** Its seats with their aisles; of a long row those around its first aisle, or its middle. */
-  private static String shown(Laid row) {
+  private static String previewRow(RowLayout row) {
     int count = row.seats().size();
     int middle = row.aisles().isEmpty() ? count / 2 : row.aisles().getFirst();
     int from = Math.clamp(middle - SHOWN_SEATS / 2, 0, Math.max(0, count - SHOWN_SEATS));

@@ -4,8 +4,8 @@ import io.seatkeeper.server.charts.Drawing.Area;
 import io.seatkeeper.server.charts.Drawing.Booth;
 import io.seatkeeper.server.charts.Drawing.DrawnCategory;
 import io.seatkeeper.server.charts.Drawing.DrawnZone;
+import io.seatkeeper.server.charts.Drawing.ExplicitLabels;
 import io.seatkeeper.server.charts.Drawing.Floor;
-import io.seatkeeper.server.charts.Drawing.Given;
 import io.seatkeeper.server.charts.Drawing.Part;
 import io.seatkeeper.server.charts.Drawing.Position;
 import io.seatkeeper.server.charts.Drawing.Row;
@@ -42,32 +42,32 @@ final class SeatsioReader {
 
   Drawing read() throws IOException {
     List<Floor> whole = new ArrayList<>();
-    cursor.object(
+    cursor.readObject(
         field -> {
           switch (field) {
             case "name" -> name = cursor.text();
-            case "categories" -> list(() -> categories.add(category()));
-            case "zones" -> list(() -> zones.add(zone()));
+            case "categories" -> readWrappedList(() -> categories.add(category()));
+            case "zones" -> readWrappedList(() -> zones.add(zone()));
             case "subChart" -> {
               if (cursor.isObject()) {
                 whole.add(floor(false));
               }
             }
-            case "subChartFloors" -> cursor.array(() -> floors.add(floor(true)));
+            case "subChartFloors" -> cursor.readArray(() -> floors.add(floor(true)));
             default -> {}
           }
         });
-    features.tell(errors);
+    features.report(errors);
     List<Floor> drawn = floors.isEmpty() ? whole : floors;
     return new Drawing(name, categories, zones, drawn, features.details(drawn));
   }
 
   /** Reads the elements of {@code {"list": [...]}}. */
-  private void list(DrawingCursor.Reader element) throws IOException {
-    cursor.object(
+  private void readWrappedList(DrawingCursor.Reader element) throws IOException {
+    cursor.readObject(
         field -> {
           if (field.equals("list")) {
-            cursor.array(element);
+            cursor.readArray(element);
           }
         });
   }
@@ -80,13 +80,13 @@ final class SeatsioReader {
           String color = "";
           boolean accessible;
         };
-    String place = cursor.place();
-    cursor.object(
+    String place = cursor.jsonPath();
+    cursor.readObject(
         field -> {
           switch (field) {
             case "key" -> read.key = cursor.text();
             case "label" -> read.label = cursor.text();
-            case "color" -> read.color = cursor.beginning();
+            case "color" -> read.color = cursor.truncatedText();
             case "accessible" -> read.accessible = cursor.flag();
             default -> {}
           }
@@ -101,8 +101,8 @@ final class SeatsioReader {
           String label = "";
           @Nullable Position focalPoint;
         };
-    String place = cursor.place();
-    cursor.object(
+    String place = cursor.jsonPath();
+    cursor.readObject(
         field -> {
           switch (field) {
             case "key" -> read.key = cursor.text();
@@ -130,14 +130,14 @@ final class SeatsioReader {
   }
 
   private Floor floor(boolean oneOfSeveral) throws IOException {
-    String place = cursor.place();
+    String place = cursor.jsonPath();
     SubChart read = subChart(true);
     List<Part> parts = new ArrayList<>();
-    parts.add(undrawn(place, "", "", read.rows, read.tables, read.booths, read.areas));
+    parts.add(partOutsideSections(place, "", "", read.rows, read.tables, read.booths, read.areas));
     read.rowsOfSections.forEach(
         (section, rows) ->
             parts.add(
-                undrawn(
+                partOutsideSections(
                     place,
                     section,
                     read.displayedSections.getOrDefault(section, ""),
@@ -148,13 +148,13 @@ final class SeatsioReader {
     parts.addAll(read.sections);
     Floor floor = new Floor(place, read.focalPoint, parts, read.scenery);
     if (oneOfSeveral) {
-      features.floor(floor, read.floorName, read.floorDisplayName);
+      features.recordFloor(floor, read.floorName, read.floorDisplayName);
     }
     return floor;
   }
 
   /** Creates a part outside all drawn sections, though its rows may name one. */
-  private static Part undrawn(
+  private static Part partOutsideSections(
       String place,
       String section,
       String displayed,
@@ -179,29 +179,29 @@ final class SeatsioReader {
 
   private SubChart subChart(boolean withSections) throws IOException {
     SubChart read = new SubChart();
-    cursor.object(
+    cursor.readObject(
         field -> {
           switch (field) {
             case "focalPoint" -> read.focalPoint = cursor.isNull() ? null : cursor.position();
-            case "floorName" -> read.floorName = cursor.beginning();
-            case "floorDisplayName" -> read.floorDisplayName = cursor.beginning();
-            case "rows" -> cursor.array(() -> row(read, withSections));
-            case "tables" -> cursor.array(() -> read.tables.add(table()));
-            case "booths" -> cursor.array(() -> read.booths.add(booth()));
-            case "generalAdmissionAreas" -> cursor.array(() -> read.areas.add(area()));
-            case "shapes", "texts" -> cursor.array(() -> read.scenery.add(scenery()));
+            case "floorName" -> read.floorName = cursor.truncatedText();
+            case "floorDisplayName" -> read.floorDisplayName = cursor.truncatedText();
+            case "rows" -> cursor.readArray(() -> row(read, withSections));
+            case "tables" -> cursor.readArray(() -> read.tables.add(table()));
+            case "booths" -> cursor.readArray(() -> read.booths.add(booth()));
+            case "generalAdmissionAreas" -> cursor.readArray(() -> read.areas.add(area()));
+            case "shapes", "texts" -> cursor.readArray(() -> read.scenery.add(scenery()));
             case "sections" ->
-                cursor.array(
+                cursor.readArray(
                     () -> {
                       if (withSections) {
                         read.sections.add(section());
                       } else {
-                        cursor.fault(
+                        cursor.reportError(
                             ImportError.Code.NESTED_SECTION,
                             "A section is nested in another one: draw them side by side.");
                       }
                     });
-            default -> features.ofChart(field);
+            default -> features.recordChartField(field);
           }
         });
     return read;
@@ -218,8 +218,8 @@ final class SeatsioReader {
           Position topLeft = Position.ORIGIN;
           SubChart subChart = new SubChart();
         };
-    String place = cursor.place();
-    cursor.object(
+    String place = cursor.jsonPath();
+    cursor.readObject(
         field -> {
           switch (field) {
             case "label" -> read.label = cursor.text();
@@ -256,15 +256,15 @@ final class SeatsioReader {
           String displayedSection = "";
         };
     List<Seat> seats = new ArrayList<>();
-    String place = cursor.place();
-    cursor.object(
+    String place = cursor.jsonPath();
+    cursor.readObject(
         field -> {
           switch (field) {
             case "label" -> read.label = cursor.text();
             case "displayLabel" -> read.displayed = cursor.text();
             case "sectionLabel" -> read.section = cursor.text();
             case "sectionDisplayedLabel" -> read.displayedSection = cursor.text();
-            case "seats" -> cursor.array(() -> seats.add(seat(place, seats.size())));
+            case "seats" -> cursor.readArray(() -> seats.add(seat(place, seats.size())));
             default -> {}
           }
         });
@@ -292,7 +292,7 @@ final class SeatsioReader {
           boolean companion;
           boolean restrictedView;
         };
-    cursor.object(
+    cursor.readObject(
         field -> {
           switch (field) {
             case "label" -> read.label = cursor.text();
@@ -303,7 +303,7 @@ final class SeatsioReader {
             case "accessible" -> read.accessible = cursor.flag();
             case "companionSeat" -> read.companion = cursor.flag();
             case "restrictedView" -> read.restrictedView = cursor.flag();
-            default -> features.ofSeat(field, marks);
+            default -> features.recordSeatField(field, marks);
           }
         });
     Seat seat =
@@ -318,27 +318,27 @@ final class SeatsioReader {
             read.accessible,
             read.companion,
             read.restrictedView,
-            Given.NOTHING);
-    features.marked(seat, marks);
+            ExplicitLabels.NOTHING);
+    features.recordSeatMarks(seat, marks);
     return seat;
   }
 
-  private final class Thing {
-    private final String place = cursor.place();
+  private final class CommonFields {
+    private final String place = cursor.jsonPath();
     private final ShapeReader shape = new ShapeReader(cursor);
     private String label = "";
     private String displayed = "";
     private String category = "";
     private boolean restrictedView;
 
-    private void field(String field) throws IOException {
+    private void readField(String field) throws IOException {
       switch (field) {
         case "label" -> label = cursor.text();
         case "displayLabel" -> displayed = cursor.text();
         case "categoryKey" -> category = cursor.text();
         case "restrictedView" -> restrictedView = cursor.flag();
         default -> {
-          features.ofPlace(field);
+          features.recordPlaceField(field);
           shape.seatsioField(field);
         }
       }
@@ -348,13 +348,13 @@ final class SeatsioReader {
   private Table table() throws IOException {
     boolean[] whole = {false};
     List<Seat> chairs = new ArrayList<>();
-    Thing thing = new Thing();
-    cursor.object(
+    CommonFields thing = new CommonFields();
+    cursor.readObject(
         field -> {
           switch (field) {
             case "bookAsAWhole" -> whole[0] = cursor.flag();
-            case "seats" -> cursor.array(() -> chairs.add(seat(thing.place, chairs.size())));
-            default -> thing.field(field);
+            case "seats" -> cursor.readArray(() -> chairs.add(seat(thing.place, chairs.size())));
+            default -> thing.readField(field);
           }
         });
     cursor.countObjects(whole[0] ? 1 : chairs.size());
@@ -367,18 +367,18 @@ final class SeatsioReader {
         whole[0],
         shape,
         chairs,
-        Given.NOTHING);
+        ExplicitLabels.NOTHING);
   }
 
   private Booth booth() throws IOException {
     boolean[] accessible = {false};
-    Thing thing = new Thing();
-    cursor.object(
+    CommonFields thing = new CommonFields();
+    cursor.readObject(
         field -> {
           if (field.equals("accessible")) {
             accessible[0] = cursor.flag();
           } else {
-            thing.field(field);
+            thing.readField(field);
           }
         });
     cursor.countObjects(1);
@@ -390,7 +390,7 @@ final class SeatsioReader {
         accessible[0],
         thing.restrictedView,
         thing.shape.shape(),
-        Given.NOTHING);
+        ExplicitLabels.NOTHING);
   }
 
   private Area area() throws IOException {
@@ -398,8 +398,8 @@ final class SeatsioReader {
     double[] capacity = {Double.NaN};
     boolean[] variable = {false};
     double[] occupancy = {Double.NaN, Double.NaN};
-    Thing thing = new Thing();
-    cursor.object(
+    CommonFields thing = new CommonFields();
+    cursor.readObject(
         field -> {
           switch (field) {
             case "bookAsAWhole" -> whole[0] = cursor.flag();
@@ -407,7 +407,7 @@ final class SeatsioReader {
             case "variableOccupancy" -> variable[0] = cursor.flag();
             case "minOccupancy" -> occupancy[0] = cursor.number();
             case "maxOccupancy" -> occupancy[1] = cursor.number();
-            default -> thing.field(field);
+            default -> thing.readField(field);
           }
         });
     cursor.countObjects(1);
@@ -422,9 +422,9 @@ final class SeatsioReader {
             variable[0] && occupancy[1] >= 1 ? occupancy[1] : capacity[0],
             thing.restrictedView,
             shape,
-            Given.NOTHING);
+            ExplicitLabels.NOTHING);
     if (variable[0]) {
-      features.box(area, occupancy[0] >= 1 ? (int) occupancy[0] : 1);
+      features.recordMinOccupancy(area, occupancy[0] >= 1 ? (int) occupancy[0] : 1);
     }
     return area;
   }
@@ -438,13 +438,13 @@ final class SeatsioReader {
           String ofText = "";
         };
     ShapeReader shape = new ShapeReader(cursor);
-    cursor.object(
+    cursor.readObject(
         field -> {
           switch (field) {
-            case "text", "label" -> read.text = cursor.beginning();
-            case "icon" -> read.icon = cursor.isObject() ? "" : cursor.beginning();
-            case "fillColor" -> read.fill = cursor.beginning();
-            case "textColor" -> read.ofText = cursor.beginning();
+            case "text", "label" -> read.text = cursor.truncatedText();
+            case "icon" -> read.icon = cursor.isObject() ? "" : cursor.truncatedText();
+            case "fillColor" -> read.fill = cursor.truncatedText();
+            case "textColor" -> read.ofText = cursor.truncatedText();
             default -> shape.seatsioField(field);
           }
         });

@@ -56,13 +56,13 @@ final class ShapeReader {
     switch (name) {
       case "position" -> corner = cursor.position();
       case "rotation" -> degrees = cursor.number();
-      case "rectangle" -> cursor.object(this::sizeField);
+      case "rectangle" -> cursor.readObject(this::sizeField);
       case "circle", "ellipse" -> {
         cornerIsCenter = true;
-        cursor.object(this::sizeField);
+        cursor.readObject(this::sizeField);
       }
       case "polygon" ->
-          cursor.object(
+          cursor.readObject(
               field -> {
                 if (field.equals("points")) {
                   points();
@@ -87,7 +87,7 @@ final class ShapeReader {
   }
 
   private void points() throws IOException {
-    cursor.array(
+    cursor.readArray(
         () -> {
           Position point = cursor.position();
           if (points.size() < MAX_POINTS) {
@@ -100,9 +100,9 @@ final class ShapeReader {
     if (points.size() >= 3) {
       List<Position> corners =
           turnsAboutCorner
-              ? points.stream().map(point -> turned(corner, point.x(), point.y())).toList()
+              ? points.stream().map(point -> rotateAround(corner, point.x(), point.y())).toList()
               : points;
-      return new Shape(middle(corners), corners);
+      return new Shape(boundingBoxCentre(corners), corners);
     }
     Position middle = knownCenter();
     if (radiusX > 0 && radiusY > 0) {
@@ -126,7 +126,7 @@ final class ShapeReader {
       return upperLeft;
     }
     return turnsAboutCorner
-        ? turned(corner, width / 2, height / 2)
+        ? rotateAround(corner, width / 2, height / 2)
         : corner.plus(new Position(width / 2, height / 2));
   }
 
@@ -134,20 +134,20 @@ final class ShapeReader {
     List<Position> corners = new ArrayList<>(ELLIPSE_CORNERS);
     for (int corner = 0; corner < ELLIPSE_CORNERS; corner++) {
       double angle = 2 * Math.PI * corner / ELLIPSE_CORNERS;
-      corners.add(turned(middle, radiusX * Math.cos(angle), radiusY * Math.sin(angle)));
+      corners.add(rotateAround(middle, radiusX * Math.cos(angle), radiusY * Math.sin(angle)));
     }
     return corners;
   }
 
   private List<Position> rectangle(Position middle) {
     return List.of(
-        turned(middle, -width / 2, -height / 2),
-        turned(middle, width / 2, -height / 2),
-        turned(middle, width / 2, height / 2),
-        turned(middle, -width / 2, height / 2));
+        rotateAround(middle, -width / 2, -height / 2),
+        rotateAround(middle, width / 2, -height / 2),
+        rotateAround(middle, width / 2, height / 2),
+        rotateAround(middle, -width / 2, height / 2));
   }
 
-  private Position turned(Position middle, double across, double down) {
+  private Position rotateAround(Position middle, double across, double down) {
     double angle = Math.toRadians(Double.isFinite(degrees) ? degrees : 0);
     return new Position(
         middle.x() + across * Math.cos(angle) - down * Math.sin(angle),
@@ -155,7 +155,7 @@ final class ShapeReader {
   }
 
   /** The middle of the rectangle around some points. */
-  static Position middle(List<Position> points) {
+  static Position boundingBoxCentre(List<Position> points) {
     double left = Double.POSITIVE_INFINITY;
     double upper = Double.POSITIVE_INFINITY;
     double right = Double.NEGATIVE_INFINITY;

@@ -17,7 +17,7 @@ final class SheetSelector {
   private SheetSelector() {}
 
   /** Its lines; none, with a fault, when there is no such sheet, or several. */
-  static List<SheetRow> lines(
+  static List<SheetRow> selectRows(
       List<NamedSheet> sheets, SeatListImportOptions options, ImportErrors errors)
       throws RowCollector.TooMuchException {
     List<NamedSheet> headed =
@@ -30,7 +30,7 @@ final class SheetSelector {
                 .toList()
             : headed;
     if (options.sheet().equals(SeatListImportOptions.ALL_SHEETS)) {
-      return together(headed.isEmpty() ? sheets : headed);
+      return mergeSheets(headed.isEmpty() ? sheets : headed);
     }
     if (!options.sheet().isEmpty()) {
       return sheets.stream()
@@ -55,7 +55,7 @@ final class SheetSelector {
           lists.size()
               + " sheets of the workbook have seats. Put all seats into one sheet, or save one"
               + " sheet per venue.");
-      errors.ask(headed.isEmpty() ? whichPlan(lists) : question(lists));
+      errors.setQuestion(headed.isEmpty() ? planChoiceQuestion(lists) : sheetChoiceQuestion(lists));
     }
     return lists.stream()
         .findFirst()
@@ -64,7 +64,7 @@ final class SheetSelector {
         .orElse(List.of());
   }
 
-  private static SeatListImportQuestion whichPlan(List<NamedSheet> plans) {
+  private static SeatListImportQuestion planChoiceQuestion(List<NamedSheet> plans) {
     return new SeatListImportQuestion(
         Code.SHEET,
         "sheet",
@@ -72,15 +72,15 @@ final class SheetSelector {
         List.of(),
         plans.stream().map(sheet -> new Choice(sheet.name(), "")).toList(),
         SeatListSampler.sample(
-            plans.getFirst().lines(), 0, SeatListColumnMapping.chosen(List.of())));
+            plans.getFirst().lines(), 0, SeatListColumnMapping.fromOption(List.of())));
   }
 
-  private static SeatListImportQuestion question(List<NamedSheet> lists)
+  private static SeatListImportQuestion sheetChoiceQuestion(List<NamedSheet> lists)
       throws RowCollector.TooMuchException {
     List<Choice> choices = new ArrayList<>();
     choices.add(new Choice(SeatListImportOptions.ALL_SHEETS, ""));
     lists.forEach(sheet -> choices.add(new Choice(sheet.name(), "")));
-    List<SheetRow> all = together(lists);
+    List<SheetRow> all = mergeSheets(lists);
     int header = SeatListHeaderRow.find(all);
     return new SeatListImportQuestion(
         Code.SHEET,
@@ -88,14 +88,15 @@ final class SheetSelector {
         SeatListImportOptions.ALL_SHEETS,
         List.of(),
         choices,
-        SeatListSampler.sample(all, header, SeatListColumnMapping.named(all.get(header))));
+        SeatListSampler.sample(
+            all, header, SeatListColumnMapping.fromHeaderNames(all.get(header))));
   }
 
   /**
    * The lines of all sheets behind each other. Those of a sheet without sections get its name as
    * theirs, in a column behind its last one; each sheet has its own headers.
    */
-  private static List<SheetRow> together(List<NamedSheet> sheets)
+  private static List<SheetRow> mergeSheets(List<NamedSheet> sheets)
       throws RowCollector.TooMuchException {
     int width =
         sheets.stream()
@@ -108,11 +109,13 @@ final class SheetSelector {
     for (NamedSheet sheet : sheets) {
       int header = SeatListHeaderRow.find(sheet.lines());
       boolean isSection =
-          header < 0 || !SeatListColumnMapping.named(sheet.lines().get(header)).has(Column.SECTION);
+          header < 0
+              || !SeatListColumnMapping.fromHeaderNames(sheet.lines().get(header))
+                  .has(Column.SECTION);
       for (int at = Math.max(0, header); at < sheet.lines().size(); at++) {
         SheetRow row = sheet.lines().get(at);
         collector.count(row.number(), isSection ? width + 1 : row.width());
-        all.add(isSection ? row.with(width, at == header ? "Section" : sheet.name()) : row);
+        all.add(isSection ? row.withCell(width, at == header ? "Section" : sheet.name()) : row);
       }
     }
     return all;

@@ -24,8 +24,8 @@ final class SpreadsheetSeatPlanReader {
   /** Whether lines are a plan. One with headers is wider than they are. */
   static boolean isPlan(List<SheetRow> lines) {
     int header = SeatListHeaderRow.find(lines);
-    List<SheetRow> numbered = Objects.requireNonNullElse(SymbolSeatPlan.numbered(lines), lines);
-    return SpreadsheetSeatPlan.isOne(numbered, header < 0 ? 0 : lines.get(header).width() + 2);
+    List<SheetRow> numbered = Objects.requireNonNullElse(SymbolSeatPlan.numberSeats(lines), lines);
+    return SpreadsheetSeatPlan.isPlan(numbered, header < 0 ? 0 : lines.get(header).width() + 2);
   }
 
   /**
@@ -39,12 +39,12 @@ final class SpreadsheetSeatPlanReader {
     int cells = 0;
     for (SheetRow sheetRow : lines) {
       // Two of its cells may name the row.
-      cells += (int) Math.max(0, sheetRow.filled() - 2);
-      SeatListReader.requirePlaces(cells, sheetRow);
+      cells += (int) Math.max(0, sheetRow.filledCellCount() - 2);
+      SeatListReader.checkPlaceLimit(cells, sheetRow);
     }
-    List<SheetRow> numbered = SymbolSeatPlan.numbered(lines);
+    List<SheetRow> numbered = SymbolSeatPlan.numberSeats(lines);
     if (numbered != null) {
-      errors.note(
+      errors.addNote(
           "The plan has a symbol for each seat, and no numbers: seats were numbered from the"
               + " left.");
     }
@@ -52,13 +52,13 @@ final class SpreadsheetSeatPlanReader {
     legend.meanings().forEach(categories::addColour);
     SpreadsheetSeatPlan plan = legend.plan();
     List<Place> places = plan.places();
-    SeatListReader.requirePlaces(places.size(), lines.getLast());
+    SeatListReader.checkPlaceLimit(places.size(), lines.getLast());
     // A single heading tells nothing apart: it names the house.
     boolean isTitle = places.stream().map(Place::section).distinct().count() == 1;
     String heading = isTitle ? places.getFirst().section() : "";
-    int across = least(places, true);
+    int across = minCellStep(places, true);
     double down =
-        least(places, false)
+        minCellStep(places, false)
             * SeatListDrawingBuilder.SEAT_CENTIMETRES
             / SeatListDrawingBuilder.ROW_CENTIMETRES;
     Map<String, SeatListDrawingBuilder.Section> sections = new LinkedHashMap<>();
@@ -67,20 +67,21 @@ final class SpreadsheetSeatPlanReader {
             .map(PlanColourLegend.Meaning::name)
             .filter(
                 name ->
-                    SeatListColumnMapping.called(name) == SeatListColumnMapping.Column.ACCESSIBLE)
+                    SeatListColumnMapping.meaningOf(name)
+                        == SeatListColumnMapping.Column.ACCESSIBLE)
             .toList();
     SeatListImportNotes notes = new SeatListImportNotes();
     for (Place place : places) {
       String section = isTitle ? "" : place.section();
       PlanColourLegend.Meaning colour = legend.meanings().get(legend.colourOf(place));
-      String category = colour == null ? categories.ofSection(section) : colour.name();
+      String category = colour == null ? categories.categoryOfSection(section) : colour.name();
       ImportedSeatRow row =
           sections
               .computeIfAbsent(section, _ -> new SeatListDrawingBuilder.Section())
               .row(place.row());
       Position at = new Position((double) place.column() / across, place.line() / down);
       if (!row.seats.isEmpty() && at.x() - row.seats.getLast().at().x() > 1.001) {
-        row.aisle();
+        row.addAisle();
       }
       row.seats.add(
           new Seat(
@@ -93,19 +94,20 @@ final class SpreadsheetSeatPlanReader {
               at,
               place.accessible() || (colour != null && forWheelchairs.contains(category)),
               false));
-      notes.count(row.seats.getLast());
+      notes.countMarkings(row.seats.getLast());
     }
-    tell(plan, errors);
-    tell(legend, fills, errors);
-    notes.tell(errors);
+    reportNotes(plan, errors);
+    reportNotes(legend, fills, errors);
+    notes.report(errors);
     double middle = places.stream().mapToInt(Place::column).average().orElse(0) / across;
     int stage = plan.stageLine() < 0 ? lines.getFirst().number() - 3 : plan.stageLine();
-    return SeatListDrawingBuilder.placed(sections, categories, new Position(middle, stage / down))
-        .drawing(plan.title().isEmpty() ? heading : plan.title(), plan.stage());
+    return SeatListDrawingBuilder.withPositions(
+            sections, categories, new Position(middle, stage / down))
+        .build(plan.title().isEmpty() ? heading : plan.title(), plan.stage());
   }
 
   /** The least step from cell to cell: some leave a narrow one empty between all seats or rows. */
-  private static int least(List<Place> places, boolean across) {
+  private static int minCellStep(List<Place> places, boolean across) {
     return IntStream.range(1, places.size())
         .map(
             at -> {
@@ -118,7 +120,7 @@ final class SpreadsheetSeatPlanReader {
         .orElse(1);
   }
 
-  private static void tell(PlanColourLegend legend, CellFills fills, ImportErrors errors) {
+  private static void reportNotes(PlanColourLegend legend, CellFills fills, ImportErrors errors) {
     ExampleCollector explained = new ExampleCollector();
     ExampleCollector others = new ExampleCollector();
     legend
@@ -127,12 +129,12 @@ final class SpreadsheetSeatPlanReader {
         .forEach(
             colour ->
                 (colour.isInKey() ? explained : others)
-                    .add(() -> ExampleCollector.cut(colour.name())));
-    explained.note(
-        errors::note, "The colours in the plan's key are categories, all of them for sale");
-    others.note(errors::note, "These colours are not in a key, so each became a category");
+                    .add(() -> ExampleCollector.truncate(colour.name())));
+    explained.report(
+        errors::addNote, "The colours in the plan's key are categories, all of them for sale");
+    others.report(errors::addNote, "These colours are not in a key, so each became a category");
     if (legend.meanings().isEmpty()) {
-      errors.note(
+      errors.addNote(
           (fills.isFull()
                   ? "Too many cells have a colour, so none was read"
                   : "The seats are not distinguished by colour")
@@ -140,16 +142,17 @@ final class SpreadsheetSeatPlanReader {
     }
   }
 
-  private static void tell(SpreadsheetSeatPlan plan, ImportErrors errors) {
-    errors.note("The sheet was read as a plan: each number is a seat, and empty cells are aisles.");
+  private static void reportNotes(SpreadsheetSeatPlan plan, ImportErrors errors) {
+    errors.addNote(
+        "The sheet was read as a plan: each number is a seat, and empty cells are aisles.");
     if (plan.hasCountedRows()) {
-      errors.note("Rows without a name beside them were counted from the top.");
+      errors.addNote("Rows without a name beside them were counted from the top.");
     }
     if (plan.stageLine() < 0) {
-      errors.note("No cell says Stage: it was assumed to be above the first row.");
+      errors.addNote("No cell says Stage: it was assumed to be above the first row.");
     }
     ExampleCollector unread = new ExampleCollector();
-    plan.unread().forEach(text -> unread.add(() -> ExampleCollector.cut(text)));
-    unread.note(errors::note, "This text in the plan was not read");
+    plan.ignoredTexts().forEach(text -> unread.add(() -> ExampleCollector.truncate(text)));
+    unread.report(errors::addNote, "This text in the plan was not read");
   }
 }

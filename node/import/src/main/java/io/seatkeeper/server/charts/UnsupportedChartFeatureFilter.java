@@ -21,12 +21,12 @@ final class UnsupportedChartFeatureFilter {
    * @param behaviour the behaviour version that every shard has
    */
   UnsupportedChartFeatureFilter(int behaviour) {
-    this.keepsDisplayed = VersionedFeature.DISPLAYING.isIn(behaviour);
-    this.keepsViews = VersionedFeature.RESTRICTED_VIEW.isIn(behaviour);
+    this.keepsDisplayed = VersionedFeature.DISPLAYED_LABELS.isEnabledAt(behaviour);
+    this.keepsViews = VersionedFeature.RESTRICTED_VIEW.isEnabledAt(behaviour);
   }
 
   /** Returns the label shown to buyers; empty to show the label itself. */
-  String displayed(String label, String displayed) {
+  String filterDisplayedLabel(String label, String displayed) {
     boolean other = !displayed.isEmpty() && !displayed.equals(label);
     lostDisplayed |= other && !keepsDisplayed;
     return other && keepsDisplayed ? displayed : "";
@@ -47,24 +47,24 @@ final class UnsupportedChartFeatureFilter {
     return keepsViews ? drawn : List.of();
   }
 
-  void note(ImportErrors errors) {
+  void reportOmissions(ImportErrors errors) {
     if (lostDisplayed) {
-      errors.note(
+      errors.addNote(
           "Displayed labels were left out because the cluster's upgrade is not finished: tickets"
               + " and pages show the labels that the API uses.");
     }
     if (lostCompanions) {
-      errors.note(
+      errors.addNote(
           "Companion seats became ordinary seats because the cluster's upgrade is not finished:"
               + " import the drawing again afterwards.");
     }
     if (lostViews) {
-      errors.note(
+      errors.addNote(
           "Restricted views are not shown to buyers because the cluster's upgrade is not finished:"
               + " import the drawing again afterwards.");
     }
     if (lostCorners) {
-      errors.note(
+      errors.addNote(
           "Shapes became rectangles because the cluster's upgrade is not finished: import the"
               + " drawing again afterwards.");
     }

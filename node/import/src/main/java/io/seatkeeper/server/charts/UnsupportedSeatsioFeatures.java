@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
  */
 final class UnsupportedSeatsioFeatures {
   /** Fields that may be true and say nothing to buyers. */
-  private static final Set<String> OF_THE_EDITOR =
+  private static final Set<String> EDITOR_FIELDS =
       Set.of(
           ("published categoryAccessible labelShown translucent foreground autoRadius smooth"
                   + " accessible disabledBySocialDistancingRules")
@@ -45,7 +45,7 @@ final class UnsupportedSeatsioFeatures {
           "signLanguageInterpretation",
           "plusSize");
 
-  private static final int MAX_TOLD = 30;
+  private static final int MAX_LISTED = 30;
 
   private final DrawingCursor cursor;
   private final Map<String, Integer> marks = new LinkedHashMap<>();
@@ -60,31 +60,31 @@ final class UnsupportedSeatsioFeatures {
   }
 
   /** Records a place's unrecognised field. */
-  void ofPlace(String field) {
-    if (cursor.isTrue() && !OF_THE_EDITOR.contains(field)) {
+  void recordPlaceField(String field) {
+    if (cursor.isTrue() && !EDITOR_FIELDS.contains(field)) {
       count(marks, field);
     }
   }
 
   /** The same for a seat, whose marks are added to a list. */
-  void ofSeat(String field, List<String> seatsMarks) {
+  void recordSeatField(String field, List<String> seatsMarks) {
     if (cursor.isTrue() && SEAT_MARKS.contains(field)) {
       seatsMarks.add(field);
     }
-    ofPlace(field);
+    recordPlaceField(field);
   }
 
-  void marked(Seat seat, List<String> names) {
+  void recordSeatMarks(Seat seat, List<String> names) {
     if (!names.isEmpty()) {
       seatMarks.put(seat, names);
     }
   }
 
-  void box(Area area, int minOccupancy) {
+  void recordMinOccupancy(Area area, int minOccupancy) {
     minOccupancies.put(area, minOccupancy);
   }
 
-  void floor(Floor floor, String name, String displayName) {
+  void recordFloor(Floor floor, String name, String displayName) {
     String called = name.isEmpty() ? Integer.toString(storeys.size() + 1) : name;
     storeys.put(
         floor,
@@ -103,7 +103,8 @@ final class UnsupportedSeatsioFeatures {
       Storey storey = storeys.get(floor);
       for (Part part : floor.parts()) {
         boolean byObject = storey != null && part.section().isEmpty();
-        collect(part, details, byObject ? Objects.requireNonNull(storey).objects()::add : _ -> {});
+        collectDetails(
+            part, details, byObject ? Objects.requireNonNull(storey).objects()::add : _ -> {});
         if (storey != null && !byObject) {
           storey.sections().add(part.section());
         }
@@ -115,10 +116,10 @@ final class UnsupportedSeatsioFeatures {
     return details;
   }
 
-  private void collect(Part part, ChartDetails details, Consumer<String> labels) {
+  private void collectDetails(Part part, ChartDetails details, Consumer<String> labels) {
     BiFunction<String, Seat, String> seat =
         (parent, drawn) -> {
-          String label = join(parent, drawn.label());
+          String label = joinLabel(parent, drawn.label());
           labels.accept(label);
           seatMarks
               .getOrDefault(drawn, List.of())
@@ -127,13 +128,13 @@ final class UnsupportedSeatsioFeatures {
           return label;
         };
     for (Row row : part.rows()) {
-      String parent = join(part.prefix(), row.label());
+      String parent = joinLabel(part.prefix(), row.label());
       for (Seat drawn : row.seats()) {
         var _ = seat.apply(parent, drawn);
       }
     }
     for (Table table : part.tables()) {
-      String label = join(part.prefix(), table.label());
+      String label = joinLabel(part.prefix(), table.label());
       String category = table.categoryKey().isEmpty() ? part.categoryKey() : table.categoryKey();
       labels.accept(label);
       List<Chair> chairs = new ArrayList<>();
@@ -147,9 +148,9 @@ final class UnsupportedSeatsioFeatures {
                           chair.categoryKey().isEmpty() ? category : chair.categoryKey())));
       details.tables().add(new DrawnTable(label, category, chairs));
     }
-    part.booths().forEach(booth -> labels.accept(join(part.prefix(), booth.label())));
+    part.booths().forEach(booth -> labels.accept(joinLabel(part.prefix(), booth.label())));
     for (Area area : part.areas()) {
-      String label = join(part.prefix(), area.label());
+      String label = joinLabel(part.prefix(), area.label());
       labels.accept(label);
       Integer min = minOccupancies.get(area);
       if (min != null) {
@@ -158,31 +159,31 @@ final class UnsupportedSeatsioFeatures {
     }
   }
 
-  private static String join(String parent, String label) {
+  private static String joinLabel(String parent, String label) {
     return parent.isEmpty() || label.isEmpty() ? parent + label : parent + "-" + label;
   }
 
   /** Records an unrecognised field of a floor or section. */
-  void ofChart(String field) throws IOException {
+  void recordChartField(String field) throws IOException {
     if (field.equals("backgroundImage")) {
-      background();
+      readBackgroundImage();
     } else if (field.equals("imageObjects")) {
-      cursor.array(() -> hasPictures = true);
+      cursor.readArray(() -> hasPictures = true);
     } else if (cursor.isArray()) {
-      cursor.array(() -> count(things, field));
+      cursor.readArray(() -> count(things, field));
     }
   }
 
   private static void count(Map<String, Integer> counts, String field) {
-    if (counts.size() < MAX_TOLD || counts.containsKey(field)) {
+    if (counts.size() < MAX_LISTED || counts.containsKey(field)) {
       counts.merge(field, 1, Integer::sum);
     }
   }
 
-  private void background() throws IOException {
+  private void readBackgroundImage() throws IOException {
     boolean[] shown = {cursor.isObject()};
     if (shown[0]) {
-      cursor.object(
+      cursor.readObject(
           field -> {
             if (field.equals("showOnRenderedCharts")) {
               shown[0] = cursor.flag();
@@ -192,22 +193,25 @@ final class UnsupportedSeatsioFeatures {
     hasPictures |= shown[0];
   }
 
-  void tell(ImportErrors errors) {
+  void report(ImportErrors errors) {
     if (!minOccupancies.isEmpty()) {
-      errors.note("Areas with variable occupancy are sold whole, to one party and at one price.");
+      errors.addNote(
+          "Areas with variable occupancy are sold whole, to one party and at one price.");
     }
     if (hasPictures) {
-      errors.note("Pictures were left out: the map shows what is for sale, shapes and texts.");
+      errors.addNote("Pictures were left out: the map shows what is for sale, shapes and texts.");
     }
-    tell(errors, "Buyers do not see these seat markings", marks);
-    tell(errors, "These elements of the drawing were left out", things);
+    report(errors, "Buyers do not see these seat markings", marks);
+    report(errors, "These elements of the drawing were left out", things);
   }
 
-  private static void tell(ImportErrors errors, String what, Map<String, Integer> counts) {
+  private static void report(ImportErrors errors, String what, Map<String, Integer> counts) {
     if (!counts.isEmpty()) {
-      errors.note(
+      errors.addNote(
           counts.entrySet().stream()
-              .map(count -> ExampleCollector.cut(count.getKey()) + " (" + count.getValue() + ")")
+              .map(
+                  count ->
+                      ExampleCollector.truncate(count.getKey()) + " (" + count.getValue() + ")")
               .collect(Collectors.joining(", ", what + ": ", ".")));
     }
   }

@@ -68,23 +68,23 @@ final class VenueAssembler {
     checkCategories();
     checkZones();
     if (drawing.floors().size() > MAX_FLOORS) {
-      tooMany(MAX_FLOORS + " floors");
+      reportLimitExceeded(MAX_FLOORS + " floors");
       return null;
     }
     if (categories.size() > Limits.CHART_CATEGORIES) {
-      tooMany(Limits.CHART_CATEGORIES + " categories");
+      reportLimitExceeded(Limits.CHART_CATEGORIES + " categories");
       return null;
     }
-    List<List<PlacedPart>> floors = place();
+    List<List<PlacedPart>> floors = positionObjects();
     if (floors == null) {
       return null;
     }
     // The seats as they were drawn take as much memory as those of the venue.
     drawing = drawing.withoutParts();
     Venue venue = build(floors);
-    filter.note(errors);
-    if (venue.peopleCount() > Limits.CHART_PEOPLE) {
-      tooMany(Limits.CHART_PEOPLE + " people");
+    filter.reportOmissions(errors);
+    if (venue.totalCapacity() > Limits.CHART_CAPACITY) {
+      reportLimitExceeded(Limits.CHART_CAPACITY + " people");
       return null;
     }
     return venue;
@@ -95,27 +95,27 @@ final class VenueAssembler {
   }
 
   /** Returns the sellable objects by floor; null if the drawing has errors. */
-  private @Nullable List<List<PlacedPart>> place() {
+  private @Nullable List<List<PlacedPart>> positionObjects() {
     DrawingObjectPositioner placer = new DrawingObjectPositioner(categories, errors);
     List<List<PlacedPart>> floors = new ArrayList<>();
     for (Floor floor : drawing.floors()) {
       List<PlacedPart> parts = new ArrayList<>();
       for (Part part : floor.parts()) {
         if (checkSection(placer, part)) {
-          parts.add(place(placer, part));
+          parts.add(positionObjects(placer, part));
         }
-        if (placer.named() > DrawingImporter.MAX_OBJECTS) {
-          tooMany(DrawingImporter.MAX_OBJECTS + " objects");
+        if (placer.labelCount() > DrawingImporter.MAX_OBJECTS) {
+          reportLimitExceeded(DrawingImporter.MAX_OBJECTS + " objects");
           return null;
         }
         if (sections.size() > Limits.CHART_SECTIONS) {
-          tooMany(Limits.CHART_SECTIONS + " sections");
+          reportLimitExceeded(Limits.CHART_SECTIONS + " sections");
           return null;
         }
       }
       floors.add(parts);
     }
-    if (placer.named() == 0 && errors.isEmpty()) {
+    if (placer.labelCount() == 0 && errors.isEmpty()) {
       errors.add(
           "",
           "",
@@ -125,11 +125,11 @@ final class VenueAssembler {
     if (!errors.isEmpty()) {
       return null;
     }
-    placer.noteRepeated();
+    placer.reportRenamedSeats();
     return floors;
   }
 
-  private void tooMany(String limit) {
+  private void reportLimitExceeded(String limit) {
     errors.add(
         "",
         "",
@@ -145,16 +145,16 @@ final class VenueAssembler {
             category.label(),
             ImportError.Code.MISSING_FIELD,
             "This category has no key (in a pretix plan: no name): give it one.");
-      } else if (category.key().length() > DrawingImporter.LONGEST_KEY) {
+      } else if (category.key().length() > DrawingImporter.MAX_KEY_LENGTH) {
         errors.add(
             category.place(),
             category.key().substring(0, 40),
             ImportError.Code.BAD_LABEL,
             "The key of this category (in a pretix plan: its name) has more than "
-                + DrawingImporter.LONGEST_KEY
+                + DrawingImporter.MAX_KEY_LENGTH
                 + " characters: choose a shorter one.");
       } else if (categories.putIfAbsent(category.key(), categories.size()) != null) {
-        duplicateKey(category.place(), "category", category.key());
+        reportDuplicateKey(category.place(), "category", category.key());
       }
     }
   }
@@ -168,7 +168,7 @@ final class VenueAssembler {
             ImportError.Code.MISSING_FIELD,
             "This zone has no key: give it one.");
       } else if (zones.putIfAbsent(zone.key(), zone) != null) {
-        duplicateKey(zone.place(), "zone", zone.key());
+        reportDuplicateKey(zone.place(), "zone", zone.key());
       }
       checkFocalPoint(zone.focalPoint(), zone.place());
     }
@@ -177,7 +177,7 @@ final class VenueAssembler {
     }
   }
 
-  private void duplicateKey(String place, String what, String key) {
+  private void reportDuplicateKey(String place, String what, String key) {
     errors.add(
         place,
         key,
@@ -202,7 +202,7 @@ final class VenueAssembler {
             && part.tables().isEmpty()
             && part.booths().isEmpty()
             && part.areas().isEmpty();
-    if (empty || placer.unlabelled(part.place(), "section", part.section())) {
+    if (empty || placer.reportIfUnlabelled(part.place(), "section", part.section())) {
       return false;
     }
     if (!part.zone().isEmpty() && !zones.containsKey(part.zone())) {
@@ -222,7 +222,7 @@ final class VenueAssembler {
             part.section(),
             part.zone(),
             part.entrance(),
-            filter.displayed(part.section(), part.displayed()));
+            filter.filterDisplayedLabel(part.section(), part.displayed()));
     Section known = sections.putIfAbsent(part.section(), section);
     boolean differs =
         known != null
@@ -240,23 +240,23 @@ final class VenueAssembler {
     return true;
   }
 
-  private PlacedPart place(DrawingObjectPositioner placer, Part part) {
+  private PlacedPart positionObjects(DrawingObjectPositioner placer, Part part) {
     List<List<PositionedDrawingObject>> runs = new ArrayList<>();
     List<PositionedDrawingObject> alone = new ArrayList<>();
     for (Row row : part.rows()) {
-      List<PositionedDrawingObject> seats = placer.row(part, row);
+      List<PositionedDrawingObject> seats = placer.positionRow(part, row);
       runs.addAll(
           row.aisles() == null
               ? AisleDetector.split(seats)
               : AisleDetector.split(seats, row.aisles()));
     }
-    part.tables().forEach(table -> alone.addAll(placer.table(part, table)));
-    part.booths().forEach(booth -> addIfSound(alone, placer.booth(part, booth)));
-    part.areas().forEach(area -> addIfSound(alone, placer.area(part, area)));
+    part.tables().forEach(table -> alone.addAll(placer.positionTable(part, table)));
+    part.booths().forEach(booth -> addIfPresent(alone, placer.positionBooth(part, booth)));
+    part.areas().forEach(area -> addIfPresent(alone, placer.positionArea(part, area)));
     return new PlacedPart(part.zone(), part.section(), runs, alone);
   }
 
-  private static void addIfSound(
+  private static void addIfPresent(
       List<PositionedDrawingObject> objects, @Nullable PositionedDrawingObject object) {
     if (object != null) {
       objects.add(object);
@@ -268,7 +268,10 @@ final class VenueAssembler {
     for (DrawnCategory category : drawing.categories()) {
       venue.category(
           new Category(
-              category.key(), category.label(), color(category.color()), category.accessible()));
+              category.key(),
+              category.label(),
+              sanitiseColour(category.color()),
+              category.accessible()));
     }
     drawing.zones().forEach(zone -> venue.zone(new Zone(zone.key(), zone.label())));
     Map<String, Integer> sectionIndexes = new HashMap<>();
@@ -286,7 +289,7 @@ final class VenueAssembler {
       for (PlacedPart part : floors.get(number)) {
         Position focalPoint = focalPoint(part, floor, extent);
         int section = sectionIndexes.getOrDefault(part.section(), 0);
-        add(venue, part, new Spot(section, focalPoint, down));
+        addPart(venue, part, new Placement(section, focalPoint, down));
       }
       for (Scenery scenery : floor.scenery()) {
         Decoration decoration = decoration(scenery, down);
@@ -300,11 +303,11 @@ final class VenueAssembler {
   }
 
   /** The section, focal point and floor offset shared by the objects of one part. */
-  private record Spot(int section, Position focalPoint, int down) {}
+  private record Placement(int section, Position focalPoint, int down) {}
 
-  private void add(VenueBuilder venue, PlacedPart part, Spot spot) {
+  private void addPart(VenueBuilder venue, PlacedPart part, Placement spot) {
     for (List<PositionedDrawingObject> run : part.runs()) {
-      venue.run(run.stream().map(seat -> venueObject(seat, spot)).toList());
+      venue.addRun(run.stream().map(seat -> venueObject(seat, spot)).toList());
     }
     for (PositionedDrawingObject object : part.alone()) {
       int index = venue.object(venueObject(object, spot));
@@ -321,7 +324,7 @@ final class VenueAssembler {
   /**
    * A category for wheelchairs may have the companions' seats, too: those are for no wheelchair.
    */
-  private VenueObject venueObject(PositionedDrawingObject object, Spot spot) {
+  private VenueObject venueObject(PositionedDrawingObject object, Placement spot) {
     double across = object.x() - spot.focalPoint().x() * 10;
     double down = object.y() - spot.focalPoint().y() * 10;
     boolean companion = filter.companion(object.companion());
@@ -338,7 +341,7 @@ final class VenueAssembler {
         (int) Math.round(Math.hypot(across, down)),
         accessible,
         object.capacity(),
-        filter.displayed(object.label(), object.displayed()),
+        filter.filterDisplayedLabel(object.label(), object.displayed()),
         companion,
         filter.restrictedView(object.restrictedView()));
   }
@@ -363,15 +366,15 @@ final class VenueAssembler {
             .map(
                 at ->
                     new Outline.Point(
-                        DrawingObjectPositioner.tenths(at.x()),
-                        DrawingObjectPositioner.tenths(at.y())))
+                        DrawingObjectPositioner.toTenths(at.x()),
+                        DrawingObjectPositioner.toTenths(at.y())))
             .toList();
     Extent extent = new Extent();
     extent.include(
-        DrawingObjectPositioner.tenths(center.x()), DrawingObjectPositioner.tenths(center.y()));
+        DrawingObjectPositioner.toTenths(center.x()), DrawingObjectPositioner.toTenths(center.y()));
     drawn.forEach(corner -> extent.include(corner.x(), corner.y()));
     List<Outline.Point> corners = List.of();
-    if (drawn.size() > 2 && !extent.isDrawnBy(drawn)) {
+    if (drawn.size() > 2 && !extent.matchesCorners(drawn)) {
       corners =
           filter.corners(
               DrawingObjectPositioner.corners(
@@ -379,23 +382,23 @@ final class VenueAssembler {
     }
     String text = scenery.text();
     return new Decoration(
-        beginning(text),
+        truncateLabel(text),
         extent.left,
         extent.upper + down,
         extent.right - extent.left,
         extent.lower - extent.upper,
-        color(scenery.color()),
+        sanitiseColour(scenery.color()),
         corners);
   }
 
   /** The text that a decoration can have, not cut within a character. */
-  private static String beginning(String text) {
-    int end = Math.min(text.length(), DrawingImporter.LONGEST_LABEL);
+  private static String truncateLabel(String text) {
+    int end = Math.min(text.length(), DrawingImporter.MAX_LABEL_LENGTH);
     boolean cut = end < text.length() && Character.isHighSurrogate(text.charAt(end - 1));
     return text.substring(0, cut ? end - 1 : end);
   }
 
-  private static String color(String color) {
+  private static String sanitiseColour(String color) {
     return COLOR.matcher(color).matches() ? color : "";
   }
 
@@ -428,7 +431,7 @@ final class VenueAssembler {
     }
 
     /** Whether some corners are those of this rectangle, and no others. */
-    private boolean isDrawnBy(List<Outline.Point> corners) {
+    private boolean matchesCorners(List<Outline.Point> corners) {
       return corners.size() == 4
           && corners.stream()
               .allMatch(

@@ -26,28 +26,29 @@ final class VenueFloors {
    * @param upper its upper edge, in tenths
    * @param focus null where none explains its distances
    */
-  record HouseFloor(int start, int upper, @Nullable Position focus) {}
+  record VenueFloor(int start, int upper, @Nullable Position focus) {}
 
   private final Venue venue;
   private final int[] uppers;
   private final int[] lowers;
   private final Map<String, Position> zones = new HashMap<>();
-  private final List<HouseFloor> floors;
+  private final List<VenueFloor> floors;
 
   VenueFloors(Venue venue) {
     this.venue = venue;
     this.uppers = new int[venue.objectCount()];
     this.lowers = new int[venue.objectCount()];
-    Position one = FocalPointFinder.of(venue, IntStream.range(0, venue.objectCount()).toArray());
+    Position one =
+        FocalPointFinder.findFor(venue, IntStream.range(0, venue.objectCount()).toArray());
     if (one != null || venue.objectCount() == 0) {
-      this.floors = List.of(new HouseFloor(0, Integer.MIN_VALUE, one));
+      this.floors = List.of(new VenueFloor(0, Integer.MIN_VALUE, one));
     } else {
       findZones();
       this.floors = findFloors();
     }
   }
 
-  List<HouseFloor> floors() {
+  List<VenueFloor> floors() {
     return floors;
   }
 
@@ -66,7 +67,7 @@ final class VenueFloors {
     }
     objects.forEach(
         (zone, inIt) -> {
-          Position focus = FocalPointFinder.of(venue, inIt.build().toArray());
+          Position focus = FocalPointFinder.findFor(venue, inIt.build().toArray());
           if (focus != null) {
             zones.put(zone, focus);
           }
@@ -78,9 +79,9 @@ final class VenueFloors {
   }
 
   /** Takes as much into each floor as one focus explains. */
-  private List<HouseFloor> findFloors() {
-    List<Integer> borders = borders();
-    List<HouseFloor> found = new ArrayList<>();
+  private List<VenueFloor> findFloors() {
+    List<Integer> borders = findFloorBoundaries();
+    List<VenueFloor> found = new ArrayList<>();
     int first = 0;
     while (first < borders.size() - 1) {
       int next = first + 1;
@@ -89,22 +90,22 @@ final class VenueFloors {
       }
       int start = borders.get(first);
       found.add(
-          new HouseFloor(
+          new VenueFloor(
               start,
               start == 0 ? Integer.MIN_VALUE : uppers[start],
-              FocalPointFinder.of(venue, withoutZones(start, borders.get(next)))));
+              FocalPointFinder.findFor(venue, objectsWithoutZoneFocus(start, borders.get(next)))));
       first = next;
     }
     return found;
   }
 
   private boolean isOneFloor(int start, int end) {
-    int[] objects = withoutZones(start, end);
-    return objects.length == 0 || FocalPointFinder.of(venue, objects) != null;
+    int[] objects = objectsWithoutZoneFocus(start, end);
+    return objects.length == 0 || FocalPointFinder.findFor(venue, objects) != null;
   }
 
   /** The objects in a part of the venue that are not measured from a zone's own focus. */
-  private int[] withoutZones(int start, int end) {
+  private int[] objectsWithoutZoneFocus(int start, int end) {
     return IntStream.range(start, end)
         .filter(object -> !zones.containsKey(zoneOf(object)))
         .toArray();
@@ -114,7 +115,7 @@ final class VenueFloors {
    * The objects that a floor can begin with: all from there on stand a floor's gap below all before
    * it. The first is 0, the last is one more than the last object.
    */
-  private List<Integer> borders() {
+  private List<Integer> findFloorBoundaries() {
     for (int object = 0; object < venue.objectCount(); object++) {
       VenueObject drawn = venue.object(object);
       uppers[object] = drawn.y();

@@ -123,12 +123,12 @@ public final class VenueJson {
   private static void writeObjects(JsonGenerator json, Venue venue) throws IOException {
     json.writeArrayFieldStart("labels");
     for (int spot = 0; spot < venue.spotCount(); spot++) {
-      json.writeString(venue.drawn(spot).label());
+      json.writeString(venue.objectAtSpot(spot).label());
     }
     json.writeEndArray();
     json.writeObjectFieldStart("displayedLabels");
     for (int spot = 0; spot < venue.spotCount(); spot++) {
-      String displayed = venue.drawn(spot).displayedLabel();
+      String displayed = venue.objectAtSpot(spot).displayedLabel();
       if (!displayed.isEmpty()) {
         json.writeStringField(Integer.toString(spot), displayed);
       }
@@ -141,7 +141,7 @@ public final class VenueJson {
     writeColumn(json, venue, "distance", VenueObject::distance);
     byte[] flags = new byte[venue.spotCount()];
     for (int spot = 0; spot < flags.length; spot++) {
-      VenueObject drawn = venue.drawn(spot);
+      VenueObject drawn = venue.objectAtSpot(spot);
       int accessible = drawn.accessible() ? ACCESSIBLE : 0;
       int companion = drawn.companion() ? COMPANION : 0;
       int restricted = drawn.restrictedView() ? RESTRICTED_VIEW : 0;
@@ -150,7 +150,7 @@ public final class VenueJson {
     json.writeBinaryField("flags", flags);
     json.writeObjectFieldStart("capacities");
     for (int spot = 0; spot < venue.spotCount(); spot++) {
-      VenueObject drawn = venue.drawn(spot);
+      VenueObject drawn = venue.objectAtSpot(spot);
       if (drawn.kind() == ObjectKind.AREA || drawn.capacity() > 1) {
         json.writeNumberField(Integer.toString(spot), drawn.capacity());
       }
@@ -163,7 +163,7 @@ public final class VenueJson {
       throws IOException {
     int[] column = new int[venue.spotCount()];
     for (int spot = 0; spot < column.length; spot++) {
-      column[spot] = value.applyAsInt(venue.drawn(spot));
+      column[spot] = value.applyAsInt(venue.objectAtSpot(spot));
     }
     json.writeFieldName(name);
     json.writeArray(column, 0, column.length);
@@ -178,7 +178,7 @@ public final class VenueJson {
     json.writeFieldName("runs");
     json.writeArray(runs, 0, runs.length);
     SeatLabelRowSplitter names = new SeatLabelRowSplitter(venue);
-    int[] ends = IntStream.range(0, venue.runCount()).map(names::end).toArray();
+    int[] ends = IntStream.range(0, venue.runCount()).map(names::rowNameEnd).toArray();
     json.writeFieldName("rowEnds");
     json.writeArray(ends, 0, ends.length);
   }

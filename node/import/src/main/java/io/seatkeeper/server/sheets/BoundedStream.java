@@ -14,23 +14,23 @@ public class BoundedStream extends FilterInputStream {
     }
   }
 
-  public BoundedStream(InputStream stream, long mostBytes) {
+  public BoundedStream(InputStream stream, long maxBytes) {
     super(stream);
-    this.left = mostBytes;
+    this.left = maxBytes;
   }
 
   @Override
   public int read() throws IOException {
-    return counted(super.read(), 1);
+    return countBytes(super.read(), 1);
   }
 
   @Override
-  public int read(byte[] bytes, int from, int most) throws IOException {
-    int read = super.read(bytes, from, most);
-    return counted(read, read);
+  public int read(byte[] bytes, int from, int length) throws IOException {
+    int read = super.read(bytes, from, length);
+    return countBytes(read, read);
   }
 
-  private int counted(int result, int read) throws IOException {
+  private int countBytes(int result, int read) throws IOException {
     if (result >= 0) {
       left -= read;
       if (left < 0) {

@@ -24,18 +24,18 @@ final class CellText {
   private static final Pattern SCIENTIFIC = Pattern.compile("\\d[.,]\\d{2,20}[eE]\\+0[0-2]");
 
   /** No spreadsheet takes more characters in a cell. */
-  static final int LONGEST_CELL = 32_767;
+  static final int MAX_CELL_LENGTH = 32_767;
 
   private CellText() {}
 
   /** Normalises a cell to its visible text, without non-breaking spaces or line breaks. */
-  static String trimmed(String cell) {
+  static String normalise(String cell) {
     if (isPlain(cell)) {
       return cell;
     }
-    String beginning = cell.substring(0, Math.min(cell.length(), LONGEST_CELL));
+    String beginning = cell.substring(0, Math.min(cell.length(), MAX_CELL_LENGTH));
     String seen = UNSEEN.matcher(beginning).replaceAll("");
-    String text = Normalizer.normalize(narrow(seen), Normalizer.Form.NFC);
+    String text = Normalizer.normalize(fullWidthToAscii(seen), Normalizer.Form.NFC);
     text = SPACES.matcher(text).replaceAll(" ").strip();
     text = FORMULA.matcher(text).replaceFirst("$1");
     if (SCIENTIFIC.matcher(text).matches()) {
@@ -45,7 +45,7 @@ final class CellText {
   }
 
   /** A number as people write it, which programs may write in another way; null for no number. */
-  static @Nullable String number(String written) {
+  static @Nullable String normaliseNumber(String written) {
     boolean isPadded = written.length() > 1 && written.charAt(0) == '0';
     if (!isPadded && SeatRangeCell.isNumber(written)) {
       return written;
@@ -75,7 +75,7 @@ final class CellText {
   }
 
   /** Converts the full-width letters and digits of East Asian keyboards to ASCII. */
-  private static String narrow(String cell) {
+  private static String fullWidthToAscii(String cell) {
     StringBuilder text = new StringBuilder(cell.length());
     cell.chars()
         .map(letter -> letter > 0xFF00 && letter < 0xFF5F ? letter - 0xFEE0 : letter)

@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a table from text: CSV as spreadsheets save it, or cells that were copied from one. */
 final class DelimitedTextReader {
-  private static final String TOLD = "sep=";
+  private static final String SEPARATOR_DIRECTIVE = "sep=";
   private static final char[] SEPARATORS = {';', '\t', ',', '|'};
 
   /** The number of lines used to detect the separator. */
-  private static final int TELLING_LINES = 50;
+  private static final int SAMPLE_LINES = 50;
 
   /** Enough for all lines of a large venue, which an unclosed quote turns into one record. */
-  private static final int LONGEST_RECORD = 8 << 20;
+  private static final int MAX_RECORD_LENGTH = 8 << 20;
 
   private static final int PIECE_CHARACTERS = 8 * 1024;
 
@@ -41,30 +41,32 @@ final class DelimitedTextReader {
    *
    * @throws RowCollector.TooMuchException if it is larger than any venue needs
    */
-  static TableFile read(byte[] bytes, String encoding, Function<String, RowInspector> watches)
+  static TableFile read(byte[] bytes, String encoding, Function<String, RowInspector> inspectors)
       throws IOException {
-    Charset charset = encoding.isEmpty() ? shown(bytes) : EncodingDetector.named(encoding);
-    if (charset == null && hasZero(bytes)) {
+    Charset charset =
+        encoding.isEmpty() ? detectUnicode(bytes) : EncodingDetector.charsetForName(encoding);
+    if (charset == null && hasNulByte(bytes)) {
       throw new TableFile.UnreadableException(
           0, "This is neither a text file nor a workbook. Save the list as .xlsx or CSV.");
     }
-    int stray = charset == null ? EncodingDetector.strayByte(bytes) : -1;
+    int stray = charset == null ? EncodingDetector.findMixedEncodingLine(bytes) : -1;
     if (stray >= 0) {
       throw new TableFile.UnreadableException(
           stray,
           "A letter in this line is in a different encoding from the rest of the list, which is in"
               + " UTF-8. Type it again.");
     }
-    Map<Charset, String> guessed = charset == null ? EncodingDetector.likely(bytes) : Map.of();
+    Map<Charset, String> guessed =
+        charset == null ? EncodingDetector.findCandidates(bytes) : Map.of();
     Charset best = charset == null ? guessed.keySet().iterator().next() : charset;
-    List<SheetRow> lines = lines(new String(bytes, best), watches.apply(""));
+    List<SheetRow> lines = lines(new String(bytes, best), inspectors.apply(""));
     return new TableFile(List.of(new NamedSheet("", lines, new BitSet())), false, guessed);
   }
 
   private static List<SheetRow> lines(String marked, RowInspector places) throws IOException {
     String text = marked.startsWith("\uFEFF") ? marked.substring(1) : marked;
-    char separator = separator(text);
-    boolean isTold = isTold(text);
+    char separator = detectSeparator(text);
+    boolean hasDirective = declaresSeparator(text);
     List<SheetRow> lines = new ArrayList<>();
     RowCollector collector = new RowCollector();
     boolean isLong = false;
@@ -72,12 +74,12 @@ final class DelimitedTextReader {
     int number = 0;
     try (CsvReader<CsvRecord> records = reader(text, separator)) {
       for (CsvRecord each : records) {
-        isLong = isLong(each.getFields());
+        isLong = hasMultilineField(each.getFields());
         number = (int) each.getStartingLineNumber();
-        if (isTold && number == 1) {
+        if (hasDirective && number == 1) {
           continue;
         }
-        isEndless = longest(each.getFields()) > CellText.LONGEST_CELL;
+        isEndless = maxFieldLength(each.getFields()) > CellText.MAX_CELL_LENGTH;
         if (isEndless) {
           break;
         }
@@ -92,13 +94,13 @@ final class DelimitedTextReader {
       isEndless = true;
       number++;
     }
-    boolean isOpen = (isLong || isEndless) && hasOpenMark(text);
+    boolean isOpen = (isLong || isEndless) && hasUnclosedQuote(text);
     if (isEndless && !isOpen) {
       throw new RowCollector.TooMuchException(
           "Line "
               + number
               + " has a cell of more than "
-              + CellText.LONGEST_CELL
+              + CellText.MAX_CELL_LENGTH
               + " characters, which is too long for a spreadsheet. Is this a list of seats? Save it"
               + " as .xlsx or CSV.");
     }
@@ -110,7 +112,7 @@ final class DelimitedTextReader {
     return lines;
   }
 
-  private static boolean hasOpenMark(String text) {
+  private static boolean hasUnclosedQuote(String text) {
     int marks = 0;
     for (int at = text.indexOf('"'); at >= 0; at = text.indexOf('"', at + 1)) {
       marks++;
@@ -118,7 +120,7 @@ final class DelimitedTextReader {
     return marks % 2 != 0;
   }
 
-  private static boolean hasZero(byte[] bytes) {
+  private static boolean hasNulByte(byte[] bytes) {
     for (byte one : bytes) {
       if (one == 0) {
         return true;
@@ -127,7 +129,7 @@ final class DelimitedTextReader {
     return false;
   }
 
-  private static int longest(List<String> fields) {
+  private static int maxFieldLength(List<String> fields) {
     int longest = 0;
     for (String field : fields) {
       longest = Math.max(longest, field.length());
@@ -141,13 +143,13 @@ final class DelimitedTextReader {
     String[] cells = new String[fields.size()];
     int width = 0;
     for (int at = 0; at < cells.length; at++) {
-      cells[at] = collector.text(CellText.trimmed(fields.get(at)));
+      cells[at] = collector.intern(CellText.normalise(fields.get(at)));
       width = cells[at].isEmpty() ? width : at + 1;
     }
     return List.of(width == cells.length ? cells : Arrays.copyOf(cells, width));
   }
 
-  private static boolean isLong(List<String> fields) {
+  private static boolean hasMultilineField(List<String> fields) {
     for (String field : fields) {
       if (field.indexOf('\n') >= 0) {
         return true;
@@ -163,20 +165,20 @@ final class DelimitedTextReader {
         .allowExtraFields(true)
         .allowMissingFields(true)
         .allowExtraCharsAfterClosingQuote(true)
-        .maxBufferSize(LONGEST_RECORD)
+        .maxBufferSize(MAX_RECORD_LENGTH)
         .ofCsvRecord(text);
   }
 
   /**
    * Returns null if the bytes are not valid Unicode; other encodings do not identify themselves.
    */
-  private static @Nullable Charset shown(byte[] bytes) {
-    Charset charset = EncodingDetector.unicodeOf(bytes);
-    return isIn(charset, bytes) ? charset : null;
+  private static @Nullable Charset detectUnicode(byte[] bytes) {
+    Charset charset = EncodingDetector.detectUnicodeCharset(bytes);
+    return isValidInCharset(charset, bytes) ? charset : null;
   }
 
   /** Decodes in chunks: a long list's text would take twice its size in additional memory. */
-  private static boolean isIn(Charset charset, byte[] bytes) {
+  private static boolean isValidInCharset(Charset charset, byte[] bytes) {
     CharsetDecoder decoder = charset.newDecoder();
     ByteBuffer left = ByteBuffer.wrap(bytes);
     CharBuffer piece = CharBuffer.allocate(PIECE_CHARACTERS);
@@ -188,8 +190,9 @@ final class DelimitedTextReader {
   }
 
   /** Excel reads and writes a first line that declares the separator. */
-  private static boolean isTold(String text) {
-    return text.regionMatches(true, 0, TOLD, 0, TOLD.length()) && text.length() > TOLD.length();
+  private static boolean declaresSeparator(String text) {
+    return text.regionMatches(true, 0, SEPARATOR_DIRECTIVE, 0, SEPARATOR_DIRECTIVE.length())
+        && text.length() > SEPARATOR_DIRECTIVE.length();
   }
 
   private static boolean isHeader(String line, char separator) {
@@ -201,11 +204,11 @@ final class DelimitedTextReader {
   /**
    * Prefers a character that separates headers, then the one with the most consistent cell counts.
    */
-  private static char separator(String text) {
-    if (isTold(text)) {
-      return text.charAt(TOLD.length());
+  private static char detectSeparator(String text) {
+    if (declaresSeparator(text)) {
+      return text.charAt(SEPARATOR_DIRECTIVE.length());
     }
-    List<String> lines = text.lines().filter(line -> !line.isBlank()).limit(TELLING_LINES).toList();
+    List<String> lines = text.lines().filter(line -> !line.isBlank()).limit(SAMPLE_LINES).toList();
     for (char separator : SEPARATORS) {
       if (lines.stream().anyMatch(line -> isHeader(line, separator))) {
         return separator;

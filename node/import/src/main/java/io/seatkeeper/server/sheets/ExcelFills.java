@@ -2,7 +2,7 @@ package io.seatkeeper.server.sheets;
 
 import static io.seatkeeper.server.sheets.WorkbookXml.attribute;
 import static io.seatkeeper.server.sheets.WorkbookXml.endsWith;
-import static io.seatkeeper.server.sheets.WorkbookXml.number;
+import static io.seatkeeper.server.sheets.WorkbookXml.intAttribute;
 
 import io.seatkeeper.server.cells.CellFills;
 import java.io.IOException;
@@ -49,12 +49,12 @@ final class ExcelFills {
   }
 
   void read(ZipFile book, String sheet) throws IOException, XMLStreamException {
-    WorkbookXml.walk(book, "xl/theme/theme1.xml", this::takeTheme);
-    WorkbookXml.walk(book, "xl/styles.xml", this::takeStyle);
-    WorkbookXml.walk(book, WorkbookXml.fileOf(book, sheet), this::takeCell);
+    WorkbookXml.walk(book, "xl/theme/theme1.xml", this::readTheme);
+    WorkbookXml.walk(book, "xl/styles.xml", this::readStyle);
+    WorkbookXml.walk(book, WorkbookXml.sheetFileName(book, sheet), this::readCell);
   }
 
-  private void takeTheme(List<String> path, XMLStreamReader element) {
+  private void readTheme(List<String> path, XMLStreamReader element) {
     String name = path.size() > 2 ? path.get(path.size() - 2) : "";
     if (THEME.contains(name)) {
       theme.putIfAbsent(
@@ -62,7 +62,7 @@ final class ExcelFills {
     }
   }
 
-  private void takeStyle(List<String> path, XMLStreamReader element) {
+  private void readStyle(List<String> path, XMLStreamReader element) {
     if (fills.size() > MAX_STYLES || styles.size() > MAX_STYLES) {
       return;
     }
@@ -71,18 +71,18 @@ final class ExcelFills {
     } else if (endsWith(path, "patternFill")) {
       isPainted = !List.of("", "none").contains(attribute(element, "patternType"));
     } else if (isPainted && endsWith(path, "fills", "fill", "patternFill", "fgColor")) {
-      fills.set(fills.size() - 1, tinted(colour(element), attribute(element, "tint")));
+      fills.set(fills.size() - 1, applyTint(colour(element), attribute(element, "tint")));
     } else if (endsWith(path, "cellXfs", "xf")) {
-      styles.add(at(fills, number(element, "fillId", 0)));
+      styles.add(colourAt(fills, intAttribute(element, "fillId", 0)));
     }
   }
 
   private int colour(XMLStreamReader element) {
-    int themed = number(element, "theme", THEME.size());
+    int themed = intAttribute(element, "theme", THEME.size());
     if (themed < THEME.size()) {
       return theme.getOrDefault(THEME.get(themed), CellFills.NONE);
     }
-    int indexed = number(element, "indexed", -1);
+    int indexed = intAttribute(element, "indexed", -1);
     int from = DIGITS * (indexed < 8 ? indexed : indexed - 8);
     return rgb(
         indexed >= 0 && indexed < 64
@@ -96,7 +96,7 @@ final class ExcelFills {
   }
 
   /** Nearer to white by a part above 0, nearer to black by one below. */
-  private static int tinted(int colour, String written) {
+  private static int applyTint(int colour, String written) {
     if (colour == CellFills.NONE || !TINT.matcher(written).matches()) {
       return colour;
     }
@@ -110,9 +110,9 @@ final class ExcelFills {
   }
 
   /** Lines and cells that do not say where they are follow the one before. */
-  private void takeCell(List<String> path, XMLStreamReader element) {
+  private void readCell(List<String> path, XMLStreamReader element) {
     if (endsWith(path, "row")) {
-      line = number(element, "r", line + 1);
+      line = intAttribute(element, "r", line + 1);
       column = -1;
     } else if (endsWith(path, "row", "c")) {
       Matcher named = CELL.matcher(attribute(element, "r"));
@@ -120,11 +120,11 @@ final class ExcelFills {
           named.matches()
               ? named.group(1).chars().reduce(0, (sum, letter) -> 26 * sum + letter - 'A' + 1) - 1
               : column + 1;
-      cells.put(line, column, at(styles, number(element, "s", 0)));
+      cells.put(line, column, colourAt(styles, intAttribute(element, "s", 0)));
     }
   }
 
-  private static int at(List<Integer> colours, int at) {
+  private static int colourAt(List<Integer> colours, int at) {
     return at < colours.size() ? colours.get(at) : CellFills.NONE;
   }
 }

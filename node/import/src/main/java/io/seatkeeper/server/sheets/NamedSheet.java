@@ -17,12 +17,12 @@ public record NamedSheet(String name, List<SheetRow> lines, BitSet hidden) {
   static final int MAX_ROW = 1 << 20;
 
   /** Adds a note that names the hidden rows. */
-  public void noteHidden(Consumer<String> notes) {
+  public void reportHiddenRows(Consumer<String> notes) {
     ExampleCollector rows = new ExampleCollector();
     lines.stream()
         .filter(row -> hidden.get(row.number()))
         .forEach(row -> rows.add(() -> "line " + row.number()));
-    rows.note(
+    rows.report(
         notes,
         "These rows are hidden or filtered out in the workbook, and were read too. To leave them"
             + " out, delete them");

@@ -2,7 +2,7 @@ package io.seatkeeper.server.sheets;
 
 import static io.seatkeeper.server.sheets.WorkbookXml.attribute;
 import static io.seatkeeper.server.sheets.WorkbookXml.endsWith;
-import static io.seatkeeper.server.sheets.WorkbookXml.number;
+import static io.seatkeeper.server.sheets.WorkbookXml.intAttribute;
 
 import io.seatkeeper.server.cells.CellFills;
 import java.io.IOException;
@@ -24,7 +24,7 @@ final class OdsFills {
   /** One line can stand for a million that look the same, and no plan has more than a few. */
   private static final int MAX_REPEATS = 200;
 
-  private static final int MAX_LOOKS = 2 * RowCollector.MAX_CELLS;
+  private static final int MAX_SCANNED_CELLS = 2 * RowCollector.MAX_CELLS;
 
   private final CellFills cells;
   private final String sheet;
@@ -35,7 +35,7 @@ final class OdsFills {
   private long line = 1;
   private int lines;
   private int column;
-  private long looks;
+  private long scannedCells;
 
   OdsFills(CellFills cells, String sheet) {
     this.cells = cells;
@@ -43,11 +43,11 @@ final class OdsFills {
   }
 
   void read(ZipFile book) throws IOException, XMLStreamException {
-    WorkbookXml.walk(book, "styles.xml", this::take);
-    WorkbookXml.walk(book, OdsReader.CONTENT, this::take);
+    WorkbookXml.walk(book, "styles.xml", this::readElement);
+    WorkbookXml.walk(book, OdsReader.CONTENT, this::readElement);
   }
 
-  private void take(List<String> path, XMLStreamReader element) {
+  private void readElement(List<String> path, XMLStreamReader element) {
     if (endsWith(path, "style") && styles.size() < MAX_STYLES) {
       style = attribute(element, "name");
       styles.put(style, colourOf(attribute(element, "parent-style-name")));
@@ -60,12 +60,13 @@ final class OdsFills {
     } else if (endsWith(path, "spreadsheet", "table")) {
       isInSheet = attribute(element, "name").equals(sheet);
     } else if (isInSheet) {
-      takeOfSheet(path.getLast(), element);
+      readSheetElement(path.getLast(), element);
     }
   }
 
-  private void takeOfSheet(String name, XMLStreamReader element) {
-    int across = Math.min(number(element, "number-columns-repeated", 1), RowCollector.MAX_COLUMNS);
+  private void readSheetElement(String name, XMLStreamReader element) {
+    int across =
+        Math.min(intAttribute(element, "number-columns-repeated", 1), RowCollector.MAX_COLUMNS);
     switch (name) {
       case "table-column" ->
           stylesOfColumns.addAll(
@@ -74,23 +75,24 @@ final class OdsFills {
                   attribute(element, "default-cell-style-name")));
       case "table-row" -> {
         line += lines;
-        lines = number(element, "number-rows-repeated", 1);
+        lines = intAttribute(element, "number-rows-repeated", 1);
         column = 0;
       }
-      case "table-cell", "covered-table-cell" -> paint(attribute(element, "style-name"), across);
+      case "table-cell", "covered-table-cell" ->
+          fillCells(attribute(element, "style-name"), across);
       default -> {}
     }
   }
 
-  private void paint(String own, int across) {
+  private void fillCells(String own, int across) {
     int end = Math.min(column + across, RowCollector.MAX_COLUMNS);
-    for (; column < end && lines <= MAX_REPEATS && looks < MAX_LOOKS; column++) {
+    for (; column < end && lines <= MAX_REPEATS && scannedCells < MAX_SCANNED_CELLS; column++) {
       boolean inherits = own.isEmpty() && column < stylesOfColumns.size();
       int colour = colourOf(inherits ? stylesOfColumns.get(column) : own);
       for (int down = 0; down < lines; down++) {
         cells.put(line + down, column, colour);
       }
-      looks += lines + 1;
+      scannedCells += lines + 1;
     }
   }
 

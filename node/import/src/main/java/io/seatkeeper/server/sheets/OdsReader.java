@@ -30,7 +30,7 @@ final class OdsReader {
       "urn:org:documentfoundation:names:experimental:calc:xmlns:calcext:1.0";
 
   /** Elements whose text is not a cell's content. */
-  private static final Set<String> BESIDE =
+  private static final Set<String> IGNORED_ELEMENTS =
       Set.of("tracked-changes", "shapes", "annotation", "frame", "custom-shape", "forms");
 
   private static final Pattern PADDED = Pattern.compile("\\d{4,20}");
@@ -39,13 +39,13 @@ final class OdsReader {
   private final XMLStreamReader xml;
   private final Set<String> hidden = new HashSet<>();
   private final List<NamedSheet> sheets = new ArrayList<>();
-  private final Function<String, RowInspector> watches;
+  private final Function<String, RowInspector> inspectors;
   private final RowCollector collector;
 
   private OdsReader(
-      XMLStreamReader xml, Function<String, RowInspector> watches, RowCollector collector) {
+      XMLStreamReader xml, Function<String, RowInspector> inspectors, RowCollector collector) {
     this.xml = xml;
-    this.watches = watches;
+    this.inspectors = inspectors;
     this.collector = collector;
   }
 
@@ -63,12 +63,12 @@ final class OdsReader {
       reader.read();
       return reader.sheets;
     } catch (XMLStreamException | UncheckedStreamException e) {
-      throw refusal(e);
+      throw toIoException(e);
     }
   }
 
   /** Unwraps an exceeded limit, which the XML parser hides in its own exceptions. */
-  private static IOException refusal(Exception fault) {
+  private static IOException toIoException(Exception fault) {
     for (Throwable cause = fault; cause != null; cause = cause.getCause()) {
       if (cause instanceof RowCollector.TooMuchException
           || cause instanceof BoundedStream.TooLongException) {
@@ -84,16 +84,17 @@ final class OdsReader {
       if (xml.next() != XMLStreamConstants.START_ELEMENT) {
         continue;
       }
-      if (is(STYLE, "style")) {
+      if (isElement(STYLE, "style")) {
         style = attribute(STYLE, "name");
-      } else if (is(STYLE, "table-properties") && attribute(TABLE, "display").equals("false")) {
+      } else if (isElement(STYLE, "table-properties")
+          && attribute(TABLE, "display").equals("false")) {
         hidden.add(style);
-      } else if (is(TABLE, "table")) {
+      } else if (isElement(TABLE, "table")) {
         String name = attribute(TABLE, "name");
         boolean isHidden = hidden.contains(attribute(TABLE, "style-name"));
         BitSet hiddenRows = new BitSet();
         List<SheetRow> lines =
-            lines(isHidden ? RowInspector.NONE : watches.apply(name), hiddenRows);
+            lines(isHidden ? RowInspector.NONE : inspectors.apply(name), hiddenRows);
         if (!isHidden && !lines.isEmpty()) {
           sheets.add(new NamedSheet(name, lines, hiddenRows));
         }
@@ -101,7 +102,7 @@ final class OdsReader {
     }
   }
 
-  private boolean is(String space, String name) {
+  private boolean isElement(String space, String name) {
     return xml.getLocalName().equals(name) && space.equals(xml.getNamespaceURI());
   }
 
@@ -110,7 +111,7 @@ final class OdsReader {
     return value == null ? "" : value;
   }
 
-  private static int repeated(String value) {
+  private static int parseRepeatCount(String value) {
     try {
       return value.isEmpty() ? 1 : Math.max(1, Integer.parseInt(value));
     } catch (NumberFormatException _) {
@@ -119,14 +120,14 @@ final class OdsReader {
   }
 
   /** Goes to the next element in one that has begun; false at its end. */
-  private boolean inside(String name) throws XMLStreamException {
+  private boolean nextElementIn(String name) throws XMLStreamException {
     while (true) {
       int event = xml.next();
       if (event == XMLStreamConstants.END_ELEMENT && xml.getLocalName().equals(name)) {
         return false;
       }
       if (event == XMLStreamConstants.START_ELEMENT) {
-        if (!BESIDE.contains(xml.getLocalName())) {
+        if (!IGNORED_ELEMENTS.contains(xml.getLocalName())) {
           return true;
         }
         skip();
@@ -149,9 +150,9 @@ final class OdsReader {
       throws XMLStreamException, IOException {
     List<SheetRow> lines = new ArrayList<>();
     int number = 1;
-    while (inside("table")) {
-      if (is(TABLE, "table-row")) {
-        int times = repeated(attribute(TABLE, "number-rows-repeated"));
+    while (nextElementIn("table")) {
+      if (isElement(TABLE, "table-row")) {
+        int times = parseRepeatCount(attribute(TABLE, "number-rows-repeated"));
         boolean isHidden = List.of("collapse", "filter").contains(attribute(TABLE, "visibility"));
         List<String> cells = List.copyOf(cells(number));
         for (int time = 0; time < times && !cells.isEmpty(); time++) {
@@ -172,17 +173,17 @@ final class OdsReader {
   private List<String> cells(int line) throws XMLStreamException, IOException {
     List<String> cells = new ArrayList<>();
     int empty = 0;
-    while (inside("table-row")) {
-      if (is(TABLE, "table-cell") || is(TABLE, "covered-table-cell")) {
-        CellHead head = CellHead.of(xml);
-        int times = repeated(head.repeated());
+    while (nextElementIn("table-row")) {
+      if (isElement(TABLE, "table-cell") || isElement(TABLE, "covered-table-cell")) {
+        CellAttributes head = CellAttributes.of(xml);
+        int times = parseRepeatCount(head.repeated());
         String text = cell(xml.getLocalName(), head);
         if (text.isEmpty()) {
           empty += times;
         } else {
-          collector.requireColumn(line, (long) cells.size() + empty + times);
+          collector.checkColumnLimit(line, (long) cells.size() + empty + times);
           cells.addAll(Collections.nCopies(empty, ""));
-          cells.addAll(Collections.nCopies(times, collector.text(text)));
+          cells.addAll(Collections.nCopies(times, collector.intern(text)));
           empty = 0;
         }
       }
@@ -191,16 +192,16 @@ final class OdsReader {
   }
 
   /** Returns the text that the same cell has in an Excel workbook. */
-  private String cell(String element, CellHead head) throws XMLStreamException {
+  private String cell(String element, CellAttributes head) throws XMLStreamException {
     String known =
         switch (head.type()) {
-          case "date", "time" -> DateCorruptedRange.ofWorkbook(head.value());
+          case "date", "time" -> DateCorruptedRange.markWorkbookDate(head.value());
           case "boolean" -> head.truth().equals("true") ? "1" : "0";
-          case "float", "currency", "percentage" -> CellText.number(head.value());
+          case "float", "currency", "percentage" -> CellText.normaliseNumber(head.value());
           default -> head.isError() ? WorkbookReader.ERROR : null;
         };
     if (known == null) {
-      return CellText.trimmed(text(element));
+      return CellText.normalise(text(element));
     }
     // The numbers of members often have zeros in front, which only the text has.
     String shown = text(element);
@@ -208,9 +209,9 @@ final class OdsReader {
   }
 
   /** A cell's attributes, scanned once: a list has a million cells. */
-  private record CellHead(
+  private record CellAttributes(
       String repeated, String type, String value, String truth, boolean isError) {
-    private static CellHead of(XMLStreamReader xml) {
+    private static CellAttributes of(XMLStreamReader xml) {
       String repeated = "";
       String type = "";
       String value = "";
@@ -231,13 +232,13 @@ final class OdsReader {
           default -> {}
         }
       }
-      return new CellHead(repeated, type, value, truth, isError);
+      return new CellAttributes(repeated, type, value, truth, isError);
     }
   }
 
   /** Truncates an oversized text: its beginning is enough to reject it. */
-  private void append(StringBuilder text) {
-    int room = CellText.LONGEST_CELL - text.length();
+  private void appendText(StringBuilder text) {
+    int room = CellText.MAX_CELL_LENGTH - text.length();
     if (room > 0) {
       text.append(xml.getTextCharacters(), xml.getTextStart(), Math.min(room, xml.getTextLength()));
     }
@@ -251,9 +252,9 @@ final class OdsReader {
         return text.toString();
       }
       if (event == XMLStreamConstants.CHARACTERS) {
-        append(text);
+        appendText(text);
       } else if (event == XMLStreamConstants.START_ELEMENT) {
-        if (BESIDE.contains(xml.getLocalName())) {
+        if (IGNORED_ELEMENTS.contains(xml.getLocalName())) {
           skip();
         } else if (!text.isEmpty()
             && TEXT.equals(xml.getNamespaceURI())

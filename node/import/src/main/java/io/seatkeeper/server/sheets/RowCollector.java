@@ -19,7 +19,7 @@ public final class RowCollector {
   static final int MAX_CELLS = 15 * MAX_PLACES;
 
   /** Formats alone make cells, too: looking through so many takes a second. */
-  private static final long MAX_LOOKS = 200_000_000;
+  private static final long MAX_SCANNED_CELLS = 200_000_000;
 
   /** Names of sections and rows stand in thousands of lines. */
   private static final int MAX_TEXTS = 50_000;
@@ -28,13 +28,13 @@ public final class RowCollector {
   static final int MAX_TEXT_BYTES = 64 << 20;
 
   /** The approximate overhead of one string, in bytes. */
-  private static final int TEXT_ITSELF = 40;
+  private static final int TEXT_OVERHEAD = 40;
 
   private final Map<String, String> texts = new HashMap<>();
   private long textBytes;
   private int lines;
   private long cells;
-  private long looks;
+  private long scannedCells;
 
   /** Thrown when a list is larger than any venue needs; the message is for the user. */
   public static final class TooMuchException extends IOException {
@@ -50,10 +50,10 @@ public final class RowCollector {
    * @param width how many cells it has up to the last that is not empty
    */
   public void count(long number, long width) throws TooMuchException {
-    requireColumn(number, width);
+    checkColumnLimit(number, width);
     lines += width == 0 ? 0 : 1;
     cells += width;
-    requireFits(lines, cells, number);
+    checkSizeLimits(lines, cells, number);
   }
 
   /**
@@ -61,7 +61,7 @@ public final class RowCollector {
    *
    * @param number the last line that was counted
    */
-  static void requireFits(int lines, long cells, long number) throws TooMuchException {
+  static void checkSizeLimits(int lines, long cells, long number) throws TooMuchException {
     if (lines > MAX_LINES) {
       throw new TooMuchException(
           "The list has more than "
@@ -80,7 +80,7 @@ public final class RowCollector {
     }
   }
 
-  void requireColumn(long number, long column) throws TooMuchException {
+  void checkColumnLimit(long number, long column) throws TooMuchException {
     if (column > MAX_COLUMNS) {
       throw new TooMuchException(
           "Line "
@@ -92,9 +92,9 @@ public final class RowCollector {
   }
 
   /** Counts cells that are looked through for something. */
-  void look(long number, long width) throws TooMuchException {
-    looks += width;
-    if (looks > MAX_LOOKS) {
+  void countScannedCells(long number, long width) throws TooMuchException {
+    scannedCells += width;
+    if (scannedCells > MAX_SCANNED_CELLS) {
       throw new TooMuchException(
           "The list has formatting far to the right of its seats, up to line "
               + number
@@ -107,12 +107,12 @@ public final class RowCollector {
    *
    * @throws RowCollector.TooMuchException if the distinct texts exceed the memory limit
    */
-  String text(String text) throws TooMuchException {
+  String intern(String text) throws TooMuchException {
     String known = texts.get(text);
     if (known != null) {
       return known;
     }
-    textBytes += TEXT_ITSELF + text.length();
+    textBytes += TEXT_OVERHEAD + text.length();
     if (textBytes > MAX_TEXT_BYTES) {
       throw new TooMuchException(
           "The list has too many different text values"

@@ -12,7 +12,7 @@ public final class SheetFills {
   private SheetFills() {}
 
   /** Returns the fills of a sheet in a workbook that has been read; none if they are damaged. */
-  public static CellFills of(byte[] workbook, String sheet) {
+  public static CellFills read(byte[] workbook, String sheet) {
     CellFills fills = new CellFills();
     try (ZipFile book =
         ZipFile.builder().setSeekableByteChannel(new SeekableInMemoryByteChannel(workbook)).get()) {

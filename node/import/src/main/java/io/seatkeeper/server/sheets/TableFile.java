@@ -32,16 +32,16 @@ public record TableFile(List<NamedSheet> sheets, boolean isBook, Map<Charset, St
     }
 
     /** As in {@code line 7}; empty for the whole file. */
-    public String place() {
+    public String location() {
       return line == 0 ? "" : "line " + line;
     }
   }
 
-  public static byte[] bytes(InputStream file) throws IOException {
+  public static byte[] readBytes(InputStream file) throws IOException {
     try (BoundedStream stream = new BoundedStream(file, MAX_BYTES)) {
       return stream.readAllBytes();
     } catch (BoundedStream.TooLongException _) {
-      throw tooLong();
+      throw tooLargeError();
     }
   }
 
@@ -49,25 +49,25 @@ public record TableFile(List<NamedSheet> sheets, boolean isBook, Map<Charset, St
    * Reads a file.
    *
    * @param encoding the encoding of a text file; empty to detect it
-   * @param watches provides the inspector for a sheet, by name
+   * @param inspectors provides the inspector for a sheet, by name
    */
   public static TableFile read(
-      byte[] bytes, String encoding, Function<String, RowInspector> watches)
+      byte[] bytes, String encoding, Function<String, RowInspector> inspectors)
       throws UnreadableException, RowCollector.TooMuchException {
-    if (WorkbookReader.isOld(bytes)) {
+    if (WorkbookReader.isLegacyOrEncrypted(bytes)) {
       throw new UnreadableException(
           0,
           "This workbook is in an old format (.xls), or has a password. Save it as .xlsx, without a"
               + " password.");
     }
     try {
-      return WorkbookReader.isOne(bytes)
-          ? new TableFile(WorkbookReader.sheets(bytes, watches), true, Map.of())
-          : DelimitedTextReader.read(bytes, encoding, watches);
+      return WorkbookReader.isWorkbook(bytes)
+          ? new TableFile(WorkbookReader.sheets(bytes, inspectors), true, Map.of())
+          : DelimitedTextReader.read(bytes, encoding, inspectors);
     } catch (UnreadableException | RowCollector.TooMuchException e) {
       throw e;
     } catch (BoundedStream.TooLongException _) {
-      throw tooLong();
+      throw tooLargeError();
     } catch (IOException _) {
       throw new UnreadableException(
           0,
@@ -76,7 +76,7 @@ public record TableFile(List<NamedSheet> sheets, boolean isBook, Map<Charset, St
     }
   }
 
-  private static RowCollector.TooMuchException tooLong() {
+  private static RowCollector.TooMuchException tooLargeError() {
     return new RowCollector.TooMuchException(
         "The list is larger than the maximum of "
             + (MAX_BYTES >> 20)

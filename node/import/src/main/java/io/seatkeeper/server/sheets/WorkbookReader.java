@@ -46,7 +46,7 @@ final class WorkbookReader {
   private static final String TEXTS = "sharedStrings.xml";
 
   /** No workbook is shorter, and the library does not look at less. */
-  private static final int TELLING_BYTES = 8;
+  private static final int SIGNATURE_BYTES = 8;
 
   private static final Pattern ZEROS = Pattern.compile("0{4,20}");
 
@@ -57,13 +57,13 @@ final class WorkbookReader {
 
   private WorkbookReader() {}
 
-  static boolean isOne(byte[] bytes) {
-    return bytes.length >= TELLING_BYTES && ReadableWorkbook.isOOXMLZipHeader(bytes);
+  static boolean isWorkbook(byte[] bytes) {
+    return bytes.length >= SIGNATURE_BYTES && ReadableWorkbook.isOOXMLZipHeader(bytes);
   }
 
   /** Whether it is a workbook of before 2007, or one with a password. */
-  static boolean isOld(byte[] bytes) {
-    return bytes.length >= TELLING_BYTES && ReadableWorkbook.isOLE2Header(bytes);
+  static boolean isLegacyOrEncrypted(byte[] bytes) {
+    return bytes.length >= SIGNATURE_BYTES && ReadableWorkbook.isOLE2Header(bytes);
   }
 
   /**
@@ -72,7 +72,7 @@ final class WorkbookReader {
    * @throws IOException if the file is damaged or not a workbook
    * @throws RowCollector.TooMuchException if it is larger than any venue needs
    */
-  static List<NamedSheet> sheets(byte[] bytes, Function<String, RowInspector> watches)
+  static List<NamedSheet> sheets(byte[] bytes, Function<String, RowInspector> inspectors)
       throws IOException {
     RowCollector collector = new RowCollector();
     try (ZipFile zip =
@@ -81,23 +81,23 @@ final class WorkbookReader {
       if (content != null) {
         try (InputStream sheets =
             new WorkbookStream(zip.getInputStream(content), TableFile.MAX_UNPACKED_BYTES)) {
-          return OdsReader.sheets(sheets, watches, collector);
+          return OdsReader.sheets(sheets, inspectors, collector);
         }
       }
       checkSize(zip);
-      return excelSheets(bytes, zip, watches, collector);
+      return excelSheets(bytes, zip, inspectors, collector);
     }
   }
 
   private static List<NamedSheet> excelSheets(
-      byte[] bytes, ZipFile zip, Function<String, RowInspector> watches, RowCollector collector)
+      byte[] bytes, ZipFile zip, Function<String, RowInspector> inspectors, RowCollector collector)
       throws IOException {
     try (ReadableWorkbook book =
         new ReadableWorkbook(new ByteArrayInputStream(bytes), new ReadingOptions(true, true))) {
       List<NamedSheet> sheets = new ArrayList<>();
       for (Sheet sheet : book.getSheets().toList()) {
         boolean isSeen = sheet.getVisibility() == SheetVisibility.VISIBLE;
-        RowInspector places = isSeen ? watches.apply(sheet.getName()) : RowInspector.NONE;
+        RowInspector places = isSeen ? inspectors.apply(sheet.getName()) : RowInspector.NONE;
         List<SheetRow> lines = lines(sheet, collector, places);
         if (isSeen && !lines.isEmpty()) {
           sheets.add(
@@ -133,7 +133,7 @@ final class WorkbookReader {
     List<SheetRow> lines = new ArrayList<>();
     try (Stream<Row> rows = sheet.openStream()) {
       for (Row row : (Iterable<Row>) rows::iterator) {
-        collector.look(row.getRowNum(), row.getCellCount());
+        collector.countScannedCells(row.getRowNum(), row.getCellCount());
         int width = width(row);
         if (width > 0) {
           collector.count(row.getRowNum(), width);
@@ -158,7 +158,7 @@ final class WorkbookReader {
       throws RowCollector.TooMuchException {
     String[] cells = new String[width];
     for (int column = 0; column < width; column++) {
-      cells[column] = collector.text(text(row, column));
+      cells[column] = collector.intern(text(row, column));
     }
     return List.of(cells);
   }
@@ -177,26 +177,28 @@ final class WorkbookReader {
       return "";
     }
     if (cell.getType() == CellType.STRING) {
-      return CellText.trimmed(raw);
+      return CellText.normalise(raw);
     }
     if (cell.getType() == CellType.NUMBER && isDate(cell.getDataFormatString())) {
       return date(cell);
     }
-    String number = CellText.number(raw);
-    return number == null ? CellText.trimmed(raw) : padded(number, cell.getDataFormatString());
+    String number = CellText.normaliseNumber(raw);
+    return number == null
+        ? CellText.normalise(raw)
+        : padWithZeros(number, cell.getDataFormatString());
   }
 
   private static String date(Cell cell) {
     try {
-      return DateCorruptedRange.ofWorkbook(
+      return DateCorruptedRange.markWorkbookDate(
           cell.asDate().plusNanos(HALF_SECOND_NANOS).withNano(0).toString());
     } catch (DateTimeException | ArithmeticException _) {
-      return DateCorruptedRange.ofWorkbook("");
+      return DateCorruptedRange.markWorkbookDate("");
     }
   }
 
   /** The numbers of members often have zeros in front, which only the cell's format knows. */
-  private static String padded(String number, @Nullable String format) {
+  private static String padWithZeros(String number, @Nullable String format) {
     return format != null && ZEROS.matcher(format).matches() && SeatRangeCell.isNumber(number)
         ? "0".repeat(Math.max(0, format.length() - number.length())) + number
         : number;

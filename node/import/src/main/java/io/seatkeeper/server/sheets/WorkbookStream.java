@@ -11,7 +11,7 @@ import java.io.InputStream;
  * time needed to parse them.
  */
 final class WorkbookStream extends BoundedStream {
-  private static final int LONGEST_TEXT = 1 << 20;
+  private static final int MAX_TEXT_LENGTH = 1 << 20;
 
   /** The bytes of {@code <row} as a number, and those of {@code <v>}. */
   private static final int ROW = 0x3C726F77;
@@ -26,20 +26,20 @@ final class WorkbookStream extends BoundedStream {
   private long cells;
   private boolean isFilled;
 
-  WorkbookStream(InputStream xml, long mostBytes) {
-    super(xml, mostBytes);
+  WorkbookStream(InputStream xml, long maxBytes) {
+    super(xml, maxBytes);
   }
 
   @Override
-  public int read(byte[] bytes, int from, int most) throws IOException {
-    int read = super.read(bytes, from, most);
+  public int read(byte[] bytes, int from, int length) throws IOException {
+    int read = super.read(bytes, from, length);
     for (int at = from; at < from + read; at++) {
       boolean isTag = bytes[at] == '<';
       if (!isTag && (last & THREE_BYTES) == VALUE) {
         cells++;
         lines += isFilled ? 0 : 1;
         isFilled = true;
-        RowCollector.requireFits(lines, cells, rows);
+        RowCollector.checkSizeLimits(lines, cells, rows);
       }
       last = last << Byte.SIZE | (bytes[at] & 0xFF);
       if (last == ROW) {
@@ -47,10 +47,10 @@ final class WorkbookStream extends BoundedStream {
         isFilled = false;
       }
       text = isTag ? 0 : text + 1;
-      if (text > LONGEST_TEXT) {
+      if (text > MAX_TEXT_LENGTH) {
         throw new RowCollector.TooMuchException(
             "The workbook has a text of more than "
-                + LONGEST_TEXT
+                + MAX_TEXT_LENGTH
                 + " characters. Keep only the columns that describe the seats.");
       }
     }

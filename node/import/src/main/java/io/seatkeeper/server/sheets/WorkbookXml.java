@@ -72,7 +72,7 @@ final class WorkbookXml {
     return "";
   }
 
-  static int number(XMLStreamReader element, String name, int otherwise) {
+  static int intAttribute(XMLStreamReader element, String name, int otherwise) {
     String value = attribute(element, name);
     return SeatRangeCell.isNumber(value) && value.length() < 10
         ? Integer.parseInt(value)
@@ -80,7 +80,7 @@ final class WorkbookXml {
   }
 
   /** The name of the file with a sheet's cells, in an Excel workbook. */
-  static String fileOf(ZipFile book, String sheet) throws IOException, XMLStreamException {
+  static String sheetFileName(ZipFile book, String sheet) throws IOException, XMLStreamException {
     String[] relation = {""};
     String[] file = {""};
     walk(
@@ -108,10 +108,10 @@ final class WorkbookXml {
     int[] line = {0};
     walk(
         book,
-        fileOf(book, sheet),
+        sheetFileName(book, sheet),
         (path, element) -> {
           if (path.getLast().equals("row")) {
-            line[0] = number(element, "r", line[0] + 1);
+            line[0] = intAttribute(element, "r", line[0] + 1);
             if (line[0] <= NamedSheet.MAX_ROW
                 && List.of("1", "true").contains(attribute(element, "hidden"))) {
               hidden.set(line[0]);

@@ -9,7 +9,7 @@ import static io.seatkeeper.server.charts.Drawings.seatsio;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.charts.ImportResult.Imported;
+import io.seatkeeper.server.charts.ImportResult.Success;
 import java.nio.charset.Charset;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
@@ -35,8 +35,8 @@ class DrawingDecoderTest {
 
     ImportResult result = DrawingImporter.read(saved);
 
-    assertThat(result).isInstanceOf(Imported.class);
-    assertThat(labels(((Imported) result).venue())).containsExactly("Süd-1");
+    assertThat(result).isInstanceOf(Success.class);
+    assertThat(labels(((Success) result).venue())).containsExactly("Süd-1");
   }
 
   @Test

@@ -8,7 +8,7 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
-import io.seatkeeper.server.charts.ImportResult.Imported;
+import io.seatkeeper.server.charts.ImportResult.Success;
 import io.seatkeeper.testsupport.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ class DrawingSchemaTest {
   @Test
   void shouldDescribeWrittenHousesWithOddNames() throws IOException {
     for (long seed = 1; seed <= SEEDS; seed++) {
-      if (DrawingImporter.read(OddHouse.draw(seed)) instanceof Imported house) {
+      if (DrawingImporter.read(OddHouse.draw(seed)) instanceof Success house) {
         assertThat(faults(written(house))).as("seed %d", seed).isEmpty();
       }
     }
@@ -61,7 +61,7 @@ class DrawingSchemaTest {
         .contains("/floors/0/things/4/rows/0/seats/0");
   }
 
-  private static String written(Imported house) {
+  private static String written(Success house) {
     return new String(NativeDrawingWriter.write(house.venue()), UTF_8);
   }
 }

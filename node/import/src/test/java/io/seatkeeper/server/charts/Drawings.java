@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.seatkeeper.core.chart.Venue;
-import io.seatkeeper.server.charts.ImportResult.Imported;
-import io.seatkeeper.server.charts.ImportResult.Refused;
+import io.seatkeeper.server.charts.ImportResult.Failure;
+import io.seatkeeper.server.charts.ImportResult.Success;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.assertj.core.groups.Tuple;
@@ -36,14 +36,14 @@ final class Drawings {
     return "{'label':'" + label + "','seats':[" + String.join(",", seats) + "]}";
   }
 
-  static Imported imported(String drawing) {
+  static Success imported(String drawing) {
     return imported(json(drawing));
   }
 
-  static Imported imported(byte[] drawing) {
+  static Success imported(byte[] drawing) {
     ImportResult result = DrawingImporter.read(drawing);
-    assertThat(result).isInstanceOf(Imported.class);
-    return (Imported) result;
+    assertThat(result).isInstanceOf(Success.class);
+    return (Success) result;
   }
 
   static Venue venue(String drawing) {
@@ -52,8 +52,8 @@ final class Drawings {
 
   static List<ImportError> faults(byte[] drawing) {
     ImportResult result = DrawingImporter.read(drawing);
-    assertThat(result).isInstanceOf(Refused.class);
-    List<ImportError> faults = ((Refused) result).faults();
+    assertThat(result).isInstanceOf(Failure.class);
+    List<ImportError> faults = ((Failure) result).faults();
     assertThat(faults).allSatisfy(fault -> assertThat(fault.message()).isNotBlank().endsWith("."));
     return faults;
   }

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.seatkeeper.core.engine.Limits;
-import io.seatkeeper.server.charts.ImportResult.Refused;
+import io.seatkeeper.server.charts.ImportResult.Failure;
 import java.io.InputStream;
 import java.util.Arrays;
 import java.util.List;
@@ -86,7 +86,7 @@ class HostileDrawingTest {
   void shouldReadNoMoreThanItsLimit() {
     ImportResult result = DrawingImporter.read(HostileDrawingTest::endlessBlanks, 8);
 
-    assertThat(((Refused) result).faults())
+    assertThat(((Failure) result).faults())
         .singleElement()
         .satisfies(
             error -> {
@@ -157,15 +157,15 @@ class HostileDrawingTest {
   @Test
   void shouldRefuseMorePeopleThanTheEngineCounts() {
     StringBuilder areas = new StringBuilder();
-    for (int area = 0; area <= Limits.CHART_PEOPLE / DrawingImporter.LARGEST_AREA; area++) {
+    for (int area = 0; area <= Limits.CHART_CAPACITY / DrawingImporter.MAX_AREA_CAPACITY; area++) {
       areas.append(area == 0 ? "" : ",").append("{'label':'G").append(area);
       areas.append("','categoryKey':1,'center':{'x':1,'y':1},'capacity':");
-      areas.append(DrawingImporter.LARGEST_AREA).append('}');
+      areas.append(DrawingImporter.MAX_AREA_CAPACITY).append('}');
     }
     ImportError error = only(json(seatsio("'generalAdmissionAreas':[" + areas + "]")));
 
     assertThat(error.code()).isEqualTo(ImportError.Code.TOO_MANY_OBJECTS);
-    assertThat(error.message()).contains(Limits.CHART_PEOPLE + " people");
+    assertThat(error.message()).contains(Limits.CHART_CAPACITY + " people");
   }
 
   @Test
@@ -181,7 +181,7 @@ class HostileDrawingTest {
     List<ImportError> faults =
         faults(seatsio("'rows':[{'seats':[" + (nameless + ",").repeat(4_999) + nameless + "]}]"));
 
-    assertThat(faults).hasSize(DrawingImporter.MAX_FAULTS);
+    assertThat(faults).hasSize(DrawingImporter.MAX_ERRORS);
     assertThat(faults.getLast().code()).isEqualTo(ImportError.Code.MORE_FAULTS);
     assertThat(faults.getLast().message()).contains("4001");
   }

@@ -10,7 +10,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.engine.SeatEngine;
-import io.seatkeeper.server.charts.ImportResult.Refused;
+import io.seatkeeper.server.charts.ImportResult.Failure;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,8 +82,8 @@ class LargeDrawingTest {
 
   @Test
   void shouldRefuseMoreNamesThanAHouseHas() {
-    String rest = "x".repeat(DrawingCursor.LONGEST_NAME - 10);
-    int things = DrawingCursor.MAX_CHARACTERS / DrawingCursor.LONGEST_NAME + 1;
+    String rest = "x".repeat(DrawingCursor.MAX_NAME_LENGTH - 10);
+    int things = DrawingCursor.MAX_CHARACTERS / DrawingCursor.MAX_NAME_LENGTH + 1;
     List<ImportError> faults =
         faults(OWN.formatted(list(things, number -> "{'zone':'%010d%s'}".formatted(number, rest))));
 
@@ -119,7 +119,7 @@ class LargeDrawingTest {
             },
             SeatEngine.NEWEST_BEHAVIOUR);
 
-    assertThat(((Refused) result).faults())
+    assertThat(((Failure) result).faults())
         .singleElement()
         .satisfies(
             fault -> {

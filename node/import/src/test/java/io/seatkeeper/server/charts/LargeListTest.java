@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-import io.seatkeeper.server.charts.ImportResult.Imported;
-import io.seatkeeper.server.charts.ImportResult.Refused;
+import io.seatkeeper.server.charts.ImportResult.Failure;
+import io.seatkeeper.server.charts.ImportResult.Success;
 import io.seatkeeper.server.sheets.RowCollector;
 import io.seatkeeper.server.sheets.TableFile;
 import java.io.ByteArrayInputStream;
@@ -38,7 +38,7 @@ class LargeListTest {
     byte[] formatted =
         seats(50, (sheet, line) -> sheet.style(line, LAST_COLUMN_OF_EXCEL).bold().set());
 
-    assertThat(read(formatted)).isInstanceOf(Imported.class);
+    assertThat(read(formatted)).isInstanceOf(Success.class);
   }
 
   @Test
@@ -126,7 +126,7 @@ class LargeListTest {
 
     assertThat(read(open.getBytes(UTF_8)))
         .isInstanceOfSatisfying(
-            Refused.class,
+            Failure.class,
             result -> {
               assertThat(result.faults().getFirst().place()).isEqualTo("line 3");
               assertThat(result.faults().getFirst().message()).contains("quotation mark");
@@ -139,7 +139,7 @@ class LargeListTest {
 
     assertThat(read(picture))
         .isInstanceOfSatisfying(
-            Refused.class,
+            Failure.class,
             result ->
                 assertThat(result.faults().getFirst().message())
                     .startsWith("This is neither a text file nor a workbook."));
@@ -173,9 +173,9 @@ class LargeListTest {
 
   private static ImportError refused(byte[] list) {
     ImportResult result = read(list);
-    assertThat(result).isInstanceOf(Refused.class);
-    assertThat(((Refused) result).faults()).hasSize(1);
-    ImportError error = ((Refused) result).faults().getFirst();
+    assertThat(result).isInstanceOf(Failure.class);
+    assertThat(((Failure) result).faults()).hasSize(1);
+    ImportError error = ((Failure) result).faults().getFirst();
     assertThat(error.code()).isEqualTo(ImportError.Code.TOO_LARGE);
     return error;
   }

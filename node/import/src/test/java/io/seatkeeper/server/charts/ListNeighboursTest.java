@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.chart.Venue;
-import io.seatkeeper.server.charts.ImportResult.Imported;
+import io.seatkeeper.server.charts.ImportResult.Success;
 import io.seatkeeper.server.charts.SeatListImportOptions.Order;
 import io.seatkeeper.server.question.SeatListImportQuestion;
 import io.seatkeeper.server.question.SeatListImportQuestion.Choice;
@@ -64,7 +64,7 @@ class ListNeighboursTest {
           odd 1-6 : A 1 3 5
           """)
   void shouldReadRangesInWords(String cell, String expected) {
-    Imported imported =
+    Success imported =
         Lists.imported(("Row\tSeats\nA\t" + cell + "\n").getBytes(UTF_8), Lists.ASKING);
 
     assertThat(Lists.neighbours(imported)).isEqualTo(expected);
@@ -72,14 +72,14 @@ class ListNeighboursTest {
 
   @Test
   void shouldEndNeighboursAfterTheSeatsOfAColumn() {
-    Imported imported = Lists.imported("Row;Seats;Aisle after\nA;1-6;2, 4\nB;1-2;yes\nB;3-4;\n");
+    Success imported = Lists.imported("Row;Seats;Aisle after\nA;1-6;2, 4\nB;1-2;yes\nB;3-4;\n");
 
     assertThat(Lists.neighbours(imported)).isEqualTo("A 1 2 | A 3 4 | A 5 6 | B 1 2 | B 3 4");
   }
 
   @Test
   void shouldHaveAnAisleBetweenTwoSides() {
-    Imported imported = Lists.imported("Row;Seats;Aisle after\nA;1-5 odd;x\nA;2-6 even;\n");
+    Success imported = Lists.imported("Row;Seats;Aisle after\nA;1-5 odd;x\nA;2-6 even;\n");
 
     assertThat(Lists.neighbours(imported)).isEqualTo("A 5 3 1 | A 2 4 6");
   }
@@ -126,7 +126,7 @@ class ListNeighboursTest {
 
   @Test
   void shouldFollowARowThatRunsDownTheMap() {
-    Imported imported = Lists.imported("Row,Seat,X,Y\nA,1,51,0\nA,2,50,10\nA,3,52,20\n");
+    Success imported = Lists.imported("Row,Seat,X,Y\nA,1,51,0\nA,2,50,10\nA,3,52,20\n");
 
     assertThat(Lists.neighbours(imported)).isEqualTo("A 1 2 3");
   }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.server.cells.SeatRangeCell;
-import io.seatkeeper.server.charts.ImportResult.Imported;
-import io.seatkeeper.server.charts.ImportResult.Refused;
+import io.seatkeeper.server.charts.ImportResult.Failure;
+import io.seatkeeper.server.charts.ImportResult.Success;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -27,20 +27,20 @@ final class Lists {
     return SeatListImporter.read(() -> new ByteArrayInputStream(list), options);
   }
 
-  static Imported imported(String list) {
+  static Success imported(String list) {
     return imported(list.getBytes(UTF_8), SeatListImportOptions.NONE);
   }
 
-  static Imported imported(byte[] list, SeatListImportOptions options) {
+  static Success imported(byte[] list, SeatListImportOptions options) {
     ImportResult result = read(list, options);
-    assertThat(result).isInstanceOf(Imported.class);
-    return (Imported) result;
+    assertThat(result).isInstanceOf(Success.class);
+    return (Success) result;
   }
 
-  static Refused refused(byte[] list, SeatListImportOptions options) {
+  static Failure refused(byte[] list, SeatListImportOptions options) {
     ImportResult result = read(list, options);
-    assertThat(result).isInstanceOf(Refused.class);
-    return (Refused) result;
+    assertThat(result).isInstanceOf(Failure.class);
+    return (Failure) result;
   }
 
   /** The labels of each run of neighbours. */
@@ -49,13 +49,13 @@ final class Lists {
         .mapToObj(
             run ->
                 IntStream.range(venue.runStart(run), venue.runEnd(run))
-                    .mapToObj(spot -> venue.drawn(spot).label())
+                    .mapToObj(spot -> venue.objectAtSpot(spot).label())
                     .toList())
         .toList();
   }
 
   /** As in {@code A 1 2 | A 3 4}. */
-  static String neighbours(Imported imported) {
+  static String neighbours(Success imported) {
     return runs(imported.venue()).stream()
         .map(
             run ->

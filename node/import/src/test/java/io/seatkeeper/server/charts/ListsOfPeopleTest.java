@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.seatkeeper.core.chart.Venue;
-import io.seatkeeper.server.charts.ImportResult.Imported;
-import io.seatkeeper.server.charts.ImportResult.Refused;
+import io.seatkeeper.server.charts.ImportResult.Failure;
+import io.seatkeeper.server.charts.ImportResult.Success;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
@@ -260,9 +260,9 @@ class ListsOfPeopleTest {
 
   private static String outcome(ImportResult result) {
     return switch (result) {
-      case Refused refused when refused.question() != null -> "? " + refused.question().code();
-      case Refused refused -> "! " + refused.faults().getFirst().message();
-      case Imported imported -> house(imported.venue());
+      case Failure refused when refused.question() != null -> "? " + refused.question().code();
+      case Failure refused -> "! " + refused.faults().getFirst().message();
+      case Success imported -> house(imported.venue());
     };
   }
 

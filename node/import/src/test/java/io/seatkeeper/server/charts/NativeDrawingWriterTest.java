@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.chart.Section;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
-import io.seatkeeper.server.charts.ImportResult.Imported;
+import io.seatkeeper.server.charts.ImportResult.Success;
 import io.seatkeeper.testsupport.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +35,7 @@ class NativeDrawingWriterTest {
   void shouldKeepHousesWithOddNames() {
     int sold = 0;
     for (long seed = 1; seed <= SEEDS; seed++) {
-      if (DrawingImporter.read(OddHouse.draw(seed)) instanceof Imported house) {
+      if (DrawingImporter.read(OddHouse.draw(seed)) instanceof Success house) {
         assertKept(house.venue(), "seed " + seed);
         sold++;
       }
@@ -48,8 +48,8 @@ class NativeDrawingWriterTest {
     byte[] drawing = NativeDrawingWriter.write(venue);
     ImportResult result = DrawingImporter.read(drawing);
 
-    assertThat(result).as(which).isInstanceOf(Imported.class);
-    Venue read = ((Imported) result).venue();
+    assertThat(result).as(which).isInstanceOf(Success.class);
+    Venue read = ((Success) result).venue();
     assertThat(read.name()).as(which).isEqualTo(venue.name());
     assertThat(read.categories()).as(which).isEqualTo(venue.categories());
     assertThat(read.zones()).as(which).isEqualTo(venue.zones());

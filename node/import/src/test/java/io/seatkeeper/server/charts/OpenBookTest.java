@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.chart.Venue;
-import io.seatkeeper.server.charts.ImportResult.Imported;
-import io.seatkeeper.server.charts.ImportResult.Refused;
+import io.seatkeeper.server.charts.ImportResult.Failure;
+import io.seatkeeper.server.charts.ImportResult.Success;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -84,8 +84,8 @@ class OpenBookTest {
 
   private static Venue venue(byte[] list) {
     ImportResult result = read(list);
-    assertThat(result).isInstanceOf(Imported.class);
-    return ((Imported) result).venue();
+    assertThat(result).isInstanceOf(Success.class);
+    return ((Success) result).venue();
   }
 
   private static String objects(Venue venue) {
@@ -157,7 +157,7 @@ class OpenBookTest {
                             "<table:table-row" + " table:number-rows-repeated=\"2\">")));
 
     assertThat(venue(list).object(0).label()).isEqualTo("1-1");
-    assertThat(((Refused) read(twice)).faults().getFirst().place()).isEqualTo("line 3");
+    assertThat(((Failure) read(twice)).faults().getFirst().place()).isEqualTo("line 3");
   }
 
   @Test
@@ -174,7 +174,7 @@ class OpenBookTest {
                     + cell
                     + "</table:table-row>"));
 
-    assertThat(((Refused) read(list)).faults().getFirst().code())
+    assertThat(((Failure) read(list)).faults().getFirst().code())
         .isEqualTo(ImportError.Code.TOO_LARGE);
   }
 
@@ -186,7 +186,7 @@ class OpenBookTest {
             SeatListImporter.read(
                 () -> new ByteArrayInputStream(endless), SeatListImportOptions.NONE))
         .isInstanceOfSatisfying(
-            Refused.class,
+            Failure.class,
             result ->
                 assertThat(result.faults().getFirst().message())
                     .startsWith("The workbook has a text of more"));
@@ -196,6 +196,6 @@ class OpenBookTest {
   void shouldSayThatAWorkbookIsDamaged() throws IOException {
     byte[] list = book("</wrong>");
 
-    assertThat(((Refused) read(list)).faults().getFirst().message()).contains("password");
+    assertThat(((Failure) read(list)).faults().getFirst().message()).contains("password");
   }
 }

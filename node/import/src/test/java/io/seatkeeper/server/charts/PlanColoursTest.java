@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.server.cells.CellFills;
-import io.seatkeeper.server.charts.ImportResult.Imported;
+import io.seatkeeper.server.charts.ImportResult.Success;
 import io.seatkeeper.server.sheets.SheetFills;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -27,7 +27,7 @@ class PlanColoursTest {
       Map.of("y", "FFC000", "b", "9BC2E6", "n", "2F5597", "g", "D9D9D9");
   private static final String ROWS = "A,1#y,2#y,3#y,4#y/B,1#b,2#b,3#b,4";
 
-  private static Imported imported(String plan) throws IOException {
+  private static Success imported(String plan) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (Workbook book = new Workbook(bytes, "test", "1.0")) {
       book.newWorksheet("Read me").value(0, 0, "Nothing");
@@ -70,7 +70,7 @@ class PlanColoursTest {
           A,1#g,2#g,3#g,4#g/B,1#g,2#g,3#g,4#g : Seats | Seats | Seats
           """)
   void shouldBeCategoriesThatTheKeyNames(String plan, String categories) throws IOException {
-    Imported imported = imported(plan.replace("%s", ROWS));
+    Success imported = imported(plan.replace("%s", ROWS));
 
     assertThat(Lists.neighbours(imported)).isEqualTo("A 1 2 3 4 | B 1 2 3 4");
     assertThat(categories(imported.venue())).isEqualTo(categories);
@@ -79,7 +79,7 @@ class PlanColoursTest {
 
   @Test
   void shouldKeepTheColoursAndPricesOfTheKey() throws IOException {
-    Imported imported = imported(ROWS + "//#y,Class 1,45/#b,Class 2 (€30)");
+    Success imported = imported(ROWS + "//#y,Class 1,45/#b,Class 2 (€30)");
 
     assertThat(imported.venue().categories().getFirst().color()).isEqualTo("#ffc000");
     assertThat(imported.prices()).isEqualTo(Map.of("Class 1", "45", "Class 2 (€30)", "€30"));
@@ -87,7 +87,7 @@ class PlanColoursTest {
 
   @Test
   void shouldLeaveAColouredHeadingItsSection() throws IOException {
-    Imported imported = imported("Stalls#y/A,1#y,2#y,3#y,4#y/Circle#b/A,1#b,2#b,3#b,4#b");
+    Success imported = imported("Stalls#y/A,1#y,2#y,3#y,4#y/Circle#b/A,1#b,2#b,3#b,4#b");
 
     assertThat(Lists.neighbours(imported)).isEqualTo("Stalls-A 1 2 3 4 | Circle-A 1 2 3 4");
     assertThat(categories(imported.venue())).isEqualTo("Stalls | Circle | Circle");
@@ -133,9 +133,9 @@ class PlanColoursTest {
                 "xl/hall.xml",
                 "<worksheet><row r='3'><c r='AA3' s='1'/><c s='2'/><c/></row></worksheet>"));
 
-    CellFills fills = SheetFills.of(book, "Hall");
+    CellFills fills = SheetFills.read(book, "Hall");
 
-    assertThat(IntStream.of(26, 27, 28).map(column -> fills.at(3, column)))
+    assertThat(IntStream.of(26, 27, 28).map(column -> fills.colourAt(3, column)))
         .containsExactly(0xDAE3F3, 0xFFFF99, CellFills.NONE);
   }
 
@@ -157,9 +157,9 @@ class PlanColoursTest {
                 <table-row><table-cell style-name='Default'/></table-row></table></spreadsheet></content>
                 """));
 
-    CellFills fills = SheetFills.of(book, "Hall");
+    CellFills fills = SheetFills.read(book, "Hall");
 
-    assertThat(List.of(fills.at(2, 0), fills.at(2, 2), fills.at(3, 0)))
+    assertThat(List.of(fills.colourAt(2, 0), fills.colourAt(2, 2), fills.colourAt(3, 0)))
         .containsExactly(0xFF0000, 0xCCFFCC, CellFills.NONE);
   }
 }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.chart.Venue;
-import io.seatkeeper.server.charts.ImportResult.Imported;
+import io.seatkeeper.server.charts.ImportResult.Success;
 import io.seatkeeper.server.question.SeatListImportQuestion;
 import io.seatkeeper.server.question.SeatListImportQuestion.Choice;
 import java.util.List;
@@ -55,7 +55,7 @@ class PlanInCellsTest {
 
   @Test
   void shouldNameTextsThatAreNotRead() {
-    Imported imported = Lists.imported(PLAN + "C,,1,2,Pillar,3,4\nAs of March\n");
+    Success imported = Lists.imported(PLAN + "C,,1,2,Pillar,3,4\nAs of March\n");
 
     assertThat(imported.notes())
         .contains("This text in the plan was not read: Pillar (line 5), As of March.");
@@ -82,7 +82,7 @@ class PlanInCellsTest {
 
   @Test
   void shouldNotTakeAListOfNumbersForOne() {
-    Imported imported = Lists.imported("Id,Section,Row,Seat\n1,2,3,4\n2,2,3,5\n3,2,3,6\n");
+    Success imported = Lists.imported("Id,Section,Row,Seat\n1,2,3,4\n2,2,3,5\n3,2,3,6\n");
 
     assertThat(Lists.neighbours(imported)).isEqualTo("2-3 4 5 6");
   }

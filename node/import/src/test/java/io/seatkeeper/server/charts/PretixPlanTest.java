@@ -13,7 +13,7 @@ import io.seatkeeper.core.chart.Decoration;
 import io.seatkeeper.core.chart.Outline;
 import io.seatkeeper.core.chart.Section;
 import io.seatkeeper.core.chart.Venue;
-import io.seatkeeper.server.charts.ImportResult.Imported;
+import io.seatkeeper.server.charts.ImportResult.Success;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -67,7 +67,7 @@ class PretixPlanTest {
     String seat =
         seat("g", "1", 0).replace("{'seat_guid'", "{'wheelchair':true,'sponsor':'X','seat_guid'");
 
-    ImportResult.Imported imported = Drawings.imported(PLAN.formatted(row("A", seat)));
+    ImportResult.Success imported = Drawings.imported(PLAN.formatted(row("A", seat)));
 
     assertThat(imported.venue().object(0).accessible()).isTrue();
     assertThat(imported.notes()).contains("These fields of the plan were not read: sponsor.");
@@ -97,7 +97,7 @@ class PretixPlanTest {
 
   @Test
   void shouldTellSeatsApartThatShareANameAndSaySo() {
-    Imported imported =
+    Success imported =
         imported(
             PLAN.formatted(
                 row("A", seat("a", "1", 0))
@@ -231,7 +231,7 @@ class PretixPlanTest {
         AREA.formatted("")
             .replaceFirst("\\{", "{'standing':{'name':'Terrace','capacity':248,'available':0},");
 
-    ImportResult.Imported imported = Drawings.imported(plan);
+    ImportResult.Success imported = Drawings.imported(plan);
 
     Venue venue = imported.venue();
     assertThat(venue.outlines().getFirst().points())

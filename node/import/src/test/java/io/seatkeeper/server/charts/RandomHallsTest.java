@@ -22,8 +22,8 @@ class RandomHallsTest {
 
         assertThat(result)
             .as("seed %d, %s", seed, file.getKey())
-            .isInstanceOf(ImportResult.Imported.class);
-        assertThat(Lists.runs(((ImportResult.Imported) result).venue()))
+            .isInstanceOf(ImportResult.Success.class);
+        assertThat(Lists.runs(((ImportResult.Success) result).venue()))
             .as("seed %d, %s", seed, file.getKey())
             .containsExactlyInAnyOrderElementsOf(hall.runs());
       }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
-import io.seatkeeper.server.charts.ImportResult.Imported;
+import io.seatkeeper.server.charts.ImportResult.Success;
 import io.seatkeeper.testsupport.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,9 +25,9 @@ class SampleHallsTest {
   void shouldImportEachHallWithoutFaultOrNote(String file, int places) throws IOException {
     ImportResult result = DrawingImporter.read(Files.readAllBytes(EXAMPLES.resolve(file)));
 
-    assertThat(result).isInstanceOf(Imported.class);
-    assertThat(((Imported) result).notes()).isEmpty();
-    assertThat(((Imported) result).venue().seatCount()).isEqualTo(places);
+    assertThat(result).isInstanceOf(Success.class);
+    assertThat(((Success) result).notes()).isEmpty();
+    assertThat(((Success) result).venue().seatCount()).isEqualTo(places);
   }
 
   @Test
@@ -52,7 +52,7 @@ class SampleHallsTest {
   }
 
   private static Venue hall(String file) throws IOException {
-    return ((Imported) DrawingImporter.read(Files.readAllBytes(EXAMPLES.resolve(file)))).venue();
+    return ((Success) DrawingImporter.read(Files.readAllBytes(EXAMPLES.resolve(file)))).venue();
   }
 
   private static long count(Venue venue, Predicate<VenueObject> wanted) {

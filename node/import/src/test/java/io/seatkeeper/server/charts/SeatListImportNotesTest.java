@@ -3,8 +3,8 @@ package io.seatkeeper.server.charts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.charts.ImportResult.Imported;
-import io.seatkeeper.server.charts.ImportResult.Refused;
+import io.seatkeeper.server.charts.ImportResult.Failure;
+import io.seatkeeper.server.charts.ImportResult.Success;
 import io.seatkeeper.server.question.SeatListImportQuestion;
 import io.seatkeeper.server.question.SeatListImportQuestion.Choice;
 import java.io.ByteArrayOutputStream;
@@ -67,7 +67,7 @@ class SeatListImportNotesTest {
 
   @Test
   void shouldKeepMarks() {
-    Imported imported =
+    Success imported =
         Lists.imported(
             "Row,Seat,Wheelchair,Companion,Restricted view\nA,1,x,,\nA,2,,x,\nA,3,,,yes\n");
 
@@ -111,7 +111,7 @@ class SeatListImportNotesTest {
 
   @Test
   void shouldMakeOneCategoryOfOnePrice() {
-    Imported imported =
+    Success imported =
         Lists.imported(
             """
             Row;Seat;Price
@@ -148,7 +148,7 @@ class SeatListImportNotesTest {
 
   @Test
   void shouldAskWhichVenueIsMeant() {
-    Refused refused = Lists.refused(VENUES.getBytes(UTF_8), SeatListImportOptions.NONE);
+    Failure refused = Lists.refused(VENUES.getBytes(UTF_8), SeatListImportOptions.NONE);
 
     assertThat(refused.question())
         .isNotNull()
@@ -160,7 +160,7 @@ class SeatListImportNotesTest {
   void shouldTakeOneOfSeveralVenues() {
     SeatListImportOptions options = new SeatListImportOptions("", "", List.of(), true, null, "8");
 
-    Imported imported = Lists.imported(VENUES.getBytes(UTF_8), options);
+    Success imported = Lists.imported(VENUES.getBytes(UTF_8), options);
 
     assertThat(Lists.neighbours(imported)).isEqualTo("A 1 | B 1");
     assertThat(imported.notes()).isEmpty();
@@ -179,13 +179,13 @@ class SeatListImportNotesTest {
   })
   void shouldNameFilesOfOtherKinds(String file, String told) {
     assertThat(fault(file.getBytes(UTF_8))).contains(told);
-    assertThat(((Refused) DrawingImporter.read(file.getBytes(UTF_8))).faults().getFirst().message())
+    assertThat(((Failure) DrawingImporter.read(file.getBytes(UTF_8))).faults().getFirst().message())
         .contains(told);
   }
 
   @Test
   void shouldOfferThePriceOfEachCategoryThatHasOne() {
-    Imported imported =
+    Success imported =
         Lists.imported("Seat;Category;Price\n1;Gold;€45\n2;Gold;45,00 €\n3;Rest;20\n4;Rest;25\n");
 
     assertThat(imported.prices()).isEqualTo(Map.of("Gold", "€45"));
@@ -209,7 +209,7 @@ class SeatListImportNotesTest {
       sheet.hideRow(2);
     }
 
-    Imported imported = Lists.imported(bytes.toByteArray(), SeatListImportOptions.NONE);
+    Success imported = Lists.imported(bytes.toByteArray(), SeatListImportOptions.NONE);
 
     assertThat(Lists.neighbours(imported)).isEqualTo("A 1 2 3");
     assertThat(imported.notes())

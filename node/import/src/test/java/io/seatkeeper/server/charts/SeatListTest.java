@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
-import io.seatkeeper.server.charts.ImportResult.Imported;
-import io.seatkeeper.server.charts.ImportResult.Refused;
+import io.seatkeeper.server.charts.ImportResult.Failure;
+import io.seatkeeper.server.charts.ImportResult.Success;
 import io.seatkeeper.server.question.SeatListImportQuestion;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -42,10 +42,10 @@ class SeatListTest {
     return SeatListImporter.read(() -> new ByteArrayInputStream(list), SeatListImportOptions.NONE);
   }
 
-  private static Imported imported(byte[] list) {
+  private static Success imported(byte[] list) {
     ImportResult result = read(list);
-    assertThat(result).isInstanceOf(Imported.class);
-    return (Imported) result;
+    assertThat(result).isInstanceOf(Success.class);
+    return (Success) result;
   }
 
   private static List<String> labels(Venue venue) {
@@ -135,7 +135,7 @@ class SeatListTest {
 
   @Test
   void shouldNameTheLineOfASeatThatIsThereTwice() {
-    Refused refused = (Refused) read((CLEAN + "Größe,A,2,Gold\n").getBytes(UTF_8));
+    Failure refused = (Failure) read((CLEAN + "Größe,A,2,Gold\n").getBytes(UTF_8));
 
     assertThat(refused.faults())
         .singleElement()
@@ -177,14 +177,14 @@ class SeatListTest {
 
   @Test
   void shouldNameTheLineWhoseQuotationMarkIsNotClosed() {
-    Refused refused = (Refused) read("Row,Seat\nA,1\n\"B,1\nC,1\nD,1\n".getBytes(UTF_8));
+    Failure refused = (Failure) read("Row,Seat\nA,1\n\"B,1\nC,1\nD,1\n".getBytes(UTF_8));
 
     assertThat(refused.faults().getFirst().place()).isEqualTo("line 3");
   }
 
   @Test
   void shouldAskForHeaders() {
-    Refused refused = (Refused) read("A,1\nA,2\n".getBytes(UTF_8));
+    Failure refused = (Failure) read("A,1\nA,2\n".getBytes(UTF_8));
 
     assertThat(refused.faults().getFirst().message())
         .contains("headers such as Section, Row and Seat");
@@ -200,7 +200,7 @@ class SeatListTest {
               sheet.style(1, 1).format("d. mmm").set();
             });
 
-    assertThat(((Refused) read(list)).faults().getFirst().message())
+    assertThat(((Failure) read(list)).faults().getFirst().message())
         .contains("turned this line's seat into a date");
   }
 
@@ -219,7 +219,7 @@ class SeatListTest {
     }
     byte[] list = bytes.toByteArray();
 
-    Refused refused = (Refused) read(list);
+    Failure refused = (Failure) read(list);
     assertThat(refused.faults().getFirst().code()).isEqualTo(ImportError.Code.TOO_MANY_OBJECTS);
     assertThat(refused.question())
         .isNotNull()
@@ -238,7 +238,7 @@ class SeatListTest {
   private static Venue ofSheet(byte[] list, String sheet) {
     SeatListImportOptions options = new SeatListImportOptions("", sheet, List.of(), true);
     ImportResult result = SeatListImporter.read(() -> new ByteArrayInputStream(list), options);
-    assertThat(result).isInstanceOf(Imported.class);
-    return ((Imported) result).venue();
+    assertThat(result).isInstanceOf(Success.class);
+    return ((Success) result).venue();
   }
 }

@@ -13,7 +13,7 @@ import io.seatkeeper.core.chart.Outline;
 import io.seatkeeper.core.chart.Section;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
-import io.seatkeeper.server.charts.ImportResult.Imported;
+import io.seatkeeper.server.charts.ImportResult.Success;
 import java.io.ByteArrayInputStream;
 import java.util.Comparator;
 import java.util.List;
@@ -46,7 +46,7 @@ class SeatkeeperDrawingTest {
 
   private static List<String> shown(Venue venue) {
     return IntStream.range(0, venue.objectCount())
-        .mapToObj(object -> SeatLabelRowSplitter.label(venue.object(object)))
+        .mapToObj(object -> SeatLabelRowSplitter.displayedLabel(venue.object(object)))
         .toList();
   }
 
@@ -124,7 +124,7 @@ class SeatkeeperDrawingTest {
     String stage = "{'type':'shape','x':0,'y':0,'outline':[[0,0],[50,0],[20,30]]}";
     byte[] drawing = json(drawing(block("", row), stage));
 
-    Imported imported = (Imported) DrawingImporter.read(() -> new ByteArrayInputStream(drawing), 7);
+    Success imported = (Success) DrawingImporter.read(() -> new ByteArrayInputStream(drawing), 7);
 
     assertThat(imported.venue().hasRestrictedViewsOrPolygons()).isFalse();
     assertThat(imported.notes())

@@ -19,7 +19,7 @@ import io.seatkeeper.core.chart.Section;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.chart.Zone;
-import io.seatkeeper.server.charts.ImportResult.Imported;
+import io.seatkeeper.server.charts.ImportResult.Success;
 import java.io.ByteArrayInputStream;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -272,7 +272,7 @@ class SeatsioDrawingTest {
     String named = "{'label':'A','displayLabel':'Front','seats':[" + seat("1", 0, 0) + "]}";
     byte[] drawing = json(seatsio("'rows':[" + named + "]"));
 
-    Imported imported = (Imported) DrawingImporter.read(() -> new ByteArrayInputStream(drawing), 4);
+    Success imported = (Success) DrawingImporter.read(() -> new ByteArrayInputStream(drawing), 4);
 
     assertThat(displayedLabels(imported.venue())).containsExactly("");
     assertThat(imported.notes())
@@ -300,7 +300,7 @@ class SeatsioDrawingTest {
   void shouldSayThatCompanionsSeatsBecameOrdinaryOnes() {
     byte[] drawing = json(seatsio(PLATFORM));
 
-    Imported imported = (Imported) DrawingImporter.read(() -> new ByteArrayInputStream(drawing), 4);
+    Success imported = (Success) DrawingImporter.read(() -> new ByteArrayInputStream(drawing), 4);
 
     assertThat(imported.venue().hasCompanions()).isFalse();
     assertThat(imported.notes())

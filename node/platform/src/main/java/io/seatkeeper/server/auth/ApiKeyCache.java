@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
  * the cache's owner refreshes it several times a second.
  */
 public final class ApiKeyCache {
-  public static final Duration SESSION = Duration.ofHours(12);
+  public static final Duration SESSION_LIFETIME = Duration.ofHours(12);
 
-  private static final String OPERATOR = "operator";
+  private static final String OPERATOR_KEY_NAME = "operator";
 
   private static final int NONCE_BYTES = 16;
 
@@ -41,12 +41,12 @@ public final class ApiKeyCache {
   private final Supplier<List<StoredDocument>> documents;
   private final LongSupplier stateIndex;
   private final @Nullable String operatorKeyHash;
-  private volatile Ring ring =
-      new Ring(-1, Read.NOTHING, Map.of(), Map.of(), new SessionVerifier());
+  private volatile KeyRing ring =
+      new KeyRing(-1, KeySnapshot.NOTHING, Map.of(), Map.of(), new SessionVerifier());
 
   /** A snapshot of the API keys, staff grants and revoked sessions. */
-  private record Read(List<WorkspaceView> workspaces, List<StoredDocument> documents) {
-    static final Read NOTHING = new Read(List.of(), List.of());
+  private record KeySnapshot(List<WorkspaceView> workspaces, List<StoredDocument> documents) {
+    static final KeySnapshot NOTHING = new KeySnapshot(List.of(), List.of());
 
     @Nullable StoredDocument document(WorkspaceView workspace, String name) {
       return documents.stream()
@@ -62,14 +62,14 @@ public final class ApiKeyCache {
    *
    * @param issuers the name of each secret credential in the links it issues, by its hash
    */
-  private record Ring(
+  private record KeyRing(
       long index,
-      Read read,
+      KeySnapshot snapshot,
       Map<String, Credential> byHash,
       Map<String, String> issuers,
       SessionVerifier sessions) {
-    Ring at(long later) {
-      return new Ring(later, read, byHash, issuers, sessions);
+    KeyRing withIndex(long later) {
+      return new KeyRing(later, snapshot, byHash, issuers, sessions);
     }
   }
 
@@ -86,9 +86,9 @@ public final class ApiKeyCache {
   /**
    * Creates a cache.
    *
-   * @param documents reads {@link #documents(ShardView)}; may block
-   * @param operatorKey a secret key for the {@linkplain #leading primary} workspace, valid only on
-   *     this node; null for none
+   * @param documents reads {@link #readAuthDocuments(ShardView)}; may block
+   * @param operatorKey a secret key for the {@linkplain #primaryWorkspace primary} workspace, valid
+   *     only on this node; null for none
    * @param pageSells whether the built-in page sells in workspaces of a mode
    */
   public ApiKeyCache(
@@ -105,41 +105,41 @@ public final class ApiKeyCache {
   }
 
   /** Returns null on a cache miss; does not block. */
-  public @Nullable Credential known(String key) {
+  public @Nullable Credential lookUp(String key) {
     String hash = WorkspaceKeys.hash(key);
     Credential found = ring.byHash.get(hash);
     return found != null && sameHash(found.keyHash(), hash) ? found : null;
   }
 
   /** The documents with the ended sessions and the staff grants of all workspaces. */
-  public static List<StoredDocument> documents(ShardView catalogue) {
+  public static List<StoredDocument> readAuthDocuments(ShardView catalogue) {
     return catalogue.workspaces().stream()
         .flatMap(
             workspace ->
-                Stream.of(RevokedSessions.PAPER, StaffGrants.KIND.prefix() + StaffGrants.NAME)
+                Stream.of(RevokedSessions.DOCUMENT, StaffGrants.KIND.prefix() + StaffGrants.NAME)
                     .flatMap(
-                        name -> Stream.ofNullable(catalogue.paper(workspace.workspace(), name))))
+                        name -> Stream.ofNullable(catalogue.document(workspace.workspace(), name))))
         .toList();
   }
 
   /** The credential of a staff account's grant; null if this node does not know it. */
-  public @Nullable Credential ofStaff(WorkspaceView workspace, StaffGrants.Grant grant) {
+  public @Nullable Credential staffCredential(WorkspaceView workspace, StaffGrants.Grant grant) {
     return ring.byHash.get(grant.keyHash(workspace));
   }
 
   /** Starts a session. The credential must be that of a secret key. */
-  public Session begin(Credential credential, SecureRandom random, long wallMillis) {
+  public Session startSession(Credential credential, SecureRandom random, long wallMillis) {
     if (!credential.secret()) {
       throw new IllegalArgumentException("only a secret key can start a session");
     }
     byte[] nonce = new byte[NONCE_BYTES];
     random.nextBytes(nonce);
-    return ring.sessions.begin(credential, nonce, wallMillis + SESSION.toMillis());
+    return ring.sessions.startSession(credential, nonce, wallMillis + SESSION_LIFETIME.toMillis());
   }
 
   /** Returns a cookie's session; null if it is invalid or has ended. Does not block. */
-  public @Nullable Session session(String text, long wallMillis) {
-    return ring.sessions.open(text, wallMillis);
+  public @Nullable Session verifySession(String text, long wallMillis) {
+    return ring.sessions.verify(text, wallMillis);
   }
 
   /** Names a credential in what it issues, without revealing its hash. */
@@ -153,7 +153,7 @@ public final class ApiKeyCache {
   }
 
   /** Whether the state has moved on since it was read, so that {@link #refresh} may find more. */
-  public boolean mayHaveMore() {
+  public boolean mayBeStale() {
     return stateIndex.getAsLong() > ring.index;
   }
 
@@ -163,11 +163,11 @@ public final class ApiKeyCache {
     if (index <= ring.index) {
       return;
     }
-    Read read = new Read(workspaces.get(), documents.get());
-    ring = read.equals(ring.read) ? ring.at(index) : ring(index, read);
+    KeySnapshot read = new KeySnapshot(workspaces.get(), documents.get());
+    ring = read.equals(ring.snapshot) ? ring.withIndex(index) : buildRing(index, read);
   }
 
-  private Ring ring(long index, Read read) {
+  private KeyRing buildRing(long index, KeySnapshot read) {
     Map<String, Credential> byHash = new LinkedHashMap<>();
     Map<String, String> issuers = new HashMap<>();
     SessionVerifier sessions = new SessionVerifier();
@@ -176,43 +176,47 @@ public final class ApiKeyCache {
       sessions.addWorkspace(
           workspace.workspace(),
           tokenSecret,
-          RevokedSessions.of(read.document(workspace, RevokedSessions.PAPER)));
+          RevokedSessions.of(read.document(workspace, RevokedSessions.DOCUMENT)));
       Credentials credentials = Credentials.of(workspace, tokenSecret);
       for (WorkspaceKey key : workspace.keys()) {
-        byHash.put(key.hash(), credentials.of(key.hash(), key.secret(), key.role(), key.name()));
+        byHash.put(
+            key.hash(), credentials.forKey(key.hash(), key.secret(), key.role(), key.name()));
       }
       for (StaffGrants.Grant grant :
           StaffGrants.of(read.document(workspace, StaffGrants.KIND.prefix() + StaffGrants.NAME))
               .grants()) {
         String hash = grant.keyHash(workspace);
         Credential credential =
-            credentials.of(hash, true, KeyRole.valueOf(grant.role()), grant.name());
+            credentials.forKey(hash, true, KeyRole.valueOf(grant.role()), grant.name());
         byHash.put(hash, credential);
         issuers.put(hash, grant.issuer());
         if (grant.keptSession() != null) {
-          sessions.keep(grant.keptSession(), credential);
+          sessions.keepSession(grant.keptSession(), credential);
         }
       }
       if (pageSells.test(workspace.mode())) {
         String hash = WorkspaceKeys.hash(PagePublicApiKey.of(workspace.mode(), tokenSecret));
-        byHash.put(hash, credentials.of(hash));
+        byHash.put(hash, credentials.forPageKey(hash));
       }
       if (workspace.mode() == Mode.LIVE) {
-        String hash = WorkspaceKeys.hash(PagePublicApiKey.ofLine(workspace.mode(), tokenSecret));
-        byHash.put(hash, credentials.ofLine().of(hash));
+        String hash =
+            WorkspaceKeys.hash(PagePublicApiKey.forQueuePage(workspace.mode(), tokenSecret));
+        byHash.put(hash, credentials.forQueuePage().forPageKey(hash));
       }
-      if (operatorKeyHash != null && workspace.equals(leading(read.workspaces))) {
-        byHash.put(operatorKeyHash, credentials.of(operatorKeyHash, true, KeyRole.OWNER, OPERATOR));
+      if (operatorKeyHash != null && workspace.equals(primaryWorkspace(read.workspaces))) {
+        byHash.put(
+            operatorKeyHash,
+            credentials.forKey(operatorKeyHash, true, KeyRole.OWNER, OPERATOR_KEY_NAME));
       }
     }
     for (Credential credential : byHash.values()) {
       if (credential.secret()) {
-        sessions.add(credential);
+        sessions.addCredential(credential);
         issuers.putIfAbsent(
             credential.keyHash(), WorkspaceKeys.hash("issuer " + credential.keyHash()));
       }
     }
-    return new Ring(index, read, Map.copyOf(byHash), issuers, sessions);
+    return new KeyRing(index, read, Map.copyOf(byHash), issuers, sessions);
   }
 
   /** Makes the credentials of one workspace. */
@@ -220,23 +224,26 @@ public final class ApiKeyCache {
       WorkspaceView workspace, HoldTokenSigner tokens, BuyerSignatures buyers) {
     static Credentials of(WorkspaceView workspace, byte[] tokenSecret) {
       List<String> secretKeys =
-          workspace.keys().stream().filter(WorkspaceKey::isOwners).map(WorkspaceKey::hash).toList();
+          workspace.keys().stream()
+              .filter(WorkspaceKey::isOwnerKey)
+              .map(WorkspaceKey::hash)
+              .toList();
       return new Credentials(
           workspace,
           new HoldTokenSigner(workspace.workspace(), tokenSecret),
           new BuyerSignatures(secretKeys));
     }
 
-    Credentials ofLine() {
-      return new Credentials(workspace, tokens.ofLine(), buyers);
+    Credentials forQueuePage() {
+      return new Credentials(workspace, tokens.forQueuePage(), buyers);
     }
 
     /** The credential of a built-in page's public key, which is not in the workspace's list. */
-    Credential of(String keyHash) {
-      return of(keyHash, false, KeyRole.OWNER, "");
+    Credential forPageKey(String keyHash) {
+      return forKey(keyHash, false, KeyRole.OWNER, "");
     }
 
-    Credential of(String keyHash, boolean secret, KeyRole role, String name) {
+    Credential forKey(String keyHash, boolean secret, KeyRole role, String name) {
       return new Credential(
           workspace.workspace(),
           workspace.mode(),
@@ -251,7 +258,7 @@ public final class ApiKeyCache {
   }
 
   /** The workspace whose owner controls cluster-wide settings: the live one, or else the first. */
-  public static WorkspaceView leading(List<WorkspaceView> workspaces) {
+  public static WorkspaceView primaryWorkspace(List<WorkspaceView> workspaces) {
     return workspaces.stream()
         .filter(workspace -> workspace.mode() == Mode.LIVE)
         .findFirst()
@@ -259,12 +266,12 @@ public final class ApiKeyCache {
   }
 
   /** Rejects test keys once a live workspace exists, because they are guarded less carefully. */
-  public void requireSay(Credential credential) {
+  public void requireClusterAccess(Credential credential) {
     if (credential.mode() == Mode.TEST && hasMode(Mode.LIVE)) {
       throw Problem.of(
               ProblemCode.REAL_WORKSPACE_NEEDED,
               "This also affects live sales. Use a key of the live workspace.")
-          .thrown();
+          .toException();
     }
   }
 

@@ -19,9 +19,9 @@ import javax.crypto.spec.SecretKeySpec;
  * stores of it.
  */
 public final class BuyerSignatures {
-  public static final int CHARACTERS = 64;
+  public static final int SIGNATURE_LENGTH = 64;
 
-  private static final String PASS_HEAD = "{\"alg\":\"HS256\",\"typ\":\"JWT\"}";
+  private static final String JWT_HEADER = "{\"alg\":\"HS256\",\"typ\":\"JWT\"}";
   private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
 
   private final List<SecretKeySpec> keys;
@@ -51,15 +51,15 @@ public final class BuyerSignatures {
    *
    * @param untilSeconds the expiry, in Unix seconds
    */
-  public String pass(String event, long untilSeconds) {
+  public String issueAdmissionJwt(String event, long untilSeconds) {
     // An event's key needs no escapes.
     String claims = "{\"event\":\"" + event + "\",\"exp\":" + untilSeconds + "}";
-    String signed = text(PASS_HEAD) + "." + text(claims);
+    String signed = toBase64Url(JWT_HEADER) + "." + toBase64Url(claims);
     byte[] signature = Hmac.sign(keys.getFirst(), signed.getBytes(US_ASCII));
     return signed + "." + BASE64.encodeToString(signature);
   }
 
-  private static String text(String json) {
+  private static String toBase64Url(String json) {
     return BASE64.encodeToString(json.getBytes(US_ASCII));
   }
 

@@ -40,14 +40,14 @@ public final class CurrentApiKey {
   }
 
   /** Lets a caller who has presented an order's key see what its buyer sees, from now on. */
-  public static void showedOrderKey() {
+  public static void grantBuyerView() {
     if (READER.isBound()) {
       READER.get().asBuyer = true;
     }
   }
 
   /** Runs work on behalf of a caller who receives its result. */
-  public static <T> T call(@Nullable Credential credential, Callable<T> work) throws Exception {
+  public static <T> T callAs(@Nullable Credential credential, Callable<T> work) throws Exception {
     return credential == null || !credential.secret()
         ? work.call()
         : ScopedValue.where(CURRENT, credential.name())
@@ -56,7 +56,7 @@ public final class CurrentApiKey {
   }
 
   /** Runs work that is attributed to a key but produces no response. */
-  public static void run(String name, Runnable work) {
+  public static void runAs(String name, Runnable work) {
     if (name.isEmpty()) {
       work.run();
     } else {

@@ -47,11 +47,11 @@ final class DeterministicNonces implements DSAKCalculator {
   /** The seed is little-endian, as in the JDK, which signed the tickets of earlier releases. */
   @Override
   public BigInteger nextK() {
-    byte[] seed = Arrays.copyOf(Arrays.concatenate(block(), block()), SEED_BYTES);
+    byte[] seed = Arrays.copyOf(Arrays.concatenate(nextHmacBlock(), nextHmacBlock()), SEED_BYTES);
     return new BigInteger(1, Arrays.reverse(seed)).mod(order);
   }
 
-  private byte[] block() {
+  private byte[] nextHmacBlock() {
     try {
       Mac mac = Mac.getInstance(ALGORITHM);
       mac.init(new SecretKeySpec(secret, ALGORITHM));

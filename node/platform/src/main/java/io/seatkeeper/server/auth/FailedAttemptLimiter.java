@@ -12,78 +12,78 @@ import java.util.concurrent.TimeUnit;
  */
 public final class FailedAttemptLimiter {
   /** The default limit per address and minute. */
-  public static final int MAX_WRONG = 10;
+  public static final int MAX_FAILURES = 10;
 
   static final int MAX_ADDRESSES = 10_000;
   private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  private final int mostWrong;
+  private final int maxPerMinute;
 
-  private final Map<String, Minute> minutes =
+  private final Map<String, Window> windows =
       new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Minute> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<String, Window> eldest) {
           return size() > MAX_ADDRESSES;
         }
       };
 
   public FailedAttemptLimiter() {
-    this(MAX_WRONG);
+    this(MAX_FAILURES);
   }
 
-  public FailedAttemptLimiter(int mostWrong) {
-    this.mostWrong = mostWrong;
+  public FailedAttemptLimiter(int maxPerMinute) {
+    this.maxPerMinute = maxPerMinute;
   }
 
   /**
    * An address's failures in the minute after its first.
    *
-   * @param once the IDs of the attempts that count only once
+   * @param countedIds the IDs of the attempts that count only once
    */
-  private record Minute(long beganNanos, int wrong, List<Long> once) {
-    Minute oneMore() {
-      return new Minute(beganNanos, wrong + 1, once);
+  private record Window(long beganNanos, int failures, List<Long> countedIds) {
+    Window withFailure() {
+      return new Window(beganNanos, failures + 1, countedIds);
     }
 
-    Minute oneMore(long tried) {
-      List<Long> all = new ArrayList<>(once);
-      all.add(tried);
-      return new Minute(beganNanos, wrong + 1, List.copyOf(all));
+    Window withFailure(long attemptId) {
+      List<Long> all = new ArrayList<>(countedIds);
+      all.add(attemptId);
+      return new Window(beganNanos, failures + 1, List.copyOf(all));
     }
   }
 
   /** For how many seconds the address has to wait; 0 when it may try. */
   public synchronized int waitSeconds(String address, long nowNanos) {
-    Minute minute = minutes.get(address);
-    long leftNanos = minute == null ? 0 : minute.beganNanos + MINUTE_NANOS - nowNanos;
-    if (minute == null || leftNanos <= 0 || minute.wrong < mostWrong) {
+    Window window = windows.get(address);
+    long leftNanos = window == null ? 0 : window.beganNanos + MINUTE_NANOS - nowNanos;
+    if (window == null || leftNanos <= 0 || window.failures < maxPerMinute) {
       return 0;
     }
     return Math.toIntExact(Math.ceilDiv(leftNanos, TimeUnit.SECONDS.toNanos(1)));
   }
 
-  public synchronized void wrong(String address, long nowNanos) {
-    minutes.put(address, minute(address, nowNanos).oneMore());
+  public synchronized void recordFailure(String address, long nowNanos) {
+    windows.put(address, currentWindow(address, nowNanos).withFailure());
   }
 
   /**
    * Records a failure that counts only once per minute, however often it is repeated.
    *
-   * @param tried identifies the wrong value
+   * @param attemptId identifies the wrong value
    */
-  public synchronized void wrongOnce(String address, long tried, long nowNanos) {
-    Minute minute = minute(address, nowNanos);
-    if (!minute.once.contains(tried)) {
-      minutes.put(address, minute.oneMore(tried));
+  public synchronized void recordFailureOnce(String address, long attemptId, long nowNanos) {
+    Window window = currentWindow(address, nowNanos);
+    if (!window.countedIds.contains(attemptId)) {
+      windows.put(address, window.withFailure(attemptId));
     }
   }
 
-  private Minute minute(String address, long nowNanos) {
-    Minute minute = minutes.get(address);
-    return minute == null || nowNanos - minute.beganNanos >= MINUTE_NANOS
-        ? new Minute(nowNanos, 0, List.of())
-        : minute;
+  private Window currentWindow(String address, long nowNanos) {
+    Window window = windows.get(address);
+    return window == null || nowNanos - window.beganNanos >= MINUTE_NANOS
+        ? new Window(nowNanos, 0, List.of())
+        : window;
   }
 }

@@ -48,19 +48,19 @@ public final class HoldTokenSigner {
   }
 
   /** Returns the signer for the queue page's key, which issues tokens but accepts none. */
-  HoldTokenSigner ofLine() {
+  HoldTokenSigner forQueuePage() {
     return new HoldTokenSigner(workspace, key, false);
   }
 
   /** Rejects the queue page's key. */
-  public void requireUse() {
+  public void rejectQueuePageKey() {
     if (!usable) {
       throw Problem.of(
               ProblemCode.KEY_OF_LINE,
               "The key of a waiting room page can only be used to join the queue and be admitted."
                   + " Use the workspace's public key.")
-          .about("Authorization")
-          .thrown();
+          .withField("Authorization")
+          .toException();
     }
   }
 
@@ -69,12 +69,12 @@ public final class HoldTokenSigner {
    *
    * @param buyer the shop's pseudonym for the buyer, at most 64 characters; empty for none
    */
-  public HoldToken make(SecureRandom random, long logMillis, long holdMillis, String buyer) {
+  public HoldToken issue(SecureRandom random, long logMillis, long holdMillis, String buyer) {
     long token = random.nextLong();
     while (token == 0) {
       token = random.nextLong();
     }
-    return again(token, logMillis, holdMillis, buyer);
+    return reissue(token, logMillis, holdMillis, buyer);
   }
 
   /**
@@ -82,7 +82,7 @@ public final class HoldTokenSigner {
    *
    * @param holdMillis its remaining lifetime
    */
-  public HoldToken again(long token, long logMillis, long holdMillis, String buyer) {
+  public HoldToken reissue(long token, long logMillis, long holdMillis, String buyer) {
     long deadline = logMillis + holdMillis;
     byte[] name = workspace.getBytes(UTF_8);
     byte[] buyerName = buyer.getBytes(UTF_8);
@@ -105,11 +105,11 @@ public final class HoldTokenSigner {
    *     workspace, or if the caller has the queue page's key
    */
   public HoldToken verify(String text) {
-    requireUse();
+    rejectQueuePageKey();
     byte[] signed = decode(text);
     int length = signed.length - SIGNATURE_BYTES;
     if (length < 1 || signed[0] != VERSION) {
-      throw invalid();
+      throw invalidToken();
     }
     byte[] content = Arrays.copyOf(signed, length);
     try {
@@ -117,24 +117,24 @@ public final class HoldTokenSigner {
       long token = fields.getLong();
       long deadline = fields.getLong();
       int holdMillis = fields.getInt();
-      String owner = text(fields);
-      text(fields);
-      String buyer = text(fields);
+      String owner = readString(fields);
+      readString(fields);
+      String buyer = readString(fields);
       if (!owner.equals(workspace)) {
-        throw Problem.of(Rejection.TOKEN_OF_ANOTHER_WORKSPACE, workspace).thrown();
+        throw Problem.of(Rejection.TOKEN_OF_ANOTHER_WORKSPACE, workspace).toException();
       }
       byte[] signature = Arrays.copyOfRange(signed, length, signed.length);
       if (fields.hasRemaining() || !MessageDigest.isEqual(signature, Hmac.sign(key, content))) {
-        throw invalid();
+        throw invalidToken();
       }
       return new HoldToken(text, lease(token, deadline, buyer), holdMillis);
     } catch (BufferUnderflowException e) {
-      throw invalid();
+      throw invalidToken();
     }
   }
 
   /** Deterministically derives a workspace secret for a purpose. */
-  public byte[] derive(String purpose) {
+  public byte[] deriveSecret(String purpose) {
     return Hmac.sign(key, purpose.getBytes(UTF_8));
   }
 
@@ -145,27 +145,27 @@ public final class HoldTokenSigner {
 
   private static byte[] decode(String text) {
     if (text.length() > MAX_CHARACTERS) {
-      throw invalid();
+      throw invalidToken();
     }
     try {
       return Base64.getUrlDecoder().decode(text);
     } catch (IllegalArgumentException e) {
-      throw invalid();
+      throw invalidToken();
     }
   }
 
-  private static String text(ByteBuffer fields) {
+  private static String readString(ByteBuffer fields) {
     byte[] bytes = new byte[fields.get() & 0xFF];
     fields.get(bytes);
     return new String(bytes, UTF_8);
   }
 
-  private static RuntimeException invalid() {
+  private static RuntimeException invalidToken() {
     return Problem.of(
             ProblemCode.HOLD_TOKEN_INVALID,
             "The hold token was not issued here, or was altered. Get one from POST"
                 + " /v1/hold-tokens.")
-        .about("holdToken")
-        .thrown();
+        .withField("holdToken")
+        .toException();
   }
 }

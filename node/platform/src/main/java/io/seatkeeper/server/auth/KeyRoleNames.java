@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 public final class KeyRoleNames {
   private KeyRoleNames() {}
 
-  public static String word(KeyRole role) {
+  public static String nameOf(KeyRole role) {
     return switch (role) {
       case OWNER -> "owner";
       case BOX_OFFICE -> "box-office";
@@ -18,12 +18,12 @@ public final class KeyRoleNames {
   }
 
   /** Parses a role's name; null means the owner. */
-  public static KeyRole of(@Nullable String word) {
+  public static KeyRole parse(@Nullable String word) {
     if (word == null) {
       return KeyRole.OWNER;
     }
     for (KeyRole role : KeyRole.values()) {
-      if (word(role).equals(word)) {
+      if (nameOf(role).equals(word)) {
         return role;
       }
     }

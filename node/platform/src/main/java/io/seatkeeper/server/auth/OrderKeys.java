@@ -38,16 +38,16 @@ public final class OrderKeys {
    * @param reference for people: {@code XXXX-XXXX}
    * @param idempotencyId for the payment provider: 32 hexadecimal digits
    */
-  public record Naming(String reference, String idempotencyId) {}
+  public record OrderIds(String reference, String idempotencyId) {}
 
   /**
    * Derives the identifiers of the order that a request opens in a placement group.
    *
    * @param attempt starts at 0, and is raised while the reference collides with another order's
    */
-  public Naming naming(String group, RequestKey asked, int attempt) {
+  public OrderIds deriveIds(String group, RequestKey requestKey, int attempt) {
     ByteBuffer identity = ByteBuffer.allocate(20);
-    identity.putLong(asked.identityHigh()).putLong(asked.identityLow()).putInt(attempt);
+    identity.putLong(requestKey.identityHigh()).putLong(requestKey.identityLow()).putInt(attempt);
     ByteBuffer made = ByteBuffer.wrap(sign("order", group, identity.array()));
     StringBuilder reference = new StringBuilder(2 * HALF + 1);
     long number = made.getLong() >>> 1;
@@ -58,11 +58,11 @@ public final class OrderKeys {
     }
     byte[] payment = new byte[KEY_BYTES];
     made.get(payment);
-    return new Naming(reference.toString(), HexFormat.of().formatHex(payment));
+    return new OrderIds(reference.toString(), HexFormat.of().formatHex(payment));
   }
 
   /** Returns a typed reference in its stored form, and any other text unchanged. */
-  public static String reference(String typed) {
+  public static String normaliseReference(String typed) {
     String plain = NormalizedText.fold(typed).replace("-", "").replace(" ", "");
     return TYPED.matcher(plain).matches()
         ? plain.substring(0, HALF) + "-" + plain.substring(HALF)
@@ -70,7 +70,7 @@ public final class OrderKeys {
   }
 
   /** The key to an order, 22 characters that fit into a link. */
-  public String key(String group, String reference) {
+  public String orderKey(String group, String reference) {
     byte[] signature = sign("order-key", group, reference.getBytes(UTF_8));
     return Base64.getUrlEncoder()
         .withoutPadding()
@@ -78,8 +78,8 @@ public final class OrderKeys {
   }
 
   /** Whether a text is the key to an order. */
-  public boolean isKey(String group, String reference, String text) {
-    byte[] right = key(group, reference).getBytes(US_ASCII);
+  public boolean isOrderKey(String group, String reference, String text) {
+    byte[] right = orderKey(group, reference).getBytes(US_ASCII);
     return MessageDigest.isEqual(right, text.getBytes(UTF_8));
   }
 
@@ -89,12 +89,12 @@ public final class OrderKeys {
    * @param place which ticket it is, in a form that never changes
    */
   public String ticketKey(String group, String reference, String place) {
-    return code("ticket-key", group, reference, place);
+    return deriveCode("ticket-key", group, reference, place);
   }
 
   /** Whether a text is the key to one ticket of an order. */
   public boolean isTicketKey(String group, String reference, String place, String text) {
-    return isSame(ticketKey(group, reference, place), text);
+    return constantTimeEquals(ticketKey(group, reference, place), text);
   }
 
   /**
@@ -109,11 +109,11 @@ public final class OrderKeys {
 
   /** Returns the code in an order's email that proves that the buyer owns the address. */
   public String mailCode(String group, String reference, String address) {
-    return code("mail-code", group, reference, address);
+    return deriveCode("mail-code", group, reference, address);
   }
 
   public boolean isMailCode(String group, String reference, String address, String text) {
-    return isSame(mailCode(group, reference, address), text);
+    return constantTimeEquals(mailCode(group, reference, address), text);
   }
 
   /** Identifies an address within an event, for the keys of records that must not contain it. */
@@ -122,14 +122,14 @@ public final class OrderKeys {
   }
 
   /** Returns a URL-safe key to one part of an order. */
-  private String code(String purpose, String group, String reference, String what) {
+  private String deriveCode(String purpose, String group, String reference, String what) {
     byte[] signature = sign(purpose, group, (reference + '\0' + what).getBytes(UTF_8));
     return Base64.getUrlEncoder()
         .withoutPadding()
         .encodeToString(Arrays.copyOf(signature, KEY_BYTES));
   }
 
-  private static boolean isSame(String right, String text) {
+  private static boolean constantTimeEquals(String right, String text) {
     return MessageDigest.isEqual(right.getBytes(US_ASCII), text.getBytes(UTF_8));
   }
 

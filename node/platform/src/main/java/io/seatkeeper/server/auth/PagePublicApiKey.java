@@ -21,7 +21,7 @@ public final class PagePublicApiKey {
    * @param tokenSecret the workspace's
    */
   public static String of(Mode mode, byte[] tokenSecret) {
-    return (mode == Mode.TEST ? "pk_test_" : "pk_live_") + made("page-key", tokenSecret);
+    return (mode == Mode.TEST ? "pk_test_" : "pk_live_") + deriveKey("page-key", tokenSecret);
   }
 
   /**
@@ -30,11 +30,13 @@ public final class PagePublicApiKey {
    *
    * @param tokenSecret the workspace's
    */
-  public static String ofLine(Mode mode, byte[] tokenSecret) {
-    return mode == Mode.TEST ? of(mode, tokenSecret) : "pk_live_" + made("line-key", tokenSecret);
+  public static String forQueuePage(Mode mode, byte[] tokenSecret) {
+    return mode == Mode.TEST
+        ? of(mode, tokenSecret)
+        : "pk_live_" + deriveKey("line-key", tokenSecret);
   }
 
-  private static String made(String purpose, byte[] tokenSecret) {
+  private static String deriveKey(String purpose, byte[] tokenSecret) {
     byte[] made = Hmac.sign(Hmac.key(tokenSecret), purpose.getBytes(US_ASCII));
     return HexFormat.of().formatHex(Arrays.copyOf(made, KEY_BYTES));
   }

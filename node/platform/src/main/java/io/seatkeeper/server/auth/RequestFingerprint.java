@@ -23,7 +23,7 @@ public final class RequestFingerprint {
    * A command's key. The engine rejects a different request with the same caller, group, part and
    * idempotency key.
    */
-  public RequestKey of(byte[] caller, String group, int part) {
+  public RequestKey requestKey(byte[] caller, String group, int part) {
     MessageDigest sha = WorkspaceKeys.sha256();
     sha.update(caller);
     sha.update((byte) 0);
@@ -34,12 +34,12 @@ public final class RequestFingerprint {
   }
 
   /** A command's key that only the very same request has. */
-  public RequestKey exact(String context) {
-    return keyOf(derive(context));
+  public RequestKey exactKey(String context) {
+    return keyOf(deriveSecret(context));
   }
 
   /** 32 bytes that only the very same request can derive again. */
-  public byte[] derive(String context) {
+  public byte[] deriveSecret(String context) {
     MessageDigest sha = WorkspaceKeys.sha256();
     sha.update(digest);
     sha.update(WorkspaceKeys.sha256().digest(idempotencyKey));

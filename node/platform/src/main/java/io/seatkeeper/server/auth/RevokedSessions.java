@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record RevokedSessions(List<Ended> sessions, long allBeforeMillis) {
 
   private static final JsonType<RevokedSessions> TYPE =
-      io.seatkeeper.server.json.Json.lenient(RevokedSessions.class);
+      io.seatkeeper.server.json.Json.lenientType(RevokedSessions.class);
   private static final RevokedSessions NONE = new RevokedSessions(List.of(), 0);
 
   public static final DocumentKind<RevokedSessions> KIND =
@@ -41,7 +41,7 @@ public record RevokedSessions(List<Ended> sessions, long allBeforeMillis) {
           Archiving.NEVER,
           QuotaClass.ESSENTIAL);
 
-  public static final String PAPER = KIND.prefix() + "ended";
+  public static final String DOCUMENT = KIND.prefix() + "ended";
 
   public RevokedSessions {
     sessions = List.copyOf(sessions);
@@ -75,11 +75,11 @@ public record RevokedSessions(List<Ended> sessions, long allBeforeMillis) {
     Set<String> ids = sessions.stream().map(Ended::id).collect(Collectors.toUnmodifiableSet());
     return session ->
         ids.contains(session.id())
-            || session.untilMillis() - ApiKeyCache.SESSION.toMillis() < allBeforeMillis;
+            || session.untilMillis() - ApiKeyCache.SESSION_LIFETIME.toMillis() < allBeforeMillis;
   }
 
   /** Returns the document with one more session, and without the expired ones. */
-  public Bytes with(Session session, long wallMillis) {
+  public Bytes withSession(Session session, long wallMillis) {
     Stream<Ended> still = sessions.stream().filter(ended -> ended.untilMillis > wallMillis);
     Ended more = new Ended(session.id(), session.untilMillis());
     RevokedSessions all =

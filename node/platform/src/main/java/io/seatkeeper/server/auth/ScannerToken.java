@@ -8,15 +8,21 @@ import java.util.List;
  * access.
  *
  * @param text as it stands in the page's link
- * @param maker the {@link ScannerTokenSigner#maker mark} of the key with which it was made
- * @param doors the events whose tickets are scanned there
+ * @param issuer the {@link ScannerTokenSigner#issuerFingerprint mark} of the key with which it was
+ *     made
+ * @param accesses the events whose tickets are scanned there
  * @param entrance what people call it
  * @param until when it ends
  */
 public record ScannerToken(
-    String text, String workspace, long maker, List<Door> doors, String entrance, Instant until) {
+    String text,
+    String workspace,
+    long issuer,
+    List<EventAccess> accesses,
+    String entrance,
+    Instant until) {
   public ScannerToken {
-    doors = List.copyOf(doors);
+    accesses = List.copyOf(accesses);
   }
 
   /**
@@ -24,10 +30,10 @@ public record ScannerToken(
    *
    * @param series the generation of the event's scanner tokens; a new one revokes the earlier ones
    */
-  public record Door(String event, int series) {}
+  public record EventAccess(String event, int series) {}
 
   /** The keys of the events whose tickets are scanned there. */
   public List<String> events() {
-    return doors.stream().map(Door::event).toList();
+    return accesses.stream().map(EventAccess::event).toList();
   }
 }

@@ -3,7 +3,7 @@ package io.seatkeeper.server.auth;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.auth.ScannerToken.Door;
+import io.seatkeeper.server.auth.ScannerToken.EventAccess;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.nio.BufferUnderflowException;
@@ -30,15 +30,15 @@ public final class ScannerTokenSigner {
 
   private static final int SIGNATURE_BYTES = 16;
   private static final byte VERSION = 2;
-  private static final byte UNMARKED = 1;
+  private static final byte LEGACY_VERSION = 1;
 
   /** The issuer of version 1 tokens, and of those issued with an unlisted key. */
-  private static final long NOBODY = 0;
+  private static final long NO_ISSUER = 0;
 
   /** Hold tokens, signed with the same secret, begin with another byte. */
   private static final byte[] PURPOSE = "door-pass ".getBytes(US_ASCII);
 
-  private static final byte[] MAKER = "door-pass-maker ".getBytes(US_ASCII);
+  private static final byte[] ISSUER_PURPOSE = "door-pass-maker ".getBytes(US_ASCII);
 
   private final String workspace;
   private final SecretKeySpec key;
@@ -49,27 +49,28 @@ public final class ScannerTokenSigner {
   }
 
   /** Identifies the issuing key without revealing its hash, so that a token ends with its key. */
-  public long maker(String keyHash) {
-    return ByteBuffer.wrap(Hmac.sign(key, MAKER, keyHash.getBytes(US_ASCII))).getLong();
+  public long issuerFingerprint(String keyHash) {
+    return ByteBuffer.wrap(Hmac.sign(key, ISSUER_PURPOSE, keyHash.getBytes(US_ASCII))).getLong();
   }
 
-  public ScannerToken make(long maker, List<Door> doors, String entrance, Instant until) {
+  public ScannerToken issue(
+      long issuer, List<EventAccess> accesses, String entrance, Instant until) {
     ByteBuffer content = ByteBuffer.allocate(MAX_CHARACTERS);
-    content.put(VERSION).putInt((int) until.getEpochSecond()).putLong(maker);
-    put(content, workspace);
-    put(content, entrance);
-    for (Door door : doors) {
-      put(content, door.event());
-      content.putInt(door.series());
+    content.put(VERSION).putInt((int) until.getEpochSecond()).putLong(issuer);
+    writeString(content, workspace);
+    writeString(content, entrance);
+    for (EventAccess access : accesses) {
+      writeString(content, access.event());
+      content.putInt(access.series());
     }
-    byte[] said = Arrays.copyOf(content.array(), content.position());
-    byte[] signed = Arrays.copyOf(said, said.length + SIGNATURE_BYTES);
-    System.arraycopy(sign(said), 0, signed, said.length, SIGNATURE_BYTES);
+    byte[] payload = Arrays.copyOf(content.array(), content.position());
+    byte[] signed = Arrays.copyOf(payload, payload.length + SIGNATURE_BYTES);
+    System.arraycopy(sign(payload), 0, signed, payload.length, SIGNATURE_BYTES);
     String text = Base64.getUrlEncoder().withoutPadding().encodeToString(signed);
-    return new ScannerToken(text, workspace, maker, doors, entrance, until);
+    return new ScannerToken(text, workspace, issuer, accesses, entrance, until);
   }
 
-  private static void put(ByteBuffer content, String text) {
+  private static void writeString(ByteBuffer content, String text) {
     byte[] bytes = text.getBytes(UTF_8);
     content.put((byte) bytes.length).put(bytes);
   }
@@ -79,77 +80,77 @@ public final class ScannerTokenSigner {
    *
    * @throws io.seatkeeper.server.problem.ProblemException if it is malformed
    */
-  public static ScannerToken claimed(String text) {
-    byte[] signed = decoded(text);
+  public static ScannerToken parseUnverified(String text) {
+    byte[] signed = decode(text);
     int length = signed.length - SIGNATURE_BYTES;
-    if (length < 1 || (signed[0] != VERSION && signed[0] != UNMARKED)) {
-      throw invalid();
+    if (length < 1 || (signed[0] != VERSION && signed[0] != LEGACY_VERSION)) {
+      throw invalidToken();
     }
     boolean marked = signed[0] == VERSION;
     try {
       ByteBuffer content = ByteBuffer.wrap(signed, 1, length - 1);
       Instant until = Instant.ofEpochSecond(Integer.toUnsignedLong(content.getInt()));
-      long maker = marked ? content.getLong() : NOBODY;
-      String workspace = text(content);
-      String entrance = text(content);
-      List<Door> doors = new ArrayList<>();
+      long issuer = marked ? content.getLong() : NO_ISSUER;
+      String workspace = readString(content);
+      String entrance = readString(content);
+      List<EventAccess> accesses = new ArrayList<>();
       while (content.hasRemaining()) {
-        doors.add(new Door(text(content), marked ? content.getInt() : 0));
+        accesses.add(new EventAccess(readString(content), marked ? content.getInt() : 0));
       }
-      return new ScannerToken(text, workspace, maker, doors, entrance, until);
+      return new ScannerToken(text, workspace, issuer, accesses, entrance, until);
     } catch (BufferUnderflowException e) {
-      throw invalid();
+      throw invalidToken();
     }
   }
 
   /** Rejects a token that was not issued here or has expired. */
   public void verify(ScannerToken claimed, Instant now) {
-    byte[] signed = decoded(claimed.text());
+    byte[] signed = decode(claimed.text());
     int length = signed.length - SIGNATURE_BYTES;
     byte[] signature = Arrays.copyOfRange(signed, length, signed.length);
     byte[] right = Arrays.copyOf(sign(Arrays.copyOf(signed, length)), SIGNATURE_BYTES);
     if (!claimed.workspace().equals(workspace) || !MessageDigest.isEqual(signature, right)) {
-      throw invalid();
+      throw invalidToken();
     }
     if (!claimed.until().isAfter(now)) {
-      throw over();
+      throw expiredToken();
     }
   }
 
-  public static RuntimeException over() {
+  public static RuntimeException expiredToken() {
     return Problem.of(
             ProblemCode.DOOR_PASS_OVER,
             "The scanner token (door pass) is no longer valid. Create a new one in the box office,"
                 + " under Check-in.")
-        .about("pass")
-        .thrown();
+        .withField("pass")
+        .toException();
   }
 
-  public static RuntimeException invalid() {
+  public static RuntimeException invalidToken() {
     return Problem.of(
             ProblemCode.DOOR_PASS_INVALID,
             "The scanner token (door pass) was not issued here, or is incomplete. Scan the code"
                 + " that the box office shows under Check-in.")
-        .about("pass")
-        .thrown();
+        .withField("pass")
+        .toException();
   }
 
   private byte[] sign(byte[] content) {
     return Hmac.sign(key, PURPOSE, content);
   }
 
-  private static byte[] decoded(String text) {
+  private static byte[] decode(String text) {
     if (text.length() > MAX_CHARACTERS) {
-      throw invalid();
+      throw invalidToken();
     }
     try {
       return Base64.getUrlDecoder().decode(text);
     } catch (IllegalArgumentException e) {
-      throw invalid();
+      throw invalidToken();
     }
   }
 
-  private static String text(ByteBuffer fields) {
+  private static String readString(ByteBuffer fields) {
     byte[] bytes = new byte[fields.get() & 0xFF];
     fields.get(bytes);
     return new String(bytes, UTF_8);

@@ -18,7 +18,7 @@ public enum Secret {
   BUYER;
 
   /** Whether the response that this thread is building may include it. */
-  public boolean isShown() {
+  public boolean isVisible() {
     KeyRole role = CurrentApiKey.role();
     return role == null
         || switch (role) {
@@ -29,7 +29,7 @@ public enum Secret {
   }
 
   /** Returns the text if the caller may see it, and otherwise an empty string. */
-  public String shown(String text) {
-    return isShown() ? text : "";
+  public String redactIfHidden(String text) {
+    return isVisible() ? text : "";
   }
 }

@@ -25,34 +25,34 @@ final class SessionSigner {
   static final int MAX_CHARACTERS = 160;
 
   private static final byte VERSION = 2;
-  private static final byte HASHED = 1;
-  private static final int MARK_BYTES = 32;
+  private static final byte LEGACY_VERSION = 1;
+  private static final int FINGERPRINT_BYTES = 32;
   private static final int NONCE_BYTES = 16;
-  private static final int CONTENT_BYTES = 1 + MARK_BYTES + 8 + NONCE_BYTES;
-  private static final int SEAL_BYTES = 32;
+  private static final int CONTENT_BYTES = 1 + FINGERPRINT_BYTES + 8 + NONCE_BYTES;
+  private static final int SIGNATURE_BYTES = 32;
 
-  private final SecretKeySpec sealing;
+  private final SecretKeySpec signingKey;
   private final SecretKeySpec csrf;
-  private final SecretKeySpec marking;
+  private final SecretKeySpec fingerprintKey;
 
   SessionSigner(String workspace, byte[] tokenSecret) {
     SecretKeySpec secret = Hmac.key(tokenSecret);
-    this.sealing = Hmac.key(Hmac.sign(secret, ("session of " + workspace).getBytes(UTF_8)));
+    this.signingKey = Hmac.key(Hmac.sign(secret, ("session of " + workspace).getBytes(UTF_8)));
     this.csrf = Hmac.key(Hmac.sign(secret, ("csrf of " + workspace).getBytes(UTF_8)));
-    this.marking = Hmac.key(Hmac.sign(secret, ("key of " + workspace).getBytes(UTF_8)));
+    this.fingerprintKey = Hmac.key(Hmac.sign(secret, ("key of " + workspace).getBytes(UTF_8)));
   }
 
   /** Identifies a secret key in sessions; hexadecimal. */
-  String mark(String keyHash) {
-    return HexFormat.of().formatHex(Hmac.sign(marking, keyHash.getBytes(US_ASCII)));
+  String keyFingerprint(String keyHash) {
+    return HexFormat.of().formatHex(Hmac.sign(fingerprintKey, keyHash.getBytes(US_ASCII)));
   }
 
   /** Returns the unverified key fingerprint (version 1: hash) in hexadecimal; null if malformed. */
   static @Nullable String claimedKey(String text) {
     byte[] sealed = decode(text);
-    return sealed.length == CONTENT_BYTES + SEAL_BYTES
-            && (sealed[0] == VERSION || sealed[0] == HASHED)
-        ? HexFormat.of().formatHex(sealed, 1, 1 + MARK_BYTES)
+    return sealed.length == CONTENT_BYTES + SIGNATURE_BYTES
+            && (sealed[0] == VERSION || sealed[0] == LEGACY_VERSION)
+        ? HexFormat.of().formatHex(sealed, 1, 1 + FINGERPRINT_BYTES)
         : null;
   }
 
@@ -64,17 +64,17 @@ final class SessionSigner {
         : HexFormat.of().formatHex(sealed, CONTENT_BYTES - NONCE_BYTES, CONTENT_BYTES);
   }
 
-  Session begin(Credential credential, byte[] nonce, long untilMillis) {
+  Session issue(Credential credential, byte[] nonce, long untilMillis) {
     byte[] content =
         ByteBuffer.allocate(CONTENT_BYTES)
             .put(VERSION)
-            .put(HexFormat.of().parseHex(mark(credential.keyHash())))
+            .put(HexFormat.of().parseHex(keyFingerprint(credential.keyHash())))
             .putLong(untilMillis)
             .put(nonce, 0, NONCE_BYTES)
             .array();
-    byte[] sealed = Arrays.copyOf(content, CONTENT_BYTES + SEAL_BYTES);
-    System.arraycopy(Hmac.sign(sealing, content), 0, sealed, CONTENT_BYTES, SEAL_BYTES);
-    return session(credential, encode(sealed), content);
+    byte[] sealed = Arrays.copyOf(content, CONTENT_BYTES + SIGNATURE_BYTES);
+    System.arraycopy(Hmac.sign(signingKey, content), 0, sealed, CONTENT_BYTES, SIGNATURE_BYTES);
+    return toSession(credential, encode(sealed), content);
   }
 
   /**
@@ -82,22 +82,22 @@ final class SessionSigner {
    *
    * @param credential of the key that the text claims
    */
-  @Nullable Session open(String text, Credential credential, long wallMillis) {
+  @Nullable Session verify(String text, Credential credential, long wallMillis) {
     byte[] sealed = decode(text);
-    if (sealed.length != CONTENT_BYTES + SEAL_BYTES) {
+    if (sealed.length != CONTENT_BYTES + SIGNATURE_BYTES) {
       return null;
     }
     byte[] content = Arrays.copyOf(sealed, CONTENT_BYTES);
     byte[] seal = Arrays.copyOfRange(sealed, CONTENT_BYTES, sealed.length);
-    if (!MessageDigest.isEqual(seal, Hmac.sign(sealing, content))) {
+    if (!MessageDigest.isEqual(seal, Hmac.sign(signingKey, content))) {
       return null;
     }
-    Session session = session(credential, text, content);
+    Session session = toSession(credential, text, content);
     return session.untilMillis() <= wallMillis ? null : session;
   }
 
-  private Session session(Credential credential, String text, byte[] content) {
-    long untilMillis = ByteBuffer.wrap(content).getLong(1 + MARK_BYTES);
+  private Session toSession(Credential credential, String text, byte[] content) {
+    long untilMillis = ByteBuffer.wrap(content).getLong(1 + FINGERPRINT_BYTES);
     return new Session(
         credential, claimedId(text), text, encode(Hmac.sign(csrf, content)), untilMillis);
   }

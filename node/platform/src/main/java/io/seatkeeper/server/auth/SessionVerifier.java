@@ -20,21 +20,22 @@ final class SessionVerifier {
   }
 
   /** Accepts the sessions of a secret key. */
-  void add(Credential credential) {
+  void addCredential(Credential credential) {
     byClaimedKey.put(credential.keyHash(), credential);
-    byClaimedKey.put(workspaceOf(credential).signer.mark(credential.keyHash()), credential);
+    byClaimedKey.put(
+        workspaceOf(credential).signer.keyFingerprint(credential.keyHash()), credential);
   }
 
   /** Accepts one session that began with an account's earlier credential. */
-  void keep(String sessionId, Credential credential) {
+  void keepSession(String sessionId, Credential credential) {
     byKeptSession.put(sessionId, credential);
   }
 
-  Session begin(Credential credential, byte[] nonce, long untilMillis) {
-    return workspaceOf(credential).signer.begin(credential, nonce, untilMillis);
+  Session startSession(Credential credential, byte[] nonce, long untilMillis) {
+    return workspaceOf(credential).signer.issue(credential, nonce, untilMillis);
   }
 
-  @Nullable Session open(String text, long wallMillis) {
+  @Nullable Session verify(String text, long wallMillis) {
     String key = SessionSigner.claimedKey(text);
     Credential claimed =
         key == null
@@ -44,7 +45,7 @@ final class SessionVerifier {
       return null;
     }
     Workspace workspace = workspaceOf(claimed);
-    Session session = workspace.signer.open(text, claimed, wallMillis);
+    Session session = workspace.signer.verify(text, claimed, wallMillis);
     return session == null || workspace.ended.test(session) ? null : session;
   }
 

@@ -14,10 +14,10 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public final class SignedPromoCodes {
   /** The number of codes available to all lists of an event together: 26 to the power of 4. */
-  public static final int NUMBERS = 456_976;
+  public static final int MAX_CODES = 456_976;
 
   /** The length of a code without its dashes. */
-  public static final int CHARACTERS = 12;
+  public static final int CODE_LENGTH = 12;
 
   private static final int GROUP = 4;
   private static final int KEY_BYTES = 24;
@@ -37,20 +37,20 @@ public final class SignedPromoCodes {
 
   public String code(int number) {
     byte[] signature = Hmac.sign(key, ByteBuffer.allocate(Integer.BYTES).putInt(number).array());
-    String signed = letters(ByteBuffer.wrap(signature).getLong() >>> 1, 2 * GROUP);
+    String signed = encodeNumber(ByteBuffer.wrap(signature).getLong() >>> 1, 2 * GROUP);
     return String.join(
-        "-", letters(number, GROUP), signed.substring(0, GROUP), signed.substring(GROUP));
+        "-", encodeNumber(number, GROUP), signed.substring(0, GROUP), signed.substring(GROUP));
   }
 
   /** Whether a text without dashes is the code with the number that it says. */
-  public boolean isCode(String plain) {
-    byte[] right = code(number(plain)).replace("-", "").getBytes(US_ASCII);
+  public boolean isValid(String plain) {
+    byte[] right = code(parseNumber(plain)).replace("-", "").getBytes(US_ASCII);
     return MessageDigest.isEqual(right, plain.getBytes(US_ASCII));
   }
 
   /** The number that a text without dashes begins with; -1 when it cannot be such a code. */
-  public static int number(String plain) {
-    if (plain.length() != CHARACTERS) {
+  public static int parseNumber(String plain) {
+    if (plain.length() != CODE_LENGTH) {
       return -1;
     }
     int number = 0;
@@ -64,7 +64,7 @@ public final class SignedPromoCodes {
     return number;
   }
 
-  private static String letters(long value, int count) {
+  private static String encodeNumber(long value, int count) {
     char[] letters = new char[count];
     long rest = value;
     for (int at = count - 1; at >= 0; at--) {

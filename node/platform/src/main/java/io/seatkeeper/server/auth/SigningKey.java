@@ -43,7 +43,7 @@ public final class SigningKey {
       KeyFactory keys = KeyFactory.getInstance("EC");
       this.publicKey = keys.generatePublic(new ECPublicKeySpec(publicPoint(number), CURVE));
     } catch (GeneralSecurityException e) {
-      throw missing(e);
+      throw unsupportedAlgorithm(e);
     }
   }
 
@@ -53,14 +53,14 @@ public final class SigningKey {
   }
 
   /** Signs the waiting rooms' statements of who has joined. */
-  public static SigningKey ofLines(HoldTokenSigner workspace) {
+  public static SigningKey ofQueues(HoldTokenSigner workspace) {
     return of(workspace, "lines");
   }
 
   private static SigningKey of(HoldTokenSigner workspace, String purpose) {
-    byte[] first = workspace.derive(purpose + " 1");
+    byte[] first = workspace.deriveSecret(purpose + " 1");
     byte[] secret = Arrays.copyOf(first, SECRET_BYTES);
-    byte[] second = workspace.derive(purpose + " 2");
+    byte[] second = workspace.deriveSecret(purpose + " 2");
     System.arraycopy(second, 0, secret, first.length, SECRET_BYTES - first.length);
     BigInteger most = CURVE.getOrder().subtract(BigInteger.ONE);
     return new SigningKey(secret, new BigInteger(1, secret).mod(most).add(BigInteger.ONE));
@@ -84,7 +84,7 @@ public final class SigningKey {
   }
 
   /** Whether a signature was made with the private key of a public one. */
-  public static boolean isSigned(PublicKey key, byte[] message, byte[] signature) {
+  public static boolean verify(PublicKey key, byte[] message, byte[] signature) {
     try {
       Signature check = Signature.getInstance(ALGORITHM);
       check.initVerify(key);
@@ -101,11 +101,11 @@ public final class SigningKey {
       parameters.init(new ECGenParameterSpec("secp256r1"));
       return parameters.getParameterSpec(ECParameterSpec.class);
     } catch (GeneralSecurityException e) {
-      throw missing(e);
+      throw unsupportedAlgorithm(e);
     }
   }
 
-  private static IllegalStateException missing(GeneralSecurityException e) {
+  private static IllegalStateException unsupportedAlgorithm(GeneralSecurityException e) {
     return new IllegalStateException("every JVM must support ECDSA on P-256", e);
   }
 

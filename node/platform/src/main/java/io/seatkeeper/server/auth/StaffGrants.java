@@ -40,7 +40,7 @@ public record StaffGrants(List<Grant> grants) {
   private static final String PREFIX = "staff:";
 
   private static final JsonType<StaffGrants> TYPE =
-      io.seatkeeper.server.json.Json.lenient(StaffGrants.class);
+      io.seatkeeper.server.json.Json.lenientType(StaffGrants.class);
 
   public StaffGrants {
     grants = List.copyOf(grants);

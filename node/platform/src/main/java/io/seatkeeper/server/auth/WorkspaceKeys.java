@@ -28,7 +28,10 @@ public record WorkspaceKeys(String workspace, Mode mode, String secretKey, Strin
   public static WorkspaceKeys random(String workspace, Mode mode, SecureRandom random) {
     String middle = mode == Mode.LIVE ? "k_live_" : "k_test_";
     return new WorkspaceKeys(
-        workspace, mode, "s" + middle + characters(random), "p" + middle + characters(random));
+        workspace,
+        mode,
+        "s" + middle + randomCharacters(random),
+        "p" + middle + randomCharacters(random));
   }
 
   /**
@@ -36,10 +39,11 @@ public record WorkspaceKeys(String workspace, Mode mode, String secretKey, Strin
    *
    * @param tokenSecret the workspace's
    */
-  public static String derived(Mode mode, boolean secret, byte[] tokenSecret, RequestKey asked) {
+  public static String deriveKey(
+      Mode mode, boolean secret, byte[] tokenSecret, RequestKey requestKey) {
     ByteBuffer request = ByteBuffer.allocate(4 * Long.BYTES);
-    request.putLong(asked.identityHigh()).putLong(asked.identityLow());
-    request.putLong(asked.digestHigh()).putLong(asked.digestLow());
+    request.putLong(requestKey.identityHigh()).putLong(requestKey.identityLow());
+    request.putLong(requestKey.digestHigh()).putLong(requestKey.digestLow());
     byte[] made =
         Hmac.sign(Hmac.key(tokenSecret), "workspace-key".getBytes(US_ASCII), request.array());
     BigInteger number = new BigInteger(1, made);
@@ -82,7 +86,7 @@ public record WorkspaceKeys(String workspace, Mode mode, String secretKey, Strin
     return "keys of " + workspace;
   }
 
-  private static String characters(SecureRandom random) {
+  private static String randomCharacters(SecureRandom random) {
     StringBuilder text = new StringBuilder(RANDOM_CHARACTERS);
     for (int index = 0; index < RANDOM_CHARACTERS; index++) {
       text.append(ALPHABET.charAt(random.nextInt(ALPHABET.length())));

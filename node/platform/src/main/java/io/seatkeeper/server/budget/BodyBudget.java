@@ -21,29 +21,29 @@ public final class BodyBudget {
    *
    * @param before the bytes already reserved for this body
    */
-  public boolean take(long before, long more) {
-    long beginning = beginning(before + more) - beginning(before);
-    if (!beginnings.take(beginning)) {
+  public boolean tryAcquire(long before, long more) {
+    long beginning = reservedPart(before + more) - reservedPart(before);
+    if (!beginnings.tryAcquire(beginning)) {
       return false;
     }
-    if (!rest.take(more - beginning)) {
-      beginnings.giveBack(beginning);
+    if (!rest.tryAcquire(more - beginning)) {
+      beginnings.release(beginning);
       return false;
     }
     return true;
   }
 
   /** Releases the total that was reserved for one body. */
-  public void giveBack(long taken) {
-    beginnings.giveBack(beginning(taken));
-    rest.giveBack(taken - beginning(taken));
+  public void release(long taken) {
+    beginnings.release(reservedPart(taken));
+    rest.release(taken - reservedPart(taken));
   }
 
-  private static long beginning(long bytes) {
+  private static long reservedPart(long bytes) {
     return Math.min(bytes, BEGINNING_BYTES);
   }
 
-  public long refused() {
-    return beginnings.refused() + rest.refused();
+  public long rejections() {
+    return beginnings.rejections() + rest.rejections();
   }
 }

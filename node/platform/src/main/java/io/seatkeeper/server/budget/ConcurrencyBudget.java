@@ -5,21 +5,21 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** A limit on a resource that many threads acquire and release. */
 public final class ConcurrencyBudget {
-  private final long most;
+  private final long limit;
   private final AtomicLong used = new AtomicLong();
-  private final LongAdder refused = new LongAdder();
+  private final LongAdder rejections = new LongAdder();
 
-  public ConcurrencyBudget(long most) {
-    this.most = most;
+  public ConcurrencyBudget(long limit) {
+    this.limit = limit;
   }
 
   /** Acquires the whole amount or nothing. */
-  public boolean take(long amount) {
-    if (used.addAndGet(amount) <= most) {
+  public boolean tryAcquire(long amount) {
+    if (used.addAndGet(amount) <= limit) {
       return true;
     }
     used.addAndGet(-amount);
-    refused.increment();
+    rejections.increment();
     return false;
   }
 
@@ -27,37 +27,37 @@ public final class ConcurrencyBudget {
    * Acquires the whole amount or nothing. The last quarter is reserved for priority requests, so
    * that buyers who hold seats can pay under any load.
    */
-  public boolean take(long amount, boolean first) {
-    if (!take(amount)) {
+  public boolean tryAcquire(long amount, boolean priority) {
+    if (!tryAcquire(amount)) {
       return false;
     }
-    if (leavesRoom(first)) {
+    if (hasHeadroom(priority)) {
       return true;
     }
-    giveBack(amount);
+    release(amount);
     return false;
   }
 
   /** Whether a request has priority or the reserved quarter is still free; counts rejections. */
-  public boolean leavesRoom(boolean first) {
-    if (first || used.get() <= most - most / 4) {
+  public boolean hasHeadroom(boolean priority) {
+    if (priority || used.get() <= limit - limit / 4) {
       return true;
     }
-    refused.increment();
+    rejections.increment();
     return false;
   }
 
   /** Acquires an amount even beyond the limit, for work that must never be rejected. */
-  public void takeAnyway(long amount) {
+  public void forceAcquire(long amount) {
     used.addAndGet(amount);
   }
 
-  public void giveBack(long amount) {
+  public void release(long amount) {
     used.addAndGet(-amount);
   }
 
-  public long refused() {
-    return refused.sum();
+  public long rejections() {
+    return rejections.sum();
   }
 
   public long used() {

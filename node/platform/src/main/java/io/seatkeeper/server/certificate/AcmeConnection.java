@@ -41,7 +41,7 @@ final class AcmeConnection implements AutoCloseable {
   AcmeConnection(AcmeSettings settings, TimeSource time)
       throws IOException, GeneralSecurityException {
     this.time = time;
-    this.client = client(settings);
+    this.client = newHttpClient(settings);
     this.session = new Session(settings.directory(), new Provider());
   }
 
@@ -92,7 +92,7 @@ final class AcmeConnection implements AutoCloseable {
     }
   }
 
-  private static HttpClient client(AcmeSettings settings)
+  private static HttpClient newHttpClient(AcmeSettings settings)
       throws IOException, GeneralSecurityException {
     HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(30));
     Path file = settings.authorities();

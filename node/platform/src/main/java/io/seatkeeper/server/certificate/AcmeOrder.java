@@ -38,12 +38,12 @@ import org.shredzone.acme4j.exception.AcmeServerException;
  */
 record AcmeOrder(
     AcmeSettings settings, String accountKey, String name, @Nullable X509Certificate replaces) {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /** Makes all nodes serve an ACME challenge. */
   @FunctionalInterface
-  interface Prover {
-    void show(Proof proof) throws InterruptedException;
+  interface ChallengePublisher {
+    void publish(Proof proof) throws InterruptedException;
   }
 
   /** A key for a new account: its private and its public part in base64, with a blank between. */
@@ -66,7 +66,7 @@ record AcmeOrder(
     }
   }
 
-  private KeyPair account() throws GeneralSecurityException {
+  private KeyPair accountKeyPair() throws GeneralSecurityException {
     KeyFactory keys = KeyFactory.getInstance("EC");
     String[] parts = accountKey.split(" ", 2);
     return new KeyPair(
@@ -74,33 +74,37 @@ record AcmeOrder(
         keys.generatePrivate(new PKCS8EncodedKeySpec(Base64.getDecoder().decode(parts[0]))));
   }
 
-  Issued place(Prover prover, TimeSource time)
+  Issued place(ChallengePublisher publisher, TimeSource time)
       throws CertificateRequestException, InterruptedException {
     try (AcmeConnection connection = new AcmeConnection(settings, time)) {
       try {
-        return place(connection.session(), prover);
+        return place(connection.session(), publisher);
       } catch (AcmeException e) {
-        throw fault(e).after(connection.retryAfter());
+        throw toException(e).withRetryAfter(connection.retryAfter());
       }
     } catch (IOException | GeneralSecurityException e) {
-      throw fault(e);
+      throw toException(e);
     }
   }
 
-  private Issued place(Session session, Prover prover)
+  private Issued place(Session session, ChallengePublisher publisher)
       throws AcmeException,
           CertificateRequestException,
           GeneralSecurityException,
           IOException,
           InterruptedException {
     Order order =
-        create(new AccountBuilder().agreeToTermsOfService().useKeyPair(account()).create(session));
+        create(
+            new AccountBuilder()
+                .agreeToTermsOfService()
+                .useKeyPair(accountKeyPair())
+                .create(session));
     for (Authorization authorization : order.getAuthorizations()) {
       if (authorization.getStatus() != Status.VALID) {
-        prove(authorization, prover);
+        completeChallenge(authorization, publisher);
       }
     }
-    return finish(order);
+    return finaliseOrder(order);
   }
 
   /** Naming the certificate that an order replaces exempts it from rate limits (RFC 9773). */
@@ -120,7 +124,7 @@ record AcmeOrder(
     return account.newOrder().domain(name).create();
   }
 
-  private static void prove(Authorization authorization, Prover prover)
+  private static void completeChallenge(Authorization authorization, ChallengePublisher publisher)
       throws AcmeException, CertificateRequestException, InterruptedException {
     Http01Challenge challenge =
         authorization
@@ -129,24 +133,24 @@ record AcmeOrder(
                 () ->
                     new CertificateRequestException(
                         Cause.AUTHORITY, "It takes no proof on port 80."));
-    prover.show(new Proof(challenge.getToken(), challenge.getAuthorization()));
+    publisher.publish(new Proof(challenge.getToken(), challenge.getAuthorization()));
     challenge.trigger();
-    if (challenge.waitForCompletion(PATIENCE) != Status.VALID) {
-      throw fault(challenge.getError());
+    if (challenge.waitForCompletion(TIMEOUT) != Status.VALID) {
+      throw toException(challenge.getError());
     }
   }
 
-  private Issued finish(Order order)
+  private Issued finaliseOrder(Order order)
       throws AcmeException,
           CertificateRequestException,
           GeneralSecurityException,
           IOException,
           InterruptedException {
     KeyPair key = newKey();
-    order.waitUntilReady(PATIENCE);
+    order.waitUntilReady(TIMEOUT);
     order.execute(key);
-    if (order.waitForCompletion(PATIENCE) != Status.VALID) {
-      throw fault(order.getError());
+    if (order.waitForCompletion(TIMEOUT) != Status.VALID) {
+      throw toException(order.getError());
     }
     Certificate certificate = order.getCertificate();
     certificate.download();
@@ -163,19 +167,20 @@ record AcmeOrder(
         own.getNotAfter().toInstant().toEpochMilli());
   }
 
-  private static CertificateRequestException fault(Exception e) throws InterruptedException {
+  private static CertificateRequestException toException(Exception e) throws InterruptedException {
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
     Object detail =
-        e instanceof AcmeServerException said
-            ? said.getProblem()
+        e instanceof AcmeServerException error
+            ? error.getProblem()
             : Objects.requireNonNullElse(e.getCause(), e);
     return new CertificateRequestException(Cause.AUTHORITY, detail.toString());
   }
 
-  private static CertificateRequestException fault(Optional<Problem> said) {
-    return said.map(CertificateRequestException::of)
+  private static CertificateRequestException toException(Optional<Problem> error) {
+    return error
+        .map(CertificateRequestException::of)
         .orElseGet(() -> new CertificateRequestException(Cause.AUTHORITY, "It gave no reason."));
   }
 

@@ -28,7 +28,7 @@ public final class CertificateRenewer {
 
   /** For an order that ended because the log did not accept its challenge. */
   private static final RetryPolicy STORE_RETRIES =
-      new RetryPolicy(Duration.ofSeconds(2), RETRIES.first());
+      new RetryPolicy(Duration.ofSeconds(2), RETRIES.initialDelay());
 
   /** An authority that wants every new certificate replaced must not cause a loop. */
   private static final long EARLY_RENEWAL_GAP_MILLIS = Duration.ofDays(1).toMillis();
@@ -38,7 +38,7 @@ public final class CertificateRenewer {
   private final Store store;
 
   /** The error from opening this node's ports; empty if they are open, null before any attempt. */
-  private volatile @Nullable String portFault;
+  private volatile @Nullable String portError;
 
   private @Nullable RenewalInfoPoller renewalInfo;
   private long nextEarlyRenewalMillis;
@@ -55,23 +55,23 @@ public final class CertificateRenewer {
    * @param name empty for none
    * @param revision rises when the owner requests it again
    */
-  public record Wish(String name, long revision) {
+  public record CertificateRequest(String name, long revision) {
     /** Identifies the request in a stored failure. */
-    public String word() {
+    public String id() {
       return name + "/" + revision;
     }
   }
 
   /** The replicated state, shared by all nodes. */
   public interface Store {
-    Wish wish();
+    CertificateRequest certificateRequest();
 
-    StoredCertificate kept();
+    StoredCertificate storedCertificate();
 
-    void keep(StoredCertificate certificate) throws InterruptedException;
+    void saveCertificate(StoredCertificate certificate) throws InterruptedException;
 
     /** Whether this node is the one that talks to the authority. */
-    boolean leads();
+    boolean isLeader();
   }
 
   public CertificateRenewer(AcmeSettings settings, Store store, TimeSource time) {
@@ -85,42 +85,43 @@ public final class CertificateRenewer {
   }
 
   /** The host name for which a certificate is requested; empty for none. */
-  public String name() {
-    return store.wish().name();
+  public String hostName() {
+    return store.certificateRequest().name();
   }
 
-  public StoredCertificate kept() {
-    return store.kept();
+  public StoredCertificate storedCertificate() {
+    return store.storedCertificate();
   }
 
   /** Records the ports' error: empty if they are open, null if none is needed. */
-  public void portsSay(@Nullable String fault) {
-    portFault = fault;
+  public void setPortError(@Nullable String fault) {
+    portError = fault;
   }
 
   /** The current port or ACME failure, as far as this node knows; null for none. */
   public @Nullable Failure failure() {
-    Wish wish = store.wish();
-    String port = portFault;
+    CertificateRequest request = store.certificateRequest();
+    String port = portError;
     if (port != null && !port.isEmpty()) {
-      return new Failure(wish.word(), CertificateRequestException.Cause.PORT.word(), port, 0, 0, 0);
+      return new Failure(
+          request.id(), CertificateRequestException.Cause.PORT.apiName(), port, 0, 0, 0);
     }
-    Failure last = store.kept().failure();
-    return last != null && last.wish().equals(wish.word()) ? last : null;
+    Failure last = store.storedCertificate().failure();
+    return last != null && last.wish().equals(request.id()) ? last : null;
   }
 
   /** Contacts the authority, if that is due. Confined to one thread. */
-  public void look() throws InterruptedException {
-    Wish wish = store.wish();
-    if (wish.name().isEmpty() || !store.leads() || !"".equals(portFault)) {
+  public void renewIfDue() throws InterruptedException {
+    CertificateRequest request = store.certificateRequest();
+    if (request.name().isEmpty() || !store.isLeader() || !"".equals(portError)) {
       unsaved = null;
       return;
     }
-    if (unsaved == null && mayOrder() && isDue(wish)) {
-      unsaved = order(wish, store.kept());
+    if (unsaved == null && mayOrder() && isDue(request)) {
+      unsaved = orderCertificate(request, store.storedCertificate());
     }
     if (unsaved != null) {
-      store.keep(unsaved);
+      store.saveCertificate(unsaved);
       unsaved = null;
       storeFailures = 0;
     }
@@ -131,29 +132,31 @@ public final class CertificateRenewer {
     return time.millis() >= Math.max(storeRetryMillis, failure == null ? 0 : failure.retryMillis());
   }
 
-  private boolean isDue(Wish wish) {
-    Issued issued = store.kept().issued();
-    if (issued == null || !issued.name().equals(wish.name())) {
+  private boolean isDue(CertificateRequest request) {
+    Issued issued = store.storedCertificate().issued();
+    if (issued == null || !issued.name().equals(request.name())) {
       renewalInfo = null;
       return true;
     }
-    if (renewalInfo == null || !renewalInfo.isAbout(issued)) {
+    if (renewalInfo == null || !renewalInfo.isForCertificate(issued)) {
       renewalInfo = new RenewalInfoPoller(settings, issued, time);
     }
     return (renewalInfo.isRenewalDue() && time.millis() >= nextEarlyRenewalMillis)
-        || issued.isDue(time.millis());
+        || issued.isRenewalDue(time.millis());
   }
 
-  private StoredCertificate order(Wish wish, StoredCertificate before) throws InterruptedException {
+  private StoredCertificate orderCertificate(CertificateRequest request, StoredCertificate before)
+      throws InterruptedException {
     String account =
         before.accountKey().isEmpty() ? AcmeOrder.newAccountKey() : before.accountKey();
     Failure last = failure();
-    X509Certificate replaces = renewalInfo == null ? null : renewalInfo.known();
+    X509Certificate replaces = renewalInfo == null ? null : renewalInfo.knownCertificate();
     try {
-      Issued issued = place(new AcmeOrder(settings, account, wish.name(), replaces), before);
+      Issued issued =
+          placeOrder(new AcmeOrder(settings, account, request.name(), replaces), before);
       LOG.info(
           "Obtained a certificate for {}, valid until {}",
-          wish.name(),
+          request.name(),
           Instant.ofEpochMilli(issued.untilMillis()));
       nextEarlyRenewalMillis = renewalInfo == null ? 0 : time.millis() + EARLY_RENEWAL_GAP_MILLIS;
       return new StoredCertificate(account, issued, null, null);
@@ -162,31 +165,34 @@ public final class CertificateRenewer {
       Instant retry = time.instant().plus(RETRIES.delay(attempts, fault.retryAfter()));
       LOG.warn(
           "Could not obtain a certificate for {}. {} Will retry at {}",
-          wish.name(),
+          request.name(),
           fault.advice(),
           retry.truncatedTo(ChronoUnit.SECONDS));
       Failure failure =
           new Failure(
-              wish.word(),
-              fault.kind().word(),
+              request.id(),
+              fault.kind().apiName(),
               String.valueOf(fault.getMessage()),
               time.millis(),
               attempts,
               retry.toEpochMilli());
       // Another leader may have got one meanwhile.
-      return new StoredCertificate(account, store.kept().issued(), null, failure);
+      return new StoredCertificate(account, store.storedCertificate().issued(), null, failure);
     }
   }
 
   /** Treats the library's unexpected exceptions as CA failures, so that backoff applies. */
-  private Issued place(AcmeOrder order, StoredCertificate before)
+  private Issued placeOrder(AcmeOrder order, StoredCertificate before)
       throws CertificateRequestException, InterruptedException {
     try {
       return order.place(
           proof ->
-              store.keep(
+              store.saveCertificate(
                   new StoredCertificate(
-                      order.accountKey(), store.kept().issued(), proof, before.failure())),
+                      order.accountKey(),
+                      store.storedCertificate().issued(),
+                      proof,
+                      before.failure())),
           time);
     } catch (ProblemException | ShardException e) {
       storeRetryMillis = time.millis() + STORE_RETRIES.delay(++storeFailures).toMillis();

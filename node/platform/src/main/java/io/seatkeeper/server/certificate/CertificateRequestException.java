@@ -33,7 +33,7 @@ public final class CertificateRequestException extends Exception {
       this.advice = advice;
     }
 
-    public String word() {
+    public String apiName() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
   }
@@ -48,7 +48,7 @@ public final class CertificateRequestException extends Exception {
     this.retryAfter = retryAfter;
   }
 
-  CertificateRequestException after(Duration delay) {
+  CertificateRequestException withRetryAfter(Duration delay) {
     return new CertificateRequestException(kind, String.valueOf(getMessage()), delay);
   }
 

@@ -21,14 +21,15 @@ import org.slf4j.LoggerFactory;
 final class RenewalInfoPoller {
   private static final Logger LOG = LoggerFactory.getLogger(RenewalInfoPoller.class);
 
-  private static final Duration USUAL_INTERVAL = Duration.ofHours(6);
-  private static final Duration SHORTEST_INTERVAL = Duration.ofMinutes(1);
-  private static final RetryPolicy RETRIES = new RetryPolicy(Duration.ofMinutes(2), USUAL_INTERVAL);
+  private static final Duration DEFAULT_INTERVAL = Duration.ofHours(6);
+  private static final Duration MIN_INTERVAL = Duration.ofMinutes(1);
+  private static final RetryPolicy RETRIES =
+      new RetryPolicy(Duration.ofMinutes(2), DEFAULT_INTERVAL);
 
   private final AcmeSettings settings;
   private final TimeSource time;
   private final Issued issued;
-  private @Nullable X509Certificate known;
+  private @Nullable X509Certificate knownCertificate;
   private long renewMillis = Long.MAX_VALUE;
   private long pollMillis;
   private int failures;
@@ -39,13 +40,13 @@ final class RenewalInfoPoller {
     this.time = time;
   }
 
-  boolean isAbout(Issued other) {
+  boolean isForCertificate(Issued other) {
     return issued.equals(other);
   }
 
   /** The certificate, if the authority has renewal information on it; otherwise null. */
-  @Nullable X509Certificate known() {
-    return known;
+  @Nullable X509Certificate knownCertificate() {
+    return knownCertificate;
   }
 
   /** Whether the suggested renewal time has passed. Polls first, if a poll is due. */
@@ -61,29 +62,29 @@ final class RenewalInfoPoller {
     try (AcmeConnection connection = new AcmeConnection(settings, time)) {
       try {
         X509Certificate leaf = issued.leaf();
-        connection.renewalWindow(leaf).ifPresent(window -> follow(leaf, window));
+        connection.renewalWindow(leaf).ifPresent(window -> scheduleRenewal(leaf, window));
       } catch (AcmeException | RuntimeException e) {
-        return failed(e, connection.retryAfter());
+        return backOff(e, connection.retryAfter());
       }
       failures = 0;
       Duration asked = connection.retryAfter();
       return asked.isZero()
-          ? USUAL_INTERVAL
-          : asked.compareTo(SHORTEST_INTERVAL) < 0 ? SHORTEST_INTERVAL : asked;
+          ? DEFAULT_INTERVAL
+          : asked.compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : asked;
     } catch (IOException | GeneralSecurityException e) {
-      return failed(e, Duration.ZERO);
+      return backOff(e, Duration.ZERO);
     }
   }
 
   /** A random time in the window spreads the authority's load. An empty window is invalid. */
-  private void follow(X509Certificate leaf, Window window) {
+  private void scheduleRenewal(X509Certificate leaf, Window window) {
     renewMillis =
         ThreadLocalRandom.current()
             .nextLong(window.start().toEpochMilli(), window.end().toEpochMilli());
-    known = leaf;
+    knownCertificate = leaf;
   }
 
-  private Duration failed(Exception e, Duration retryAfter) {
+  private Duration backOff(Exception e, Duration retryAfter) {
     LOG.info("Could not read the renewal information for {}: {}", issued.name(), e.toString());
     return RETRIES.delay(++failures, retryAfter);
   }

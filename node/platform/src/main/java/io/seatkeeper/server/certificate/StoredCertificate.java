@@ -35,7 +35,7 @@ public record StoredCertificate(
      * Renewal begins with a third of the lifetime left, or half of a short one, to allow for
      * failures.
      */
-    boolean isDue(long wallMillis) {
+    boolean isRenewalDue(long wallMillis) {
       long lifeMillis = untilMillis - fromMillis;
       return wallMillis > untilMillis - lifeMillis / (lifeMillis < SHORT_LIFE_MILLIS ? 2 : 3);
     }

@@ -18,20 +18,20 @@ import org.jspecify.annotations.Nullable;
  * effect.
  *
  * <p>A queue in front of the node, such as a busy load balancer, does not show in response times.
- * It shows in the age of hold tokens: see {@link #sawToken}. Safe for concurrent use.
+ * It shows in the age of hold tokens: see {@link #recordTokenAge}. Safe for concurrent use.
  */
 public final class AdaptiveAdmission {
   /** The target for p90 latency. */
   static final long GOAL_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
   /** If even the minimum latency is high, as across regions, the target is this multiple of it. */
-  private static final double TIMES_THE_QUICKEST = 2.5;
+  private static final double MIN_LATENCY_FACTOR = 2.5;
 
-  private static final long QUICKEST_NANOS = TimeUnit.SECONDS.toNanos(30);
+  private static final long MIN_LATENCY_WINDOW_NANOS = TimeUnit.SECONDS.toNanos(30);
   private static final double LATE_SHARE = 0.1;
 
   /** The time for which a new hold token reserves a slot. Slots must not idle for slow buyers. */
-  private static final long EXPECTED_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long RESERVATION_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** The node counts as crowded for this long after it had no free slot. */
   private static final long CROWD_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -42,36 +42,36 @@ public final class AdaptiveAdmission {
   /** A token is stale after a fifth of its lifetime: the hold and the booking are still to come. */
   private static final int STALE_DIVISOR = 5;
 
-  private static final long GROUP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-  private static final int SMALLEST_GROUP = 10;
-  private static final int FIRST_PLACES = 64;
-  private static final int LEAST_PLACES = 8;
-  private static final double FEWER = 0.7;
+  private static final long COHORT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final int MIN_COHORT = 10;
+  private static final int INITIAL_SLOTS = 64;
+  private static final int MIN_SLOTS = 8;
+  private static final double SHRINK_FACTOR = 0.7;
 
   /**
    * The limit's growth after one timely cohort; it doubles up to a maximum after each further one.
    */
-  private static final double MORE = 0.1;
+  private static final double MIN_GROWTH = 0.1;
 
-  private static final double MAX_MORE = 0.5;
+  private static final double MAX_GROWTH = 0.5;
 
   /**
    * Retries scheduled per expected admission: some callers never return, and slots must not idle.
    */
-  private static final int RETURNS_A_PLACE = 2;
+  private static final int RETRIES_PER_SLOT = 2;
 
-  private static final int LEAST_RETURNS = 100;
+  private static final int MIN_RETRIES = 100;
 
   /** The seconds of admission history; a power of two. */
-  private static final int SECONDS_KNOWN = 8;
+  private static final int HISTORY_SECONDS = 8;
 
-  private final RetryAfterSpreader returns = new RetryAfterSpreader();
-  private double places = FIRST_PLACES;
-  private double more = MAX_MORE;
-  private int inside;
-  private int mostInside;
+  private final RetryAfterSpreader retrySpreader = new RetryAfterSpreader();
+  private double slots = INITIAL_SLOTS;
+  private double growth = MAX_GROWTH;
+  private int inFlight;
+  private int peakInFlight;
   private boolean full;
-  private Group group;
+  private Cohort cohort;
   private long quickestNanos = Long.MAX_VALUE;
   private long quickestBeforeNanos = Long.MAX_VALUE;
   private long quickestSinceNanos;
@@ -82,28 +82,28 @@ public final class AdaptiveAdmission {
   private long preparedNanos;
   private int staleInARow;
   private boolean queuedUpstream;
-  private final int[] entered = new int[SECONDS_KNOWN];
+  private final int[] entered = new int[HISTORY_SECONDS];
 
   /** The time of the last admission. Callers may pass slightly older timestamps. */
   private long lastNanos;
 
   private long second;
-  private long refused;
+  private long rejections;
 
   /** The requests admitted during one interval. */
-  private static final class Group {
+  private static final class Cohort {
     private final long beganNanos;
     private long closedNanos;
     private boolean closed;
     private int members;
-    private int answered;
+    private int completed;
     private int inTime;
 
-    Group(long beganNanos) {
+    Cohort(long beganNanos) {
       this.beganNanos = beganNanos;
     }
 
-    boolean has(long enteredNanos) {
+    boolean contains(long enteredNanos) {
       return enteredNanos - beganNanos >= 0 && (!closed || enteredNanos - closedNanos < 0);
     }
 
@@ -114,31 +114,33 @@ public final class AdaptiveAdmission {
 
     /** Whether every member has a response or has missed the target. */
     boolean isOver(long nowNanos, long goalNanos) {
-      return closed && (answered >= members || nowNanos - closedNanos > goalNanos);
+      return closed && (completed >= members || nowNanos - closedNanos > goalNanos);
     }
   }
 
   /** Returns null if a fixed rate is configured, which then applies alone. */
-  public static @Nullable AdaptiveAdmission unlessLimited(Rate limit) {
+  public static @Nullable AdaptiveAdmission createUnlessFixedRate(Rate limit) {
     return limit.isLimited() ? null : new AdaptiveAdmission(EventLoopMailbox.nanos());
   }
 
   /** Registers the metrics of the kind of admission that is in use. */
-  public static void watch(
+  public static void registerMetrics(
       MetricRegistry metricRegistry,
-      FixedRateAdmission limited,
-      @Nullable AdaptiveAdmission measured) {
-    if (measured == null) {
-      metricRegistry.refusals("admission", limited::refused);
+      FixedRateAdmission fixedRate,
+      @Nullable AdaptiveAdmission adaptive) {
+    if (adaptive == null) {
+      metricRegistry.rejectionCounter("admission", fixedRate::rejections);
     } else {
-      metricRegistry.refusals("admission", measured::refused);
+      metricRegistry.rejectionCounter("admission", adaptive::rejections);
       metricRegistry.gauge(
-          "admission.places", "Adaptive concurrency limit for new purchases", measured::places);
+          "admission.places",
+          "Adaptive concurrency limit for new purchases",
+          adaptive::concurrencyLimit);
     }
   }
 
   AdaptiveAdmission(long nowNanos) {
-    this.group = new Group(nowNanos);
+    this.cohort = new Cohort(nowNanos);
     this.quickestSinceNanos = nowNanos;
     this.expectedSinceNanos = nowNanos;
     this.fullNanos = nowNanos - CROWD_NANOS;
@@ -152,8 +154,8 @@ public final class AdaptiveAdmission {
    *
    * @throws ProblemException with a retry delay
    */
-  public void requirePlace(long nowNanos) {
-    turnAway(secondsToPlace(nowNanos));
+  public void requireFreeSlot(long nowNanos) {
+    rejectIfDelayed(retryDelayIfFull(nowNanos));
   }
 
   /**
@@ -162,19 +164,19 @@ public final class AdaptiveAdmission {
    *
    * @param waitedNanos how long the request waited unread
    */
-  public void prepare(long nowNanos, long waitedNanos) {
-    turnAway(secondsToPrepare(nowNanos, waitedNanos));
+  public void reserveSlot(long nowNanos, long waitedNanos) {
+    rejectIfDelayed(tryReserveSlot(nowNanos, waitedNanos));
   }
 
   /** Counts a rejection by the admission queue, and returns its retry delay in seconds. */
-  synchronized int secondsAway(long nowNanos) {
+  synchronized int recordQueueRejection(long nowNanos) {
     fullNanos = nowNanos;
-    return secondsToReturn(nowNanos);
+    return assignRetryDelay(nowNanos);
   }
 
-  private static void turnAway(int seconds) {
+  private static void rejectIfDelayed(int seconds) {
     if (seconds > 0) {
-      throw FixedRateAdmission.comeBack(seconds);
+      throw FixedRateAdmission.overloadError(seconds);
     }
   }
 
@@ -183,25 +185,25 @@ public final class AdaptiveAdmission {
    *
    * @throws ProblemException with a retry delay, if none is free
    */
-  public void enter(long nowNanos) {
-    turnAway(tryToEnter(nowNanos));
+  public void acquire(long nowNanos) {
+    rejectIfDelayed(tryAcquire(nowNanos));
   }
 
   /** Returns 0 if a slot was taken, and otherwise the retry delay in seconds. */
-  synchronized int tryToEnter(long nowNanos) {
-    int seconds = secondsToPlace(nowNanos);
+  synchronized int tryAcquire(long nowNanos) {
+    int seconds = retryDelayIfFull(nowNanos);
     if (seconds > 0) {
       return seconds;
     }
-    turn(TimeUnit.NANOSECONDS.toSeconds(nowNanos));
-    if (!group.closed) {
-      group.members++;
+    rotateHistory(TimeUnit.NANOSECONDS.toSeconds(nowNanos));
+    if (!cohort.closed) {
+      cohort.members++;
       lastNanos = nowNanos;
     }
-    entered[slot(second)]++;
+    entered[historyIndex(second)]++;
     expected = Math.max(0, expected - 1);
-    inside++;
-    mostInside = Math.max(mostInside, inside);
+    inFlight++;
+    peakInFlight = Math.max(peakInFlight, inFlight);
     return 0;
   }
 
@@ -210,10 +212,10 @@ public final class AdaptiveAdmission {
    * time. If new tokens are being issued and yet none arrives fresh, they wait in a queue upstream,
    * and more of them would only expire there.
    */
-  synchronized void sawToken(long nowNanos, long ageMillis, long lifetimeMillis) {
+  synchronized void recordTokenAge(long nowNanos, long ageMillis, long lifetimeMillis) {
     if (ageMillis <= lifetimeMillis / STALE_DIVISOR) {
       staleInARow = 0;
-    } else if (nowNanos - preparedNanos < CROWD_NANOS && ++staleInARow >= SMALLEST_GROUP) {
+    } else if (nowNanos - preparedNanos < CROWD_NANOS && ++staleInARow >= MIN_COHORT) {
       queuedUpstream = true;
       overbooking = 0;
       fullNanos = nowNanos;
@@ -222,14 +224,14 @@ public final class AdaptiveAdmission {
     }
   }
 
-  synchronized int secondsToPrepare(long nowNanos, long waitedNanos) {
-    look(nowNanos);
+  synchronized int tryReserveSlot(long nowNanos, long waitedNanos) {
+    advanceWindows(nowNanos);
     boolean crowded = waitedNanos > UNREAD_NANOS || nowNanos - fullNanos < CROWD_NANOS;
     if (crowded && isFullyReserved()) {
       full = true;
-      return secondsToReturn(nowNanos);
+      return assignRetryDelay(nowNanos);
     }
-    int seconds = secondsToPlace(nowNanos);
+    int seconds = retryDelayIfFull(nowNanos);
     if (seconds == 0) {
       expected++;
       preparedNanos = nowNanos;
@@ -237,28 +239,29 @@ public final class AdaptiveAdmission {
     return seconds;
   }
 
-  private synchronized int secondsToPlace(long nowNanos) {
-    look(nowNanos);
-    if (inside < (int) places) {
+  private synchronized int retryDelayIfFull(long nowNanos) {
+    advanceWindows(nowNanos);
+    if (inFlight < (int) slots) {
       return 0;
     }
     full = true;
     fullNanos = nowNanos;
-    return secondsToReturn(nowNanos);
+    return assignRetryDelay(nowNanos);
   }
 
-  private int secondsToReturn(long nowNanos) {
-    turn(TimeUnit.NANOSECONDS.toSeconds(nowNanos));
-    refused++;
-    int usually = Arrays.stream(entered).sum() / SECONDS_KNOWN;
-    return returns.next(second, Math.max(LEAST_RETURNS, RETURNS_A_PLACE * usually));
+  private int assignRetryDelay(long nowNanos) {
+    rotateHistory(TimeUnit.NANOSECONDS.toSeconds(nowNanos));
+    rejections++;
+    int usually = Arrays.stream(entered).sum() / HISTORY_SECONDS;
+    return retrySpreader.nextDelaySeconds(
+        second, Math.max(MIN_RETRIES, RETRIES_PER_SLOT * usually));
   }
 
-  public enum Ended {
+  public enum Completion {
     /** Served; its latency is that of a purchase. */
-    ANSWERED,
+    SERVED,
     /** Rejected by the next hop for overload; counts as a late response. */
-    TURNED_AWAY,
+    REJECTED,
     /** Finished without work, so its latency says nothing about the load. */
     WITHOUT_WORK
   }
@@ -268,48 +271,49 @@ public final class AdaptiveAdmission {
    *
    * @param waitedNanos how long it had waited before admission
    */
-  public synchronized void leave(long enteredNanos, long nowNanos, long waitedNanos, Ended how) {
-    inside--;
-    boolean counts = group.has(enteredNanos);
+  public synchronized void release(
+      long enteredNanos, long nowNanos, long waitedNanos, Completion how) {
+    inFlight--;
+    boolean counts = cohort.contains(enteredNanos);
     switch (how) {
-      case ANSWERED -> {
+      case SERVED -> {
         long tookNanos = nowNanos - enteredNanos + waitedNanos;
         quickestNanos = Math.min(quickestNanos, tookNanos);
-        group.answered += counts ? 1 : 0;
-        group.inTime += counts && tookNanos <= goalNanos() ? 1 : 0;
+        cohort.completed += counts ? 1 : 0;
+        cohort.inTime += counts && tookNanos <= latencyGoalNanos() ? 1 : 0;
       }
-      case TURNED_AWAY -> group.answered += counts ? 1 : 0;
-      case WITHOUT_WORK -> group.members -= counts ? 1 : 0;
+      case REJECTED -> cohort.completed += counts ? 1 : 0;
+      case WITHOUT_WORK -> cohort.members -= counts ? 1 : 0;
     }
-    look(nowNanos);
+    advanceWindows(nowNanos);
   }
 
-  private long goalNanos() {
+  private long latencyGoalNanos() {
     long quickest = Math.min(quickestNanos, quickestBeforeNanos);
     return quickest == Long.MAX_VALUE
         ? GOAL_NANOS
-        : Math.max(GOAL_NANOS, (long) (quickest * TIMES_THE_QUICKEST));
+        : Math.max(GOAL_NANOS, (long) (quickest * MIN_LATENCY_FACTOR));
   }
 
-  private void look(long nowNanos) {
-    if (nowNanos - expectedSinceNanos > EXPECTED_NANOS) {
+  private void advanceWindows(long nowNanos) {
+    if (nowNanos - expectedSinceNanos > RESERVATION_NANOS) {
       overbooking = nextOverbooking(nowNanos);
       expectedSinceNanos = nowNanos;
       expected = 0;
     }
-    if (!group.closed
-        && group.members >= SMALLEST_GROUP
-        && nowNanos - group.beganNanos >= GROUP_NANOS) {
-      group.close(Math.max(nowNanos, lastNanos + 1));
+    if (!cohort.closed
+        && cohort.members >= MIN_COHORT
+        && nowNanos - cohort.beganNanos >= COHORT_NANOS) {
+      cohort.close(Math.max(nowNanos, lastNanos + 1));
     }
-    if (group.isOver(nowNanos, goalNanos())) {
-      decide();
-      group = new Group(Math.max(nowNanos, group.closedNanos));
+    if (cohort.isOver(nowNanos, latencyGoalNanos())) {
+      adjustLimit();
+      cohort = new Cohort(Math.max(nowNanos, cohort.closedNanos));
       full = false;
       queuedUpstream = false;
-      mostInside = inside;
+      peakInFlight = inFlight;
     }
-    if (nowNanos - quickestSinceNanos > QUICKEST_NANOS) {
+    if (nowNanos - quickestSinceNanos > MIN_LATENCY_WINDOW_NANOS) {
       quickestBeforeNanos = quickestNanos;
       quickestNanos = Long.MAX_VALUE;
       quickestSinceNanos = nowNanos;
@@ -317,7 +321,7 @@ public final class AdaptiveAdmission {
   }
 
   private boolean isFullyReserved() {
-    return inside + expected >= (int) places + overbooking;
+    return inFlight + expected >= (int) slots + overbooking;
   }
 
   /**
@@ -328,32 +332,34 @@ public final class AdaptiveAdmission {
     if (nowNanos - preparedNanos >= CROWD_NANOS) {
       return 0;
     }
-    boolean starved = !group.closed && nowNanos - group.beganNanos > EXPECTED_NANOS;
-    if (starved && isCrowded(nowNanos) && isFullyReserved() && expected > inside) {
-      return overbooking + (int) (expected * MAX_MORE);
+    boolean starved = !cohort.closed && nowNanos - cohort.beganNanos > RESERVATION_NANOS;
+    if (starved && isCrowded(nowNanos) && isFullyReserved() && expected > inFlight) {
+      return overbooking + (int) (expected * MAX_GROWTH);
     }
     return Math.min(overbooking, 2 * expected);
   }
 
-  private void decide() {
-    if (queuedUpstream || group.members - group.inTime > group.members * LATE_SHARE) {
-      places = Math.max(LEAST_PLACES, Math.min(places, mostInside) * FEWER);
-      more = MORE;
+  private void adjustLimit() {
+    if (queuedUpstream || cohort.members - cohort.inTime > cohort.members * LATE_SHARE) {
+      slots = Math.max(MIN_SLOTS, Math.min(slots, peakInFlight) * SHRINK_FACTOR);
+      growth = MIN_GROWTH;
     } else if (full) {
-      places *= 1 + more;
-      more = Math.min(MAX_MORE, 2 * more);
+      slots *= 1 + growth;
+      growth = Math.min(MAX_GROWTH, 2 * growth);
     }
   }
 
-  private void turn(long nowSecond) {
-    for (long passed = Math.max(second, nowSecond - SECONDS_KNOWN); passed < nowSecond; passed++) {
-      entered[slot(passed + 1)] = 0;
+  private void rotateHistory(long nowSecond) {
+    for (long passed = Math.max(second, nowSecond - HISTORY_SECONDS);
+        passed < nowSecond;
+        passed++) {
+      entered[historyIndex(passed + 1)] = 0;
     }
     second = Math.max(second, nowSecond);
   }
 
-  private static int slot(long second) {
-    return (int) (second & (SECONDS_KNOWN - 1));
+  private static int historyIndex(long second) {
+    return (int) (second & (HISTORY_SECONDS - 1));
   }
 
   /** Whether a request recently found no free slot. */
@@ -362,9 +368,9 @@ public final class AdaptiveAdmission {
   }
 
   /** Whether a slot is neither in use nor reserved for a new token. */
-  synchronized boolean hasPlace(long nowNanos) {
-    look(nowNanos);
-    if (inside < (int) places && !isFullyReserved()) {
+  synchronized boolean hasFreeSlot(long nowNanos) {
+    advanceWindows(nowNanos);
+    if (inFlight < (int) slots && !isFullyReserved()) {
       return true;
     }
     full = true;
@@ -372,11 +378,11 @@ public final class AdaptiveAdmission {
     return false;
   }
 
-  public synchronized int places() {
-    return (int) places;
+  public synchronized int concurrencyLimit() {
+    return (int) slots;
   }
 
-  public synchronized long refused() {
-    return refused;
+  public synchronized long rejections() {
+    return rejections;
   }
 }

@@ -2,7 +2,7 @@ package io.seatkeeper.server.exchange;
 
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.auth.HoldToken;
-import io.seatkeeper.server.exchange.AdaptiveAdmission.Ended;
+import io.seatkeeper.server.exchange.AdaptiveAdmission.Completion;
 import io.seatkeeper.server.exchange.Route.Step;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.problem.ProblemException;
@@ -15,15 +15,15 @@ import org.jspecify.annotations.Nullable;
 final class AdmissionController {
   private static final int UNAVAILABLE = 503;
 
-  private final FixedRateAdmission limited;
-  private final @Nullable AdaptiveAdmission measured;
+  private final FixedRateAdmission fixedRate;
+  private final @Nullable AdaptiveAdmission adaptive;
   private final MetricRegistry metricRegistry;
 
   AdmissionController(Rate limit, MetricRegistry metricRegistry) {
-    this.limited = new FixedRateAdmission(limit);
-    this.measured = AdaptiveAdmission.unlessLimited(limit);
+    this.fixedRate = new FixedRateAdmission(limit);
+    this.adaptive = AdaptiveAdmission.createUnlessFixedRate(limit);
     this.metricRegistry = metricRegistry;
-    AdaptiveAdmission.watch(metricRegistry, limited, measured);
+    AdaptiveAdmission.registerMetrics(metricRegistry, fixedRate, adaptive);
   }
 
   /**
@@ -31,23 +31,23 @@ final class AdmissionController {
    *
    * @throws ProblemException if there is no capacity
    */
-  void approach(Exchange exchange, Step step) {
+  void checkCapacity(Exchange exchange, Step step) {
     if (step == Step.NONE || step == Step.REPORTS) {
       return;
     }
     long nowNanos = EventLoopMailbox.nanos();
     try {
-      if (measured == null) {
+      if (adaptive == null) {
         if (step == Step.BEGINS) {
-          limited.pass(nowNanos);
+          fixedRate.admit(nowNanos);
         }
       } else if (step == Step.PREPARES) {
-        measured.prepare(nowNanos, exchange.loop().behindNanos(nowNanos));
+        adaptive.reserveSlot(nowNanos, exchange.loop().lagNanos(nowNanos));
       } else {
-        measured.requirePlace(nowNanos);
+        adaptive.requireFreeSlot(nowNanos);
       }
     } catch (ProblemException e) {
-      throw asked(exchange, e);
+      throw recordRejection(exchange, e);
     }
   }
 
@@ -56,51 +56,52 @@ final class AdmissionController {
    *
    * @throws ProblemException if there is no capacity
    */
-  void enter(Exchange exchange) {
-    exchange.request().response().closeHandler(_ -> exchange.progress().left());
-    if (measured != null) {
+  void admit(Exchange exchange) {
+    exchange.request().response().closeHandler(_ -> exchange.progress().markDisconnected());
+    if (adaptive != null) {
       long nowNanos = EventLoopMailbox.nanos();
       try {
-        measured.enter(nowNanos);
+        adaptive.acquire(nowNanos);
       } catch (ProblemException e) {
-        throw asked(exchange, e);
+        throw recordRejection(exchange, e);
       }
-      exchange.progress().entered(nowNanos);
+      exchange.progress().markAdmitted(nowNanos);
     }
   }
 
   /** Reports the age of an admitted hold's token, by the catalogue's elapsed time. */
-  void sawToken(Exchange exchange, HoldToken token, ShardRouter shards) {
-    RequestProgress.Entry entry = exchange.progress().entryOrNull();
-    if (measured != null && entry != null) {
+  void recordTokenAge(Exchange exchange, HoldToken token, ShardRouter shards) {
+    RequestProgress.Admission entry = exchange.progress().admissionOrNull();
+    if (adaptive != null && entry != null) {
       long leftMillis = token.lease().deadlineLogMillis() - shards.catalogue().logMillis();
-      measured.sawToken(entry.nanos(), token.holdMillis() - leftMillis, token.holdMillis());
+      adaptive.recordTokenAge(entry.nanos(), token.holdMillis() - leftMillis, token.holdMillis());
     }
   }
 
-  private ProblemException asked(Exchange exchange, ProblemException toWait) {
-    exchange.progress().askedToWait();
-    metricRegistry.askedToWait(exchange.paramOr("event", ""));
+  private ProblemException recordRejection(Exchange exchange, ProblemException toWait) {
+    exchange.progress().markAdmissionDenied();
+    metricRegistry.recordThrottled(exchange.paramOr("event", ""));
     return toWait;
   }
 
   /** Returns null if a fixed rate is configured. */
-  @Nullable AdmissionQueue doorway(EventLoopMailbox loop, ResponseWriter writer) {
-    return AdmissionQueue.unlessLimited(
+  @Nullable AdmissionQueue newQueue(EventLoopMailbox loop, ResponseWriter writer) {
+    return AdmissionQueue.createUnlessFixedRate(
         loop,
-        measured,
+        adaptive,
         writer,
         nanos -> {
-          metricRegistry.answered(AdmissionQueue.HOLD_TOKENS, "POST", UNAVAILABLE, nanos);
-          metricRegistry.askedToWait("");
+          metricRegistry.recordResponse(AdmissionQueue.HOLD_TOKENS, "POST", UNAVAILABLE, nanos);
+          metricRegistry.recordThrottled("");
         });
   }
 
-  void leave(Exchange exchange) {
-    RequestProgress.Entry entry = exchange.progress().entryOrNull();
-    if (measured != null && entry != null) {
-      Ended how = exchange.progress().shardOrNull() == null ? Ended.WITHOUT_WORK : Ended.ANSWERED;
-      measured.leave(entry.nanos(), EventLoopMailbox.nanos(), entry.waitedNanos(), how);
+  void release(Exchange exchange) {
+    RequestProgress.Admission entry = exchange.progress().admissionOrNull();
+    if (adaptive != null && entry != null) {
+      Completion how =
+          exchange.progress().shardOrNull() == null ? Completion.WITHOUT_WORK : Completion.SERVED;
+      adaptive.release(entry.nanos(), EventLoopMailbox.nanos(), entry.waitedNanos(), how);
     }
   }
 }

@@ -32,10 +32,10 @@ public final class AdmissionQueue {
   private static final String HOLDS = "/holds";
 
   /** The name of Vert.x's own channel handler, in front of which requests wait. */
-  private static final String NEXT = "handler";
+  private static final String VERTX_HANDLER = "handler";
 
   /** The queue is too long once its oldest request has waited for longer. */
-  private static final long LONG_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+  private static final long MAX_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   /** Rejections get a twentieth of a busy loop's time, not counting reading the requests. */
   private static final int SHARE = 20;
@@ -52,13 +52,13 @@ public final class AdmissionQueue {
   private final EventLoopMailbox loop;
   private final AdaptiveAdmission admission;
   private final ResponseWriter writer;
-  private final LongConsumer turnedAway;
+  private final LongConsumer onRejected;
 
   /** Hold requests. They run after the finishing purchases that arrived in the same round. */
-  private final Queue<ChannelHandlerContext> prepared = new ArrayDeque<>();
+  private final Queue<ChannelHandlerContext> holdRequests = new ArrayDeque<>();
 
-  private final Deque<ChannelHandlerContext> newcomers = new ArrayDeque<>();
-  private boolean turning;
+  private final Deque<ChannelHandlerContext> tokenRequests = new ArrayDeque<>();
+  private boolean drainScheduled;
 
   /** The time that may still be spent on rejections. */
   private long savedNanos = MAX_SAVED_NANOS;
@@ -71,7 +71,7 @@ public final class AdmissionQueue {
    * @param admission null if a fixed rate is configured
    * @param turnedAway receives each rejected request's wait in nanoseconds
    */
-  public static @Nullable AdmissionQueue unlessLimited(
+  public static @Nullable AdmissionQueue createUnlessFixedRate(
       EventLoopMailbox loop,
       @Nullable AdaptiveAdmission admission,
       ResponseWriter writer,
@@ -83,122 +83,125 @@ public final class AdmissionQueue {
       EventLoopMailbox loop,
       AdaptiveAdmission admission,
       ResponseWriter writer,
-      LongConsumer turnedAway) {
+      LongConsumer onRejected) {
     this.loop = loop;
     this.admission = admission;
     this.writer = writer;
-    this.turnedAway = turnedAway;
+    this.onRejected = onRejected;
   }
 
   /** Must be called before anything is read from the connection. */
-  public void came(Channel channel) {
-    channel.pipeline().addBefore(NEXT, "doorway", new Caller());
+  public void onConnection(Channel channel) {
+    channel.pipeline().addBefore(VERTX_HANDLER, "doorway", new Caller());
   }
 
   private boolean mustWait(HttpRequest request) {
     if (!request.method().equals(HttpMethod.POST)) {
       return false;
     }
-    return (isNew(request) || request.uri().endsWith(HOLDS))
-        && (!prepared.isEmpty() || !newcomers.isEmpty() || isCrowded());
+    return (isTokenRequest(request) || request.uri().endsWith(HOLDS))
+        && (!holdRequests.isEmpty() || !tokenRequests.isEmpty() || isCrowded());
   }
 
-  private static boolean isNew(HttpRequest request) {
+  private static boolean isTokenRequest(HttpRequest request) {
     return request.uri().equals(HOLD_TOKENS);
   }
 
   private boolean isCrowded() {
     long nowNanos = EventLoopMailbox.nanos();
-    return loop.behindNanos(nowNanos) > LONG_NANOS || admission.isCrowded(nowNanos);
+    return loop.lagNanos(nowNanos) > MAX_WAIT_NANOS || admission.isCrowded(nowNanos);
   }
 
-  private void joined(Channel channel) {
-    if (!turning) {
-      turning = true;
-      channel.eventLoop().execute(() -> turn(channel));
+  private void scheduleDrain(Channel channel) {
+    if (!drainScheduled) {
+      drainScheduled = true;
+      channel.eventLoop().execute(() -> drain(channel));
     }
   }
 
-  private void turn(Channel any) {
+  private void drain(Channel any) {
     long nowNanos = EventLoopMailbox.nanos();
     long endNanos = nowNanos + TURN_NANOS;
-    save(nowNanos);
+    refillRejectionBudget(nowNanos);
     boolean moved = true;
     while (moved && nowNanos - endNanos < 0) {
-      boolean letIn = letIn(nowNanos);
-      moved = turnAwayTheLast() || letIn;
+      boolean letIn = admitNext(nowNanos);
+      moved = rejectNewest() || letIn;
       nowNanos = EventLoopMailbox.nanos();
     }
-    turning = !prepared.isEmpty() || !newcomers.isEmpty();
-    if (turning) {
+    drainScheduled = !holdRequests.isEmpty() || !tokenRequests.isEmpty();
+    if (drainScheduled) {
       // Scheduled even without a pause, so that new input is read first.
       var _ =
           any.eventLoop()
-              .schedule(() -> turn(any), moved ? 0 : PAUSE_MICROS, TimeUnit.MICROSECONDS);
+              .schedule(() -> drain(any), moved ? 0 : PAUSE_MICROS, TimeUnit.MICROSECONDS);
     }
   }
 
-  private void save(long nowNanos) {
+  private void refillRejectionBudget(long nowNanos) {
     long roundNanos = nowNanos - savedSinceNanos;
-    boolean idle = !admission.hasPlace(nowNanos) && roundNanos < TURN_NANOS;
+    boolean idle = !admission.hasFreeSlot(nowNanos) && roundNanos < TURN_NANOS;
     savedNanos =
         Math.min(MAX_SAVED_NANOS, savedNanos + roundNanos / (idle ? SHARE_WHEN_IDLE : SHARE));
     savedSinceNanos = nowNanos;
   }
 
   /** Hold requests have already waited for their token, and do not wait for a slot again. */
-  private boolean letIn(long nowNanos) {
-    boolean moved = !prepared.isEmpty();
-    for (int more = 2; more > 0 && !prepared.isEmpty(); more--) {
-      go(prepared.remove(), nowNanos);
+  private boolean admitNext(long nowNanos) {
+    boolean moved = !holdRequests.isEmpty();
+    for (int more = 2; more > 0 && !holdRequests.isEmpty(); more--) {
+      admit(holdRequests.remove(), nowNanos);
     }
-    if (!newcomers.isEmpty() && admission.hasPlace(nowNanos)) {
+    if (!tokenRequests.isEmpty() && admission.hasFreeSlot(nowNanos)) {
       moved = true;
-      go(newcomers.remove(), nowNanos);
+      admit(tokenRequests.remove(), nowNanos);
     }
     return moved;
   }
 
-  private boolean turnAwayTheLast() {
+  private boolean rejectNewest() {
     long nowNanos = EventLoopMailbox.nanos();
-    if (savedNanos <= 0 || !tooManyWait(nowNanos)) {
+    if (savedNanos <= 0 || !isBacklogged(nowNanos)) {
       return false;
     }
-    turnAway(newcomers.removeLast(), nowNanos);
+    reject(tokenRequests.removeLast(), nowNanos);
     savedNanos -= EventLoopMailbox.nanos() - nowNanos;
     return true;
   }
 
-  private boolean tooManyWait(long nowNanos) {
-    while (!newcomers.isEmpty() && caller(newcomers.element()).waiting.isEmpty()) {
+  private boolean isBacklogged(long nowNanos) {
+    while (!tokenRequests.isEmpty() && caller(tokenRequests.element()).waiting.isEmpty()) {
       // The client has disconnected.
-      newcomers.remove();
+      tokenRequests.remove();
     }
-    return !newcomers.isEmpty() && nowNanos - caller(newcomers.element()).sinceNanos > LONG_NANOS;
+    return !tokenRequests.isEmpty()
+        && nowNanos - caller(tokenRequests.element()).sinceNanos > MAX_WAIT_NANOS;
   }
 
-  private static Caller caller(ChannelHandlerContext here) {
-    return (Caller) here.handler();
+  private static Caller caller(ChannelHandlerContext context) {
+    return (Caller) context.handler();
   }
 
-  private void go(ChannelHandlerContext here, long nowNanos) {
-    Caller caller = caller(here);
-    loop.putOff(nowNanos - caller.sinceNanos);
-    caller.go(here);
-    loop.putOff(0);
+  private void admit(ChannelHandlerContext context, long nowNanos) {
+    Caller caller = caller(context);
+    loop.setQueueDelay(nowNanos - caller.sinceNanos);
+    caller.resume(context);
+    loop.setQueueDelay(0);
   }
 
-  private void turnAway(ChannelHandlerContext here, long nowNanos) {
-    Caller caller = caller(here);
-    HttpRequest request = caller.only();
+  private void reject(ChannelHandlerContext context, long nowNanos) {
+    Caller caller = caller(context);
+    HttpRequest request = caller.soleRequest();
     if (request == null) {
-      caller.go(here);
+      caller.resume(context);
       return;
     }
     caller.waiting.forEach(ReferenceCountUtil::release);
     caller.waiting.clear();
-    turnedAway.accept(nowNanos - caller.sinceNanos);
-    var _ = here.writeAndFlush(writer.comeBack(request, admission.secondsAway(nowNanos)));
+    onRejected.accept(nowNanos - caller.sinceNanos);
+    var _ =
+        context.writeAndFlush(
+            writer.overloadResponse(request, admission.recordQueueRejection(nowNanos)));
   }
 
   /** Buffers one connection's input while it waits. */
@@ -206,57 +209,57 @@ public final class AdmissionQueue {
     private final Deque<Object> waiting = new ArrayDeque<>(2);
     private long sinceNanos;
     private int unanswered;
-    private boolean silenced;
+    private boolean paused;
 
     @Override
-    public void channelRead(ChannelHandlerContext here, Object message) {
+    public void channelRead(ChannelHandlerContext context, Object message) {
       if (!waiting.isEmpty()) {
-        keep(here, message);
+        buffer(context, message);
       } else if (message instanceof HttpRequest request && mustWait(request)) {
         sinceNanos = EventLoopMailbox.nanos();
         waiting.add(message);
-        (isNew(request) ? newcomers : prepared).add(here);
-        joined(here.channel());
+        (isTokenRequest(request) ? tokenRequests : holdRequests).add(context);
+        scheduleDrain(context.channel());
       } else {
-        pass(here, message);
+        forward(context, message);
       }
     }
 
-    private void keep(ChannelHandlerContext here, Object message) {
+    private void buffer(ChannelHandlerContext context, Object message) {
       waiting.add(message);
-      if (waiting.size() > 2 && !silenced) {
+      if (waiting.size() > 2 && !paused) {
         // Stop reading, or a waiting client could exhaust the memory.
-        silenced = true;
-        here.channel().config().setAutoRead(false);
+        paused = true;
+        context.channel().config().setAutoRead(false);
       }
     }
 
-    private void pass(ChannelHandlerContext here, Object message) {
+    private void forward(ChannelHandlerContext context, Object message) {
       unanswered += message instanceof HttpRequest ? 1 : 0;
-      here.fireChannelRead(message);
+      context.fireChannelRead(message);
     }
 
     @Override
-    public void write(ChannelHandlerContext here, Object message, ChannelPromise promise) {
-      unanswered -= endsAnswer(message) ? 1 : 0;
-      var _ = here.write(message, promise);
+    public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+      unanswered -= endsResponse(message) ? 1 : 0;
+      var _ = context.write(message, promise);
     }
 
-    private static boolean endsAnswer(Object message) {
+    private static boolean endsResponse(Object message) {
       return message instanceof LastHttpContent
           && !(message instanceof HttpResponse response
               && response.status().codeClass() == HttpStatusClass.INFORMATIONAL);
     }
 
     @Override
-    public void channelInactive(ChannelHandlerContext here) {
+    public void channelInactive(ChannelHandlerContext context) {
       waiting.forEach(ReferenceCountUtil::release);
       waiting.clear();
-      here.fireChannelInactive();
+      context.fireChannelInactive();
     }
 
     /** Returns the waiting request if it is complete and alone, so that it can be rejected here. */
-    @Nullable HttpRequest only() {
+    @Nullable HttpRequest soleRequest() {
       return unanswered == 0
               && waiting.size() == 2
               && waiting.getLast() instanceof LastHttpContent
@@ -267,17 +270,17 @@ public final class AdmissionQueue {
           : null;
     }
 
-    void go(ChannelHandlerContext here) {
+    void resume(ChannelHandlerContext context) {
       if (waiting.isEmpty()) {
         return;
       }
       while (!waiting.isEmpty()) {
-        pass(here, waiting.remove());
+        forward(context, waiting.remove());
       }
-      here.fireChannelReadComplete();
-      if (silenced) {
-        silenced = false;
-        here.channel().config().setAutoRead(true);
+      context.fireChannelReadComplete();
+      if (paused) {
+        paused = false;
+        context.channel().config().setAutoRead(true);
       }
     }
   }

@@ -41,29 +41,30 @@ public record ApiResponse(int status, String contentType, Buffer body, List<Stri
   }
 
   /** Allows any origin, and lets caches keep it for a second, even those that ignore the origin. */
-  public ApiResponse forEverybody() {
-    return forEverybody(CacheHeaders.SECOND);
+  public ApiResponse publiclyCacheable() {
+    return publiclyCacheable(CacheHeaders.SECOND);
   }
 
   /** Allows any origin, with a caching rule from {@link CacheHeaders}. */
-  public ApiResponse forEverybody(String rule) {
-    return with("cache-control", rule).with("access-control-allow-origin", AllowedOrigins.ANY);
+  public ApiResponse publiclyCacheable(String rule) {
+    return withHeader("cache-control", rule)
+        .withHeader("access-control-allow-origin", AllowedOrigins.ANY);
   }
 
-  public ApiResponse with(String name, String value) {
+  public ApiResponse withHeader(String name, String value) {
     List<String> more = new ArrayList<>(headers);
     more.add(name);
     more.add(value);
     return new ApiResponse(status, contentType, body, more);
   }
 
-  public ApiResponse replacing(String name, String value) {
+  public ApiResponse replaceHeader(String name, String value) {
     List<String> others = new ArrayList<>();
     for (int at = 0; at < headers.size(); at += 2) {
       if (!headers.get(at).equals(name)) {
         others.addAll(headers.subList(at, at + 2));
       }
     }
-    return new ApiResponse(status, contentType, body, others).with(name, value);
+    return new ApiResponse(status, contentType, body, others).withHeader(name, value);
   }
 }

@@ -17,65 +17,65 @@ import org.jspecify.annotations.Nullable;
  * <p>A potentially large body is kept in gzip: as received, or compressed here chunk by chunk.
  */
 public final class BodyBuffer {
-  public static final int MAX_PACKED_BYTES = 64 << 20;
+  public static final int MAX_COMPRESSED_BYTES = 64 << 20;
 
   /** The {@code Content-Encoding} of compressed bodies. */
-  public static final String PACKED = "gzip";
+  public static final String GZIP = "gzip";
 
-  private final int mostBytes;
+  private final int maxBytes;
   private final BodyBudget budget;
   private final @Nullable BodyCompressor bodyCompressor;
-  private final List<byte[]> pieces = new ArrayList<>(1);
-  private long arrived;
-  private long taken;
+  private final List<byte[]> chunks = new ArrayList<>(1);
+  private long receivedBytes;
+  private long reservedBytes;
 
   /** Creates a buffer that stores the body as received. */
-  public BodyBuffer(int mostBytes, BodyBudget budget) {
-    this(mostBytes, budget, null);
+  public BodyBuffer(int maxBytes, BodyBudget budget) {
+    this(maxBytes, budget, null);
   }
 
-  private BodyBuffer(int mostBytes, BodyBudget budget, @Nullable BodyCompressor bodyCompressor) {
-    this.mostBytes = mostBytes;
+  private BodyBuffer(int maxBytes, BodyBudget budget, @Nullable BodyCompressor bodyCompressor) {
+    this.maxBytes = maxBytes;
     this.budget = budget;
     this.bodyCompressor = bodyCompressor;
   }
 
   /** Creates a buffer that stores the body in gzip. */
-  public static BodyBuffer packed(HttpServerRequest request, int mostBytes, BodyBudget budget) {
-    return isPacked(request)
-        ? new BodyBuffer(Math.min(mostBytes, MAX_PACKED_BYTES), budget)
-        : new BodyBuffer(mostBytes, budget, new BodyCompressor());
+  public static BodyBuffer compressed(HttpServerRequest request, int maxBytes, BodyBudget budget) {
+    return isGzipped(request)
+        ? new BodyBuffer(Math.min(maxBytes, MAX_COMPRESSED_BYTES), budget)
+        : new BodyBuffer(maxBytes, budget, new BodyCompressor());
   }
 
-  public static boolean isPacked(HttpServerRequest request) {
-    return PACKED.equalsIgnoreCase(request.getHeader(HttpHeaders.CONTENT_ENCODING));
+  public static boolean isGzipped(HttpServerRequest request) {
+    return GZIP.equalsIgnoreCase(request.getHeader(HttpHeaders.CONTENT_ENCODING));
   }
 
   /** Appends a chunk; returns the problem if that exceeds a limit, and otherwise null. */
   public @Nullable Problem add(Buffer chunk) {
-    arrived += chunk.length();
-    if (arrived > mostBytes) {
-      return tooLarge(mostBytes);
+    receivedBytes += chunk.length();
+    if (receivedBytes > maxBytes) {
+      return tooLarge(maxBytes);
     }
     byte[] bytes = chunk.getBytes();
-    return keep(bodyCompressor == null ? bytes : bodyCompressor.pack(bytes));
+    return store(bodyCompressor == null ? bytes : bodyCompressor.compress(bytes));
   }
 
-  private @Nullable Problem keep(byte[] piece) {
-    if (bodyCompressor != null && taken + piece.length > MAX_PACKED_BYTES) {
-      return tooLarge(MAX_PACKED_BYTES);
+  private @Nullable Problem store(byte[] piece) {
+    if (bodyCompressor != null && reservedBytes + piece.length > MAX_COMPRESSED_BYTES) {
+      return tooLarge(MAX_COMPRESSED_BYTES);
     }
-    if (!budget.take(taken, piece.length)) {
+    if (!budget.tryAcquire(reservedBytes, piece.length)) {
       return Problems.overloaded(1);
     }
-    taken += piece.length;
+    reservedBytes += piece.length;
     append(piece);
     return null;
   }
 
   private void append(byte[] piece) {
     if (piece.length > 0) {
-      pieces.add(piece);
+      chunks.add(piece);
     }
   }
 
@@ -83,14 +83,14 @@ public final class BodyBuffer {
    * Returns the complete body in chunks: joining a large one would double its memory and block the
    * event loop. An empty body has none, even if compressed.
    */
-  public List<byte[]> pieces() {
-    if (bodyCompressor != null && arrived > 0) {
+  public List<byte[]> chunks() {
+    if (bodyCompressor != null && receivedBytes > 0) {
       append(bodyCompressor.finish());
     }
-    return List.copyOf(pieces);
+    return List.copyOf(chunks);
   }
 
-  public static byte[] joined(List<byte[]> pieces) {
+  public static byte[] concatenate(List<byte[]> pieces) {
     byte[] whole = new byte[pieces.stream().mapToInt(piece -> piece.length).sum()];
     int at = 0;
     for (byte[] piece : pieces) {
@@ -102,16 +102,16 @@ public final class BodyBuffer {
 
   /** Discards the body and returns its memory to the budget. */
   public void release() {
-    budget.giveBack(taken);
-    taken = 0;
-    pieces.clear();
+    budget.release(reservedBytes);
+    reservedBytes = 0;
+    chunks.clear();
   }
 
-  static Problem tooLarge(int mostBytes) {
+  static Problem tooLarge(int maxBytes) {
     return Problem.of(
         ProblemCode.BODY_TOO_LARGE,
         "The body is larger than the maximum of "
-            + (mostBytes >> 20)
+            + (maxBytes >> 20)
             + " MiB for this request. Send less at once.");
   }
 }

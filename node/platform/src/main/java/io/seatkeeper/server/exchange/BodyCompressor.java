@@ -14,21 +14,21 @@ import java.util.zip.GZIPOutputStream;
  */
 final class BodyCompressor {
   /** The input between two checks of the compression ratio. */
-  private static final int LOOK_BYTES = 256 * 1024;
+  private static final int SAMPLE_BYTES = 256 * 1024;
 
   /** The input at reduced effort after which full effort is tried again. */
-  private static final int EASY_BYTES = 8 << 20;
+  private static final int LOW_EFFORT_BYTES = 8 << 20;
 
-  private static final double LITTLE = 0.6;
-  private static final double NOTHING = 0.95;
+  private static final double POOR_RATIO = 0.6;
+  private static final double USELESS_RATIO = 0.95;
 
-  private final ByteArrayOutputStream packed = new ByteArrayOutputStream();
+  private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private final Stream stream;
   private Effort effort = Effort.FULL;
-  private long lookedAtRead;
-  private long lookedAtWritten;
+  private long sampledRead;
+  private long sampledWritten;
   private long easySince;
-  private long fullBytes;
+  private long fullEffortBytes;
 
   private enum Effort {
     /** Searches for repeated strings. */
@@ -58,23 +58,23 @@ final class BodyCompressor {
 
   BodyCompressor() {
     try {
-      stream = new Stream(packed);
+      stream = new Stream(output);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    take(Effort.FULL);
+    setEffort(Effort.FULL);
   }
 
   /** Returns the output produced since the last call, which is often empty. */
-  byte[] pack(byte[] bytes) {
+  byte[] compress(byte[] bytes) {
     try {
       stream.write(bytes);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    fullBytes += effort == Effort.FULL ? bytes.length : 0;
-    look();
-    return taken();
+    fullEffortBytes += effort == Effort.FULL ? bytes.length : 0;
+    adaptEffort();
+    return drainOutput();
   }
 
   /** Returns the remaining output. */
@@ -84,40 +84,40 @@ final class BodyCompressor {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return taken();
+    return drainOutput();
   }
 
-  long fullBytes() {
-    return fullBytes;
+  long fullEffortBytes() {
+    return fullEffortBytes;
   }
 
-  private void look() {
-    long read = stream.deflater().getBytesRead() - lookedAtRead;
-    if (read < LOOK_BYTES) {
+  private void adaptEffort() {
+    long read = stream.deflater().getBytesRead() - sampledRead;
+    if (read < SAMPLE_BYTES) {
       return;
     }
-    double left = (double) (stream.deflater().getBytesWritten() - lookedAtWritten) / read;
-    lookedAtRead += read;
-    lookedAtWritten = stream.deflater().getBytesWritten();
+    double left = (double) (stream.deflater().getBytesWritten() - sampledWritten) / read;
+    sampledRead += read;
+    sampledWritten = stream.deflater().getBytesWritten();
     if (effort == Effort.FULL) {
-      easySince = lookedAtRead;
-      take(left > LITTLE ? Effort.SOME : Effort.FULL);
-    } else if (lookedAtRead - easySince >= EASY_BYTES) {
-      take(Effort.FULL);
-    } else if (left > NOTHING) {
-      take(Effort.NONE);
+      easySince = sampledRead;
+      setEffort(left > POOR_RATIO ? Effort.SOME : Effort.FULL);
+    } else if (sampledRead - easySince >= LOW_EFFORT_BYTES) {
+      setEffort(Effort.FULL);
+    } else if (left > USELESS_RATIO) {
+      setEffort(Effort.NONE);
     }
   }
 
-  private void take(Effort next) {
+  private void setEffort(Effort next) {
     effort = next;
     stream.deflater().setLevel(next.level);
     stream.deflater().setStrategy(next.strategy);
   }
 
-  private byte[] taken() {
-    byte[] taken = packed.toByteArray();
-    packed.reset();
+  private byte[] drainOutput() {
+    byte[] taken = output.toByteArray();
+    output.reset();
     return taken;
   }
 }

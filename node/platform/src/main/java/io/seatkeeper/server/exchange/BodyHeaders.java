@@ -17,7 +17,7 @@ public final class BodyHeaders {
 
   private BodyHeaders() {}
 
-  public static boolean mayCome(HttpServerRequest request) {
+  public static boolean mayHaveBody(HttpServerRequest request) {
     @Nullable String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
     return length == null ? isOfUnknownLength(request) : !length.equals("0");
   }

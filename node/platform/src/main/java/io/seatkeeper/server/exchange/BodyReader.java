@@ -13,7 +13,7 @@ final class BodyReader {
   private final BodyBuffer bodyBuffer;
   private final Consumer<List<byte[]>> whenRead;
   private final long beganNanos;
-  private boolean over;
+  private boolean finished;
 
   BodyReader(Exchange exchange, BodyBuffer bodyBuffer, Consumer<List<byte[]>> whenRead) {
     this.exchange = exchange;
@@ -24,39 +24,39 @@ final class BodyReader {
 
   void start() {
     HttpServerRequest request = exchange.request();
-    exchange.loop().reading(this);
-    request.handler(this::chunk);
-    request.endHandler(_ -> end());
-    request.exceptionHandler(_ -> broken());
+    exchange.loop().addBodyReader(this);
+    request.handler(this::onChunk);
+    request.endHandler(_ -> onEnd());
+    request.exceptionHandler(_ -> onError());
   }
 
   long beganNanos() {
     return beganNanos;
   }
 
-  void giveUp() {
+  void timeOut() {
     fail(
         Problem.of(
             ProblemCode.BODY_SLOW, "The body took too long to arrive. Send the request again."));
   }
 
-  private void chunk(Buffer chunk) {
-    Problem problem = over ? null : bodyBuffer.add(chunk);
+  private void onChunk(Buffer chunk) {
+    Problem problem = finished ? null : bodyBuffer.add(chunk);
     if (problem != null) {
       fail(problem);
     }
   }
 
-  private void end() {
-    if (over) {
+  private void onEnd() {
+    if (finished) {
       return;
     }
-    List<byte[]> whole = bodyBuffer.pieces();
+    List<byte[]> whole = bodyBuffer.chunks();
     release();
     whenRead.accept(whole);
   }
 
-  private void broken() {
+  private void onError() {
     fail(
         Problem.of(
             ProblemCode.BODY_INCOMPLETE,
@@ -64,15 +64,15 @@ final class BodyReader {
   }
 
   private void fail(Problem problem) {
-    if (!over) {
+    if (!finished) {
       release();
-      exchange.refuse(problem);
+      exchange.reject(problem);
     }
   }
 
   private void release() {
-    over = true;
-    exchange.loop().read(this);
+    finished = true;
+    exchange.loop().removeBodyReader(this);
     bodyBuffer.release();
   }
 }

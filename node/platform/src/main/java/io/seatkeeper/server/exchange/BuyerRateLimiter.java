@@ -25,20 +25,20 @@ final class BuyerRateLimiter {
   /**
    * An exceeded limit.
    *
-   * @param whose its subject, for the error message
+   * @param subject its subject, for the error message
    * @param nanos the time until a request passes again
-   * @param own whether the caller exceeded it alone, rather than with others at its address
+   * @param callerAlone whether the caller exceeded it alone, rather than with others at its address
    */
-  record Excess(String whose, long nanos, boolean own) {}
+  record Excess(String subject, long nanos, boolean callerAlone) {}
 
   BuyerRateLimiter(Rate buyer, Rate address, Rate tokens) {
-    this.connections = buckets(buyer);
-    this.buyers = buckets(buyer);
-    this.addresses = buckets(address);
-    this.tokens = buckets(tokens);
+    this.connections = newBuckets(buyer);
+    this.buyers = newBuckets(buyer);
+    this.addresses = newBuckets(address);
+    this.tokens = newBuckets(tokens);
   }
 
-  private static <K> @Nullable RateBuckets<K> buckets(Rate rate) {
+  private static <K> @Nullable RateBuckets<K> newBuckets(Rate rate) {
     return rate.isLimited() ? new RateBuckets<>(rate, MAX_BUYERS) : null;
   }
 
@@ -48,19 +48,19 @@ final class BuyerRateLimiter {
    * @param makesToken whether it asks for a hold token
    * @return null when it may pass
    */
-  @Nullable Excess take(ClientConnection from, boolean makesToken, long nowNanos) {
+  @Nullable Excess tryAcquire(ClientConnection from, boolean makesToken, long nowNanos) {
     boolean modest = true;
     if (connections != null) {
-      modest = from.isOwn() && connections.hasMostLeft(from, nowNanos);
-      long nanos = from.isOwn() ? connections.take(from, nowNanos) : 0;
+      modest = from.isExclusive() && connections.hasHalfBurstLeft(from, nowNanos);
+      long nanos = from.isExclusive() ? connections.tryAcquire(from, nowNanos) : 0;
       if (nanos > 0) {
         return new Excess("your connection", nanos, true);
       }
     }
     long address = from.network();
-    long nanos = addresses == null ? 0 : addresses.take(address, nowNanos, modest);
+    long nanos = addresses == null ? 0 : addresses.tryAcquire(address, nowNanos, modest);
     if (nanos == 0 && makesToken && tokens != null) {
-      nanos = tokens.take(address, nowNanos, modest);
+      nanos = tokens.tryAcquire(address, nowNanos, modest);
     }
     return nanos == 0 ? null : new Excess("your address", nanos, false);
   }
@@ -70,9 +70,9 @@ final class BuyerRateLimiter {
    *
    * @return null when it may pass
    */
-  @Nullable Excess take(TokenLease lease, long nowNanos) {
+  @Nullable Excess tryAcquire(TokenLease lease, long nowNanos) {
     Buyer buyer = new Buyer(lease.workspace(), lease.buyer());
-    long nanos = buyers == null ? 0 : buyers.take(buyer, nowNanos);
+    long nanos = buyers == null ? 0 : buyers.tryAcquire(buyer, nowNanos);
     return nanos == 0 ? null : new Excess("this buyer", nanos, true);
   }
 }

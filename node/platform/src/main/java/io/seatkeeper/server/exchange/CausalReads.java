@@ -26,11 +26,11 @@ public final class CausalReads {
   private static final Pattern ADDED_SHARD = Pattern.compile("s[1-9]\\d?");
 
   private final ShardRouter shards;
-  private final Duration bound;
+  private final Duration timeout;
 
-  CausalReads(ShardRouter shards, Duration bound) {
+  CausalReads(ShardRouter shards, Duration timeout) {
     this.shards = shards;
-    this.bound = bound;
+    this.timeout = timeout;
   }
 
   /**
@@ -38,7 +38,7 @@ public final class CausalReads {
    *
    * @throws io.seatkeeper.server.problem.ProblemException if the token is not from this cluster
    */
-  void await(Exchange exchange, Route route) {
+  void handleWhenCaughtUp(Exchange exchange, Route route) {
     String text = route.has(RouteTrait.CAUSAL) ? causalToken(exchange, route) : null;
     if (route.has(RouteTrait.CAUSAL) && isLinearizable(exchange)) {
       awaitLatest(exchange, route);
@@ -48,23 +48,23 @@ public final class CausalReads {
       route.endpoint().handle(exchange);
       return;
     }
-    CausalToken token = parse(text);
+    CausalToken token = parseToken(text);
     Shard shard = shards.named(token.group());
     if (shard == null && mayBeOfAddedShard(token)) {
-      throw notCaughtUp().thrown();
+      throw notCaughtUp().toException();
     }
     if (shard == null) {
       throw Problem.of(
               ProblemCode.CAUSAL_TOKEN_INVALID,
               "The token belongs to another cluster. Drop the token and read again.")
-          .about("Seatkeeper-Token")
-          .thrown();
+          .withField("Seatkeeper-Token")
+          .toException();
     }
     var _ =
         shard
-            .await(token, bound)
+            .await(token, timeout)
             .whenComplete(
-                (_, failure) -> exchange.loop().post(() -> caughtUp(exchange, route, failure)));
+                (_, failure) -> exchange.loop().post(() -> onCaughtUp(exchange, route, failure)));
   }
 
   /** A node that was cut off while a shard was added opens it later than the others. */
@@ -100,40 +100,41 @@ public final class CausalReads {
     String event = exchange.paramOr("event", "");
     CompletableFuture<Void> latest;
     if (event.isEmpty() || shards.shards().size() == 1) {
-      latest = latestOf(ofToken ? shards.ofEvents() : shards.shards());
+      latest = catchUpWith(ofToken ? shards.eventShards() : shards.shards());
     } else {
       latest =
           CompletableFuture.allOf(
-              latestOfEvent(event), latestOf(ofToken ? List.of() : List.of(shards.catalogue())));
+              catchUpWithEvent(event),
+              catchUpWith(ofToken ? List.of() : List.of(shards.catalogue())));
     }
     var _ =
         latest.whenComplete(
-            (_, failure) -> exchange.loop().post(() -> caughtUp(exchange, route, failure)));
+            (_, failure) -> exchange.loop().post(() -> onCaughtUp(exchange, route, failure)));
   }
 
   /** An event that is new, or turns out to have moved, can be on any shard. */
-  private CompletableFuture<Void> latestOfEvent(String event) {
+  private CompletableFuture<Void> catchUpWithEvent(String event) {
     return CompletableFuture.runAsync(
         () -> {
-          List<Shard> having = shards.allHaving(event);
-          latestOf(having).join();
+          List<Shard> having = shards.shardsWithEvent(event);
+          catchUpWith(having).join();
           if (having.stream().noneMatch(shard -> ShardRouter.isActiveOn(shard, event))) {
-            latestOf(shards.ofEvents()).join();
+            catchUpWith(shards.eventShards()).join();
           }
         },
         Thread::startVirtualThread);
   }
 
-  private CompletableFuture<Void> latestOf(List<Shard> logs) {
+  private CompletableFuture<Void> catchUpWith(List<Shard> logs) {
     return CompletableFuture.allOf(
-        logs.stream().map(log -> log.awaitLatest(bound)).toArray(CompletableFuture[]::new));
+        logs.stream().map(log -> log.awaitLatest(timeout)).toArray(CompletableFuture[]::new));
   }
 
-  private static void caughtUp(Exchange exchange, Route route, @Nullable Throwable failure) {
+  private static void onCaughtUp(Exchange exchange, Route route, @Nullable Throwable failure) {
     if (failure == null) {
-      RequestPipeline.attempt(exchange, () -> route.endpoint().handle(exchange));
+      RequestPipeline.runOrReject(exchange, () -> route.endpoint().handle(exchange));
     } else {
-      exchange.refuse(notCaughtUp(failure));
+      exchange.reject(notCaughtUp(failure));
     }
   }
 
@@ -143,13 +144,13 @@ public final class CausalReads {
     return inQuery != null ? inQuery : exchange.header(RequestPipeline.SEATKEEPER_TOKEN);
   }
 
-  private static CausalToken parse(String text) {
+  private static CausalToken parseToken(String text) {
     try {
       return CausalToken.parse(text);
     } catch (CausalTokenException e) {
       throw Problem.of(ProblemCode.CAUSAL_TOKEN_INVALID, String.valueOf(e.getMessage()))
-          .about("Seatkeeper-Token")
-          .thrown();
+          .withField("Seatkeeper-Token")
+          .toException();
     }
   }
 

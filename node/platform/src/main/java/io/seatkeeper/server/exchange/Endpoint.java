@@ -11,12 +11,12 @@ public interface Endpoint {
 
   /** Creates an endpoint that runs on a virtual thread and may block. */
   static Endpoint blocking(Blocking body) {
-    return exchange -> exchange.offload(() -> body.answer(exchange), exchange::answer);
+    return exchange -> exchange.offload(() -> body.respond(exchange), exchange::respond);
   }
 
   @FunctionalInterface
   interface Blocking {
     /** Returns the response. Exceptions become error responses. */
-    ApiResponse answer(Exchange exchange) throws Exception;
+    ApiResponse respond(Exchange exchange) throws Exception;
   }
 }

@@ -34,8 +34,8 @@ public final class EventLoopMailbox implements Executor {
   private final AtomicBoolean awake = new AtomicBoolean();
   private final Set<BodyReader> bodies = new LinkedHashSet<>();
   private long tickedNanos = nanos();
-  private long behindNanos;
-  private long putOffNanos;
+  private long lagNanos;
+  private long queueDelayNanos;
 
   public EventLoopMailbox(Context context) {
     this.context = context;
@@ -68,7 +68,7 @@ public final class EventLoopMailbox implements Executor {
   }
 
   /** Runs {@code task} on the loop after a while. On the loop only. */
-  void later(long millis, Runnable task) {
+  void schedule(long millis, Runnable task) {
     context.owner().setTimer(millis, _ -> task.run());
   }
 
@@ -95,9 +95,9 @@ public final class EventLoopMailbox implements Executor {
   }
 
   /** Called on the loop each {@value #TICK_MILLIS} ms, or later when it has too much to do. */
-  public void tick() {
+  public void measureLag() {
     long nowNanos = nanos();
-    behindNanos = Math.max(0, nowNanos - tickedNanos - TICK_NANOS);
+    lagNanos = Math.max(0, nowNanos - tickedNanos - TICK_NANOS);
     tickedNanos = nowNanos;
   }
 
@@ -105,25 +105,25 @@ public final class EventLoopMailbox implements Executor {
    * Estimates how long the current request waited unread: the loop reads all that has arrived since
    * its last round. On the loop only.
    */
-  public long behindNanos(long nowNanos) {
-    return Math.max(putOffNanos, Math.max(behindNanos, nowNanos - tickedNanos - TICK_NANOS));
+  public long lagNanos(long nowNanos) {
+    return Math.max(queueDelayNanos, Math.max(lagNanos, nowNanos - tickedNanos - TICK_NANOS));
   }
 
   /** Sets the current request's time in the admission queue; must be reset to 0 afterwards. */
-  void putOff(long nanos) {
-    putOffNanos = nanos;
+  void setQueueDelay(long nanos) {
+    queueDelayNanos = nanos;
   }
 
-  void reading(BodyReader body) {
+  void addBodyReader(BodyReader body) {
     bodies.add(body);
   }
 
-  void read(BodyReader body) {
+  void removeBodyReader(BodyReader body) {
     bodies.remove(body);
   }
 
   /** Times out the bodies that began to arrive before {@code beganBefore}. */
-  void giveUpBodies(long beganBefore) {
+  void timeOutBodies(long beganBefore) {
     Queue<BodyReader> late = new ArrayDeque<>();
     for (BodyReader body : bodies) {
       if (body.beganNanos() - beganBefore >= 0) {
@@ -131,6 +131,6 @@ public final class EventLoopMailbox implements Executor {
       }
       late.add(body);
     }
-    late.forEach(BodyReader::giveUp);
+    late.forEach(BodyReader::timeOut);
   }
 }

@@ -36,9 +36,9 @@ public final class Exchange {
   private @Nullable PresentedCredential presentedCredential;
   private String idempotencyKey = "";
   private ReceivedBody body = ReceivedBody.NONE;
-  private @Nullable Consumer<ApiResponse> beforeAnswer;
+  private @Nullable Consumer<ApiResponse> interceptor;
   private BackgroundBudget.@Nullable Share budget;
-  private boolean answered;
+  private boolean responded;
   private @Nullable String requestId;
 
   Exchange(RequestPipeline pipeline, EventLoopMailbox loop, HttpServerRequest request) {
@@ -69,8 +69,8 @@ public final class Exchange {
   }
 
   /** Whether the body is a table, such as CSV or a workbook, and no JSON. */
-  public boolean hasTable() {
-    return RequestValidator.isTable(request.getHeader(HttpHeaders.CONTENT_TYPE));
+  public boolean hasSpreadsheetBody() {
+    return RequestValidator.isSpreadsheetType(request.getHeader(HttpHeaders.CONTENT_TYPE));
   }
 
   /** This node's origin as the client knows it; empty when it does not say. */
@@ -83,7 +83,7 @@ public final class Exchange {
    * address. Empty if unknown.
    */
   public String buyersOrigin() {
-    return pipeline.pagesFor(request);
+    return pipeline.pagesOrigin(request);
   }
 
   /** The decoded value of a path parameter. */
@@ -110,8 +110,8 @@ public final class Exchange {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when it is none, or out of bounds
    */
-  public long query(String name, long least, long most, long otherwise) {
-    return parameters.queryNumber(name, least, most, otherwise);
+  public long query(String name, long min, long max, long otherwise) {
+    return parameters.queryNumber(name, min, max, otherwise);
   }
 
   public boolean needsKey() {
@@ -127,9 +127,9 @@ public final class Exchange {
    * The caller's credential on a route that needs none. A session of another workspace counts as
    * anonymous; another workspace's key is returned, so that it can be rejected.
    */
-  public @Nullable Credential credentialAt(String workspace) {
+  public @Nullable Credential credentialFor(String workspace) {
     return credential != null
-            && presentedCredential instanceof PresentedCredential.Pass
+            && presentedCredential instanceof PresentedCredential.OptionalCookie
             && !credential.workspace().equals(workspace)
         ? null
         : credential;
@@ -148,7 +148,7 @@ public final class Exchange {
    * before they send.
    */
   public boolean isStillAuthenticated() {
-    return presentedCredential != null && pipeline.isValid(presentedCredential);
+    return presentedCredential != null && pipeline.isCredentialValid(presentedCredential);
   }
 
   public ReceivedBody body() {
@@ -170,8 +170,8 @@ public final class Exchange {
    * @throws io.seatkeeper.server.problem.ProblemException if it is invalid, or the buyer is
    *     rate-limited
    */
-  public HoldToken holdToken(String text) {
-    return pipeline.holdToken(this, text);
+  public HoldToken verifyHoldToken(String text) {
+    return pipeline.verifyHoldToken(this, text);
   }
 
   /** The idempotency key; empty when there is none. */
@@ -184,25 +184,25 @@ public final class Exchange {
    * request if the work throws or too many requests are blocking.
    */
   public <T> void offload(Callable<T> work, Consumer<T> then) {
-    pipeline.offload(this, budgeted(work), then);
+    pipeline.offload(this, withinBudget(work), then);
   }
 
   /**
    * Like {@link #offload}, for work that follows the request's execution. It is never rejected for
    * overload, which would tell the caller that nothing was executed.
    */
-  public <T> void finish(Callable<T> work, Consumer<T> then) {
-    pipeline.finish(this, budgeted(work), then);
+  public <T> void offloadUnlimited(Callable<T> work, Consumer<T> then) {
+    pipeline.offloadUnlimited(this, withinBudget(work), then);
   }
 
   /** Makes the request's blocking work yield to sales during a rush. */
-  public void runWithin(BackgroundBudget.Share share) {
+  public void useBackgroundBudget(BackgroundBudget.Share share) {
     budget = share;
   }
 
-  private <T> Callable<T> budgeted(Callable<T> work) {
+  private <T> Callable<T> withinBudget(Callable<T> work) {
     BackgroundBudget.Share share = budget;
-    return share == null ? work : () -> share.inTurn(work);
+    return share == null ? work : () -> share.runInTurn(work);
   }
 
   /**
@@ -210,38 +210,38 @@ public final class Exchange {
    *
    * @throws io.seatkeeper.server.problem.ProblemException if that budget is exhausted
    */
-  public void waitToJoin() {
-    if (!pipeline.waitsToJoin()) {
-      throw Problems.overloaded(1).thrown();
+  public void countAsQueueJoin() {
+    if (!pipeline.tryCountAsQueueJoin()) {
+      throw Problems.overloaded(1).toException();
     }
-    progress.markJoining();
+    progress.markQueueJoin();
   }
 
   /** Diverts the endpoint's response to a step that responds instead. Rejections bypass it. */
-  public void beforeAnswer(Consumer<ApiResponse> step) {
-    beforeAnswer = step;
+  public void interceptResponse(Consumer<ApiResponse> step) {
+    interceptor = step;
   }
 
   /** Sends a response. Only the first one counts. */
-  public void answer(ApiResponse response) {
-    Consumer<ApiResponse> step = beforeAnswer;
-    beforeAnswer = null;
+  public void respond(ApiResponse response) {
+    Consumer<ApiResponse> step = interceptor;
+    interceptor = null;
     if (step != null) {
       step.accept(response);
-    } else if (claim()) {
-      pipeline.write(this, response);
+    } else if (claimResponse()) {
+      pipeline.writeResponse(this, response);
     }
   }
 
-  public void refuse(Problem problem) {
-    if (claim()) {
-      pipeline.write(this, problem);
+  public void reject(Problem problem) {
+    if (claimResponse()) {
+      pipeline.writeResponse(this, problem);
     }
   }
 
-  public void refuse(Throwable failure) {
+  public void reject(Throwable failure) {
     try (var _ = MDC.putCloseable(RequestId.FIELD, requestId())) {
-      refuse(Problems.of(failure));
+      reject(Problems.of(failure));
     }
   }
 
@@ -257,24 +257,24 @@ public final class Exchange {
 
   public CommandTrace trace() {
     RequestTrace trace = progress.traceOrNull();
-    return trace == null ? CommandTrace.NONE : trace.commands();
+    return trace == null ? CommandTrace.NONE : trace.commandTrace();
   }
 
   /**
    * Starts a streaming response, with the common headers set. The caller writes and ends it, and
    * must limit the number of streams.
    */
-  public HttpServerResponse stream() {
-    if (!claim()) {
+  public HttpServerResponse startStream() {
+    if (!claimResponse()) {
       throw new IllegalStateException("response already sent");
     }
-    pipeline.opened(this);
+    pipeline.onStreamStarted(this);
     return request.response();
   }
 
-  private boolean claim() {
-    boolean first = !answered;
-    answered = true;
+  private boolean claimResponse() {
+    boolean first = !responded;
+    responded = true;
     return first;
   }
 
@@ -289,25 +289,25 @@ public final class Exchange {
     return route;
   }
 
-  boolean answered() {
-    return answered;
+  boolean hasResponded() {
+    return responded;
   }
 
-  void routed(Route to, List<String> pathValues, Map<String, String> queryValues) {
+  void setRoute(Route to, List<String> pathValues, Map<String, String> queryValues) {
     route = to;
     parameters = new RequestParameters(to.template(), pathValues, queryValues);
   }
 
-  void authenticated(Credential caller, PresentedCredential by) {
+  void setCredential(Credential caller, PresentedCredential by) {
     credential = caller;
     presentedCredential = by;
   }
 
-  void keyed(String key) {
+  void setIdempotencyKey(String key) {
     idempotencyKey = key;
   }
 
-  void received(List<byte[]> pieces) {
+  void setBody(List<byte[]> pieces) {
     body = new ReceivedBody(pieces, route().body().compressed());
   }
 }

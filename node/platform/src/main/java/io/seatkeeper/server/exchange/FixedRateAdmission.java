@@ -17,22 +17,22 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FixedRateAdmission {
   private static final String EVERYBODY = "everybody";
-  private static final int LONGEST_SECONDS = 30;
+  private static final int MAX_DELAY_SECONDS = 30;
 
   private final int perSecond;
   private final @Nullable RateBuckets<String> bucket;
-  private final LongAdder refused = new LongAdder();
+  private final LongAdder rejections = new LongAdder();
   private long second = Long.MIN_VALUE;
-  private long refusedBefore;
-  private long refusedNow;
+  private long rejectedBefore;
+  private long rejectedNow;
 
   public FixedRateAdmission(Rate rate) {
     this.perSecond = rate.perSecond();
     this.bucket = rate.isLimited() ? new RateBuckets<>(rate, 1) : null;
   }
 
-  public long refused() {
-    return refused.sum();
+  public long rejections() {
+    return rejections.sum();
   }
 
   /**
@@ -40,39 +40,39 @@ public final class FixedRateAdmission {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when there were too many
    */
-  public void pass(long nowNanos) {
-    if (bucket != null && bucket.take(EVERYBODY, nowNanos) > 0) {
-      refused.increment();
-      throw comeBack(comeBackSeconds(TimeUnit.NANOSECONDS.toSeconds(nowNanos)));
+  public void admit(long nowNanos) {
+    if (bucket != null && bucket.tryAcquire(EVERYBODY, nowNanos) > 0) {
+      rejections.increment();
+      throw overloadError(retryAfterSeconds(TimeUnit.NANOSECONDS.toSeconds(nowNanos)));
     }
   }
 
-  static ProblemException comeBack(int seconds) {
+  static ProblemException overloadError(int seconds) {
     return Problem.of(
             ProblemCode.OVERLOADED,
             "More buyers are arriving than this node admits. Nothing was executed: retry in "
                 + seconds
                 + " s, with the same idempotency key.")
         .retryAfter(seconds)
-        .thrown();
+        .toException();
   }
 
   /** Returns the permit of a request that turned out to begin no purchase. */
-  public void giveBack() {
+  public void returnPermit() {
     if (bucket != null) {
-      bucket.giveBack(EVERYBODY);
+      bucket.returnPermit(EVERYBODY);
     }
   }
 
-  private synchronized int comeBackSeconds(long nowSecond) {
+  private synchronized int retryAfterSeconds(long nowSecond) {
     if (nowSecond != second) {
-      refusedBefore = nowSecond == second + 1 ? refusedNow : 0;
-      refusedNow = 0;
+      rejectedBefore = nowSecond == second + 1 ? rejectedNow : 0;
+      rejectedNow = 0;
       second = nowSecond;
     }
-    refusedNow++;
-    long waiting = Math.max(refusedBefore, refusedNow);
-    int over = Math.clamp(Math.ceilDiv(waiting, perSecond), 1, LONGEST_SECONDS);
-    return 1 + (int) (refusedNow % over);
+    rejectedNow++;
+    long waiting = Math.max(rejectedBefore, rejectedNow);
+    int over = Math.clamp(Math.ceilDiv(waiting, perSecond), 1, MAX_DELAY_SECONDS);
+    return 1 + (int) (rejectedNow % over);
   }
 }

@@ -45,7 +45,7 @@ public final class IdempotencyKeys {
         asking.secret() || token == null
             ? asking.retryHash().getBytes(UTF_8)
             : ByteBuffer.allocate(8).putLong(token.lease().token()).array();
-    return fingerprint().of(caller, group, part);
+    return fingerprint().requestKey(caller, group, part);
   }
 
   /**
@@ -53,7 +53,7 @@ public final class IdempotencyKeys {
    * sent it can replay it; from any other key it is a new request.
    */
   public RequestKey privateRequestKey() {
-    return fingerprint().of(exchange.credential().keyHash().getBytes(UTF_8), "", 0);
+    return fingerprint().requestKey(exchange.credential().keyHash().getBytes(UTF_8), "", 0);
   }
 
   /**
@@ -62,7 +62,7 @@ public final class IdempotencyKeys {
    * @param part tells it from the others
    */
   public RequestKey commandKey(String part) {
-    return fingerprint().exact(exchange.credential().retryHash() + " command " + part);
+    return fingerprint().exactKey(exchange.credential().retryHash() + " command " + part);
   }
 
   public RequestFingerprint fingerprint() {
@@ -83,7 +83,7 @@ public final class IdempotencyKeys {
         sha.update(new TreeMap<>(query).toString().getBytes(UTF_8));
       }
       sha.update((byte) 0);
-      exchange.body().addTo(sha);
+      exchange.body().updateDigest(sha);
       known = sha.digest();
       digest = known;
     }

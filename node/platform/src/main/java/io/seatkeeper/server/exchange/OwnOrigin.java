@@ -12,7 +12,7 @@ public final class OwnOrigin {
     HostAndPort host = request.authority();
     return host == null
         ? ""
-        : (SessionCookie.isEncrypted(request) ? "https://" : "http://")
+        : (SessionCookie.isHttps(request) ? "https://" : "http://")
             + host.host()
             + (host.port() > 0 ? ":" + host.port() : "");
   }

@@ -18,10 +18,10 @@ sealed interface PresentedCredential {
   String ORDER_KEY = "key";
 
   /** Returns the credential if it is cached and valid; does not block. */
-  @Nullable Credential known(ApiKeyCache keys, TimeSource time);
+  @Nullable Credential authenticate(ApiKeyCache keys, TimeSource time);
 
   /** The error for an unrecognised credential. */
-  RuntimeException unknown(ApiKeyCache keys);
+  RuntimeException unrecognisedError(ApiKeyCache keys);
 
   /**
    * Extracts a request's credential; null if it has none. An API key or an order key takes
@@ -30,37 +30,39 @@ sealed interface PresentedCredential {
    * @throws io.seatkeeper.server.problem.ProblemException when a key is malformed, or a cookie
    *     comes from another site's page to a route that needs a key
    */
-  static @Nullable PresentedCredential by(Exchange exchange, Route route) {
+  static @Nullable PresentedCredential fromRequest(Exchange exchange, Route route) {
     HttpServerRequest request = exchange.request();
     boolean tolerant = route.access() == RouteAccess.TOLERANT;
-    String key = tolerant ? RequestValidator.keyOrNull(request) : RequestValidator.key(request);
+    String key =
+        tolerant ? RequestValidator.apiKeyOrNull(request) : RequestValidator.parseApiKey(request);
     if (key != null) {
       return new Key(key);
     }
-    String cookie = SessionCookie.of(request);
+    String cookie = SessionCookie.read(request);
     if (cookie == null) {
       return null;
     }
     if (route.access().needsKey()) {
-      SessionCookie.refuseForeign(request);
+      SessionCookie.rejectCrossOrigin(request);
       return new Cookie(cookie, request);
     }
     boolean asStranger =
         exchange.query(ORDER_KEY) != null
-            || SessionCookie.isForeign(request)
-            || (!SessionCookie.isRead(request) && request.getHeader(SessionCookie.CSRF) == null);
-    return asStranger ? null : new Pass(cookie, route, request);
+            || SessionCookie.isCrossOrigin(request)
+            || (!SessionCookie.isReadRequest(request)
+                && request.getHeader(SessionCookie.CSRF) == null);
+    return asStranger ? null : new OptionalCookie(cookie, route, request);
   }
 
   /** A workspace key. */
   record Key(String text) implements PresentedCredential {
     @Override
-    public @Nullable Credential known(ApiKeyCache keys, TimeSource time) {
-      return keys.known(text);
+    public @Nullable Credential authenticate(ApiKeyCache keys, TimeSource time) {
+      return keys.lookUp(text);
     }
 
     @Override
-    public RuntimeException unknown(ApiKeyCache keys) {
+    public RuntimeException unrecognisedError(ApiKeyCache keys) {
       return RequestValidator.keyUnknown(keys, text);
     }
   }
@@ -68,26 +70,26 @@ sealed interface PresentedCredential {
   /** A session cookie. Writes also need the session's CSRF token. */
   record Cookie(String text, HttpServerRequest request) implements PresentedCredential {
     @Override
-    public @Nullable Credential known(ApiKeyCache keys, TimeSource time) {
-      Session session = keys.session(text, time.millis());
+    public @Nullable Credential authenticate(ApiKeyCache keys, TimeSource time) {
+      Session session = keys.verifySession(text, time.millis());
       if (session == null) {
         return null;
       }
-      if (!mayAsk(session, request)) {
+      if (!passesCsrfCheck(session, request)) {
         throw Problem.of(
                 ProblemCode.CSRF_TOKEN_WRONG,
                 "A write authenticated by a session cookie needs the Seatkeeper-Csrf header with"
                     + " the token from GET /admin/session. Reload the page.")
-            .about("Seatkeeper-Csrf")
-            .thrown();
+            .withField("Seatkeeper-Csrf")
+            .toException();
       }
       return session.credential();
     }
 
     /** Whether a request only reads, or carries the session's CSRF token. */
-    private static boolean mayAsk(Session session, HttpServerRequest request) {
+    private static boolean passesCsrfCheck(Session session, HttpServerRequest request) {
       String brought = request.getHeader(SessionCookie.CSRF);
-      return SessionCookie.isRead(request)
+      return SessionCookie.isReadRequest(request)
           || (brought != null
               && MessageDigest.isEqual(
                   brought.getBytes(StandardCharsets.UTF_8),
@@ -95,12 +97,12 @@ sealed interface PresentedCredential {
     }
 
     @Override
-    public RuntimeException unknown(ApiKeyCache keys) {
+    public RuntimeException unrecognisedError(ApiKeyCache keys) {
       return Problem.of(
               ProblemCode.SESSION_UNKNOWN,
               "The session has ended, or was started elsewhere. Log in again at /admin.")
-          .about("Cookie")
-          .thrown();
+          .withField("Cookie")
+          .toException();
     }
   }
 
@@ -108,19 +110,20 @@ sealed interface PresentedCredential {
    * A session cookie on a route that allows anonymous callers. An unusable one is ignored, so that
    * being logged in never reduces access.
    */
-  record Pass(String text, Route route, HttpServerRequest request) implements PresentedCredential {
+  record OptionalCookie(String text, Route route, HttpServerRequest request)
+      implements PresentedCredential {
     @Override
-    public @Nullable Credential known(ApiKeyCache keys, TimeSource time) {
-      Session session = keys.session(text, time.millis());
+    public @Nullable Credential authenticate(ApiKeyCache keys, TimeSource time) {
+      Session session = keys.verifySession(text, time.millis());
       return session != null
-              && Cookie.mayAsk(session, request)
+              && Cookie.passesCsrfCheck(session, request)
               && RequestValidator.permits(route, request, session.credential())
           ? session.credential()
           : null;
     }
 
     @Override
-    public RuntimeException unknown(ApiKeyCache keys) {
+    public RuntimeException unrecognisedError(ApiKeyCache keys) {
       throw new IllegalStateException("an invalid session is anonymous on this route");
     }
   }

@@ -18,16 +18,16 @@ final class RateBuckets<K> {
    * Creates empty buckets.
    *
    * @param rate must be limited
-   * @param most the number of callers tracked at once
+   * @param max the number of callers tracked at once
    */
-  RateBuckets(Rate rate, int most) {
+  RateBuckets(Rate rate, int max) {
     this.intervalNanos = TimeUnit.SECONDS.toNanos(1) / rate.perSecond();
     this.burstNanos = intervalNanos * rate.burst();
     this.pacedNanos =
         new LinkedHashMap<>(16, 0.75f, true) {
           @Override
           protected boolean removeEldestEntry(Map.Entry<K, Long> eldest) {
-            return size() > most;
+            return size() > max;
           }
         };
   }
@@ -37,34 +37,34 @@ final class RateBuckets<K> {
    *
    * @return 0 when it may pass, else for how long it may not, in nanoseconds
    */
-  long take(K caller, long nowNanos) {
-    return take(caller, nowNanos, true);
+  long tryAcquire(K caller, long nowNanos) {
+    return tryAcquire(caller, nowNanos, true);
   }
 
   /**
    * Counts a request against a shared bucket, whose last quarter is reserved for priority callers.
    */
-  synchronized long take(K caller, long nowNanos, boolean first) {
-    long most = first ? burstNanos : Math.max(intervalNanos, burstNanos - burstNanos / 4);
+  synchronized long tryAcquire(K caller, long nowNanos, boolean priority) {
+    long max = priority ? burstNanos : Math.max(intervalNanos, burstNanos - burstNanos / 4);
     Long paced = pacedNanos.get(caller);
     long from = paced == null || paced - nowNanos < 0 ? nowNanos : paced;
     long next = from + intervalNanos;
     long ahead = next - nowNanos;
-    if (ahead > most) {
-      return ahead - most;
+    if (ahead > max) {
+      return ahead - max;
     }
     pacedNanos.put(caller, next);
     return 0;
   }
 
   /** Whether at least half of a caller's burst is left. */
-  synchronized boolean hasMostLeft(K caller, long nowNanos) {
+  synchronized boolean hasHalfBurstLeft(K caller, long nowNanos) {
     Long paced = pacedNanos.get(caller);
     return paced == null || paced - nowNanos <= burstNanos / 2;
   }
 
   /** Returns one permit to a caller. */
-  synchronized void giveBack(K caller) {
+  synchronized void returnPermit(K caller) {
     pacedNanos.computeIfPresent(caller, (_, paced) -> paced - intervalNanos);
   }
 

@@ -24,7 +24,7 @@ final class RateLimiter {
   private final BuyerRateLimiter live;
   private final BuyerRateLimiter test;
   private final @Nullable RateBuckets<String> publicKeys;
-  private final LongAdder refused = new LongAdder();
+  private final LongAdder rejections = new LongAdder();
 
   RateLimiter(RateLimits limits, ApiKeyCache keys, TimeSource time) {
     this.time = time;
@@ -36,8 +36,8 @@ final class RateLimiter {
         limits.publicKey().isLimited() ? new RateBuckets<>(limits.publicKey(), MAX_KEYS) : null;
   }
 
-  long refused() {
-    return refused.sum();
+  long rejections() {
+    return rejections.sum();
   }
 
   /**
@@ -47,27 +47,27 @@ final class RateLimiter {
    * @param credential null if there is none, or the route ignores it
    * @throws io.seatkeeper.server.problem.ProblemException if it exceeds a limit
    */
-  void pass(Exchange exchange, Step step, @Nullable Credential credential) {
+  void enforce(Exchange exchange, Step step, @Nullable Credential credential) {
     if (credential != null && credential.secret()) {
       return;
     }
     HttpServerRequest request = exchange.request();
     long now = time.nanos();
     boolean isLive = credential == null ? keys.hasMode(Mode.LIVE) : credential.mode() == Mode.LIVE;
-    ClientConnection from = proxies.connection(request);
+    ClientConnection from = proxies.clientConnection(request);
     if (from != null && step == Step.REPORTS) {
       from = new ClientConnection(from.address(), 0);
     }
     if (from != null) {
-      Excess excess = (isLive ? live : test).take(from, step == Step.PREPARES, now);
-      if (excess != null && !(credential == null && showsSecretKey(request))) {
-        throw tooMany(exchange, excess);
+      Excess excess = (isLive ? live : test).tryAcquire(from, step == Step.PREPARES, now);
+      if (excess != null && !(credential == null && hasSecretKey(request))) {
+        throw tooManyRequests(exchange, excess);
       }
     }
     if (credential != null && publicKeys != null) {
-      long nanos = publicKeys.take(credential.keyHash(), now);
+      long nanos = publicKeys.tryAcquire(credential.keyHash(), now);
       if (nanos > 0) {
-        throw tooMany(exchange, new Excess("this public key's pages", nanos, false));
+        throw tooManyRequests(exchange, new Excess("this public key's pages", nanos, false));
       }
     }
   }
@@ -77,19 +77,19 @@ final class RateLimiter {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when there were too many
    */
-  void pass(Exchange exchange, HoldToken token, Credential credential) {
+  void enforce(Exchange exchange, HoldToken token, Credential credential) {
     if (!credential.secret() && credential.mode() == Mode.LIVE) {
-      Excess excess = live.take(token.lease(), time.nanos());
+      Excess excess = live.tryAcquire(token.lease(), time.nanos());
       if (excess != null) {
-        throw tooMany(exchange, excess);
+        throw tooManyRequests(exchange, excess);
       }
     }
   }
 
   /** Secret keys are exempt even on routes that ignore credentials. */
-  private boolean showsSecretKey(HttpServerRequest request) {
-    String key = RequestValidator.keyOrNull(request);
-    Credential known = key == null ? null : keys.known(key);
+  private boolean hasSecretKey(HttpServerRequest request) {
+    String key = RequestValidator.apiKeyOrNull(request);
+    Credential known = key == null ? null : keys.lookUp(key);
     return known != null && known.secret();
   }
 
@@ -97,20 +97,20 @@ final class RateLimiter {
    * Builds the 429 error. It is delayed for callers who exceed a limit alone: a script that retries
    * immediately would otherwise cause thousands of responses per second.
    */
-  private RuntimeException tooMany(Exchange exchange, Excess excess) {
-    refused.increment();
-    if (excess.own()) {
-      exchange.progress().answerLate();
+  private RuntimeException tooManyRequests(Exchange exchange, Excess excess) {
+    rejections.increment();
+    if (excess.callerAlone()) {
+      exchange.progress().delayRejection();
     }
     int seconds = (int) Math.max(1, (excess.nanos() + 999_999_999) / TimeUnit.SECONDS.toNanos(1));
     return Problem.of(
             ProblemCode.TOO_MANY_REQUESTS,
             "Too many requests came from "
-                + excess.whose()
+                + excess.subject()
                 + ". Nothing was executed: retry in "
                 + seconds
                 + " s, with the same idempotency key.")
         .retryAfter(seconds)
-        .thrown();
+        .toException();
   }
 }

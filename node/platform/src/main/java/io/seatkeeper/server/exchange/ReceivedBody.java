@@ -12,40 +12,40 @@ import java.util.zip.GZIPInputStream;
 public final class ReceivedBody {
   static final ReceivedBody NONE = new ReceivedBody(List.of(), false);
 
-  private static final int UNPACKING_BYTES = 64 * 1024;
+  private static final int BUFFER_BYTES = 64 * 1024;
 
-  private final List<byte[]> pieces;
-  private final boolean packed;
+  private final List<byte[]> chunks;
+  private final boolean compressed;
 
   /**
    * Wraps the received chunks.
    *
-   * @param pieces none of them empty
+   * @param chunks none of them empty
    */
-  ReceivedBody(List<byte[]> pieces, boolean packed) {
-    this.pieces = List.copyOf(pieces);
-    this.packed = packed;
+  ReceivedBody(List<byte[]> chunks, boolean compressed) {
+    this.chunks = List.copyOf(chunks);
+    this.compressed = compressed;
   }
 
   public boolean isEmpty() {
-    return pieces.isEmpty();
+    return chunks.isEmpty();
   }
 
   /** Opens the uncompressed content from its start. */
   public InputStream open() throws IOException {
-    InputStream bytes = new ChunkInputStream(pieces);
-    return packed ? new GZIPInputStream(bytes, UNPACKING_BYTES) : bytes;
+    InputStream bytes = new ChunkInputStream(chunks);
+    return compressed ? new GZIPInputStream(bytes, BUFFER_BYTES) : bytes;
   }
 
   /** The uncompressed size that the gzip trailer declares, but at least the stored size. */
-  public long bytes() {
-    long arrived = packedBytes();
-    return packed && arrived > Integer.BYTES ? Math.max(arrived, saidBytes()) : arrived;
+  public long uncompressedSize() {
+    long arrived = storedSize();
+    return compressed && arrived > Integer.BYTES ? Math.max(arrived, declaredSize()) : arrived;
   }
 
   /** The size as stored, which may be compressed. */
-  public long packedBytes() {
-    return pieces.stream().mapToLong(piece -> piece.length).sum();
+  public long storedSize() {
+    return chunks.stream().mapToLong(piece -> piece.length).sum();
   }
 
   /**
@@ -53,11 +53,11 @@ public final class ReceivedBody {
    *
    * @throws IllegalStateException if its route takes only small bodies, which are not compressed
    */
-  public byte[] packed() {
-    if (!packed) {
+  public byte[] toGzip() {
+    if (!compressed) {
       throw new IllegalStateException("the body was not compressed");
     }
-    return BodyBuffer.joined(pieces);
+    return BodyBuffer.concatenate(chunks);
   }
 
   /**
@@ -65,31 +65,34 @@ public final class ReceivedBody {
    * excess that it declares is confirmed by decompressing, which is much faster than parsing.
    */
   public void requireAtMost(int bytes) {
-    if (packed && packedBytes() > Integer.BYTES && saidBytes() > bytes && hasMoreThan(bytes)) {
-      throw BodyBuffer.tooLarge(bytes).thrown();
+    if (compressed
+        && storedSize() > Integer.BYTES
+        && declaredSize() > bytes
+        && hasMoreThan(bytes)) {
+      throw BodyBuffer.tooLarge(bytes).toException();
     }
   }
 
   /** Reads the gzip trailer's size: the last four bytes, little-endian. */
-  private long saidBytes() {
-    long said = 0;
-    int piece = pieces.size() - 1;
-    int at = pieces.getLast().length;
+  private long declaredSize() {
+    long size = 0;
+    int piece = chunks.size() - 1;
+    int at = chunks.getLast().length;
     for (int count = 0; count < Integer.BYTES; count++) {
       if (at == 0) {
         piece--;
-        at = pieces.get(piece).length;
+        at = chunks.get(piece).length;
       }
       at--;
-      said = said << Byte.SIZE | (pieces.get(piece)[at] & 0xFF);
+      size = size << Byte.SIZE | (chunks.get(piece)[at] & 0xFF);
     }
-    return said;
+    return size;
   }
 
   /** Whether it can be decompressed within this size. */
   public boolean isReadable(int bytes) {
     try {
-      return !packed || !exceeds(bytes);
+      return !compressed || !exceeds(bytes);
     } catch (IOException _) {
       return false;
     }
@@ -106,7 +109,7 @@ public final class ReceivedBody {
 
   private boolean exceeds(int bytes) throws IOException {
     try (InputStream whole = open()) {
-      byte[] piece = new byte[UNPACKING_BYTES];
+      byte[] piece = new byte[BUFFER_BYTES];
       long left = bytes;
       int read = 0;
       while (left >= 0 && read >= 0) {
@@ -118,17 +121,17 @@ public final class ReceivedBody {
   }
 
   <T extends Record> T read(JsonBody<T> type) {
-    return type.read(pieces.size() == 1 ? pieces.getFirst() : BodyBuffer.joined(pieces));
+    return type.read(chunks.size() == 1 ? chunks.getFirst() : BodyBuffer.concatenate(chunks));
   }
 
   /** Hashes the uncompressed content, so that the encoding does not affect the digest. */
-  void addTo(MessageDigest digest) {
-    if (!packed) {
-      pieces.forEach(digest::update);
+  void updateDigest(MessageDigest digest) {
+    if (!compressed) {
+      chunks.forEach(digest::update);
       return;
     }
     try (InputStream whole = open()) {
-      byte[] piece = new byte[UNPACKING_BYTES];
+      byte[] piece = new byte[BUFFER_BYTES];
       for (int read = whole.read(piece); read >= 0; read = whole.read(piece)) {
         digest.update(piece, 0, read);
       }

@@ -28,7 +28,7 @@ public final class RequestAborter {
 
   private RequestAborter() {}
 
-  private static boolean isShared(HttpServerRequest request) {
+  private static boolean isMultiplexed(HttpServerRequest request) {
     return request.version() == HttpVersion.HTTP_2;
   }
 
@@ -36,21 +36,23 @@ public final class RequestAborter {
    * Whether to abort a request after responding, because its unread body may be large. In HTTP/2
    * even a small one would occupy one of the connection's few streams indefinitely.
    */
-  static boolean isDue(HttpServerRequest request) {
+  static boolean shouldAbort(HttpServerRequest request) {
     return !request.isEnded()
-        && (isShared(request) ? BodyHeaders.mayCome(request) : BodyHeaders.mayBeLong(request));
+        && (isMultiplexed(request)
+            ? BodyHeaders.mayHaveBody(request)
+            : BodyHeaders.mayBeLong(request));
   }
 
   /** Sets {@code Connection: close} in HTTP/1.1. Must precede the response. */
-  static void announce(HttpServerRequest request) {
-    if (!isShared(request)) {
+  static void announceClose(HttpServerRequest request) {
+    if (!isMultiplexed(request)) {
       request.response().headers().set(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
     }
   }
 
   /** Stops reading a request whose response has been written. */
   static void stopReading(HttpServerRequest request) {
-    if (!isShared(request)) {
+    if (!isMultiplexed(request)) {
       var _ = request.connection().close();
     } else if (!request.isEnded()) {
       var _ = request.response().reset(NO_ERROR);
@@ -58,7 +60,7 @@ public final class RequestAborter {
   }
 
   /** Signals to the caller that a started response is incomplete. */
-  public static void breakOff(HttpServerRequest request) {
+  public static void abortIncomplete(HttpServerRequest request) {
     var _ = request.response().reset(INTERNAL_ERROR);
   }
 
@@ -66,24 +68,24 @@ public final class RequestAborter {
    * Aborts a response that the caller does not read. A graceful close could wait for ever for
    * earlier writes. On the request's loop only.
    */
-  public static void cutOff(HttpServerRequest request) {
-    if (isShared(request)) {
-      closeUnless(request.response().reset(CANCEL), request);
+  public static void abortStalled(HttpServerRequest request) {
+    if (isMultiplexed(request)) {
+      closeIfStuck(request.response().reset(CANCEL), request);
     } else {
-      close(request);
+      closeConnection(request);
     }
   }
 
   /** Closes a connection that is too stalled to accept even a reset frame. */
-  private static void closeUnless(Future<Void> taken, HttpServerRequest request) {
+  private static void closeIfStuck(Future<Void> taken, HttpServerRequest request) {
     Context context = Vertx.currentContext();
     if (context != null && !taken.isComplete()) {
-      long timer = context.owner().setTimer(STUCK_MILLIS, _ -> close(request));
+      long timer = context.owner().setTimer(STUCK_MILLIS, _ -> closeConnection(request));
       taken.onComplete(_ -> context.owner().cancelTimer(timer));
     }
   }
 
-  private static void close(HttpServerRequest request) {
+  private static void closeConnection(HttpServerRequest request) {
     if (request.connection() instanceof ConnectionBase connection) {
       var _ = connection.channelHandlerContext().close();
     } else {

@@ -6,13 +6,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Receives HTTP requests from the listeners. */
 public interface RequestListener {
-  Handler<HttpServerRequest> on(EventLoopMailbox loop);
+  Handler<HttpServerRequest> handlerFor(EventLoopMailbox loop);
 
   /** Times out slow requests; called periodically on the loop. */
-  void sweep(EventLoopMailbox loop);
+  void timeOutRequests(EventLoopMailbox loop);
 
   /** Returns null if a fixed admission rate is configured. */
-  @Nullable AdmissionQueue doorway(EventLoopMailbox loop);
+  @Nullable AdmissionQueue newAdmissionQueue(EventLoopMailbox loop);
 
-  void malformed(HttpServerRequest request);
+  void rejectMalformed(HttpServerRequest request);
 }

@@ -18,24 +18,24 @@ record RequestParameters(String template, List<String> values, Map<String, Strin
     return values.get(position);
   }
 
-  long queryNumber(String name, long least, long most, long otherwise) {
+  long queryNumber(String name, long min, long max, long otherwise) {
     String text = query.get(name);
     if (text == null) {
       return otherwise;
     }
-    long value = least - 1;
+    long value = min - 1;
     if (!text.isEmpty()
         && text.length() <= 19
         && text.chars().allMatch(c -> c >= '0' && c <= '9')) {
       try {
         value = Long.parseLong(text);
       } catch (NumberFormatException e) {
-        value = least - 1;
+        value = min - 1;
       }
     }
-    if (value < least || value > most) {
+    if (value < min || value > max) {
       throw Problems.invalidQuery(
-          name, "The parameter " + name + " must be a number from " + least + " to " + most + ".");
+          name, "The parameter " + name + " must be a number from " + min + " to " + max + ".");
     }
     return value;
   }

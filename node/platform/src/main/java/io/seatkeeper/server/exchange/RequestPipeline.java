@@ -35,10 +35,10 @@ import org.slf4j.MDC;
  * order, then the endpoint. The first stage that rejects a request sends the response.
  */
 public final class RequestPipeline implements RequestListener {
-  private static final int SCRAPES = 16;
+  private static final int MAX_SCRAPES = 16;
 
   /** Delay before a 429 response; shorter than its {@code Retry-After}. */
-  private static final long LATE_MILLIS = 250;
+  private static final long REJECTION_DELAY_MILLIS = 250;
 
   /** The header that carries causal tokens, in responses and in reads. */
   public static final CharSequence SEATKEEPER_TOKEN =
@@ -48,7 +48,7 @@ public final class RequestPipeline implements RequestListener {
   private final RouteTable table;
   private final ApiKeyCache keys;
   private final ShardRouter shards;
-  private final CausalReads causes;
+  private final CausalReads causalReads;
   private final MetricRegistry metricRegistry;
   private final HttpBounds bounds;
   private final Supplier<String> pages;
@@ -57,7 +57,7 @@ public final class RequestPipeline implements RequestListener {
   private final ConcurrencyBudget joining;
   private final BodyBudget bodyBytes;
   private final ConcurrencyBudget blocking;
-  private final ConcurrencyBudget scrapes = new ConcurrencyBudget(SCRAPES);
+  private final ConcurrencyBudget scrapes = new ConcurrencyBudget(MAX_SCRAPES);
   private final ResponseWriter writer;
   private final RateLimiter rateLimiter;
   private final AdmissionController admissionController;
@@ -88,7 +88,7 @@ public final class RequestPipeline implements RequestListener {
     this.table = table;
     this.keys = keys;
     this.shards = shards;
-    this.causes = new CausalReads(shards, Duration.ofMillis(bounds.causalMillis()));
+    this.causalReads = new CausalReads(shards, Duration.ofMillis(bounds.causalMillis()));
     this.metricRegistry = metricRegistry;
     this.bounds = bounds;
     this.writer = new ResponseWriter(origins);
@@ -102,30 +102,29 @@ public final class RequestPipeline implements RequestListener {
     this.bodyBytes = new BodyBudget(bounds.bodyBytes());
     this.blocking = new ConcurrencyBudget(bounds.blockingRequests());
     metricRegistry.gauge("http.in.progress", "Requests in progress", inProgress::used);
-    metricRegistry.gauge(
-        "http.joining", "Queue join requests in progress", joining::used);
+    metricRegistry.gauge("http.joining", "Queue join requests in progress", joining::used);
     metricRegistry.gauge("http.blocking", "Requests on virtual threads", blocking::used);
     this.admissionController = new AdmissionController(limits.admission(), metricRegistry);
-    metricRegistry.refusals("rate-limit", rateLimiter::refused);
-    metricRegistry.refusals("requests-in-progress", inProgress::refused);
-    metricRegistry.refusals("joins-waiting", joining::refused);
-    metricRegistry.refusals("blocking-requests", blocking::refused);
-    metricRegistry.refusals("body-bytes", bodyBytes::refused);
+    metricRegistry.rejectionCounter("rate-limit", rateLimiter::rejections);
+    metricRegistry.rejectionCounter("requests-in-progress", inProgress::rejections);
+    metricRegistry.rejectionCounter("joins-waiting", joining::rejections);
+    metricRegistry.rejectionCounter("blocking-requests", blocking::rejections);
+    metricRegistry.rejectionCounter("body-bytes", bodyBytes::rejections);
   }
 
   @Override
-  public Handler<HttpServerRequest> on(EventLoopMailbox loop) {
-    return request -> begin(new Exchange(this, loop, request));
+  public Handler<HttpServerRequest> handlerFor(EventLoopMailbox loop) {
+    return request -> acceptRequest(new Exchange(this, loop, request));
   }
 
   @Override
-  public void sweep(EventLoopMailbox loop) {
-    loop.giveUpBodies(EventLoopMailbox.nanos() - Duration.ofMillis(bounds.bodyMillis()).toNanos());
+  public void timeOutRequests(EventLoopMailbox loop) {
+    loop.timeOutBodies(EventLoopMailbox.nanos() - Duration.ofMillis(bounds.bodyMillis()).toNanos());
   }
 
   @Override
-  public @Nullable AdmissionQueue doorway(EventLoopMailbox loop) {
-    return admissionController.doorway(loop, writer);
+  public @Nullable AdmissionQueue newAdmissionQueue(EventLoopMailbox loop) {
+    return admissionController.newQueue(loop, writer);
   }
 
   /** Rejects new requests; those in progress complete. */
@@ -138,27 +137,27 @@ public final class RequestPipeline implements RequestListener {
   }
 
   @Override
-  public void malformed(HttpServerRequest request) {
-    writer.malformed(request);
+  public void rejectMalformed(HttpServerRequest request) {
+    writer.rejectMalformed(request);
   }
 
-  private void begin(Exchange exchange) {
-    if (isSupervision(exchange.request().path())) {
-      inProgress.takeAnyway(1);
-    } else if (!inProgress.take(1)) {
+  private void acceptRequest(Exchange exchange) {
+    if (isMonitoringPath(exchange.request().path())) {
+      inProgress.forceAcquire(1);
+    } else if (!inProgress.tryAcquire(1)) {
       Problem problem = Problems.overloaded(1);
-      count(exchange, problem.status(), problem.code());
-      writer.problem(exchange, problem);
+      recordResponse(exchange, problem.status(), problem.code());
+      writer.writeProblem(exchange, problem);
       return;
     }
-    attempt(exchange, () -> route(exchange));
+    runOrReject(exchange, () -> route(exchange));
   }
 
   private void route(Exchange exchange) {
     HttpServerRequest request = exchange.request();
     RouteTable.Match match = table.match(request.path());
     if (match.routes().isEmpty() && otherPaths != null && !isApi(request.path())) {
-      inProgress.giveBack(1);
+      inProgress.release(1);
       otherPaths.handle(request);
       return;
     }
@@ -167,24 +166,24 @@ public final class RequestPipeline implements RequestListener {
               ProblemCode.UNAVAILABLE,
               "The node is shutting down. Nothing was executed: use another node, or retry"
                   + " shortly.")
-          .thrown();
+          .toException();
     }
     if (request.method().equals(HttpMethod.OPTIONS) && !match.routes().isEmpty()) {
-      exchange.answer(ResponseWriter.preflight(match));
+      exchange.respond(ResponseWriter.preflight(match));
       return;
     }
-    Route found = RequestValidator.route(match, request);
+    Route found = RequestValidator.requireRoute(match, request);
     Route route = request.isSSL() ? found.overTls() : found;
-    exchange.routed(route, match.values(), RequestValidator.query(route, request.query()));
-    if (isApi(request.path()) && !inProgress.leavesRoom(route.goesFirst())) {
-      throw Problems.overloaded(1).thrown();
+    exchange.setRoute(route, match.values(), RequestValidator.parseQuery(route, request.query()));
+    if (isApi(request.path()) && !inProgress.hasHeadroom(route.hasPriority())) {
+      throw Problems.overloaded(1).toException();
     }
     if (isApi(request.path())) {
-      trace(exchange, route);
+      startTrace(exchange, route);
     }
     if (route.isOpen()) {
-      if (isApi(request.path()) || route.bodyBytes() > 0) {
-        rateLimiter.pass(exchange, route.step(), null);
+      if (isApi(request.path()) || route.maxBodyBytes() > 0) {
+        rateLimiter.enforce(exchange, route.step(), null);
       }
       readBody(exchange, route);
     } else {
@@ -192,11 +191,11 @@ public final class RequestPipeline implements RequestListener {
     }
   }
 
-  private void trace(Exchange exchange, Route route) {
+  private void startTrace(Exchange exchange, Route route) {
     exchange
         .progress()
-        .traced(
-            tracing.began(
+        .setTrace(
+            tracing.startIfSampled(
                 exchange::header,
                 route.method().name(),
                 route.template(),
@@ -205,18 +204,18 @@ public final class RequestPipeline implements RequestListener {
   }
 
   private void authenticate(Exchange exchange, Route route) {
-    PresentedCredential presentedCredential = PresentedCredential.by(exchange, route);
+    PresentedCredential presentedCredential = PresentedCredential.fromRequest(exchange, route);
     if (presentedCredential == null) {
-      rateLimiter.pass(exchange, route.step(), null);
+      rateLimiter.enforce(exchange, route.step(), null);
       if (route.access().needsKey()) {
         throw RequestValidator.keyMissing();
       }
       readBody(exchange, route);
       return;
     }
-    Credential known = presentedCredential.known(keys, time);
-    if (known != null || !keys.mayHaveMore()) {
-      authenticated(exchange, route, presentedCredential, known);
+    Credential known = presentedCredential.authenticate(keys, time);
+    if (known != null || !keys.mayBeStale()) {
+      authorise(exchange, route, presentedCredential, known);
       return;
     }
     exchange.request().pause();
@@ -228,94 +227,95 @@ public final class RequestPipeline implements RequestListener {
         },
         again -> {
           exchange.request().resume();
-          attempt(exchange, () -> authenticated(exchange, route, again, again.known(keys, time)));
+          runOrReject(
+              exchange, () -> authorise(exchange, route, again, again.authenticate(keys, time)));
         });
   }
 
-  private void authenticated(
+  private void authorise(
       Exchange exchange,
       Route route,
       PresentedCredential presentedCredential,
       @Nullable Credential credential) {
-    rateLimiter.pass(exchange, route.step(), credential);
+    rateLimiter.enforce(exchange, route.step(), credential);
     if (credential != null) {
-      RequestValidator.permitSimulation(exchange.request(), credential);
-      if (!RequestValidator.isIdle(route, credential)) {
-        RequestValidator.permit(route, credential);
-        exchange.authenticated(credential, presentedCredential);
+      RequestValidator.rejectLiveSimulation(exchange.request(), credential);
+      if (!RequestValidator.shouldIgnoreKey(route, credential)) {
+        RequestValidator.requirePermission(route, credential);
+        exchange.setCredential(credential, presentedCredential);
       }
     } else if (route.access() != RouteAccess.TOLERANT
-        && !(presentedCredential instanceof PresentedCredential.Pass)) {
-      throw presentedCredential.unknown(keys);
+        && !(presentedCredential instanceof PresentedCredential.OptionalCookie)) {
+      throw presentedCredential.unrecognisedError(keys);
     }
-    admissionController.approach(exchange, route.step());
+    admissionController.checkCapacity(exchange, route.step());
     readBody(exchange, route);
   }
 
-  boolean isValid(PresentedCredential presentedCredential) {
+  boolean isCredentialValid(PresentedCredential presentedCredential) {
     keys.refresh();
-    return presentedCredential.known(keys, time) != null;
+    return presentedCredential.authenticate(keys, time) != null;
   }
 
-  String pagesFor(HttpServerRequest request) {
-    String said = pages.get();
-    return said.isEmpty() ? OwnOrigin.of(request) : said;
+  String pagesOrigin(HttpServerRequest request) {
+    String configured = pages.get();
+    return configured.isEmpty() ? OwnOrigin.of(request) : configured;
   }
 
   /** Verifies a hold token, and counts the request against its buyer. */
-  HoldToken holdToken(Exchange exchange, String text) {
+  HoldToken verifyHoldToken(Exchange exchange, String text) {
     Credential credential = exchange.credential();
     HoldToken token = credential.tokens().verify(text);
-    rateLimiter.pass(exchange, token, credential);
-    admissionController.sawToken(exchange, token, shards);
+    rateLimiter.enforce(exchange, token, credential);
+    admissionController.recordTokenAge(exchange, token, shards);
     return token;
   }
 
   private void readBody(Exchange exchange, Route route) {
-    exchange.keyed(RequestValidator.idempotencyKey(route, exchange.request()));
-    RequestValidator.body(route, exchange.request());
-    ResponseWriter.expectation(exchange.request(), route.bodyBytes() > 0);
-    if (route.bodyBytes() == 0) {
-      causes.await(exchange, route);
+    exchange.setIdempotencyKey(RequestValidator.idempotencyKey(route, exchange.request()));
+    RequestValidator.checkBodyHeaders(route, exchange.request());
+    ResponseWriter.continueIfExpected(exchange.request(), route.maxBodyBytes() > 0);
+    if (route.maxBodyBytes() == 0) {
+      causalReads.handleWhenCaughtUp(exchange, route);
       return;
     }
     new BodyReader(
             exchange,
             route.body().compressed()
-                ? BodyBuffer.packed(exchange.request(), route.bodyBytes(), bodyBytes)
-                : new BodyBuffer(route.bodyBytes(), bodyBytes),
+                ? BodyBuffer.compressed(exchange.request(), route.maxBodyBytes(), bodyBytes)
+                : new BodyBuffer(route.maxBodyBytes(), bodyBytes),
             pieces -> {
-              exchange.received(pieces);
-              attempt(exchange, () -> handle(exchange, route));
+              exchange.setBody(pieces);
+              runOrReject(exchange, () -> handle(exchange, route));
             })
         .start();
   }
 
   private void handle(Exchange exchange, Route route) {
-    if (route.begins()) {
-      admissionController.enter(exchange);
+    if (route.beginsPurchase()) {
+      admissionController.admit(exchange);
     }
     route.endpoint().handle(exchange);
   }
 
   <T> void offload(Exchange exchange, Callable<T> work, Consumer<T> then) {
-    boolean supervision = isSupervision(exchange.request().path());
-    ConcurrencyBudget places = supervision ? scrapes : blocking;
+    boolean supervision = isMonitoringPath(exchange.request().path());
+    ConcurrencyBudget budget = supervision ? scrapes : blocking;
     Route route = exchange.routeOrNull();
-    if (places.take(1, supervision || (route != null && route.goesFirst()))) {
-      offload(exchange, places, work, then);
+    if (budget.tryAcquire(1, supervision || (route != null && route.hasPriority()))) {
+      offload(exchange, budget, work, then);
     } else {
-      exchange.refuse(Problems.overloaded(1));
+      exchange.reject(Problems.overloaded(1));
     }
   }
 
-  <T> void finish(Exchange exchange, Callable<T> work, Consumer<T> then) {
-    blocking.takeAnyway(1);
+  <T> void offloadUnlimited(Exchange exchange, Callable<T> work, Consumer<T> then) {
+    blocking.forceAcquire(1);
     offload(exchange, blocking, work, then);
   }
 
   private static <T> void offload(
-      Exchange exchange, ConcurrencyBudget places, Callable<T> work, Consumer<T> then) {
+      Exchange exchange, ConcurrencyBudget budget, Callable<T> work, Consumer<T> then) {
     String requestId = exchange.requestId();
     CommandTrace trace = exchange.trace();
     Credential credential = exchange.credentialOrNull();
@@ -325,24 +325,25 @@ public final class RequestPipeline implements RequestListener {
               MDC.put(RequestId.FIELD, requestId);
               Runnable next;
               try {
-                T result = CurrentApiKey.call(credential, () -> CurrentTrace.call(trace, work));
-                next = () -> attempt(exchange, () -> then.accept(result));
+                T result =
+                    CurrentApiKey.callAs(credential, () -> CurrentTrace.callWith(trace, work));
+                next = () -> runOrReject(exchange, () -> then.accept(result));
               } catch (Exception e) {
-                next = () -> exchange.refuse(e);
+                next = () -> exchange.reject(e);
               } catch (Error e) {
-                next = () -> exchange.refuse(e);
+                next = () -> exchange.reject(e);
               } finally {
-                places.giveBack(1);
+                budget.release(1);
               }
-              Runnable answering = next;
-              exchange.loop().post(() -> answer(exchange, answering));
+              Runnable responder = next;
+              exchange.loop().post(() -> respondOrReset(exchange, responder));
             });
   }
 
   /** Resets the response on an error such as lack of memory, so that the caller does not wait. */
-  private static void answer(Exchange exchange, Runnable answering) {
+  private static void respondOrReset(Exchange exchange, Runnable responder) {
     try {
-      answering.run();
+      responder.run();
     } catch (Error e) {
       exchange.request().response().reset();
       throw e;
@@ -350,60 +351,62 @@ public final class RequestPipeline implements RequestListener {
   }
 
   /** Moves a request to the budget for queue joins, so that it takes no capacity from buyers. */
-  boolean waitsToJoin() {
-    if (!joining.take(1)) {
+  boolean tryCountAsQueueJoin() {
+    if (!joining.tryAcquire(1)) {
       return false;
     }
-    inProgress.giveBack(1);
+    inProgress.release(1);
     return true;
   }
 
-  void write(Exchange exchange, ApiResponse response) {
-    leave(exchange, response.status(), "");
-    writer.answer(exchange, response);
+  void writeResponse(Exchange exchange, ApiResponse response) {
+    completeRequest(exchange, response.status(), "");
+    writer.respond(exchange, response);
   }
 
-  void write(Exchange exchange, Problem problem) {
-    leave(exchange, problem.status(), problem.code());
-    if (exchange.progress().isAnsweredLate()) {
-      exchange.loop().later(LATE_MILLIS, () -> writer.problem(exchange, problem));
+  void writeResponse(Exchange exchange, Problem problem) {
+    completeRequest(exchange, problem.status(), problem.code());
+    if (exchange.progress().isRejectionDelayed()) {
+      exchange
+          .loop()
+          .schedule(REJECTION_DELAY_MILLIS, () -> writer.writeProblem(exchange, problem));
     } else {
-      writer.problem(exchange, problem);
+      writer.writeProblem(exchange, problem);
     }
   }
 
-  void opened(Exchange exchange) {
-    leave(exchange, 200, "");
-    writer.usualHeaders(exchange);
+  void onStreamStarted(Exchange exchange) {
+    completeRequest(exchange, 200, "");
+    writer.setCommonHeaders(exchange);
   }
 
-  private void leave(Exchange exchange, int status, String code) {
-    (exchange.progress().isJoining() ? joining : inProgress).giveBack(1);
-    admissionController.leave(exchange);
-    count(exchange, status, code);
+  private void completeRequest(Exchange exchange, int status, String code) {
+    (exchange.progress().isQueueJoin() ? joining : inProgress).release(1);
+    admissionController.release(exchange);
+    recordResponse(exchange, status, code);
     RequestTrace trace = exchange.progress().traceOrNull();
     if (trace != null) {
-      trace.answered(status, code);
+      trace.end(status, code);
     }
   }
 
-  private void count(Exchange exchange, int status, String code) {
+  private void recordResponse(Exchange exchange, int status, String code) {
     Route route = exchange.routeOrNull();
-    metricRegistry.answered(
+    metricRegistry.recordResponse(
         route == null ? "none" : route.template(),
         route == null ? "none" : exchange.request().method().name(),
         status,
         EventLoopMailbox.nanos() - exchange.progress().beganNanos());
-    if (!exchange.progress().isAskedToWait()) {
-      troubled.answered(exchange, status, code);
+    if (!exchange.progress().isAdmissionDenied()) {
+      troubled.onResponse(exchange, status, code);
     }
   }
 
-  static void attempt(Exchange exchange, Runnable step) {
+  static void runOrReject(Exchange exchange, Runnable step) {
     try {
       step.run();
     } catch (RuntimeException e) {
-      exchange.refuse(e);
+      exchange.reject(e);
     }
   }
 
@@ -411,11 +414,11 @@ public final class RequestPipeline implements RequestListener {
    * Whether the path is a health check or a metrics scrape. These are served under any load, or a
    * supervisor would kill a node that is merely busy.
    */
-  public static boolean isSupervision(@Nullable String path) {
+  public static boolean isMonitoringPath(@Nullable String path) {
     return path != null && (path.startsWith("/health/") || path.equals("/metrics"));
   }
 
   private static boolean isApi(@Nullable String path) {
-    return path == null || path.startsWith("/v1") || SeatsioWire.has(path);
+    return path == null || path.startsWith("/v1") || SeatsioWire.isSeatsioPath(path);
   }
 }

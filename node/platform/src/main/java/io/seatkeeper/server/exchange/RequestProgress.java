@@ -10,12 +10,12 @@ public final class RequestProgress {
   private final long beganNanos = EventLoopMailbox.nanos();
   private @Nullable RequestTrace trace;
   private @Nullable String shard;
-  private boolean decidedHere;
-  private @Nullable Entry entry;
-  private boolean askedToWait;
-  private boolean answeredLate;
+  private boolean ledLocally;
+  private @Nullable Admission admission;
+  private boolean admissionDenied;
+  private boolean rejectionDelayed;
   private boolean joining;
-  private volatile boolean left;
+  private volatile boolean disconnected;
 
   RequestProgress(EventLoopMailbox loop) {
     this.loop = loop;
@@ -26,16 +26,16 @@ public final class RequestProgress {
    *
    * @param waitedNanos how long it had waited unread
    */
-  record Entry(long nanos, long waitedNanos) {}
+  record Admission(long nanos, long waitedNanos) {}
 
   /** Notes the shard that carries the request out, and whether this node leads it. */
-  public void sentTo(String toShard, boolean ledHere) {
+  public void setShard(String toShard, boolean ledHere) {
     shard = toShard;
-    decidedHere = ledHere;
+    ledLocally = ledHere;
   }
 
-  boolean isDecidedHere() {
-    return decidedHere;
+  boolean isLedLocally() {
+    return ledLocally;
   }
 
   long beganNanos() {
@@ -43,7 +43,7 @@ public final class RequestProgress {
   }
 
   /** Whether it counts against the budget for queue joins. */
-  boolean isJoining() {
+  boolean isQueueJoin() {
     return joining;
   }
 
@@ -56,44 +56,44 @@ public final class RequestProgress {
   }
 
   /** Tracked only for requests that begin a purchase. Any thread may call. */
-  public boolean isLeft() {
-    return left;
+  public boolean isDisconnected() {
+    return disconnected;
   }
 
-  void left() {
-    left = true;
+  void markDisconnected() {
+    disconnected = true;
   }
 
-  boolean isAskedToWait() {
-    return askedToWait;
+  boolean isAdmissionDenied() {
+    return admissionDenied;
   }
 
-  void askedToWait() {
-    askedToWait = true;
+  void markAdmissionDenied() {
+    admissionDenied = true;
   }
 
-  boolean isAnsweredLate() {
-    return answeredLate;
+  boolean isRejectionDelayed() {
+    return rejectionDelayed;
   }
 
-  void answerLate() {
-    answeredLate = true;
+  void delayRejection() {
+    rejectionDelayed = true;
   }
 
   /** Returns null if the request begins no purchase or was not admitted. */
-  @Nullable Entry entryOrNull() {
-    return entry;
+  @Nullable Admission admissionOrNull() {
+    return admission;
   }
 
-  void entered(long nowNanos) {
-    entry = new Entry(nowNanos, loop.behindNanos(nowNanos));
+  void markAdmitted(long nowNanos) {
+    admission = new Admission(nowNanos, loop.lagNanos(nowNanos));
   }
 
-  void traced(@Nullable RequestTrace as) {
+  void setTrace(@Nullable RequestTrace as) {
     trace = as;
   }
 
-  void markJoining() {
+  void markQueueJoin() {
     joining = true;
   }
 }

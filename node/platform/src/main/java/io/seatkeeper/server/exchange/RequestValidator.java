@@ -41,72 +41,74 @@ public final class RequestValidator {
 
   private RequestValidator() {}
 
-  static Route route(RouteTable.Match match, HttpServerRequest request) {
+  static Route requireRoute(RouteTable.Match match, HttpServerRequest request) {
     HttpMethod method = request.method();
     if (match.routes().isEmpty()) {
       throw Problem.of(
               ProblemCode.PATH_UNKNOWN,
-              SeatsioWire.has(request.path())
+              SeatsioWire.isSeatsioPath(request.path())
                   ? SeatsioWire.UNSUPPORTED
                   : "This path does not exist. The available paths are listed at /docs.")
-          .thrown();
+          .toException();
     }
     Route route = match.routes().get(method.equals(HttpMethod.HEAD) ? HttpMethod.GET : method);
     if (route == null) {
       throw Problem.of(
               ProblemCode.METHOD_NOT_ALLOWED,
-              SeatsioWire.has(request.path())
+              SeatsioWire.isSeatsioPath(request.path())
                   ? SeatsioWire.UNSUPPORTED
                   : "This path does not support "
                       + shorten(method.name())
                       + ". Use one of: "
-                      + match.allowed()
+                      + match.allowedMethods()
                       + ".")
-          .allowing(match.allowed())
-          .thrown();
+          .withAllowedMethods(match.allowedMethods())
+          .toException();
     }
     return route;
   }
 
-  static Map<String, String> query(Route route, @Nullable String query) {
-    if (query == null || query.isEmpty() || SeatsioWire.has(route.template())) {
+  static Map<String, String> parseQuery(Route route, @Nullable String query) {
+    if (query == null || query.isEmpty() || SeatsioWire.isSeatsioPath(route.template())) {
       return Map.of();
     }
     Map<String, String> values = new HashMap<>();
     for (String pair : query.split("&", -1)) {
       int equals = pair.indexOf('=');
-      String name = RouteTable.decode(plain(equals < 0 ? pair : pair.substring(0, equals)));
-      String value = equals < 0 ? "" : RouteTable.decode(plain(pair.substring(equals + 1)));
+      String name =
+          RouteTable.percentDecode(plusToSpace(equals < 0 ? pair : pair.substring(0, equals)));
+      String value =
+          equals < 0 ? "" : RouteTable.percentDecode(plusToSpace(pair.substring(equals + 1)));
       if (!route.acceptsQuery(name)) {
         throw Problem.of(
                 ProblemCode.QUERY_UNKNOWN,
                 "This path does not accept the parameter " + shorten(name) + ". Remove it.")
-            .about(shorten(name))
-            .thrown();
+            .withField(shorten(name))
+            .toException();
       }
       if (values.put(name, value) != null) {
         throw Problem.of(
                 ProblemCode.QUERY_REPEATED,
                 "The parameter " + name + " is given twice. Give it once.")
-            .about(name)
-            .thrown();
+            .withField(name)
+            .toException();
       }
     }
     return values;
   }
 
-  private static String plain(String text) {
+  private static String plusToSpace(String text) {
     return text.replace('+', ' ');
   }
 
   /** Returns the API key; null if there is none. Rejects a malformed one. */
-  static @Nullable String key(HttpServerRequest request) {
+  static @Nullable String parseApiKey(HttpServerRequest request) {
     List<String> headers = request.headers().getAll(HttpHeaders.AUTHORIZATION);
     if (headers.isEmpty()) {
       return null;
     }
     String header =
-        SeatsioWire.has(request.path())
+        SeatsioWire.isSeatsioPath(request.path())
             ? SeatsioWire.asBearer(headers.getFirst())
             : headers.getFirst();
     if (headers.size() > 1
@@ -116,14 +118,14 @@ public final class RequestValidator {
               ProblemCode.KEY_MALFORMED,
               "Send a single Authorization header: Bearer followed by a key exactly as it was"
                   + " printed, such as sk_test_… or pk_test_….")
-          .about("Authorization")
-          .thrown();
+          .withField("Authorization")
+          .toException();
     }
     return header.substring(BEARER.length()).strip();
   }
 
   /** Returns the API key; null if it is missing or malformed. */
-  public static @Nullable String keyOrNull(HttpServerRequest request) {
+  public static @Nullable String apiKeyOrNull(HttpServerRequest request) {
     String header = request.getHeader(HttpHeaders.AUTHORIZATION);
     if (header == null || !header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
       return null;
@@ -137,8 +139,8 @@ public final class RequestValidator {
             ProblemCode.KEY_MISSING,
             "Send a key in the header Authorization: Bearer …. The node printed two keys when it"
                 + " first started.")
-        .about("Authorization")
-        .thrown();
+        .withField("Authorization")
+        .toException();
   }
 
   static RuntimeException keyUnknown(ApiKeyCache keys, String key) {
@@ -153,13 +155,13 @@ public final class RequestValidator {
                   + word
                   + " workspace. Use the"
                   + " other mode's key.")
-          .about("Authorization")
-          .thrown();
+          .withField("Authorization")
+          .toException();
     }
     return Problem.of(
             ProblemCode.KEY_UNKNOWN, "This key is not recognised. Check it, or ask the operator.")
-        .about("Authorization")
-        .thrown();
+        .withField("Authorization")
+        .toException();
   }
 
   /** Whether a secret key applies on a route that also allows anonymous callers. */
@@ -172,33 +174,33 @@ public final class RequestValidator {
   }
 
   /** Keeps simulated fans out of live workspaces. */
-  static void permitSimulation(HttpServerRequest request, Credential credential) {
+  static void rejectLiveSimulation(HttpServerRequest request, Credential credential) {
     if (isSimulatedInLive(request, credential)) {
       throw Problem.of(
               ProblemCode.TEST_MODE_ONLY,
               "Simulated fans can only buy in test workspaces, because they would take seats from"
                   + " real buyers. Use a node with a test workspace.")
-          .about("Authorization")
-          .thrown();
+          .withField("Authorization")
+          .toException();
     }
   }
 
   /** Whether to treat a secret key as anonymous: its role is not allowed, but no key is needed. */
-  static boolean isIdle(Route route, Credential credential) {
+  static boolean shouldIgnoreKey(Route route, Credential credential) {
     return credential.secret()
         && !route.access().needsKey()
         && !route.template().contains("{order}")
         && !route.allows(credential.role());
   }
 
-  static void permit(Route route, Credential credential) {
+  static void requirePermission(Route route, Credential credential) {
     if (route.access() == RouteAccess.SECRET && !credential.secret()) {
       throw Problem.of(
               ProblemCode.SECRET_KEY_NEEDED,
               "A public key cannot do this. Use the secret key, from a server and never from a"
                   + " browser.")
-          .about("Authorization")
-          .thrown();
+          .withField("Authorization")
+          .toException();
     }
     if (credential.secret() && !route.allows(credential.role())) {
       throw Problem.of(
@@ -209,14 +211,14 @@ public final class RequestValidator {
                 case DOOR -> "This key can only check in tickets. Use an owner's key.";
                 case OWNER, READER -> "This key is read-only. Use an owner's key.";
               })
-          .about("Authorization")
-          .thrown();
+          .withField("Authorization")
+          .toException();
     }
   }
 
   /** The idempotency key of a route that needs one; empty for the others. */
   static String idempotencyKey(Route route, HttpServerRequest request) {
-    if (SeatsioWire.has(route.template())) {
+    if (SeatsioWire.isSeatsioPath(route.template())) {
       return SeatsioWire.idempotencyKey(request.getHeader(IDEMPOTENCY_KEY));
     }
     if (!route.has(RouteTrait.KEYED)) {
@@ -230,8 +232,8 @@ public final class RequestValidator {
               ProblemCode.IDEMPOTENCY_KEY_MISSING,
               "Send an Idempotency-Key header with a value of your choice: new for each operation,"
                   + " and the same when you retry.")
-          .about("Idempotency-Key")
-          .thrown();
+          .withField("Idempotency-Key")
+          .toException();
     }
     String key = headers.getFirst();
     if (headers.size() > 1
@@ -241,51 +243,52 @@ public final class RequestValidator {
       throw Problem.of(
               ProblemCode.IDEMPOTENCY_KEY_INVALID,
               "Send a single Idempotency-Key header of 1 to 64 visible ASCII characters.")
-          .about("Idempotency-Key")
-          .thrown();
+          .withField("Idempotency-Key")
+          .toException();
     }
     return key;
   }
 
   /** Whether a body is a table that people keep, such as a seat list, and no JSON. */
-  static boolean isTable(@Nullable String contentType) {
+  static boolean isSpreadsheetType(@Nullable String contentType) {
     return contentType != null
         && TABLE_TYPE.matcher(contentType.strip().toLowerCase(Locale.ROOT)).matches();
   }
 
   /** Validates the body's declared length, encoding and type. */
-  static void body(Route route, HttpServerRequest request) {
+  static void checkBodyHeaders(Route route, HttpServerRequest request) {
     String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
     boolean chunked = request.headers().contains(HttpHeaders.TRANSFER_ENCODING);
     long bytes = length == null ? 0 : contentLength(length);
-    if (route.bodyBytes() == 0) {
+    if (route.maxBodyBytes() == 0) {
       if (bytes > 0 || chunked) {
         throw Problem.of(
                 ProblemCode.BODY_UNEXPECTED, "This request does not accept a body. Remove it.")
-            .thrown();
+            .toException();
       }
       return;
     }
-    if (bytes > route.bodyBytes()) {
-      throw BodyBuffer.tooLarge(route.bodyBytes()).thrown();
+    if (bytes > route.maxBodyBytes()) {
+      throw BodyBuffer.tooLarge(route.maxBodyBytes()).toException();
     }
     String encoding = request.getHeader(HttpHeaders.CONTENT_ENCODING);
     boolean plain = encoding == null || encoding.equalsIgnoreCase("identity");
-    if (!plain && !(route.body().compressed() && BodyBuffer.isPacked(request))) {
+    if (!plain && !(route.body().compressed() && BodyBuffer.isGzipped(request))) {
       throw Problem.of(
               ProblemCode.CONTENT_ENCODING_UNSUPPORTED,
               route.body().compressed()
                   ? "Send the body uncompressed, or with Content-Encoding: gzip."
                   : "Send the body uncompressed, without Content-Encoding.")
-          .about("Content-Encoding")
-          .thrown();
+          .withField("Content-Encoding")
+          .toException();
     }
     String type = request.getHeader(HttpHeaders.CONTENT_TYPE);
-    if ((route.body().compressed() && isTable(type)) || SeatsioWire.has(route.template())) {
+    if ((route.body().compressed() && isSpreadsheetType(type))
+        || SeatsioWire.isSeatsioPath(route.template())) {
       return;
     }
-    if (route.picture()) {
-      picture(type);
+    if (route.acceptsPicture()) {
+      requireImageType(type);
       return;
     }
     if (!"application/json".equals(type)
@@ -293,18 +296,18 @@ public final class RequestValidator {
       throw Problem.of(
               ProblemCode.CONTENT_TYPE_UNSUPPORTED,
               "Send JSON in UTF-8 with the header Content-Type: application/json.")
-          .about("Content-Type")
-          .thrown();
+          .withField("Content-Type")
+          .toException();
     }
   }
 
-  private static void picture(@Nullable String type) {
+  private static void requireImageType(@Nullable String type) {
     if (type == null || !type.strip().toLowerCase(Locale.ROOT).startsWith("image/")) {
       throw Problem.of(
               ProblemCode.CONTENT_TYPE_UNSUPPORTED,
               "Send a picture with the header Content-Type: image/jpeg, image/png or image/webp.")
-          .about("Content-Type")
-          .thrown();
+          .withField("Content-Type")
+          .toException();
     }
   }
 
@@ -315,8 +318,8 @@ public final class RequestValidator {
       throw Problem.of(
               ProblemCode.REQUEST_MALFORMED,
               "The Content-Length header must be the size of the body in bytes.")
-          .about("Content-Length")
-          .thrown();
+          .withField("Content-Length")
+          .toException();
     }
   }
 

@@ -60,8 +60,8 @@ public final class ResponseWriter {
 
   /** The bodies of overload rejections by their Retry-After, serialised once. */
   private static final List<String> REJECTIONS =
-      IntStream.rangeClosed(1, RetryAfterSpreader.LONGEST_SECONDS)
-          .mapToObj(ResponseWriter::rejection)
+      IntStream.rangeClosed(1, RetryAfterSpreader.MAX_SECONDS)
+          .mapToObj(ResponseWriter::overloadBody)
           .toList();
 
   private final AllowedOrigins origins;
@@ -74,18 +74,19 @@ public final class ResponseWriter {
   static ApiResponse preflight(RouteTable.Match match) {
     boolean forBrowsers =
         match.routes().values().stream().anyMatch(route -> route.access() != RouteAccess.SECRET);
-    ApiResponse apiResponse = ApiResponse.empty(204).with("allow", match.allowed() + ", OPTIONS");
+    ApiResponse apiResponse =
+        ApiResponse.empty(204).withHeader("allow", match.allowedMethods() + ", OPTIONS");
     return forBrowsers
         ? apiResponse
-            .with("access-control-allow-methods", match.allowed())
-            .with("access-control-allow-headers", ACCEPTED)
-            .with("access-control-max-age", "86400")
+            .withHeader("access-control-allow-methods", match.allowedMethods())
+            .withHeader("access-control-allow-headers", ACCEPTED)
+            .withHeader("access-control-max-age", "86400")
         : apiResponse;
   }
 
   /** Sends {@code 100 Continue} if the caller expects it and the route takes a body. */
-  static void expectation(HttpServerRequest request, boolean takesBody) {
-    if (asksFirst(request) && takesBody) {
+  static void continueIfExpected(HttpServerRequest request, boolean takesBody) {
+    if (expectsContinue(request) && takesBody) {
       request.response().writeContinue();
     }
   }
@@ -95,7 +96,7 @@ public final class ResponseWriter {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when it expects something else
    */
-  public static boolean asksFirst(HttpServerRequest request) {
+  public static boolean expectsContinue(HttpServerRequest request) {
     String expectation = request.getHeader(HttpHeaders.EXPECT);
     if (expectation == null) {
       return false;
@@ -104,27 +105,27 @@ public final class ResponseWriter {
       throw Problem.of(
               ProblemCode.EXPECTATION_UNKNOWN,
               "The only supported value for Expect is 100-continue. Remove the header.")
-          .about("Expect")
-          .thrown();
+          .withField("Expect")
+          .toException();
     }
     return true;
   }
 
-  void answer(Exchange exchange, ApiResponse apiResponse) {
+  void respond(Exchange exchange, ApiResponse apiResponse) {
     HttpServerResponse response = exchange.request().response();
     if (response.closed() || response.ended()) {
       return;
     }
     response.setStatusCode(apiResponse.status());
-    usualHeaders(exchange);
+    setCommonHeaders(exchange);
     MultiMap headers = response.headers();
     for (int index = 0; index < apiResponse.headers().size(); index += 2) {
-      own(apiResponse.headers().get(index), apiResponse.headers().get(index + 1), headers);
+      applyHeader(apiResponse.headers().get(index), apiResponse.headers().get(index + 1), headers);
     }
     end(exchange.request(), apiResponse.contentType(), apiResponse.body());
   }
 
-  private static void own(String name, String value, MultiMap headers) {
+  private static void applyHeader(String name, String value, MultiMap headers) {
     switch (name) {
       case VARY -> headers.add(name, value);
       case CACHE_CONTROL -> headers.set(name, CacheHeaders.inFull(value));
@@ -137,28 +138,28 @@ public final class ResponseWriter {
     }
   }
 
-  void problem(Exchange exchange, Problem problem) {
+  void writeProblem(Exchange exchange, Problem problem) {
     HttpServerResponse response = exchange.request().response();
     if (response.closed() || response.ended()) {
       return;
     }
-    usualHeaders(exchange);
-    problem(exchange.request(), problem.ofRequest(exchange.requestId()));
+    setCommonHeaders(exchange);
+    writeProblem(exchange.request(), problem.withRequestId(exchange.requestId()));
   }
 
   /** Stores the request's ID in its headers, so that every hop uses the same one. */
-  public static void identify(HttpServerRequest request) {
+  public static void assignRequestId(HttpServerRequest request) {
     request.headers().set(RequestId.HEADER, RequestId.of(request));
   }
 
   /** Responds to a request that has no {@link Exchange}, as in a gateway. */
-  public void answer(HttpServerRequest request, ApiResponse apiResponse) {
+  public void respond(HttpServerRequest request, ApiResponse apiResponse) {
     HttpServerResponse response = request.response();
     if (response.closed() || response.ended()) {
       return;
     }
     response.setStatusCode(apiResponse.status());
-    usualHeaders(request, RequestId.of(request), true);
+    setCommonHeaders(request, RequestId.of(request), true);
     for (int index = 0; index < apiResponse.headers().size(); index += 2) {
       response
           .headers()
@@ -168,22 +169,22 @@ public final class ResponseWriter {
   }
 
   /** Rejects a request that has no {@link Exchange}, as in a gateway. */
-  public void refuse(HttpServerRequest request, Problem problem) {
+  public void reject(HttpServerRequest request, Problem problem) {
     HttpServerResponse response = request.response();
     if (response.closed() || response.ended()) {
       return;
     }
     String requestId = RequestId.of(request);
-    usualHeaders(request, requestId, true);
-    problem(request, problem.ofRequest(requestId));
+    setCommonHeaders(request, requestId, true);
+    writeProblem(request, problem.withRequestId(requestId));
   }
 
   /** Builds the 503 response for a new purchase that is rejected before it reaches Vert.x. */
-  FullHttpResponse comeBack(HttpRequest asked, int seconds) {
-    String requestId = RequestId.of(asked.headers().get(RequestId.HEADER));
+  FullHttpResponse overloadResponse(HttpRequest request, int seconds) {
+    String requestId = RequestId.of(request.headers().get(RequestId.HEADER));
     byte[] body = REJECTIONS.get(seconds - 1).replace(REQUEST_ID_MARK, requestId).getBytes(UTF_8);
     Http1xHeaders headers = Http1xHeaders.httpHeaders();
-    usualHeaders(headers, requestId, true, asked.headers().get(HttpHeaders.ORIGIN));
+    setCommonHeaders(headers, requestId, true, request.headers().get(HttpHeaders.ORIGIN));
     headers.set(HttpHeaders.RETRY_AFTER, Integer.toString(seconds));
     headers.set(HttpHeaders.CONTENT_TYPE, PROBLEM_TYPE);
     headers.set(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length));
@@ -195,27 +196,28 @@ public final class ResponseWriter {
         EmptyHttpHeaders.INSTANCE);
   }
 
-  private static String rejection(int seconds) {
-    Problem problem = FixedRateAdmission.comeBack(seconds).problem().ofRequest(REQUEST_ID_MARK);
+  private static String overloadBody(int seconds) {
+    Problem problem =
+        FixedRateAdmission.overloadError(seconds).problem().withRequestId(REQUEST_ID_MARK);
     return new String(problem.toJson(), UTF_8);
   }
 
   /** Sets the headers of every response; a response's own replace them. */
-  void usualHeaders(Exchange exchange) {
+  void setCommonHeaders(Exchange exchange) {
     Route route = exchange.routeOrNull();
     boolean forBrowsers = route == null || route.access() != RouteAccess.SECRET;
-    usualHeaders(exchange.request(), exchange.requestId(), forBrowsers);
-    if (exchange.progress().isDecidedHere()) {
+    setCommonHeaders(exchange.request(), exchange.requestId(), forBrowsers);
+    if (exchange.progress().isLedLocally()) {
       exchange.request().response().headers().set(LEADER, TRUE);
     }
   }
 
-  private void usualHeaders(HttpServerRequest request, String requestId, boolean forBrowsers) {
+  private void setCommonHeaders(HttpServerRequest request, String requestId, boolean forBrowsers) {
     String origin = request.getHeader(HttpHeaders.ORIGIN);
-    usualHeaders(request.response().headers(), requestId, forBrowsers, origin);
+    setCommonHeaders(request.response().headers(), requestId, forBrowsers, origin);
   }
 
-  private void usualHeaders(
+  private void setCommonHeaders(
       MultiMap headers, String requestId, boolean forBrowsers, @Nullable String origin) {
     headers.set(CONTENT_TYPE_OPTIONS, NOSNIFF);
     headers.set(RequestId.HEADER, requestId);
@@ -231,20 +233,20 @@ public final class ResponseWriter {
    * and discards input: closing it with unread bytes would reset it, and the caller would see a
    * broken pipe instead of the response.
    */
-  public void malformed(HttpServerRequest request) {
+  public void rejectMalformed(HttpServerRequest request) {
     HttpServerResponse response = request.response();
     if (response.closed()) {
       return;
     }
-    Buffer body = head(request, malformation(request));
-    RequestAborter.announce(request);
+    Buffer body = prepareProblem(request, decodingProblem(request));
+    RequestAborter.announceClose(request);
     response.headers().set(HttpHeaders.CONTENT_TYPE, PROBLEM);
     response.headers().set(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length()));
     var _ = request.method().equals(HttpMethod.HEAD) ? response.writeHead() : response.write(body);
-    after(LINGER_MILLIS, () -> RequestAborter.stopReading(request));
+    schedule(LINGER_MILLIS, () -> RequestAborter.stopReading(request));
   }
 
-  private static Problem malformation(HttpServerRequest request) {
+  private static Problem decodingProblem(HttpServerRequest request) {
     Throwable cause = request.decoderResult().cause();
     return switch (cause == null ? "" : cause.getClass().getSimpleName()) {
       case "TooLongHttpLineException" ->
@@ -258,18 +260,18 @@ public final class ResponseWriter {
     };
   }
 
-  private static void problem(HttpServerRequest request, Problem problem) {
-    Buffer body = head(request, problem);
-    if (SeatsioWire.has(request.path())) {
-      request.response().setStatusCode(SeatsioWire.status(problem));
-      end(request, ApiResponse.JSON, Buffer.buffer(SeatsioWire.body(problem)));
+  private static void writeProblem(HttpServerRequest request, Problem problem) {
+    Buffer body = prepareProblem(request, problem);
+    if (SeatsioWire.isSeatsioPath(request.path())) {
+      request.response().setStatusCode(SeatsioWire.errorStatus(problem));
+      end(request, ApiResponse.JSON, Buffer.buffer(SeatsioWire.errorBody(problem)));
     } else {
       end(request, PROBLEM, body);
     }
   }
 
   /** Sets a problem's status and headers, and returns its body. */
-  private static Buffer head(HttpServerRequest request, Problem problem) {
+  private static Buffer prepareProblem(HttpServerRequest request, Problem problem) {
     HttpServerResponse response = request.response();
     response.setStatusCode(problem.status());
     MultiMap headers = response.headers();
@@ -290,9 +292,9 @@ public final class ResponseWriter {
     if (!contentType.isEmpty()) {
       response.headers().set(HttpHeaders.CONTENT_TYPE, contentType);
     }
-    if (RequestAborter.isDue(request)) {
-      RequestAborter.announce(request);
-      discard(request);
+    if (RequestAborter.shouldAbort(request)) {
+      RequestAborter.announceClose(request);
+      discardBody(request);
     }
     if (request.method().equals(HttpMethod.HEAD)) {
       response.headers().set(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length()));
@@ -308,7 +310,7 @@ public final class ResponseWriter {
    * Discards the rest of a rejected body for a while, so that the caller can read the response
    * before the connection closes.
    */
-  private static void discard(HttpServerRequest request) {
+  private static void discardBody(HttpServerRequest request) {
     long[] discarded = {0};
     request.exceptionHandler(_ -> {});
     request.handler(
@@ -320,10 +322,10 @@ public final class ResponseWriter {
         });
     request.endHandler(_ -> RequestAborter.stopReading(request));
     request.resume();
-    after(LINGER_MILLIS, () -> RequestAborter.stopReading(request));
+    schedule(LINGER_MILLIS, () -> RequestAborter.stopReading(request));
   }
 
-  private static void after(long millis, Runnable what) {
+  private static void schedule(long millis, Runnable what) {
     Context context = Vertx.currentContext();
     if (context == null) {
       throw new IllegalStateException("responses must be written on an event loop");

@@ -6,11 +6,11 @@ package io.seatkeeper.server.exchange;
  */
 final class RetryAfterSpreader {
   /** The longest delay. A caller who returns after it may be rejected again. */
-  static final int LONGEST_SECONDS = 30;
+  static final int MAX_SECONDS = 30;
 
   private static final int SLOTS = 64;
 
-  private final int[] told = new int[SLOTS];
+  private final int[] scheduled = new int[SLOTS];
   private long lastSecond = Long.MIN_VALUE;
   private int tooMany;
 
@@ -20,22 +20,22 @@ final class RetryAfterSpreader {
    * @param nowSecond must not decrease
    * @param perSecond the number of retries to schedule in one second
    */
-  int next(long nowSecond, int perSecond) {
-    forgetUntil(nowSecond);
-    for (int seconds = 1; seconds <= LONGEST_SECONDS; seconds++) {
+  int nextDelaySeconds(long nowSecond, int perSecond) {
+    clearPastSlots(nowSecond);
+    for (int seconds = 1; seconds <= MAX_SECONDS; seconds++) {
       int slot = slot(nowSecond + seconds);
-      if (told[slot] < perSecond) {
-        told[slot]++;
+      if (scheduled[slot] < perSecond) {
+        scheduled[slot]++;
         return seconds;
       }
     }
-    return 1 + tooMany++ % LONGEST_SECONDS;
+    return 1 + tooMany++ % MAX_SECONDS;
   }
 
-  private void forgetUntil(long nowSecond) {
+  private void clearPastSlots(long nowSecond) {
     long from = Math.max(lastSecond, nowSecond - SLOTS);
     for (long second = from; second < nowSecond; second++) {
-      told[slot(second + 1)] = 0;
+      scheduled[slot(second + 1)] = 0;
     }
     lastSecond = nowSecond;
   }

@@ -116,11 +116,11 @@ public record Route(
   }
 
   /** The largest body that it accepts; 0 for none. */
-  public int bodyBytes() {
+  public int maxBodyBytes() {
     return body.maxBytes();
   }
 
-  public boolean picture() {
+  public boolean acceptsPicture() {
     return body.content().equals(Content.PICTURE);
   }
 
@@ -135,7 +135,7 @@ public record Route(
     }
     return withEndpoint(
         exchange -> {
-          keys.requireSay(exchange.credential());
+          keys.requireClusterAccess(exchange.credential());
           endpoint.handle(exchange);
         });
   }
@@ -171,11 +171,11 @@ public record Route(
   }
 
   /** Whether it has priority under load, as bookings, payments, extensions and releases do. */
-  boolean goesFirst() {
+  boolean hasPriority() {
     return step == Step.NONE && !method.equals(HttpMethod.GET);
   }
 
-  boolean begins() {
+  boolean beginsPurchase() {
     return step == Step.BEGINS;
   }
 

@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 public final class RouteTable {
 
   private final List<Route> routes;
-  private final Place root = new Place();
+  private final TrieNode root = new TrieNode();
 
-  private static final class Place {
-    private final Map<String, Place> literals = new HashMap<>();
-    private @Nullable Place parameter;
+  private static final class TrieNode {
+    private final Map<String, TrieNode> literals = new HashMap<>();
+    private @Nullable TrieNode parameter;
     private final Map<HttpMethod, Route> routes =
         new TreeMap<>((one, other) -> one.name().compareTo(other.name()));
   }
@@ -40,7 +40,7 @@ public final class RouteTable {
     static final Match NONE = new Match(Map.of(), List.of());
 
     /** The methods that the path takes, as the Allow header lists them. */
-    String allowed() {
+    String allowedMethods() {
       List<String> names = new ArrayList<>();
       for (HttpMethod method : routes.keySet()) {
         names.add(method.name());
@@ -60,20 +60,20 @@ public final class RouteTable {
   public RouteTable(List<Route> routes) {
     this.routes = List.copyOf(routes);
     for (Route route : routes) {
-      Place place = root;
+      TrieNode node = root;
       for (String segment : route.template().substring(1).split("/", -1)) {
         if (segment.startsWith("{")) {
-          Place next = place.parameter;
+          TrieNode next = node.parameter;
           if (next == null) {
-            next = new Place();
-            place.parameter = next;
+            next = new TrieNode();
+            node.parameter = next;
           }
-          place = next;
+          node = next;
         } else {
-          place = place.literals.computeIfAbsent(segment, _ -> new Place());
+          node = node.literals.computeIfAbsent(segment, _ -> new TrieNode());
         }
       }
-      if (place.routes.put(route.method(), route) != null) {
+      if (node.routes.put(route.method(), route) != null) {
         throw new IllegalArgumentException(
             "two routes for " + route.method() + " " + route.template());
       }
@@ -89,23 +89,23 @@ public final class RouteTable {
     if (path == null || path.isEmpty() || path.charAt(0) != '/') {
       return Match.NONE;
     }
-    Place place = root;
+    TrieNode node = root;
     List<String> values = new ArrayList<>(2);
     int start = 1;
     while (true) {
       int end = path.indexOf('/', start);
       String segment = path.substring(start, end < 0 ? path.length() : end);
-      Place next = place.literals.get(segment);
+      TrieNode next = node.literals.get(segment);
       if (next == null) {
-        next = place.parameter;
+        next = node.parameter;
         if (next == null || segment.isEmpty()) {
           return Match.NONE;
         }
-        values.add(decode(segment));
+        values.add(percentDecode(segment));
       }
-      place = next;
+      node = next;
       if (end < 0) {
-        return place.routes.isEmpty() ? Match.NONE : new Match(place.routes, values);
+        return node.routes.isEmpty() ? Match.NONE : new Match(node.routes, values);
       }
       start = end + 1;
     }
@@ -116,7 +116,7 @@ public final class RouteTable {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when it cannot be
    */
-  static String decode(String encoded) {
+  static String percentDecode(String encoded) {
     if (encoded.indexOf('%') < 0) {
       return encoded;
     }
@@ -130,7 +130,7 @@ public final class RouteTable {
       int high = index + 2 < raw.length ? Character.digit(raw[index + 1], 16) : -1;
       int low = index + 2 < raw.length ? Character.digit(raw[index + 2], 16) : -1;
       if (high < 0 || low < 0) {
-        throw malformed();
+        throw malformedPath();
       }
       bytes.put((byte) (high << 4 | low));
       index += 2;
@@ -138,14 +138,14 @@ public final class RouteTable {
     try {
       return UTF_8.newDecoder().decode(bytes.flip()).toString();
     } catch (CharacterCodingException e) {
-      throw malformed();
+      throw malformedPath();
     }
   }
 
-  private static RuntimeException malformed() {
+  private static RuntimeException malformedPath() {
     return Problem.of(
             ProblemCode.PATH_MALFORMED,
             "The path or query cannot be decoded. Percent-encode it as UTF-8.")
-        .thrown();
+        .toException();
   }
 }

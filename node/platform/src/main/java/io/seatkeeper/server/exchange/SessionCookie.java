@@ -28,11 +28,11 @@ public final class SessionCookie {
 
   private SessionCookie() {}
 
-  public static String keep(HttpServerRequest request, Session session, long seconds) {
+  public static String loginHeader(HttpServerRequest request, Session session, long seconds) {
     return header(request, session.text(), seconds);
   }
 
-  public static String forget(HttpServerRequest request) {
+  public static String logoutHeader(HttpServerRequest request) {
     return header(request, "", 0);
   }
 
@@ -43,18 +43,18 @@ public final class SessionCookie {
         + "; Path=/; Max-Age="
         + seconds
         + "; HttpOnly; SameSite=Strict"
-        + (isEncrypted(request) ? "; Secure" : "");
+        + (isHttps(request) ? "; Secure" : "");
   }
 
   /** Whether the client's own connection uses TLS, according to any proxies in between. */
-  static boolean isEncrypted(HttpServerRequest request) {
+  static boolean isHttps(HttpServerRequest request) {
     // A gateway's own connection is encrypted whatever the browser's is: what it says counts.
     String forwarded = request.getHeader(FORWARDED_PROTOCOL);
     return forwarded == null ? request.isSSL() : "https".equalsIgnoreCase(forwarded);
   }
 
   /** Returns the cookie's value; null if the request has none. */
-  public static @Nullable String of(HttpServerRequest request) {
+  public static @Nullable String read(HttpServerRequest request) {
     String header = request.getHeader(HttpHeaders.COOKIE);
     if (header == null) {
       return null;
@@ -69,35 +69,35 @@ public final class SessionCookie {
   }
 
   /** Rejects a request that the browser marks as cross-origin. */
-  public static void refuseForeign(HttpServerRequest request) {
-    if (isForeign(request)) {
+  public static void rejectCrossOrigin(HttpServerRequest request) {
+    if (isCrossOrigin(request)) {
       throw Problem.of(
               ProblemCode.ORIGIN_FOREIGN,
               "A session only works on the node's own pages, and this request comes from another"
                   + " page. Open /admin on the node, or send a key.")
-          .about("Origin")
-          .thrown();
+          .withField("Origin")
+          .toException();
     }
   }
 
   /** Whether a browser says that a request comes from another origin's page. */
-  static boolean isForeign(HttpServerRequest request) {
+  static boolean isCrossOrigin(HttpServerRequest request) {
     String site = request.getHeader(FETCH_SITE);
     if (site != null && !OWN_SITES.contains(site)) {
       return true;
     }
     String origin = request.getHeader(HttpHeaders.ORIGIN);
     // Over HTTP/2 there is no header Host: the request's line has the same.
-    HostAndPort asked = request.authority();
-    if (origin == null || asked == null) {
+    HostAndPort authority = request.authority();
+    if (origin == null || authority == null) {
       return origin != null;
     }
-    String host = asked.host() + (asked.port() > 0 ? ":" + asked.port() : "");
+    String host = authority.host() + (authority.port() > 0 ? ":" + authority.port() : "");
     return !(origin.equalsIgnoreCase("http://" + host)
         || origin.equalsIgnoreCase("https://" + host));
   }
 
-  static boolean isRead(HttpServerRequest request) {
+  static boolean isReadRequest(HttpServerRequest request) {
     return request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
   }
 }

@@ -20,7 +20,7 @@ public final class TroubledRequests {
 
   private final long slowNanos;
   private final RateBuckets<String> lines = new RateBuckets<>(LINES, 1);
-  private final LongAdder untold = new LongAdder();
+  private final LongAdder suppressed = new LongAdder();
 
   /**
    * Creates the log.
@@ -36,32 +36,32 @@ public final class TroubledRequests {
    *
    * @param code the problem's code; empty for none
    */
-  void answered(Exchange exchange, int status, String code) {
+  void onResponse(Exchange exchange, int status, String code) {
     long nowNanos = EventLoopMailbox.nanos();
     long nanos = nowNanos - exchange.progress().beganNanos();
-    if ((status < 500 || isHealth(exchange)) && nanos <= slowNanos) {
+    if ((status < 500 || isHealthCheck(exchange)) && nanos <= slowNanos) {
       return;
     }
-    if (lines.take(ALL, nowNanos) > 0) {
-      untold.increment();
+    if (lines.tryAcquire(ALL, nowNanos) > 0) {
+      suppressed.increment();
       return;
     }
-    long more = untold.sumThenReset();
+    long more = suppressed.sumThenReset();
     if (more > 0) {
       LOG.warn("{} more failed or slow requests were not logged", more);
     }
     try (var _ = MDC.putCloseable(RequestId.FIELD, exchange.requestId())) {
-      tell(exchange, status, code, TimeUnit.NANOSECONDS.toMillis(nanos));
+      log(exchange, status, code, TimeUnit.NANOSECONDS.toMillis(nanos));
     }
   }
 
   /** An unready node responds 503 to every health check, which is not a failure. */
-  private static boolean isHealth(Exchange exchange) {
+  private static boolean isHealthCheck(Exchange exchange) {
     Route route = exchange.routeOrNull();
     return route != null && route.template().startsWith("/health/");
   }
 
-  private static void tell(Exchange exchange, int status, String code, long millis) {
+  private static void log(Exchange exchange, int status, String code, long millis) {
     Route route = exchange.routeOrNull();
     String method = route == null ? "none" : route.method().name();
     String template = route == null ? "none" : route.template();

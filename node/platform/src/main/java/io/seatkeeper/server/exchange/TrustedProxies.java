@@ -29,7 +29,7 @@ public final class TrustedProxies {
   private static final String FORWARDED_FOR = "x-forwarded-for";
 
   /** The headers that reveal a proxy, whose connection carries several callers' requests. */
-  private static final List<String> OF_PROXIES = List.of("via", "forwarded", FORWARDED_FOR);
+  private static final List<String> PROXY_HEADERS = List.of("via", "forwarded", FORWARDED_FOR);
 
   private final List<CidrRange> networks;
   private final int gatewayPort;
@@ -72,64 +72,67 @@ public final class TrustedProxies {
   }
 
   public Peer peer(HttpConnection connection) {
-    if (isGateways(connection.localAddress())) {
+    if (isGatewayPort(connection.localAddress())) {
       return Peer.GATEWAY;
     }
     SocketAddress connected = connection.remoteAddress();
     ClientConnection client =
-        connected == null || connected.hostAddress() == null ? null : hop(connected.hostAddress());
+        connected == null || connected.hostAddress() == null
+            ? null
+            : parseHop(connected.hostAddress());
     return client != null && trusts(client.address()) ? Peer.PROXY : Peer.STRANGER;
   }
 
   /** The address a request comes from; null when its connection has none. */
   public @Nullable InetAddress client(HttpServerRequest request) {
-    ClientConnection connection = connection(request);
+    ClientConnection connection = clientConnection(request);
     return connection == null ? null : connection.address();
   }
 
   /** The connection a request comes from; null when it has no address. */
-  public @Nullable ClientConnection connection(HttpServerRequest request) {
+  public @Nullable ClientConnection clientConnection(HttpServerRequest request) {
     SocketAddress connected = request.remoteAddress();
     if (connected == null) {
       return null;
     }
-    ClientConnection told = isGateways(request.localAddress()) ? hop(last(request)) : null;
-    if (told != null) {
-      return new ClientConnection(told.address(), port(request));
+    ClientConnection reported =
+        isGatewayPort(request.localAddress()) ? parseHop(lastForwardedFor(request)) : null;
+    if (reported != null) {
+      return new ClientConnection(reported.address(), forwardedPort(request));
     }
     List<String> forwarded = request.headers().getAll(FORWARDED_FOR);
-    Walk walk = walk(connected.hostAddress(), forwarded);
-    if (walk == null) {
+    ProxyChain chain = resolveChain(connected.hostAddress(), forwarded);
+    if (chain == null) {
       return null;
     }
-    if (walk.hops() == 0) {
-      boolean shared = OF_PROXIES.stream().anyMatch(name -> request.headers().contains(name));
-      return new ClientConnection(walk.client().address(), shared ? 0 : connected.port());
+    if (chain.hops() == 0) {
+      boolean shared = PROXY_HEADERS.stream().anyMatch(name -> request.headers().contains(name));
+      return new ClientConnection(chain.client().address(), shared ? 0 : connected.port());
     }
     // Behind a third party's proxy, the reported port is that proxy's.
-    boolean shared = walk.hops() < walk.told() || request.headers().contains("via");
-    int port = walk.client().port();
-    boolean nearest = port == 0 && walk.hops() == 1;
+    boolean shared = chain.hops() < chain.reported() || request.headers().contains("via");
+    int port = chain.client().port();
+    boolean nearest = port == 0 && chain.hops() == 1;
     return new ClientConnection(
-        walk.client().address(), shared ? 0 : nearest ? port(request) : port);
+        chain.client().address(), shared ? 0 : nearest ? forwardedPort(request) : port);
   }
 
-  private static int port(HttpServerRequest request) {
+  private static int forwardedPort(HttpServerRequest request) {
     String text = request.getHeader(CLIENT_PORT);
-    return text == null ? 0 : portOf(text);
+    return text == null ? 0 : parsePort(text);
   }
 
-  private static int portOf(String digits) {
+  private static int parsePort(String digits) {
     int port = digits.matches("[0-9]{1,5}") ? Integer.parseInt(digits) : 0;
     return port <= MAX_PORT ? port : 0;
   }
 
-  private boolean isGateways(@Nullable SocketAddress own) {
+  private boolean isGatewayPort(@Nullable SocketAddress own) {
     return gatewayPort > 0 && own != null && own.port() == gatewayPort;
   }
 
   /** A gateway says one address: the caller's, as it knows it. */
-  private static String last(HttpServerRequest request) {
+  private static String lastForwardedFor(HttpServerRequest request) {
     List<String> forwarded = request.headers().getAll(FORWARDED_FOR);
     return forwarded.isEmpty() ? "" : forwarded.getLast().strip();
   }
@@ -142,8 +145,8 @@ public final class TrustedProxies {
    * @return null when the connection has no address
    */
   @Nullable InetAddress client(@Nullable String connected, List<String> forwarded) {
-    Walk walk = walk(connected, forwarded);
-    return walk == null ? null : walk.client().address();
+    ProxyChain chain = resolveChain(connected, forwarded);
+    return chain == null ? null : chain.client().address();
   }
 
   /**
@@ -151,46 +154,46 @@ public final class TrustedProxies {
    *
    * @param client has a port if the header gives one
    * @param hops the number of addresses that were trusted
-   * @param told the number of addresses in the header
+   * @param reported the number of addresses in the header
    */
-  private record Walk(ClientConnection client, int hops, int told) {}
+  private record ProxyChain(ClientConnection client, int hops, int reported) {}
 
-  private @Nullable Walk walk(@Nullable String connected, List<String> forwarded) {
-    ClientConnection client = connected == null ? null : hop(connected);
+  private @Nullable ProxyChain resolveChain(@Nullable String connected, List<String> forwarded) {
+    ClientConnection client = connected == null ? null : parseHop(connected);
     if (client == null || forwarded.isEmpty()) {
-      return client == null ? null : new Walk(client, 0, 0);
+      return client == null ? null : new ProxyChain(client, 0, 0);
     }
-    String[] told = String.join(",", forwarded).split(",", -1);
+    String[] reported = String.join(",", forwarded).split(",", -1);
     int hops = 0;
-    while (hops < Math.min(told.length, MAX_HOPS) && trusts(client.address())) {
-      ClientConnection before = hop(told[told.length - 1 - hops].strip());
+    while (hops < Math.min(reported.length, MAX_HOPS) && trusts(client.address())) {
+      ClientConnection before = parseHop(reported[reported.length - 1 - hops].strip());
       if (before == null) {
         break;
       }
       client = before;
       hops++;
     }
-    return new Walk(client, hops, told.length);
+    return new ProxyChain(client, hops, reported.length);
   }
 
   private boolean trusts(InetAddress address) {
-    return networks.stream().anyMatch(network -> network.has(address));
+    return networks.stream().anyMatch(network -> network.contains(address));
   }
 
   /** An address as proxies write it: some add the port, and then put IPv6 in brackets. */
-  private static @Nullable ClientConnection hop(String text) {
+  private static @Nullable ClientConnection parseHop(String text) {
     int colon = text.lastIndexOf(':');
     boolean bracketed = text.startsWith("[");
     boolean ported = bracketed ? text.indexOf("]:") > 0 : colon > 0 && text.indexOf(':') == colon;
     String address = ported ? text.substring(0, colon) : text;
     InetAddress parsed =
-        CidrRange.parsed(
+        CidrRange.parseAddress(
             bracketed && address.endsWith("]")
                 ? address.substring(1, address.length() - 1)
                 : address);
     return parsed == null
         ? null
-        : new ClientConnection(parsed, ported ? portOf(text.substring(colon + 1)) : 0);
+        : new ClientConnection(parsed, ported ? parsePort(text.substring(colon + 1)) : 0);
   }
 
   @Override

@@ -18,10 +18,10 @@ public record HttpsSettings(int port, Path certificate, Path key) {
   public static final int PORT = 8443;
 
   static final String EXPIRY = "https.certificate.expiry.timestamp.seconds";
-  static final String EXPIRY_MEANS = "Expiry of the HTTPS certificate";
+  static final String EXPIRY_HELP = "Expiry of the HTTPS certificate";
 
-  public static void watch(PeerCertificates shown, MetricRegistry metricRegistry) {
-    metricRegistry.gauge(EXPIRY, EXPIRY_MEANS, () -> shown.firstExpiry().toEpochMilli() / 1000.0);
+  public static void registerExpiryMetric(PeerCertificates shown, MetricRegistry metricRegistry) {
+    metricRegistry.gauge(EXPIRY, EXPIRY_HELP, () -> shown.firstExpiry().toEpochMilli() / 1000.0);
   }
 
   /**
@@ -29,7 +29,7 @@ public record HttpsSettings(int port, Path certificate, Path key) {
    *
    * @throws IOException if they are invalid
    */
-  public PeerCertificates open() throws IOException {
+  public PeerCertificates loadCertificates() throws IOException {
     try {
       return PeerCertificates.ofServer(certificate, key);
     } catch (TlsFileException e) {

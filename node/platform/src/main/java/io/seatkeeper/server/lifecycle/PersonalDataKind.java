@@ -31,7 +31,7 @@ public record PersonalDataKind<T extends Record>(
 
   /** Ignores the fields that a later release has added. */
   public T parse(PersonalDataRecord record) {
-    return Json.lenient(type).fromJson(record.bytes().toArray());
+    return Json.lenientType(type).fromJson(record.bytes().toArray());
   }
 
   /**
@@ -52,6 +52,6 @@ public record PersonalDataKind<T extends Record>(
   }
 
   public PersonalDataChange erase(String workspace, String key, long revision) {
-    return PersonalDataChange.forget(workspace, name, key, revision);
+    return PersonalDataChange.erase(workspace, name, key, revision);
   }
 }

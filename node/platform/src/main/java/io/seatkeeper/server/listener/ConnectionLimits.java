@@ -30,26 +30,26 @@ public final class ConnectionLimits {
   }
 
   /** The idle timeout of a connection that is not from a trusted proxy or a gateway. */
-  int strangersMillis() {
+  int defaultIdleMillis() {
     return bounds.idleMillis();
   }
 
   /** Must be called on the connection's loop, before any request is read. */
-  void came(HttpConnection connection) {
+  void onConnection(HttpConnection connection) {
     if (connection instanceof ConnectionBase base) {
       switch (proxies.peer(connection)) {
-        case STRANGER -> Http2ResetLimit.watch(base.channel());
+        case STRANGER -> Http2ResetLimit.install(base.channel());
         case PROXY -> {
-          keep(base, bounds.proxyIdleMillis());
-          takeLargeHeaders(connection);
+          setIdleTimeout(base, bounds.proxyIdleMillis());
+          allowLargeHeaders(connection);
         }
-        case GATEWAY -> keep(base, HttpBounds.DEFAULT.proxyIdleMillis());
+        case GATEWAY -> setIdleTimeout(base, HttpBounds.DEFAULT.proxyIdleMillis());
       }
     }
   }
 
   /** HTTP/2 ends the connection with a request whose headers are far too large. */
-  private static void takeLargeHeaders(HttpConnection connection) {
+  private static void allowLargeHeaders(HttpConnection connection) {
     if (connection.protocolVersion() == HttpVersion.HTTP_2
         && connection.settings() instanceof Http2Settings usual) {
       var _ =
@@ -57,7 +57,7 @@ public final class ConnectionLimits {
     }
   }
 
-  private static void keep(ConnectionBase connection, int idleMillis) {
+  private static void setIdleTimeout(ConnectionBase connection, int idleMillis) {
     connection
         .channel()
         .pipeline()

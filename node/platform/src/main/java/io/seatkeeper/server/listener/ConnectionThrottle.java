@@ -24,16 +24,16 @@ import java.util.concurrent.TimeUnit;
 final class ConnectionThrottle {
   private static final long TURN_MILLIS = 10;
   private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(2 * TURN_MILLIS);
-  private static final int FEWEST = 2;
-  private static final int MOST = 256;
+  private static final int MIN_PER_TURN = 2;
+  private static final int MAX_PER_TURN = 256;
 
   /** The name of Vert.x's own channel handler. */
-  private static final String NEXT = "handler";
+  private static final String VERTX_HANDLER = "handler";
 
   private final boolean pacesHoldTokens;
   private final Queue<Runnable> waiting = new ArrayDeque<>();
-  private int aTurn = 32;
-  private int left = aTurn;
+  private int perTurn = 32;
+  private int left = perTurn;
   private boolean turning;
   private long turnedNanos;
 
@@ -45,8 +45,8 @@ final class ConnectionThrottle {
   }
 
   /** Must be called before anything is read from the connection. */
-  void came(Channel channel) {
-    channel.pipeline().addBefore(NEXT, "first-request", new FirstRequest());
+  void onConnection(Channel channel) {
+    channel.pipeline().addBefore(VERTX_HANDLER, "first-request", new FirstRequest());
   }
 
   /** Reads and joins of a waiting room are paced; so is HTTP/2, which is not decoded yet. */
@@ -56,15 +56,15 @@ final class ConnectionThrottle {
     }
     String uri = request.uri();
     if (request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD)) {
-      return !RequestPipeline.isSupervision(uri);
+      return !RequestPipeline.isMonitoringPath(uri);
     }
     return uri.endsWith("/line") || (pacesHoldTokens && uri.equals(AdmissionQueue.HOLD_TOKENS));
   }
 
-  private boolean takeTurn(EventExecutor loop) {
+  private boolean tryAcquire(EventExecutor loop) {
     if (!turning) {
       turning = true;
-      next(loop);
+      scheduleTurn(loop);
     }
     if (left == 0) {
       return false;
@@ -73,28 +73,28 @@ final class ConnectionThrottle {
     return true;
   }
 
-  private void next(EventExecutor loop) {
+  private void scheduleTurn(EventExecutor loop) {
     turnedNanos = EventLoopMailbox.nanos();
-    var _ = loop.schedule(() -> turn(loop), TURN_MILLIS, TimeUnit.MILLISECONDS);
+    var _ = loop.schedule(() -> resumeWaiting(loop), TURN_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /** Resumes waiting connections: fewer than last time if the loop lagged, and otherwise more. */
-  private void turn(EventExecutor loop) {
+  private void resumeWaiting(EventExecutor loop) {
     long lateNanos =
         EventLoopMailbox.nanos() - turnedNanos - TimeUnit.MILLISECONDS.toNanos(TURN_MILLIS);
     if (lateNanos > LATE_NANOS) {
-      aTurn = Math.max(FEWEST, aTurn / 2);
+      perTurn = Math.max(MIN_PER_TURN, perTurn / 2);
     } else {
-      aTurn = Math.min(MOST, aTurn + aTurn / 2);
+      perTurn = Math.min(MAX_PER_TURN, perTurn + perTurn / 2);
     }
-    left = aTurn;
+    left = perTurn;
     while (left > 0 && !waiting.isEmpty()) {
       left--;
       waiting.remove().run();
     }
-    turning = left < aTurn;
+    turning = left < perTurn;
     if (turning) {
-      next(loop);
+      scheduleTurn(loop);
     }
   }
 
@@ -103,36 +103,36 @@ final class ConnectionThrottle {
     private final Queue<Object> buffered = new ArrayDeque<>(2);
 
     @Override
-    public void channelRead(ChannelHandlerContext here, Object message) {
+    public void channelRead(ChannelHandlerContext context, Object message) {
       if (!buffered.isEmpty()) {
         buffered.add(message);
-      } else if (isPaced(message) && !takeTurn(here.executor())) {
+      } else if (isPaced(message) && !tryAcquire(context.executor())) {
         buffered.add(message);
-        here.channel().config().setAutoRead(false);
-        waiting.add(() -> resume(here));
+        context.channel().config().setAutoRead(false);
+        waiting.add(() -> resume(context));
       } else {
-        here.pipeline().remove(this);
-        here.fireChannelRead(message);
+        context.pipeline().remove(this);
+        context.fireChannelRead(message);
       }
     }
 
-    private void resume(ChannelHandlerContext here) {
+    private void resume(ChannelHandlerContext context) {
       if (buffered.isEmpty()) {
         return;
       }
-      here.pipeline().remove(this);
-      here.channel().config().setAutoRead(true);
+      context.pipeline().remove(this);
+      context.channel().config().setAutoRead(true);
       while (!buffered.isEmpty()) {
-        here.fireChannelRead(buffered.remove());
+        context.fireChannelRead(buffered.remove());
       }
-      here.fireChannelReadComplete();
+      context.fireChannelReadComplete();
     }
 
     @Override
-    public void channelInactive(ChannelHandlerContext here) {
+    public void channelInactive(ChannelHandlerContext context) {
       buffered.forEach(ReferenceCountUtil::release);
       buffered.clear();
-      here.fireChannelInactive();
+      context.fireChannelInactive();
     }
   }
 }

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class Http2ResetLimit extends Http2ConnectionAdapter {
   /** More than a person who changes their mind, less than an attack needs. */
-  static final int MOST = 200;
+  static final int MAX_RESETS = 200;
 
   private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -33,7 +33,7 @@ final class Http2ResetLimit extends Http2ConnectionAdapter {
   }
 
   /** Begins to count, if the connection speaks HTTP/2. */
-  static void watch(Channel channel) {
+  static void install(Channel channel) {
     ChannelHandlerContext here = channel.pipeline().context(Http2ConnectionHandler.class);
     if (here != null && here.handler() instanceof Http2ConnectionHandler connection) {
       connection.connection().addListener(new Http2ResetLimit(connection, here));
@@ -51,13 +51,13 @@ final class Http2ResetLimit extends Http2ConnectionAdapter {
       unanswered = 0;
     }
     unanswered++;
-    if (unanswered == MOST + 1) {
-      end();
+    if (unanswered == MAX_RESETS + 1) {
+      sendGoAway();
     }
   }
 
   /** Requests after the last created stream are ignored. */
-  private void end() {
+  private void sendGoAway() {
     int last = connection.connection().remote().lastStreamCreated();
     long reason = Http2Error.ENHANCE_YOUR_CALM.code();
     var _ = connection.goAway(here, last, reason, Unpooled.EMPTY_BUFFER, here.newPromise());

@@ -12,7 +12,7 @@ import io.vertx.core.net.KeyCertOptions;
  */
 public record HttpsPort(String host, int port, PeerCertificates certificates) implements TlsPort {
   @Override
-  public HttpServerOptions secured(HttpServerOptions options) {
+  public HttpServerOptions configureTls(HttpServerOptions options) {
     return options
         .setSsl(true)
         .setUseAlpn(true)

@@ -43,12 +43,15 @@ public final class Listeners implements AutoCloseable {
 
   private final Vertx vertx;
   private final List<HttpServer> servers;
-  private final RequestListener front;
+  private final RequestListener requestListener;
   private final ConnectionLimits limits;
 
   private Listeners(
-      Vertx vertx, List<HttpServer> servers, RequestListener front, ConnectionLimits limits) {
-    this.front = front;
+      Vertx vertx,
+      List<HttpServer> servers,
+      RequestListener requestListener,
+      ConnectionLimits limits) {
+    this.requestListener = requestListener;
     this.limits = limits;
     this.vertx = vertx;
     this.servers = servers;
@@ -60,7 +63,7 @@ public final class Listeners implements AutoCloseable {
    * epoll, which reports all ready connections: the JDK's selector reports only 1,024, which would
    * hide how long the others wait.
    */
-  public static Vertx vertx() {
+  public static Vertx newVertx() {
     VertxOptions options =
         new VertxOptions()
             .setEventLoopPoolSize(Runtime.getRuntime().availableProcessors())
@@ -87,7 +90,7 @@ public final class Listeners implements AutoCloseable {
       Vertx vertx,
       String host,
       int port,
-      RequestListener front,
+      RequestListener requestListener,
       List<? extends TlsPort> others,
       ConnectionLimits limits)
       throws IOException {
@@ -98,12 +101,19 @@ public final class Listeners implements AutoCloseable {
           port == 0
               ? SocketAddress.sharedRandomPort(1, host)
               : SocketAddress.inetSocketAddress(port, host);
-      listen(vertx, address, options(limits), front, limits, servers, loops);
+      listen(vertx, address, serverOptions(limits), requestListener, limits, servers, loops);
       for (TlsPort other : others) {
         SocketAddress own = SocketAddress.inetSocketAddress(other.port(), other.host());
-        listen(vertx, own, other.secured(options(limits)), front, limits, servers, loops);
+        listen(
+            vertx,
+            own,
+            other.configureTls(serverOptions(limits)),
+            requestListener,
+            limits,
+            servers,
+            loops);
       }
-      return new Listeners(vertx, servers, front, limits);
+      return new Listeners(vertx, servers, requestListener, limits);
     } catch (IOException e) {
       var _ = vertx.close();
       throw e;
@@ -112,7 +122,7 @@ public final class Listeners implements AutoCloseable {
 
   /** A port that was opened while the node runs. */
   @FunctionalInterface
-  public interface Opened {
+  public interface OpenPort {
     void close();
   }
 
@@ -121,12 +131,19 @@ public final class Listeners implements AutoCloseable {
    *
    * @throws IOException when it cannot be listened on
    */
-  public Opened openTls(TlsPort other) throws IOException {
+  public OpenPort openTls(TlsPort other) throws IOException {
     SocketAddress address = SocketAddress.inetSocketAddress(other.port(), other.host());
     List<HttpServer> its = new CopyOnWriteArrayList<>();
     int loops = Runtime.getRuntime().availableProcessors();
     String deployment =
-        listen(vertx, address, other.secured(options(limits)), front, limits, its, loops);
+        listen(
+            vertx,
+            address,
+            other.configureTls(serverOptions(limits)),
+            requestListener,
+            limits,
+            its,
+            loops);
     servers.addAll(its);
     return () -> {
       servers.removeAll(its);
@@ -139,13 +156,17 @@ public final class Listeners implements AutoCloseable {
    *
    * @throws IOException when it cannot be listened on
    */
-  public Opened openPlain(String host, int port, Handler<HttpServerRequest> handler)
+  public OpenPort openPlain(String host, int port, Handler<HttpServerRequest> handler)
       throws IOException {
     SocketAddress address = SocketAddress.inetSocketAddress(port, host);
     HttpServer server =
-        started(
+        bindAndWait(
             address,
-            () -> vertx.createHttpServer(options(limits)).requestHandler(handler).listen(address));
+            () ->
+                vertx
+                    .createHttpServer(serverOptions(limits))
+                    .requestHandler(handler)
+                    .listen(address));
     return () -> {
       var _ = server.close();
     };
@@ -173,13 +194,13 @@ public final class Listeners implements AutoCloseable {
     }
   }
 
-  private static HttpServerOptions options(ConnectionLimits limits) {
+  private static HttpServerOptions serverOptions(ConnectionLimits limits) {
     return new HttpServerOptions()
         .setAcceptBacklog(BACKLOG)
         .setTcpNoDelay(true)
         // Load balancers speak HTTP/1.1 to what is behind them, and so does everything here.
         .setHttp2ClearTextEnabled(false)
-        .setIdleTimeout(limits.strangersMillis())
+        .setIdleTimeout(limits.defaultIdleMillis())
         .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
         // It would count all clients of a proxy together; Http2ResetLimit applies instead.
         .setHttp2RstFloodMaxRstFramePerWindow(0)
@@ -196,25 +217,25 @@ public final class Listeners implements AutoCloseable {
       Vertx vertx,
       SocketAddress address,
       HttpServerOptions options,
-      RequestListener front,
+      RequestListener requestListener,
       ConnectionLimits limits,
       List<HttpServer> servers,
       int instances)
       throws IOException {
-    return started(
+    return bindAndWait(
         address,
         () ->
             vertx.deployVerticle(
-                () -> new Listener(options, address, front, limits, servers),
+                () -> new Listener(options, address, requestListener, limits, servers),
                 new DeploymentOptions().setInstances(instances)));
   }
 
-  private static <T> T started(SocketAddress address, Supplier<Future<T>> start)
+  private static <T> T bindAndWait(SocketAddress address, Supplier<Future<T>> start)
       throws IOException {
     try {
       if (address.port() > 0) {
         try (ListenCheck check = new ListenCheck()) {
-          check.take(address.host(), address.port(), "the address");
+          check.reserve(address.host(), address.port(), "the address");
         }
       }
       return start
@@ -241,19 +262,19 @@ public final class Listeners implements AutoCloseable {
   private static final class Listener extends VerticleBase {
     private final HttpServerOptions options;
     private final SocketAddress address;
-    private final RequestListener front;
+    private final RequestListener requestListener;
     private final ConnectionLimits limits;
     private final List<HttpServer> servers;
 
     Listener(
         HttpServerOptions options,
         SocketAddress address,
-        RequestListener front,
+        RequestListener requestListener,
         ConnectionLimits limits,
         List<HttpServer> servers) {
       this.options = options;
       this.address = address;
-      this.front = front;
+      this.requestListener = requestListener;
       this.limits = limits;
       this.servers = servers;
     }
@@ -262,26 +283,26 @@ public final class Listeners implements AutoCloseable {
     public Future<?> start() {
       Context own = context;
       EventLoopMailbox loop = new EventLoopMailbox(own);
-      vertx.setPeriodic(SWEEP_MILLIS, _ -> front.sweep(loop));
-      vertx.setPeriodic(EventLoopMailbox.TICK_MILLIS, _ -> loop.tick());
+      vertx.setPeriodic(SWEEP_MILLIS, _ -> requestListener.timeOutRequests(loop));
+      vertx.setPeriodic(EventLoopMailbox.TICK_MILLIS, _ -> loop.measureLag());
       return vertx
           .createHttpServer(options)
-          .connectionHandler(came(loop))
-          .requestHandler(front.on(loop))
-          .invalidRequestHandler(front::malformed)
+          .connectionHandler(connectionHandler(loop))
+          .requestHandler(requestListener.handlerFor(loop))
+          .invalidRequestHandler(requestListener::rejectMalformed)
           .listen(address)
           .onSuccess(servers::add);
     }
 
-    private Handler<HttpConnection> came(EventLoopMailbox loop) {
-      AdmissionQueue admissionQueue = front.doorway(loop);
+    private Handler<HttpConnection> connectionHandler(EventLoopMailbox loop) {
+      AdmissionQueue admissionQueue = requestListener.newAdmissionQueue(loop);
       ConnectionThrottle connectionThrottle = new ConnectionThrottle(admissionQueue == null);
       return connection -> {
-        limits.came(connection);
+        limits.onConnection(connection);
         if (connection instanceof ConnectionBase base) {
-          connectionThrottle.came(base.channel());
+          connectionThrottle.onConnection(base.channel());
           if (admissionQueue != null) {
-            admissionQueue.came(base.channel());
+            admissionQueue.onConnection(base.channel());
           }
         }
       };

@@ -9,5 +9,5 @@ public interface TlsPort {
   int port();
 
   /** The options of plain HTTP, with what this port adds. */
-  HttpServerOptions secured(HttpServerOptions options);
+  HttpServerOptions configureTls(HttpServerOptions options);
 }

@@ -12,19 +12,19 @@ import java.util.concurrent.TimeUnit;
  */
 final class ChangeBuffer {
   private final TimeSource time;
-  private final int mostChanges;
+  private final int maxChanges;
   private List<Entry> waiting = new ArrayList<>();
   private int waitingChanges;
   private boolean lost;
   private boolean closed;
 
-  ChangeBuffer(int mostChanges, TimeSource time) {
+  ChangeBuffer(int maxChanges, TimeSource time) {
     this.time = time;
-    this.mostChanges = mostChanges;
+    this.maxChanges = maxChanges;
   }
 
   /** Drops all buffered changes, and notifies the consumer of the gap. */
-  synchronized void lose() {
+  synchronized void dropAll() {
     waiting = new ArrayList<>();
     waitingChanges = 0;
     lost = true;
@@ -39,11 +39,11 @@ final class ChangeBuffer {
    *
    * @param lost whether earlier changes were dropped or missed
    */
-  record Taken(List<Entry> entries, boolean lost) {}
+  record Batch(List<Entry> entries, boolean lost) {}
 
-  synchronized void give(Entry entry) {
-    if (waitingChanges + entry.changes().size() > mostChanges) {
-      lose();
+  synchronized void add(Entry entry) {
+    if (waitingChanges + entry.changes().size() > maxChanges) {
+      dropAll();
     } else {
       waiting.add(entry);
       waitingChanges += entry.changes().size();
@@ -52,14 +52,14 @@ final class ChangeBuffer {
   }
 
   /** Drains the buffer, waiting up to the timeout if it is empty. */
-  synchronized Taken take(long mostNanos) throws InterruptedException {
-    long end = time.nanos() + mostNanos;
-    long left = mostNanos;
+  synchronized Batch take(long timeoutNanos) throws InterruptedException {
+    long end = time.nanos() + timeoutNanos;
+    long left = timeoutNanos;
     while (waiting.isEmpty() && !lost && !closed && left > 0) {
       TimeUnit.NANOSECONDS.timedWait(this, left);
       left = end - time.nanos();
     }
-    Taken taken = new Taken(waiting, lost);
+    Batch taken = new Batch(waiting, lost);
     waiting = new ArrayList<>();
     waitingChanges = 0;
     lost = false;

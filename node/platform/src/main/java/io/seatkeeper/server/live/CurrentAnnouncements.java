@@ -16,62 +16,62 @@ import java.util.function.Supplier;
 /** The current announcements for the watchers of one event. */
 final class CurrentAnnouncements {
   private final List<LiveAnnouncement> announcements;
-  private volatile Known known;
+  private volatile Snapshot snapshot;
 
   /**
    * The announcements at one version of the event.
    *
    * @param documents the JSON writer of each announcement
    */
-  record Known(long version, List<Supplier<byte[]>> documents) {}
+  record Snapshot(long version, List<Supplier<byte[]>> documents) {}
 
-  CurrentAnnouncements(List<LiveAnnouncement> announcements, Known known) {
+  CurrentAnnouncements(List<LiveAnnouncement> announcements, Snapshot snapshot) {
     this.announcements = announcements;
-    this.known = known;
+    this.snapshot = snapshot;
   }
 
   /** Copies an event's announcements; runs under the shard's lock. */
-  static Known read(List<LiveAnnouncement> announcements, ShardView view, EventView event) {
+  static Snapshot read(List<LiveAnnouncement> announcements, ShardView view, EventView event) {
     List<Supplier<byte[]>> documents = new ArrayList<>(announcements.size());
     for (LiveAnnouncement each : announcements) {
       documents.add(each.copy().apply(view, event));
     }
-    return new Known(event.version(), documents);
+    return new Snapshot(event.version(), documents);
   }
 
   /** Ignores a snapshot that is older than the current one. */
-  synchronized void learn(Known read) {
-    if (read.version() >= known.version()) {
-      known = read;
+  synchronized void update(Snapshot read) {
+    if (read.version() >= snapshot.version()) {
+      snapshot = read;
     }
   }
 
-  boolean concern(List<Change> changes) {
-    return announcements.stream().anyMatch(each -> isAfter(each, changes));
+  boolean isAffectedBy(List<Change> changes) {
+    return announcements.stream().anyMatch(each -> isTriggeredBy(each, changes));
   }
 
-  List<Buffer> after(List<Change> changes) {
-    return messages(each -> isAfter(each, changes));
+  List<Buffer> messagesAfter(List<Change> changes) {
+    return messages(each -> isTriggeredBy(each, changes));
   }
 
   /** The messages for a watcher that connects or resynchronises. */
-  List<Buffer> greeting() {
-    return messages(LiveAnnouncement::greets);
+  List<Buffer> initialMessages() {
+    return messages(LiveAnnouncement::sentOnConnect);
   }
 
   private List<Buffer> messages(Predicate<LiveAnnouncement> which) {
-    List<Supplier<byte[]>> documents = known.documents();
+    List<Supplier<byte[]>> documents = snapshot.documents();
     List<Buffer> messages = new ArrayList<>();
     for (int at = 0; at < documents.size(); at++) {
       LiveAnnouncement announcement = announcements.get(at);
       if (which.test(announcement)) {
-        messages.add(SseMessages.notice(announcement.name(), documents.get(at).get()));
+        messages.add(SseMessages.announcement(announcement.name(), documents.get(at).get()));
       }
     }
     return messages;
   }
 
-  private static boolean isAfter(LiveAnnouncement announcement, List<Change> changes) {
+  private static boolean isTriggeredBy(LiveAnnouncement announcement, List<Change> changes) {
     for (Change change : changes) {
       boolean concerns =
           switch (change) {

@@ -19,8 +19,8 @@ public final class EncodedSeatMap {
   private final long version;
   private final CausalToken token;
   private final List<String> statuses;
-  private final byte[] beginning;
-  private final Buffer beginningBuffer;
+  private final byte[] prefix;
+  private final Buffer prefixBuffer;
   private @Nullable PrecompressedGzip gzip;
 
   EncodedSeatMap(EventMapSnapshot snapshot, CausalToken token) {
@@ -28,8 +28,8 @@ public final class EncodedSeatMap {
     this.version = snapshot.version();
     this.token = token;
     this.statuses = snapshot.statuses();
-    this.beginning = write(snapshot, token).getBytes(US_ASCII);
-    this.beginningBuffer = Buffer.buffer(beginning);
+    this.prefix = encodePrefix(snapshot, token).getBytes(US_ASCII);
+    this.prefixBuffer = Buffer.buffer(prefix);
   }
 
   /** The event's number. */
@@ -58,7 +58,7 @@ public final class EncodedSeatMap {
   }
 
   /** Whether an {@code If-None-Match} header names this map. */
-  public boolean isNamedBy(@Nullable String ifNoneMatch) {
+  public boolean matchesEtag(@Nullable String ifNoneMatch) {
     if (ifNoneMatch == null) {
       return false;
     }
@@ -73,10 +73,10 @@ public final class EncodedSeatMap {
   }
 
   public byte[] json(long ageMillis) {
-    byte[] end = ending(ageMillis);
-    byte[] json = new byte[beginning.length + end.length];
-    System.arraycopy(beginning, 0, json, 0, beginning.length);
-    System.arraycopy(end, 0, json, beginning.length, end.length);
+    byte[] end = jsonSuffix(ageMillis);
+    byte[] json = new byte[prefix.length + end.length];
+    System.arraycopy(prefix, 0, json, 0, prefix.length);
+    System.arraycopy(end, 0, json, prefix.length, end.length);
     return json;
   }
 
@@ -84,30 +84,30 @@ public final class EncodedSeatMap {
    * The JSON document, compressed; the first call takes milliseconds and is not for event loops.
    */
   public byte[] gzip(long ageMillis) {
-    return compressed().with(ending(ageMillis));
+    return compressedPrefix().withSuffix(jsonSuffix(ageMillis));
   }
 
   /** All of the document but its end, shared by everyone it is written to. */
-  Buffer beginning() {
-    return beginningBuffer;
+  Buffer jsonPrefix() {
+    return prefixBuffer;
   }
 
   /** The document's end. */
-  static byte[] ending(long ageMillis) {
+  static byte[] jsonSuffix(long ageMillis) {
     return ("\"ageMillis\":" + ageMillis + '}').getBytes(US_ASCII);
   }
 
-  private synchronized PrecompressedGzip compressed() {
+  private synchronized PrecompressedGzip compressedPrefix() {
     PrecompressedGzip known = gzip;
     if (known == null) {
-      known = new PrecompressedGzip(beginning);
+      known = new PrecompressedGzip(prefix);
       gzip = known;
     }
     return known;
   }
 
   /** Keys, statuses and tokens have only characters that need no escaping in JSON. */
-  private static String write(EventMapSnapshot snapshot, CausalToken token) {
+  private static String encodePrefix(EventMapSnapshot snapshot, CausalToken token) {
     String objects = new String(Base64.getEncoder().encode(snapshot.objects()), ISO_8859_1);
     StringBuilder json = new StringBuilder(objects.length() + 40 * snapshot.areas().length + 512);
     json.append("{\"event\":\"").append(snapshot.key());

@@ -59,7 +59,7 @@ public final class EncodedSeatMapCache {
    * @param index a log index whose state the map shows
    * @param takenNanos when, by the clock of {@link System#nanoTime()}
    */
-  public record Reading(EncodedSeatMap map, long index, long takenNanos) {
+  public record CachedMap(EncodedSeatMap map, long index, long takenNanos) {
     /** The map's maximum age at a reading of {@link System#nanoTime()}. */
     public long ageMillis(long nowNanos) {
       return Math.max(0, TimeUnit.NANOSECONDS.toMillis(nowNanos - takenNanos));
@@ -73,29 +73,29 @@ public final class EncodedSeatMapCache {
    * @return completes on some other thread; exceptionally with {@link EventUnknownException}, or
    *     with what {@link Shard#read} throws
    */
-  public CompletableFuture<Reading> read(String event, @Nullable CausalToken seen) {
+  public CompletableFuture<CachedMap> read(String event, @Nullable CausalToken seen) {
     Entry entry = entry(event);
     return entry.read(seen != null && seen.group().equals(entry.shard.name()) ? seen.index() : 0);
   }
 
   /** An event's map that was taken after this call. */
-  public CompletableFuture<Reading> readFresh(String event) {
+  public CompletableFuture<CachedMap> readFresh(String event) {
     return entry(event).readFresh();
   }
 
   /** The shard that has an event; any, when none has it. */
   static Shard shardOf(ShardRouter router, String event) {
-    List<Shard> shards = router.ofEvents();
-    Shard having = shards.size() == 1 ? null : router.having(event);
+    List<Shard> shards = router.eventShards();
+    Shard having = shards.size() == 1 ? null : router.shardWithEvent(event);
     return having == null ? shards.getFirst() : having;
   }
 
   /** Called when the event has moved to another shard. */
-  void forget(String event) {
+  void evict(String event) {
     entries.remove(event);
   }
 
-  int kept() {
+  int size() {
     return entries.size();
   }
 
@@ -105,12 +105,12 @@ public final class EncodedSeatMapCache {
       return known;
     }
     if (entries.size() >= MAX_EVENTS) {
-      forgetOldest();
+      evictOldest();
     }
     return entries.computeIfAbsent(event, key -> new Entry(key, shardOf(router, key)));
   }
 
-  private void forgetOldest() {
+  private void evictOldest() {
     long now = nanoTime.getAsLong();
     Entry oldest = null;
     for (Entry entry : entries.values()) {
@@ -128,13 +128,13 @@ public final class EncodedSeatMapCache {
     private final String key;
     private final Shard shard;
     private volatile long usedNanos = nanoTime.getAsLong();
-    private @Nullable Reading current;
+    private @Nullable CachedMap current;
     private @Nullable Flight flight;
     private @Nullable Flight next;
 
     /** One refresh, shared by all callers that wait for it. */
     private static final class Flight {
-      private final CompletableFuture<Reading> reading = new CompletableFuture<>();
+      private final CompletableFuture<CachedMap> reading = new CompletableFuture<>();
       private boolean begun;
     }
 
@@ -143,30 +143,30 @@ public final class EncodedSeatMapCache {
       this.shard = shard;
     }
 
-    synchronized CompletableFuture<Reading> read(long leastIndex) {
+    synchronized CompletableFuture<CachedMap> read(long minIndex) {
       usedNanos = nanoTime.getAsLong();
-      Reading known = current;
+      CachedMap known = current;
       if (known != null
-          && known.index() >= leastIndex
+          && known.index() >= minIndex
           && usedNanos - known.takenNanos() < PAUSE_NANOS) {
         return CompletableFuture.completedFuture(known);
       }
       Flight joined = flight;
       if (joined == null) {
-        return start().reading;
+        return startRefresh().reading;
       }
       return joined.reading.thenCompose(
           reading ->
-              reading.index() >= leastIndex
+              reading.index() >= minIndex
                   ? CompletableFuture.completedFuture(reading)
                   : readFresh());
     }
 
-    synchronized CompletableFuture<Reading> readFresh() {
+    synchronized CompletableFuture<CachedMap> readFresh() {
       usedNanos = nanoTime.getAsLong();
       Flight joined = flight;
       if (joined == null) {
-        return start().reading;
+        return startRefresh().reading;
       }
       if (!joined.begun) {
         return joined.reading;
@@ -179,19 +179,19 @@ public final class EncodedSeatMapCache {
       return following.reading;
     }
 
-    private synchronized Flight start() {
+    private synchronized Flight startRefresh() {
       Flight started = new Flight();
-      executor.execute(() -> fly(started));
+      executor.execute(() -> runRefresh(started));
       flight = started;
       return started;
     }
 
-    private void fly(Flight flown) {
-      Reading before = begin(flown);
-      Reading taken = null;
+    private void runRefresh(Flight flown) {
+      CachedMap before = awaitRefreshInterval(flown);
+      CachedMap taken = null;
       Throwable failure = null;
       try {
-        taken = take(before);
+        taken = loadMap(before);
       } catch (RuntimeException | Error e) {
         failure = e;
       }
@@ -201,7 +201,7 @@ public final class EncodedSeatMapCache {
         next = null;
         Flight following = flight;
         if (following != null) {
-          executor.execute(() -> fly(following));
+          executor.execute(() -> runRefresh(following));
         }
       }
       if (taken == null) {
@@ -214,8 +214,8 @@ public final class EncodedSeatMapCache {
     }
 
     /** Waits until the last map is old enough; later fresh reads need the next refresh. */
-    private @Nullable Reading begin(Flight flown) {
-      Reading last;
+    private @Nullable CachedMap awaitRefreshInterval(Flight flown) {
+      CachedMap last;
       synchronized (this) {
         last = current;
       }
@@ -232,10 +232,10 @@ public final class EncodedSeatMapCache {
       }
     }
 
-    private @Nullable Reading take(@Nullable Reading before) {
+    private @Nullable CachedMap loadMap(@Nullable CachedMap before) {
       long now = nanoTime.getAsLong();
       EncodedSeatMap known = before == null ? null : before.map();
-      Look look = shard.read(view -> look(view, known));
+      ShardRead look = shard.read(view -> copyIfChanged(view, known));
       if (look == null) {
         return null;
       }
@@ -244,19 +244,19 @@ public final class EncodedSeatMapCache {
         ShardStatus status = shard.status();
         CausalToken token =
             new CausalToken(status.incarnation(), status.group(), status.epoch(), copy.index());
-        return new Reading(new EncodedSeatMap(copy, token), copy.index(), now);
+        return new CachedMap(new EncodedSeatMap(copy, token), copy.index(), now);
       }
-      return known == null ? null : new Reading(known, look.index(), now);
+      return known == null ? null : new CachedMap(known, look.index(), now);
     }
 
-    private @Nullable Look look(ShardView view, @Nullable EncodedSeatMap known) {
+    private @Nullable ShardRead copyIfChanged(ShardView view, @Nullable EncodedSeatMap known) {
       EventView event = view.eventByKey(key);
       if (event == null) {
         return null;
       }
       boolean same =
           known != null && known.event() == event.event() && known.version() == event.version();
-      return new Look(view.index(), same ? null : new EventMapSnapshot(view.index(), event));
+      return new ShardRead(view.index(), same ? null : new EventMapSnapshot(view.index(), event));
     }
   }
 
@@ -265,5 +265,5 @@ public final class EncodedSeatMapCache {
    *
    * @param copy null if the event is unchanged
    */
-  private record Look(long index, @Nullable EventMapSnapshot copy) {}
+  private record ShardRead(long index, @Nullable EventMapSnapshot copy) {}
 }

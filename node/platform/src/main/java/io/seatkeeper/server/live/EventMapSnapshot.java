@@ -98,8 +98,8 @@ final class EventMapSnapshot {
 
   /** The names of an event's status codes, from 0. */
   static List<String> statusesOf(EventView event) {
-    List<String> statuses = new ArrayList<>(event.statusCodes());
-    for (int code = 0; code < event.statusCodes(); code++) {
+    List<String> statuses = new ArrayList<>(event.statusCodeCount());
+    for (int code = 0; code < event.statusCodeCount(); code++) {
       statuses.add(event.statusName(code));
     }
     return List.copyOf(statuses);

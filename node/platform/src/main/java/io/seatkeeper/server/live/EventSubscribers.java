@@ -20,7 +20,7 @@ final class EventSubscribers {
   private volatile Venue venue;
 
   /** Changed only within the feed's atomic update of this event's map entry. */
-  private int entered;
+  private int watcherCount;
 
   /** Confined to the feed's thread. */
   private List<String> statuses;
@@ -42,11 +42,11 @@ final class EventSubscribers {
   }
 
   /** After a change of chart, every watcher needs a full map. */
-  void renew(Venue newer) {
+  void setVenue(Venue newer) {
     venue = newer;
   }
 
-  CurrentAnnouncements notices() {
+  CurrentAnnouncements announcements() {
     return currentAnnouncements;
   }
 
@@ -54,28 +54,28 @@ final class EventSubscribers {
     return statuses;
   }
 
-  EventSubscribers enter() {
-    entered++;
+  EventSubscribers retain() {
+    watcherCount++;
     return this;
   }
 
   /** Must be called within the feed's atomic update of this event's map entry. */
-  int entered() {
-    return entered;
+  int watcherCount() {
+    return watcherCount;
   }
 
   /** Returns null once no watcher is left. */
-  @Nullable EventSubscribers exit() {
-    entered--;
-    return entered == 0 ? null : this;
+  @Nullable EventSubscribers release() {
+    watcherCount--;
+    return watcherCount == 0 ? null : this;
   }
 
-  void learn(List<String> newer) {
+  void setStatuses(List<String> newer) {
     statuses = newer;
   }
 
   /** Adds a watcher of the event loop that calls. */
-  Group join(Context context, LiveFeedWatcher watcher) {
+  Group addWatcher(Context context, LiveFeedWatcher watcher) {
     for (Group group : groups) {
       if (group.loop == Thread.currentThread() && group.watchers.size() < Group.MAX_WATCHERS) {
         group.watchers.add(watcher);
@@ -89,7 +89,7 @@ final class EventSubscribers {
   }
 
   /** Removes a watcher of the event loop that calls. */
-  void leave(Group group, LiveFeedWatcher watcher) {
+  void removeWatcher(Group group, LiveFeedWatcher watcher) {
     int place = group.watchers.indexOf(watcher);
     if (place < 0) {
       return;
@@ -104,9 +104,9 @@ final class EventSubscribers {
   }
 
   /** Has every watcher do something, each on its event loop. */
-  void post(Consumer<LiveFeedWatcher> action) {
+  void broadcast(Consumer<LiveFeedWatcher> action) {
     for (Group group : groups) {
-      group.post(action);
+      group.broadcast(action);
     }
   }
 
@@ -129,7 +129,7 @@ final class EventSubscribers {
       this.context = context;
     }
 
-    private void post(Consumer<LiveFeedWatcher> action) {
+    private void broadcast(Consumer<LiveFeedWatcher> action) {
       if (posted.incrementAndGet() > MAX_POSTED) {
         lost.set(true);
         posted.decrementAndGet();
@@ -138,11 +138,11 @@ final class EventSubscribers {
       context.runOnContext(
           _ -> {
             posted.decrementAndGet();
-            each(lost.getAndSet(false) ? LiveFeedWatcher::lose : action);
+            forEachWatcher(lost.getAndSet(false) ? LiveFeedWatcher::onMessagesLost : action);
           });
     }
 
-    private void each(Consumer<LiveFeedWatcher> action) {
+    private void forEachWatcher(Consumer<LiveFeedWatcher> action) {
       for (int place = watchers.size() - 1; place >= 0; place--) {
         if (place < watchers.size()) {
           action.accept(watchers.get(place));

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * @param name what its messages are called
  * @param facts after which it is told
  * @param afterUpdates whether it is told too after the organiser has changed properties of objects
- * @param greets whether who begins to watch, or starts over, is told too
+ * @param sentOnConnect whether who begins to watch, or starts over, is told too
  * @param copy copies what is to be told, under the shard's lock; what it returns writes that as
  *     JSON without a line break, for each message anew
  */
@@ -21,7 +21,7 @@ public record LiveAnnouncement(
     String name,
     Set<EventFact> facts,
     boolean afterUpdates,
-    boolean greets,
+    boolean sentOnConnect,
     BiFunction<ShardView, EventView, Supplier<byte[]>> copy) {
   public LiveAnnouncement {
     facts = Set.copyOf(facts);

@@ -11,7 +11,7 @@ public final class LiveCounters {
   final LongAdder resynchronised = new LongAdder();
   final LongAdder resumed = new LongAdder();
   final LongAdder overflowed = new LongAdder();
-  final LongAdder refused = new LongAdder();
+  final LongAdder rejected = new LongAdder();
   final LongAdder laggedOut = new LongAdder();
 
   LiveCounters() {}
@@ -46,8 +46,8 @@ public final class LiveCounters {
   }
 
   /** Connections rejected at the limit of watchers. */
-  public long refusals() {
-    return refused.sum();
+  public long rejections() {
+    return rejected.sum();
   }
 
   /** Connections closed because nobody read from them. */

@@ -39,7 +39,7 @@ public final class LiveFeed implements AutoCloseable {
   public static final String WATCHING = "seatkeeper-watching";
 
   /** A watcher that waits longer to read the audit log gets the shared full map instead. */
-  private static final long LONGEST_TURN_MILLIS = 2_000;
+  private static final long RESUME_TIMEOUT_MILLIS = 2_000;
 
   private final TimeSource time;
   private final ShardRouter router;
@@ -74,18 +74,23 @@ public final class LiveFeed implements AutoCloseable {
         router.attach(
             shard ->
                 new ShardFeed(
-                    shard, limits, counters, announcements, event -> arrived(shard, event), time),
+                    shard,
+                    limits,
+                    counters,
+                    announcements,
+                    event -> onEventMoved(shard, event),
+                    time),
             ShardFeed::close);
   }
 
   /**
    * Disconnects the watchers on the event's previous shard, so that they reconnect to the new one.
    */
-  private void arrived(Shard there, EventChanged event) {
-    cache.forget(event.detail());
+  private void onEventMoved(Shard there, EventChanged event) {
+    cache.evict(event.detail());
     for (ShardFeed feed : feeds.all()) {
       if (!feed.shard().equals(there)) {
-        feed.moved(event.event());
+        feed.onEventMoved(event.event());
       }
     }
   }
@@ -121,7 +126,7 @@ public final class LiveFeed implements AutoCloseable {
     Context context = Vertx.currentContext();
     if (counters.watching.incrementAndGet() > limits.watchers()) {
       counters.watching.decrementAndGet();
-      counters.refused.increment();
+      counters.rejected.increment();
       return Future.failedFuture(new TooManyWatchersException(limits.watchers()));
     }
     Promise<Void> begun = Promise.promise();
@@ -129,14 +134,17 @@ public final class LiveFeed implements AutoCloseable {
         () -> {
           try {
             ShardFeed feed = feedOf(event);
-            EventSubscribers channel = feed.enter(event);
+            EventSubscribers channel = feed.subscribe(event);
             context.runOnContext(
                 _ -> {
                   if (channel == null) {
                     counters.watching.decrementAndGet();
                     begun.fail(new EventUnknownException(event));
                   } else {
-                    begin(new Opening(feed, channel, event, lastEventId, context), request, open);
+                    startStream(
+                        new PendingWatcher(feed, channel, event, lastEventId, context),
+                        request,
+                        open);
                     begun.complete();
                   }
                 });
@@ -159,19 +167,19 @@ public final class LiveFeed implements AutoCloseable {
   }
 
   /** A watcher whose response has not begun yet. */
-  private record Opening(
+  private record PendingWatcher(
       ShardFeed feed,
       EventSubscribers channel,
       String event,
       @Nullable String lastEventId,
       Context context) {}
 
-  private void begin(
-      Opening opening, HttpServerRequest request, Supplier<HttpServerResponse> open) {
+  private void startStream(
+      PendingWatcher opening, HttpServerRequest request, Supplier<HttpServerResponse> open) {
     HttpServerResponse response = open.get();
     EventSubscribers channel = opening.channel();
     if (response.closed()) {
-      forget(opening);
+      unsubscribe(opening);
       return;
     }
     LiveFeedWatcher watcher =
@@ -181,18 +189,18 @@ public final class LiveFeed implements AutoCloseable {
             channel.event(),
             () -> cache.readFresh(opening.event()),
             opening.feed()::ageMillis,
-            greeting(channel, request),
-            () -> RequestAborter.cutOff(request),
+            initialMessages(channel, request),
+            () -> RequestAborter.abortStalled(request),
             limits,
             counters,
             time);
-    EventSubscribers.Group group = channel.join(opening.context(), watcher);
+    EventSubscribers.Group group = channel.addWatcher(opening.context(), watcher);
     Runnable leave =
         once(
             () -> {
-              watcher.gone();
-              channel.leave(group, watcher);
-              forget(opening);
+              watcher.onDisconnected();
+              channel.removeWatcher(group, watcher);
+              unsubscribe(opening);
             });
     response.exceptionHandler(_ -> leave.run());
     response.closeHandler(_ -> leave.run());
@@ -205,42 +213,42 @@ public final class LiveFeed implements AutoCloseable {
     response.write(SseMessages.OPENING);
     String lastEventId = opening.lastEventId();
     if (lastEventId == null) {
-      watcher.begin();
+      watcher.startWithFullMap();
     } else {
       executor.execute(
           () -> {
-            EncodedChanges missed = missed(opening.feed().shard(), channel, lastEventId);
+            EncodedChanges missed = readMissedChanges(opening.feed().shard(), channel, lastEventId);
             opening.context().runOnContext(_ -> watcher.resume(missed));
           });
     }
   }
 
   /** A gateway also gets a marker once it has enough to share the stream with further clients. */
-  private static LongFunction<List<Buffer>> greeting(
+  private static LongFunction<List<Buffer>> initialMessages(
       EventSubscribers channel, HttpServerRequest request) {
     if (!request.headers().contains(SHARED)) {
-      return _ -> channel.notices().greeting();
+      return _ -> channel.announcements().initialMessages();
     }
     return version -> {
-      List<Buffer> greeting = channel.notices().greeting();
-      greeting.add(SseMessages.told(version));
+      List<Buffer> greeting = channel.announcements().initialMessages();
+      greeting.add(SseMessages.caughtUpMarker(version));
       return greeting;
     };
   }
 
-  private void forget(Opening opening) {
-    opening.feed().exit(opening.channel());
+  private void unsubscribe(PendingWatcher opening) {
+    opening.feed().unsubscribe(opening.channel());
     counters.watching.decrementAndGet();
   }
 
-  private @Nullable EncodedChanges missed(
+  private @Nullable EncodedChanges readMissedChanges(
       Shard shard, EventSubscribers channel, String lastEventId) {
     try {
-      if (!resumptions.tryAcquire(LONGEST_TURN_MILLIS, TimeUnit.MILLISECONDS)) {
+      if (!resumptions.tryAcquire(RESUME_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
         return null;
       }
       try {
-        return MissedChangesReader.missed(shard, channel, lastEventId, limits.resumeChanges());
+        return MissedChangesReader.read(shard, channel, lastEventId, limits.resumeChanges());
       } finally {
         resumptions.release();
       }

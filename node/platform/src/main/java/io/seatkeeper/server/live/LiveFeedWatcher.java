@@ -1,7 +1,7 @@
 package io.seatkeeper.server.live;
 
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.live.EncodedSeatMapCache.Reading;
+import io.seatkeeper.server.live.EncodedSeatMapCache.CachedMap;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
@@ -25,13 +25,13 @@ final class LiveFeedWatcher {
   /** Messages kept while a whole map is on its way. */
   private static final int MAX_PENDING = 64;
 
-  private static final int LEAST_QUEUE_BYTES = 64 * 1024;
+  private static final int MIN_QUEUE_BYTES = 64 * 1024;
 
   private final TimeSource time;
   private final Context context;
   private final HttpServerResponse response;
   private final int event;
-  private final Supplier<CompletableFuture<Reading>> freshMap;
+  private final Supplier<CompletableFuture<CachedMap>> freshMap;
   private final LongSupplier ageMillis;
   private final LongFunction<List<Buffer>> greeting;
   private final Runnable cutOff;
@@ -64,7 +64,7 @@ final class LiveFeedWatcher {
       Context context,
       HttpServerResponse response,
       int event,
-      Supplier<CompletableFuture<Reading>> freshMap,
+      Supplier<CompletableFuture<CachedMap>> freshMap,
       LongSupplier ageMillis,
       LongFunction<List<Buffer>> greeting,
       Runnable cutOff,
@@ -83,7 +83,7 @@ final class LiveFeedWatcher {
     this.counters = counters;
   }
 
-  void begin() {
+  void startWithFullMap() {
     requestMap(null);
   }
 
@@ -107,24 +107,24 @@ final class LiveFeedWatcher {
   /** Takes the next message of the event. */
   void deliver(EncodedChanges batch) {
     switch (state) {
-      case WAITING -> keep(batch);
+      case WAITING -> buffer(batch);
       case LIVE -> send(batch);
       case LAGGING, GONE -> {}
     }
   }
 
   /** Sends announcements if the watcher is live; otherwise they follow its next map. */
-  void tell(List<Buffer> messages) {
+  void announce(List<Buffer> messages) {
     if (state == State.LIVE) {
       if (response.writeQueueFull()) {
-        lag(time.nanos());
+        markLagging(time.nanos());
       } else {
         messages.forEach(this::write);
       }
     }
   }
 
-  void lose() {
+  void onMessagesLost() {
     switch (state) {
       case WAITING -> {
         pending.clear();
@@ -143,7 +143,7 @@ final class LiveFeedWatcher {
   void heartbeat(long nowNanos, boolean current) {
     if (state == State.LIVE) {
       if (response.writeQueueFull()) {
-        lag(nowNanos);
+        markLagging(nowNanos);
       } else if (current) {
         response.write(SseMessages.HEARTBEAT);
       }
@@ -165,12 +165,12 @@ final class LiveFeedWatcher {
     }
   }
 
-  void gone() {
+  void onDisconnected() {
     state = State.GONE;
     pending.clear();
   }
 
-  private void keep(EncodedChanges batch) {
+  private void buffer(EncodedChanges batch) {
     if (pending.size() >= MAX_PENDING) {
       pending.clear();
       pendingLost = true;
@@ -187,7 +187,7 @@ final class LiveFeedWatcher {
       return;
     }
     if (response.writeQueueFull()) {
-      lag(time.nanos());
+      markLagging(time.nanos());
       return;
     }
     write(batch.message());
@@ -197,7 +197,7 @@ final class LiveFeedWatcher {
     }
   }
 
-  private void lag(long nowNanos) {
+  private void markLagging(long nowNanos) {
     state = State.LAGGING;
     lagsSinceNanos = nowNanos;
     response.drainHandler(
@@ -227,12 +227,12 @@ final class LiveFeedWatcher {
                           if (failure != null) {
                             end();
                           } else {
-                            show(reading, announcement);
+                            sendMap(reading, announcement);
                           }
                         }));
   }
 
-  private void show(Reading reading, @Nullable Buffer announcement) {
+  private void sendMap(CachedMap reading, @Nullable Buffer announcement) {
     if (state != State.WAITING) {
       return;
     }
@@ -245,12 +245,12 @@ final class LiveFeedWatcher {
       resynchronise();
       return;
     }
-    response.setWriteQueueMaxSize(Math.max(LEAST_QUEUE_BYTES, 2 * map.beginning().length()));
+    response.setWriteQueueMaxSize(Math.max(MIN_QUEUE_BYTES, 2 * map.jsonPrefix().length()));
     if (announcement != null) {
       write(announcement);
     }
     response.write(SseMessages.snapshotHead(map));
-    response.write(map.beginning());
+    response.write(map.jsonPrefix());
     long age = Math.max(reading.ageMillis(time.nanos()), ageMillis.getAsLong());
     write(SseMessages.snapshotTail(age));
     goLive(map.version());

@@ -40,42 +40,42 @@ final class MissedChangesReader {
    * @return null when a whole map must be sent instead: too much was missed, or the id belongs to
    *     another history or another event
    */
-  static @Nullable EncodedChanges missed(
-      Shard shard, EventSubscribers eventSubscribers, String lastEventId, int most) {
-    CausalToken token = parse(lastEventId);
+  static @Nullable EncodedChanges read(
+      Shard shard, EventSubscribers eventSubscribers, String lastEventId, int maxChanges) {
+    CausalToken token = parseToken(lastEventId);
     ShardStatus status = shard.status();
     if (token == null || !isOfThisHistory(token, status)) {
       return null;
     }
-    Known known = shard.read(view -> known(view.event(eventSubscribers.event())));
+    EventSummary known = shard.read(view -> summariseEvent(view.event(eventSubscribers.event())));
     if (known == null) {
       return null;
     }
     List<Change> changes = new ArrayList<>();
     long index = token.index();
-    int limit = Math.min(most, AuditQuery.LARGEST_LIMIT);
+    int limit = Math.min(maxChanges, AuditQuery.MAX_LIMIT);
     AuditQuery query = AuditQuery.afterIndex(eventSubscribers.event(), token.index(), limit);
     try {
       for (int pages = 0; pages < MAX_PAGES; pages++) {
         AuditPage page = shard.audit().read(query);
         for (AuditRecord record : page.records()) {
-          if (changes.size() == most || !follows(changes, record.change())) {
+          if (changes.size() == maxChanges || !isContiguous(changes, record.change())) {
             return null;
           }
           changes.add(record.change());
           index = record.index();
         }
         if (page.next() == 0) {
-          if (changes.isEmpty() && !hasSeen(shard, eventSubscribers.event(), known, token)) {
+          if (changes.isEmpty() && !hasSeenLatest(shard, eventSubscribers.event(), known, token)) {
             return null;
           }
-          return message(
+          return encodeChanges(
               new CausalToken(status.incarnation(), status.group(), status.epoch(), index),
               eventSubscribers,
               changes,
               known);
         }
-        query = query.next(page);
+        query = query.nextPage(page);
       }
       return null;
     } catch (AuditDamagedException e) {
@@ -84,17 +84,20 @@ final class MissedChangesReader {
     }
   }
 
-  private static EncodedChanges message(
-      CausalToken token, EventSubscribers eventSubscribers, List<Change> changes, Known known) {
+  private static EncodedChanges encodeChanges(
+      CausalToken token,
+      EventSubscribers eventSubscribers,
+      List<Change> changes,
+      EventSummary known) {
     if (changes.isEmpty()) {
       return new EncodedChanges(known.version(), known.version(), false, Buffer.buffer());
     }
-    boolean tellStatuses = known.statuses().size() > WELL_KNOWN_STATUSES;
-    return SseMessages.changes(
-        token, eventSubscribers.venue(), changes, known.statuses(), tellStatuses, 0);
+    boolean withStatuses = known.statuses().size() > WELL_KNOWN_STATUSES;
+    return SseMessages.encodeChanges(
+        token, eventSubscribers.venue(), changes, known.statuses(), withStatuses, 0);
   }
 
-  private static @Nullable CausalToken parse(String text) {
+  private static @Nullable CausalToken parseToken(String text) {
     try {
       return CausalToken.parse(text);
     } catch (CausalTokenException e) {
@@ -114,7 +117,7 @@ final class MissedChangesReader {
    * Whether a change continues the previous ones. It does not if the event was created, changed its
    * chart, was undeleted, or has been on another shard, whose audit log is not here.
    */
-  private static boolean follows(List<Change> before, Change change) {
+  private static boolean isContiguous(List<Change> before, Change change) {
     boolean arrives =
         change instanceof EventChanged event
             && (event.fact() == EventFact.CREATED
@@ -129,7 +132,8 @@ final class MissedChangesReader {
    * Whether a watcher has seen the event's last change, which reaches the audit log slightly later
    * than the state.
    */
-  private static boolean hasSeen(Shard shard, int event, Known known, CausalToken token) {
+  private static boolean hasSeenLatest(
+      Shard shard, int event, EventSummary known, CausalToken token) {
     AuditQuery last =
         new AuditQuery(
             event, Direction.OLDEST_FIRST, known.version() - 1, 0, new About.Everything(), 1);
@@ -138,9 +142,11 @@ final class MissedChangesReader {
   }
 
   /** The version and statuses of an event before its audit log is read. */
-  private record Known(long version, List<String> statuses) {}
+  private record EventSummary(long version, List<String> statuses) {}
 
-  private static @Nullable Known known(@Nullable EventView event) {
-    return event == null ? null : new Known(event.version(), EventMapSnapshot.statusesOf(event));
+  private static @Nullable EventSummary summariseEvent(@Nullable EventView event) {
+    return event == null
+        ? null
+        : new EventSummary(event.version(), EventMapSnapshot.statusesOf(event));
   }
 }

@@ -41,7 +41,7 @@ final class PrecompressedGzip {
   }
 
   /** The whole stream: the beginning, then {@code end}, of up to 65,535 bytes. */
-  byte[] with(byte[] end) {
+  byte[] withSuffix(byte[] end) {
     CRC32 checksum = new CRC32();
     checksum.update(plain);
     checksum.update(end);

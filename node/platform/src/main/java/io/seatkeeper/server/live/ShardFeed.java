@@ -11,8 +11,8 @@ import io.seatkeeper.replication.ChangeListener;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardStatus;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.live.ChangeBuffer.Batch;
 import io.seatkeeper.server.live.ChangeBuffer.Entry;
-import io.seatkeeper.server.live.ChangeBuffer.Taken;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
   private static final long PAUSE_NANOS_A_WATCHER = 50_000;
 
   /** The delay before a skipped heartbeat is retried; maps age meanwhile. */
-  private static final long LOOK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+  private static final long HEARTBEAT_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final TimeSource time;
   private final Shard shard;
@@ -104,13 +104,13 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
       }
     }
     if (!watched.isEmpty()) {
-      buffer.give(new Entry(index, watched));
+      buffer.add(new Entry(index, watched));
     }
   }
 
   @Override
   public void onReplaced(long index) {
-    buffer.lose();
+    buffer.dropAll();
   }
 
   /** The staleness of a node that has no leader or lags far behind it. Errs on the high side. */
@@ -128,19 +128,19 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
   }
 
   /** Subscribes to an event's changes; returns null if there is no such event. */
-  @Nullable EventSubscribers enter(String key) {
-    EventSubscribers fresh = shard.read(view -> channel(view, view.eventByKey(key)));
+  @Nullable EventSubscribers subscribe(String key) {
+    EventSubscribers fresh = shard.read(view -> newSubscribers(view, view.eventByKey(key)));
     if (fresh == null) {
       return null;
     }
     EventSubscribers eventSubscribers =
-        channels.compute(fresh.event(), (_, known) -> (known == null ? fresh : known).enter());
+        channels.compute(fresh.event(), (_, known) -> (known == null ? fresh : known).retain());
     // Changes between the read above and the subscription were missed.
-    learn(eventSubscribers, eventSubscribers == fresh);
+    refreshEvent(eventSubscribers, eventSubscribers == fresh);
     return eventSubscribers;
   }
 
-  private @Nullable EventSubscribers channel(ShardView view, @Nullable EventView event) {
+  private @Nullable EventSubscribers newSubscribers(ShardView view, @Nullable EventView event) {
     return event == null
         ? null
         : new EventSubscribers(
@@ -151,8 +151,8 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
                 announcements, CurrentAnnouncements.read(announcements, view, event)));
   }
 
-  private void learnNotices(EventSubscribers eventSubscribers) {
-    learn(eventSubscribers, false);
+  private void refreshAnnouncements(EventSubscribers eventSubscribers) {
+    refreshEvent(eventSubscribers, false);
   }
 
   /**
@@ -160,8 +160,8 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
    *
    * @param venue whether to reread the venue too; not while a watcher keeps a map of the old one
    */
-  private void learn(EventSubscribers eventSubscribers, boolean venue) {
-    CurrentAnnouncements.Known read =
+  private void refreshEvent(EventSubscribers eventSubscribers, boolean venue) {
+    CurrentAnnouncements.Snapshot read =
         shard.read(
             view -> {
               EventView event = view.event(eventSubscribers.event());
@@ -169,20 +169,20 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
                 return null;
               }
               if (venue) {
-                eventSubscribers.renew(event.venue());
+                eventSubscribers.setVenue(event.venue());
               }
               return CurrentAnnouncements.read(announcements, view, event);
             });
     if (read != null) {
-      eventSubscribers.notices().learn(read);
+      eventSubscribers.announcements().update(read);
     }
   }
 
   /** Ends the streams of an event that has moved to another shard. */
-  void moved(int event) {
+  void onEventMoved(int event) {
     EventSubscribers eventSubscribers = channels.get(event);
     if (eventSubscribers != null) {
-      eventSubscribers.post(LiveFeedWatcher::end);
+      eventSubscribers.broadcast(LiveFeedWatcher::end);
     }
   }
 
@@ -191,14 +191,14 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
     channels.computeIfPresent(
         event,
         (_, eventSubscribers) -> {
-          watchers[0] = eventSubscribers.entered();
+          watchers[0] = eventSubscribers.watcherCount();
           return eventSubscribers;
         });
     return watchers[0];
   }
 
-  void exit(EventSubscribers eventSubscribers) {
-    channels.computeIfPresent(eventSubscribers.event(), (_, known) -> known.exit());
+  void unsubscribe(EventSubscribers eventSubscribers) {
+    channels.computeIfPresent(eventSubscribers.event(), (_, known) -> known.release());
   }
 
   private void run() {
@@ -206,14 +206,14 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
     long heartbeatAt = time.nanos() + heartbeatNanos;
     try {
       while (!buffer.isClosed()) {
-        Taken taken = buffer.take(heartbeatAt - time.nanos());
-        carry(taken);
+        Batch taken = buffer.take(heartbeatAt - time.nanos());
+        deliver(taken);
         long now = time.nanos();
         if (now - heartbeatAt >= 0) {
           boolean current = ageMillis() == 0;
           heartbeatAt =
-              now + (current ? heartbeatNanos : Math.min(heartbeatNanos, LOOK_AGAIN_NANOS));
-          post(watcher -> watcher.heartbeat(now, current));
+              now + (current ? heartbeatNanos : Math.min(heartbeatNanos, HEARTBEAT_RETRY_NANOS));
+          broadcast(watcher -> watcher.heartbeat(now, current));
         }
         if (!taken.entries().isEmpty()) {
           time.sleep(Duration.ofNanos(pauseNanos()));
@@ -230,36 +230,36 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
         counters.watchers() * PAUSE_NANOS_A_WATCHER);
   }
 
-  private void carry(Taken taken) {
+  private void deliver(Batch taken) {
     try {
       if (taken.lost()) {
         counters.overflowed.increment();
-        startOver();
+        resynchronise();
       }
       if (!taken.entries().isEmpty()) {
-        carry(taken.entries());
+        deliver(taken.entries());
       }
     } catch (RuntimeException e) {
       LOG.error("Could not send changes; all watchers will get the full map", e);
-      post(LiveFeedWatcher::lose);
+      broadcast(LiveFeedWatcher::onMessagesLost);
     }
   }
 
   /** Sends every watcher a full map and the current announcements. */
-  private void startOver() {
-    channels.values().forEach(this::startOver);
+  private void resynchronise() {
+    channels.values().forEach(this::resynchronise);
   }
 
-  private void startOver(EventSubscribers eventSubscribers) {
-    learn(eventSubscribers, true);
-    eventSubscribers.post(LiveFeedWatcher::lose);
+  private void resynchronise(EventSubscribers eventSubscribers) {
+    refreshEvent(eventSubscribers, true);
+    eventSubscribers.broadcast(LiveFeedWatcher::onMessagesLost);
   }
 
-  private static boolean isOfAnotherChart(Change change) {
+  private static boolean isChartChange(Change change) {
     return change instanceof EventChanged event && event.fact() == EventFact.CHART_CHANGED;
   }
 
-  private void carry(List<Entry> entries) {
+  private void deliver(List<Entry> entries) {
     ShardStatus status = shard.status();
     CausalToken token =
         new CausalToken(
@@ -271,31 +271,31 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
       }
     }
     byEvent.forEach(
-        (event, heard) -> {
-          List<Change> changes = unbroken(heard);
+        (event, received) -> {
+          List<Change> changes = afterLastGap(received);
           EventSubscribers eventSubscribers = channels.get(event);
-          if (eventSubscribers != null && heard.stream().anyMatch(ShardFeed::isOfAnotherChart)) {
-            startOver(eventSubscribers);
+          if (eventSubscribers != null && received.stream().anyMatch(ShardFeed::isChartChange)) {
+            resynchronise(eventSubscribers);
           } else if (eventSubscribers != null) {
-            boolean tellStatuses = learnStatuses(eventSubscribers, changes);
+            boolean withStatuses = refreshStatuses(eventSubscribers, changes);
             EncodedChanges batch =
-                SseMessages.changes(
+                SseMessages.encodeChanges(
                     token,
                     eventSubscribers.venue(),
                     changes,
                     eventSubscribers.statuses(),
-                    tellStatuses,
+                    withStatuses,
                     ageMillis());
             counters.encoded.increment();
-            eventSubscribers.post(watcher -> watcher.deliver(batch));
-            if (eventSubscribers.notices().concern(changes)) {
-              learnNotices(eventSubscribers);
-              List<Buffer> notices = eventSubscribers.notices().after(changes);
-              eventSubscribers.post(watcher -> watcher.tell(notices));
+            eventSubscribers.broadcast(watcher -> watcher.deliver(batch));
+            if (eventSubscribers.announcements().isAffectedBy(changes)) {
+              refreshAnnouncements(eventSubscribers);
+              List<Buffer> notices = eventSubscribers.announcements().messagesAfter(changes);
+              eventSubscribers.broadcast(watcher -> watcher.announce(notices));
             }
             if (changes.getLast() instanceof EventChanged left
                 && left.fact() == EventFact.MOVED_AWAY) {
-              eventSubscribers.post(LiveFeedWatcher::end);
+              eventSubscribers.broadcast(LiveFeedWatcher::end);
             }
           }
         });
@@ -305,7 +305,7 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
    * Returns the changes after the last gap. Nobody watched during a gap, so current watchers
    * already have its changes and must not get older ones.
    */
-  private static List<Change> unbroken(List<Change> changes) {
+  private static List<Change> afterLastGap(List<Change> changes) {
     int first = changes.size() - 1;
     while (first > 0
         && changes.get(first - 1).eventVersion() == changes.get(first).eventVersion() - 1) {
@@ -315,7 +315,7 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
   }
 
   /** Reloads the status names if a change has an unknown one, and returns whether it did. */
-  private boolean learnStatuses(EventSubscribers eventSubscribers, List<Change> changes) {
+  private boolean refreshStatuses(EventSubscribers eventSubscribers, List<Change> changes) {
     List<String> known = eventSubscribers.statuses();
     boolean unknown =
         changes.stream()
@@ -329,7 +329,7 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
     if (statuses == null) {
       return false;
     }
-    eventSubscribers.learn(statuses);
+    eventSubscribers.setStatuses(statuses);
     return true;
   }
 
@@ -337,9 +337,9 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
     return event == null ? null : EventMapSnapshot.statusesOf(event);
   }
 
-  private void post(Consumer<LiveFeedWatcher> action) {
+  private void broadcast(Consumer<LiveFeedWatcher> action) {
     for (EventSubscribers eventSubscribers : channels.values()) {
-      eventSubscribers.post(action);
+      eventSubscribers.broadcast(action);
     }
   }
 
@@ -349,6 +349,6 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
     subscription.close();
     buffer.close();
     thread.interrupt();
-    post(LiveFeedWatcher::end);
+    broadcast(LiveFeedWatcher::end);
   }
 }

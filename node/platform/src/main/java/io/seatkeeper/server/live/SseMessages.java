@@ -31,7 +31,7 @@ final class SseMessages {
   }
 
   /** Tells a gateway that it has everything up to a version. Other clients see a comment. */
-  static Buffer told(long version) {
+  static Buffer caughtUpMarker(long version) {
     return buffer(": told " + version + "\n\n");
   }
 
@@ -41,7 +41,7 @@ final class SseMessages {
 
   /** The bytes that follow the shared part of a full map. */
   static Buffer snapshotTail(long ageMillis) {
-    return Buffer.buffer(EncodedSeatMap.ending(ageMillis)).appendString("\n\n");
+    return Buffer.buffer(EncodedSeatMap.jsonSuffix(ageMillis)).appendString("\n\n");
   }
 
   /**
@@ -50,15 +50,15 @@ final class SseMessages {
    * @param token the watcher's position after them
    * @param changes in order, at least one
    * @param statuses the names of all status codes
-   * @param tellStatuses whether to include those names, because watchers may not know them
+   * @param withStatuses whether to include those names, because watchers may not know them
    * @param ageMillis their maximum staleness; above 0 while the node catches up
    */
-  static EncodedChanges changes(
+  static EncodedChanges encodeChanges(
       CausalToken token,
       Venue venue,
       List<Change> changes,
       List<String> statuses,
-      boolean tellStatuses,
+      boolean withStatuses,
       long ageMillis) {
     Map<Integer, ObjectChanged> last = new LinkedHashMap<>();
     boolean fenced = false;
@@ -85,12 +85,12 @@ final class SseMessages {
     for (ObjectChanged object : last.values()) {
       if (venue.spotOf(object.object()) >= 0) {
         text.append(comma);
-        append(text, venue, object, statuses);
+        appendChange(text, venue, object, statuses);
         comma = ",";
       }
     }
     text.append(']');
-    if (tellStatuses) {
+    if (withStatuses) {
       text.append(",\"statuses\":");
       EncodedSeatMap.appendStatuses(text, statuses);
     }
@@ -103,11 +103,11 @@ final class SseMessages {
     return new EncodedChanges(from, version, ended, buffer(text.append("}\n\n").toString()));
   }
 
-  static Buffer notice(String name, byte[] json) {
+  static Buffer announcement(String name, byte[] json) {
     return buffer("event: " + name + "\ndata: ").appendBytes(json).appendString("\n\n");
   }
 
-  private static void append(
+  private static void appendChange(
       StringBuilder text, Venue venue, ObjectChanged object, List<String> statuses) {
     int state = Math.max(0, statuses.indexOf(object.status()));
     state |= object.forSale() ? 0 : EventMapSnapshot.NOT_FOR_SALE;

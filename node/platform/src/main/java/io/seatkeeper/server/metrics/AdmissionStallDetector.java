@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  * <p>Confined to one thread at a time.
  */
 final class AdmissionStallDetector {
-  private final Map<Integer, Still> doors = new HashMap<>();
+  private final Map<Integer, Observation> observations = new HashMap<>();
   private final LongSupplier nanoTime;
 
   AdmissionStallDetector(LongSupplier nanoTime) {
@@ -30,43 +30,43 @@ final class AdmissionStallDetector {
    * @param drawn whether the queue positions have been drawn
    * @param drawMillis the time allowed for the draw if the sale opens early
    */
-  record Door(boolean due, long called, long admitted, boolean drawn, long drawMillis) {
+  record Progress(boolean due, long called, long admitted, boolean drawn, long drawMillis) {
     /**
      * Admission is due while the event is on sale and not paused, visitors are waiting, and
      * available seats outnumber the admitted visitors who are still browsing.
      */
-    static Door of(EventView event, WaitingRoomView room, WaitingRoomStatistics figures) {
+    static Progress of(EventView event, WaitingRoomView room, WaitingRoomStatistics figures) {
       boolean open =
           event.sale().state() == SaleState.ON_SALE
               && !event.sale().stopped()
-              && !room.rule().paused();
-      return new Door(
+              && !room.policy().paused();
+      return new Progress(
           open && figures.people() > figures.called() && figures.free() > figures.looking(),
-          room.called(),
-          room.admitted(),
+          room.calledCount(),
+          room.admissionLimit(),
           room.isDrawn(),
-          room.plan().drawBeforeMillis());
+          room.settings().drawBeforeMillis());
     }
   }
 
-  private record Still(Door door, long sinceNanos) {}
+  private record Observation(Progress progress, long sinceNanos) {}
 
   /** Returns 0 if admission has advanced or is not due. */
-  double seconds(int event, Door door) {
+  double stallSeconds(int event, Progress progress) {
     long nowNanos = nanoTime.getAsLong();
-    Still still = doors.get(event);
-    if (still == null || !still.door().equals(door)) {
-      doors.put(event, new Still(door, nowNanos));
+    Observation observation = observations.get(event);
+    if (observation == null || !observation.progress().equals(progress)) {
+      observations.put(event, new Observation(progress, nowNanos));
       return 0;
     }
-    if (!door.due()) {
+    if (!progress.due()) {
       return 0;
     }
-    long millis = TimeUnit.NANOSECONDS.toMillis(nowNanos - still.sinceNanos());
-    return Math.max(0, millis - (door.drawn() ? 0 : door.drawMillis())) / 1000.0;
+    long millis = TimeUnit.NANOSECONDS.toMillis(nowNanos - observation.sinceNanos());
+    return Math.max(0, millis - (progress.drawn() ? 0 : progress.drawMillis())) / 1000.0;
   }
 
-  void keep(Set<Integer> events) {
-    doors.keySet().retainAll(events);
+  void retainEvents(Set<Integer> events) {
+    observations.keySet().retainAll(events);
   }
 }

@@ -6,7 +6,7 @@ import io.seatkeeper.replication.backup.ContinuousBackup;
 public final class BackupMetrics {
   private BackupMetrics() {}
 
-  public static void watch(ContinuousBackup backup, MetricRegistry metricRegistry) {
+  public static void register(ContinuousBackup backup, MetricRegistry metricRegistry) {
     metricRegistry.gauge(
         "backup.copied.timestamp.seconds",
         "Time up to which this node's continuous backup is complete; 0 if it is empty",
@@ -14,6 +14,6 @@ public final class BackupMetrics {
     metricRegistry.gauge(
         "backup.failing",
         "1 while this node cannot write to its backup folder",
-        () -> backup.fault().isEmpty() ? 0 : 1);
+        () -> backup.lastError().isEmpty() ? 0 : 1);
   }
 }

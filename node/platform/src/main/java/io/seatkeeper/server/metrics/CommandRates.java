@@ -20,17 +20,18 @@ public final class CommandRates {
 
   private static final int COMMITTED = 0;
   private static final int HOLDS = 1;
-  private static final int REFUSED = 2;
+  private static final int REJECTED = 2;
   private static final int LATENCIES = 3;
 
   /** Four buckets per doubling from 2^6 to 2^26 microseconds: an error of at most a fifth. */
-  private static final int STEPS_A_DOUBLING = 4;
+  private static final int STEPS_PER_DOUBLING = 4;
 
-  private static final int LEAST_DOUBLING = 6;
+  private static final int MIN_DOUBLING = 6;
   private static final int DOUBLINGS = 20;
-  private static final int BUCKETS = DOUBLINGS * STEPS_A_DOUBLING + 1;
+  private static final int BUCKETS = DOUBLINGS * STEPS_PER_DOUBLING + 1;
 
-  private static final AtomicIntegerArray NOTHING = new AtomicIntegerArray(LATENCIES + BUCKETS);
+  private static final AtomicIntegerArray EMPTY_COUNTS =
+      new AtomicIntegerArray(LATENCIES + BUCKETS);
 
   private final AtomicReferenceArray<@Nullable Second> slots = new AtomicReferenceArray<>(SLOTS);
   private final LongSupplier nanoTime;
@@ -46,34 +47,34 @@ public final class CommandRates {
    * Values per completed second, oldest first.
    *
    * @param holds the committed commands that are holds
-   * @param refused commands that were rejected or got no reply
+   * @param rejected commands that were rejected or got no reply
    * @param medianMicros median latency from submission to the durable reply; 0 if there was none
-   * @param slowMicros the 99th percentile of that latency
+   * @param p99Micros the 99th percentile of that latency
    */
   public record Series(
       List<Integer> committed,
       List<Integer> holds,
-      List<Integer> refused,
+      List<Integer> rejected,
       List<Integer> medianMicros,
-      List<Integer> slowMicros) {}
+      List<Integer> p99Micros) {}
 
   CommandRates(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
     this.originNanos = nanoTime.getAsLong();
   }
 
-  void committed(boolean hold, long nanos) {
-    AtomicIntegerArray counts = now();
+  void recordCommit(boolean hold, long nanos) {
+    AtomicIntegerArray counts = currentCounts();
     counts.incrementAndGet(COMMITTED);
-    counts.incrementAndGet(LATENCIES + bucket(TimeUnit.NANOSECONDS.toMicros(nanos)));
+    counts.incrementAndGet(LATENCIES + bucketIndex(TimeUnit.NANOSECONDS.toMicros(nanos)));
     if (hold) {
       counts.incrementAndGet(HOLDS);
     }
   }
 
   /** Counts a command that was rejected or got no reply. */
-  void refused() {
-    now().incrementAndGet(REFUSED);
+  void recordRejection() {
+    currentCounts().incrementAndGet(REJECTED);
   }
 
   /** The last whole seconds, 1 to {@link #SECONDS}. */
@@ -85,16 +86,16 @@ public final class CommandRates {
             new ArrayList<>(seconds),
             new ArrayList<>(seconds),
             new ArrayList<>(seconds));
-    long end = second();
+    long end = currentSecond();
     for (long number = end - seconds; number < end; number++) {
       Second known = slots.get((int) number & (SLOTS - 1));
       AtomicIntegerArray counts =
-          known != null && known.number() == number ? known.counts() : NOTHING;
+          known != null && known.number() == number ? known.counts() : EMPTY_COUNTS;
       series.committed().add(counts.get(COMMITTED));
       series.holds().add(counts.get(HOLDS));
-      series.refused().add(counts.get(REFUSED));
+      series.rejected().add(counts.get(REJECTED));
       series.medianMicros().add(quantile(counts, 50));
-      series.slowMicros().add(quantile(counts, 99));
+      series.p99Micros().add(quantile(counts, 99));
     }
     return series;
   }
@@ -109,29 +110,29 @@ public final class CommandRates {
     for (int bucket = 0; bucket < BUCKETS && all > 0; bucket++) {
       below += counts.get(LATENCIES + bucket);
       if (below >= rank) {
-        return mostMicros(bucket);
+        return upperBoundMicros(bucket);
       }
     }
     return 0;
   }
 
-  private static int bucket(long micros) {
+  private static int bucketIndex(long micros) {
     long bounded = Math.max(micros, 1);
     int doubling = 63 - Long.numberOfLeadingZeros(bounded);
-    if (doubling < LEAST_DOUBLING) {
+    if (doubling < MIN_DOUBLING) {
       return 0;
     }
-    int step = (int) ((bounded >>> (doubling - 2)) & (STEPS_A_DOUBLING - 1));
-    return Math.min(BUCKETS - 1, (doubling - LEAST_DOUBLING) * STEPS_A_DOUBLING + step + 1);
+    int step = (int) ((bounded >>> (doubling - 2)) & (STEPS_PER_DOUBLING - 1));
+    return Math.min(BUCKETS - 1, (doubling - MIN_DOUBLING) * STEPS_PER_DOUBLING + step + 1);
   }
 
-  private static int mostMicros(int bucket) {
-    int doubling = LEAST_DOUBLING + bucket / STEPS_A_DOUBLING;
-    return (1 << doubling) + (bucket % STEPS_A_DOUBLING) * (1 << (doubling - 2));
+  private static int upperBoundMicros(int bucket) {
+    int doubling = MIN_DOUBLING + bucket / STEPS_PER_DOUBLING;
+    return (1 << doubling) + (bucket % STEPS_PER_DOUBLING) * (1 << (doubling - 2));
   }
 
-  private AtomicIntegerArray now() {
-    long number = second();
+  private AtomicIntegerArray currentCounts() {
+    long number = currentSecond();
     int slot = (int) number & (SLOTS - 1);
     while (true) {
       Second known = slots.get(slot);
@@ -146,7 +147,7 @@ public final class CommandRates {
   }
 
   /** Seconds since the origin. */
-  private long second() {
+  private long currentSecond() {
     return TimeUnit.NANOSECONDS.toSeconds(nanoTime.getAsLong() - originNanos);
   }
 }

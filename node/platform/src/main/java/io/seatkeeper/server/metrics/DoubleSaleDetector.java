@@ -25,28 +25,28 @@ public final class DoubleSaleDetector implements ChangeListener {
 
   private static final String BOOKED = "booked";
 
-  private final Map<Integer, Seats> events = new ConcurrentHashMap<>();
+  private final Map<Integer, SeatOwners> events = new ConcurrentHashMap<>();
   private final AtomicLong total = new AtomicLong();
-  private final AtomicLong turn = new AtomicLong();
+  private final AtomicLong saleSequence = new AtomicLong();
 
   /** An event's seat owners: an order fingerprint by venue index, or 0 if unknown. */
-  private static final class Seats {
+  private static final class SeatOwners {
     private int[] owners = new int[0];
     private long version;
     private long soldTwice;
-    private volatile long touched;
+    private volatile long lastSale;
 
     /**
      * Returns false for a stale change, which the event's previous shard may deliver after a move.
      */
-    synchronized boolean isNews(long changeVersion) {
+    synchronized boolean advanceVersion(long changeVersion) {
       boolean news = changeVersion > version;
       version = Math.max(version, changeVersion);
       return news;
     }
 
     /** Returns whether another order already owned the seat. */
-    synchronized boolean sell(int object, int order) {
+    synchronized boolean recordSale(int object, int order) {
       if (object >= owners.length) {
         owners = Arrays.copyOf(owners, Math.max(object + 1, owners.length * 2));
       }
@@ -56,13 +56,13 @@ public final class DoubleSaleDetector implements ChangeListener {
       return twice;
     }
 
-    synchronized void free(int object) {
+    synchronized void release(int object) {
       if (object < owners.length) {
         owners[object] = 0;
       }
     }
 
-    synchronized void forget() {
+    synchronized void clear() {
       owners = new int[0];
     }
 
@@ -75,9 +75,9 @@ public final class DoubleSaleDetector implements ChangeListener {
   public void onEntry(long index, long logMillis, long wallMillis, List<Change> changes) {
     for (Change change : changes) {
       if (change instanceof ObjectChanged object) {
-        see(object);
+        applyChange(object);
       } else if (change instanceof EventChanged event) {
-        see(event);
+        applyChange(event);
       }
     }
   }
@@ -85,59 +85,59 @@ public final class DoubleSaleDetector implements ChangeListener {
   /** Changes were skipped, so the recorded owners may be out of date. */
   @Override
   public void onReplaced(long index) {
-    events.values().forEach(Seats::forget);
+    events.values().forEach(SeatOwners::clear);
   }
 
-  private void see(EventChanged change) {
-    Seats seats = events.get(change.event());
-    if (seats != null && seats.isNews(change.eventVersion())) {
+  private void applyChange(EventChanged change) {
+    SeatOwners seats = events.get(change.event());
+    if (seats != null && seats.advanceVersion(change.eventVersion())) {
       if (change.fact() == EventFact.DELETED) {
         events.remove(change.event());
       } else if (change.fact() == EventFact.MOVED_HERE) {
-        seats.forget();
+        seats.clear();
       }
     }
   }
 
-  private void see(ObjectChanged change) {
+  private void applyChange(ObjectChanged change) {
     boolean booked = change.status().equals(BOOKED);
     boolean sold = booked && change.reason() == Reason.BOOKED;
-    Seats seats = sold ? seats(change.event()) : events.get(change.event());
-    if (seats == null || !seats.isNews(change.eventVersion())) {
+    SeatOwners seats = sold ? ownersOf(change.event()) : events.get(change.event());
+    if (seats == null || !seats.advanceVersion(change.eventVersion())) {
       return;
     }
     if (sold) {
-      seats.touched = turn.incrementAndGet();
-      if (seats.sell(change.object(), mark(change.order()))) {
+      seats.lastSale = saleSequence.incrementAndGet();
+      if (seats.recordSale(change.object(), fingerprint(change.order()))) {
         total.incrementAndGet();
       }
     } else if (!booked) {
-      seats.free(change.object());
+      seats.release(change.object());
     }
   }
 
   /** Never 0. Two orders collide with a probability of one in four billion. */
-  private static int mark(String order) {
+  private static int fingerprint(String order) {
     int hash = order.hashCode();
     return hash == 0 ? 1 : hash;
   }
 
-  private Seats seats(int event) {
-    Seats known = events.get(event);
-    return known == null ? remember(event) : known;
+  private SeatOwners ownersOf(int event) {
+    SeatOwners known = events.get(event);
+    return known == null ? trackEvent(event) : known;
   }
 
-  private synchronized Seats remember(int event) {
+  private synchronized SeatOwners trackEvent(int event) {
     if (events.size() >= MAX_EVENTS) {
       events.entrySet().stream()
-          .min(Map.Entry.comparingByValue((a, b) -> Long.compare(a.touched, b.touched)))
+          .min(Map.Entry.comparingByValue((a, b) -> Long.compare(a.lastSale, b.lastSale)))
           .ifPresent(idlest -> events.remove(idlest.getKey()));
     }
-    return events.computeIfAbsent(event, _ -> new Seats());
+    return events.computeIfAbsent(event, _ -> new SeatOwners());
   }
 
   public long soldTwice(int event) {
-    Seats seats = events.get(event);
+    SeatOwners seats = events.get(event);
     return seats == null ? 0 : seats.soldTwice();
   }
 

@@ -10,18 +10,18 @@ final class EventCounts {
   private final LongAdder holds = new LongAdder();
   private final LongAdder bookings = new LongAdder();
   private final LongAdder expiries = new LongAdder();
-  private final LongAdder refusals = new LongAdder();
-  private final LongAdder waits = new LongAdder();
+  private final LongAdder rejections = new LongAdder();
+  private final LongAdder throttled = new LongAdder();
 
   void add(EventCounts more) {
     holds.add(more.holds.sum());
     bookings.add(more.bookings.sum());
     expiries.add(more.expiries.sum());
-    refusals.add(more.refusals.sum());
-    waits.add(more.waits.sum());
+    rejections.add(more.rejections.sum());
+    throttled.add(more.throttled.sum());
   }
 
-  void changed(ObjectChanged object) {
+  void recordChange(ObjectChanged object) {
     switch (object.reason()) {
       case HELD -> holds.add(object.quantity());
       case BOOKED -> bookings.add(object.quantity());
@@ -32,44 +32,50 @@ final class EventCounts {
     }
   }
 
-  void refused() {
-    refusals.increment();
+  void recordRejection() {
+    rejections.increment();
   }
 
-  void askedToWait() {
-    waits.increment();
+  void recordThrottled() {
+    throttled.increment();
   }
 
-  void show(String event, MetricFamilies families) {
-    counter("holds", "Seats held", event, holds, families);
-    counter("bookings", "Seats booked", event, bookings, families);
-    counter("expiries", "Seats whose hold expired", event, expiries, families);
-    counter(
+  void export(String event, MetricFamilies families) {
+    exportCounter("holds", "Seats held", event, holds, families);
+    exportCounter("bookings", "Seats booked", event, bookings, families);
+    exportCounter("expiries", "Seats whose hold expired", event, expiries, families);
+    exportCounter(
         "refusals",
         "Hold and booking requests that were rejected or got no reply on this node",
         event,
-        refusals,
+        rejections,
         families);
-    counter(
+    exportCounter(
         "asked_to_wait",
         "Requests throttled by this node's admission control",
         event,
-        waits,
+        throttled,
         families);
   }
 
-  void showTotals(MetricFamilies families) {
-    total("places_held", "Seats held, all events" + EACH_NODE, holds, families);
-    total("places_booked", "Seats booked, all events" + EACH_NODE, bookings, families);
-    total("places_expired", "Seats whose hold expired, all events" + EACH_NODE, expiries, families);
-    total("asked_to_wait", "Requests throttled by this node's admission control", waits, families);
+  void exportTotals(MetricFamilies families) {
+    exportTotal("places_held", "Seats held, all events" + EACH_NODE, holds, families);
+    exportTotal("places_booked", "Seats booked, all events" + EACH_NODE, bookings, families);
+    exportTotal(
+        "places_expired", "Seats whose hold expired, all events" + EACH_NODE, expiries, families);
+    exportTotal(
+        "asked_to_wait",
+        "Requests throttled by this node's admission control",
+        throttled,
+        families);
   }
 
-  private static void total(String name, String help, LongAdder count, MetricFamilies families) {
+  private static void exportTotal(
+      String name, String help, LongAdder count, MetricFamilies families) {
     families.counter(name, help, count.sum());
   }
 
-  private static void counter(
+  private static void exportCounter(
       String what, String help, String event, LongAdder count, MetricFamilies families) {
     families.counter("event_" + what, help, count.sum(), "event", event);
   }

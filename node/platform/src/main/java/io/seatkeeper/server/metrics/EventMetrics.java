@@ -33,25 +33,25 @@ final class EventMetrics implements ChangeListener {
   static final int UNKNOWN = 0;
 
   static final int MAX_NAMED = 50;
-  static final int MAX_WATCHED = 512;
+  static final int MAX_TRACKED = 512;
 
   /** The half-life of an event's activity score. */
   private static final double HALF_LIFE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   /** An event must be this many times as busy to displace another, which prevents flapping. */
-  private static final double LEAD = 2;
+  private static final double DISPLACEMENT_FACTOR = 2;
 
-  private static final double NOTHING = 0.5;
+  private static final double IDLE_SCORE = 0.5;
 
-  private final Map<Integer, Watched> events = new ConcurrentHashMap<>();
+  private final Map<Integer, TrackedEvent> events = new ConcurrentHashMap<>();
   private final EventCounts other = new EventCounts();
   private final EventCounts total = new EventCounts();
   private final LongSupplier nanoTime;
   private long rankedNanos;
   private int named;
 
-  private static final class Watched {
-    private final LongAdder done = new LongAdder();
+  private static final class TrackedEvent {
+    private final LongAdder activity = new LongAdder();
     private volatile @Nullable EventCounts own;
     private double score;
     private boolean shares;
@@ -72,55 +72,55 @@ final class EventMetrics implements ChangeListener {
           last = object.event();
           counts = countsOf(last);
         }
-        counts.changed(object);
-        total.changed(object);
+        counts.recordChange(object);
+        total.recordChange(object);
       }
     }
   }
 
-  void refused(int event) {
-    countsOf(event).refused();
+  void recordRejection(int event) {
+    countsOf(event).recordRejection();
   }
 
   /** Counts a throttled request; the event may be {@link #UNKNOWN}. */
-  void askedToWait(int event) {
-    total.askedToWait();
+  void recordThrottled(int event) {
+    total.recordThrottled();
     if (event != UNKNOWN) {
-      countsOf(event).askedToWait();
+      countsOf(event).recordThrottled();
     }
   }
 
   private EventCounts countsOf(int event) {
-    Watched known = events.get(event);
-    Watched watched = known == null ? watch(event) : known;
-    if (watched == null) {
+    TrackedEvent known = events.get(event);
+    TrackedEvent tracked = known == null ? trackEvent(event) : known;
+    if (tracked == null) {
       return other;
     }
-    watched.done.increment();
-    EventCounts own = watched.own;
+    tracked.activity.increment();
+    EventCounts own = tracked.own;
     return own == null ? other : own;
   }
 
-  private synchronized @Nullable Watched watch(int event) {
-    Watched known = events.get(event);
-    if (known != null || events.size() >= MAX_WATCHED) {
+  private synchronized @Nullable TrackedEvent trackEvent(int event) {
+    TrackedEvent known = events.get(event);
+    if (known != null || events.size() >= MAX_TRACKED) {
       return known;
     }
-    Watched watched = new Watched();
+    TrackedEvent tracked = new TrackedEvent();
     if (named < MAX_NAMED) {
-      name(watched);
+      assignSeries(tracked);
     }
-    events.put(event, watched);
-    return watched;
+    events.put(event, tracked);
+    return tracked;
   }
 
-  private void name(Watched watched) {
-    watched.own = new EventCounts();
+  private void assignSeries(TrackedEvent tracked) {
+    tracked.own = new EventCounts();
     named++;
   }
 
-  private void unname(Watched watched) {
-    watched.own = null;
+  private void releaseSeries(TrackedEvent tracked) {
+    tracked.own = null;
     named--;
   }
 
@@ -129,75 +129,76 @@ final class EventMetrics implements ChangeListener {
    *
    * @param paused seats that would be publicly available if the sale were not paused
    */
-  record Places(InventoryCounts byStatus, PublicSaleInventory onSale, long paused) {
-    private static final Places NONE =
-        new Places(new InventoryCounts(0, 0, 0, 0, 0), PublicSaleInventory.NONE, 0);
+  record Inventory(InventoryCounts byStatus, PublicSaleInventory onSale, long paused) {
+    private static final Inventory NONE =
+        new Inventory(new InventoryCounts(0, 0, 0, 0, 0), PublicSaleInventory.NONE, 0);
 
-    private static Places of(EventView event) {
+    private static Inventory of(EventView event) {
       boolean paused = event.sale().state() == SaleState.PAUSED;
-      return new Places(
-          event.counts(), PublicSaleInventory.of(event), paused ? event.freeToAll() : 0);
+      return new Inventory(
+          event.counts(), PublicSaleInventory.of(event), paused ? event.freeToPublic() : 0);
     }
 
-    private Places plus(Places more) {
-      return new Places(
+    private Inventory plus(Inventory more) {
+      return new Inventory(
           byStatus.plus(more.byStatus), onSale.plus(more.onSale), paused + more.paused);
     }
   }
 
   /** Collects the events of all shards, reading each once under its shard's lock. */
-  static final class Gathering {
+  static final class Scrape {
     private final Map<Integer, String> keys = new HashMap<>();
-    private final Map<Integer, Places> places = new HashMap<>();
+    private final Map<Integer, Inventory> places = new HashMap<>();
 
     /** An event that is moving may be added by two shards. */
-    void see(EventView event) {
-      see(event.event(), event.key(), Places.of(event));
+    void addEvent(EventView event) {
+      addEvent(event.event(), event.key(), Inventory.of(event));
     }
 
-    void see(int event, String key, Places seen) {
+    void addEvent(int event, String key, Inventory seen) {
       keys.put(event, key);
       places.put(event, seen);
     }
   }
 
-  synchronized void show(Gathering gathered, MetricFamilies families) {
-    rank(gathered);
-    Places rest = Places.NONE;
-    for (Map.Entry<Integer, Places> event : gathered.places.entrySet()) {
-      Watched watched = events.get(event.getKey());
-      EventCounts own = watched == null ? null : watched.own;
+  synchronized void export(Scrape scrape, MetricFamilies families) {
+    rankEvents(scrape);
+    Inventory rest = Inventory.NONE;
+    for (Map.Entry<Integer, Inventory> event : scrape.places.entrySet()) {
+      TrackedEvent tracked = events.get(event.getKey());
+      EventCounts own = tracked == null ? null : tracked.own;
       if (own == null) {
         rest = rest.plus(event.getValue());
       } else {
-        String key = gathered.keys.getOrDefault(event.getKey(), OTHER);
-        show(key, event.getValue(), own, families);
+        String key = scrape.keys.getOrDefault(event.getKey(), OTHER);
+        export(key, event.getValue(), own, families);
       }
     }
-    show(OTHER, rest, other, families);
-    total.showTotals(families);
+    export(OTHER, rest, other, families);
+    total.exportTotals(families);
   }
 
-  private static void show(
-      String event, Places places, EventCounts counts, MetricFamilies families) {
+  private static void export(
+      String event, Inventory places, EventCounts counts, MetricFamilies families) {
     InventoryCounts byStatus = places.byStatus;
-    objects(event, "free", byStatus.free(), families);
-    objects(event, "held", byStatus.held(), families);
-    objects(event, "booked", byStatus.booked(), families);
-    objects(event, "blocked", byStatus.blocked(), families);
-    objects(event, "other", byStatus.other(), families);
-    onSale(event, "free", places.onSale.free(), families);
-    onSale(event, "held", places.onSale.held(), families);
+    exportObjects(event, "free", byStatus.free(), families);
+    exportObjects(event, "held", byStatus.held(), families);
+    exportObjects(event, "booked", byStatus.booked(), families);
+    exportObjects(event, "blocked", byStatus.blocked(), families);
+    exportObjects(event, "other", byStatus.other(), families);
+    exportOnSale(event, "free", places.onSale.free(), families);
+    exportOnSale(event, "held", places.onSale.held(), families);
     families.gauge(
         "event_paused",
         "Publicly available seats of a paused sale; 0 unless paused",
         places.paused,
         "event",
         event);
-    counts.show(event, families);
+    counts.export(event, families);
   }
 
-  private static void objects(String event, String status, long places, MetricFamilies families) {
+  private static void exportObjects(
+      String event, String status, long places, MetricFamilies families) {
     families.gauge(
         "event_objects",
         "Seats of an event by status, including each place in an area",
@@ -208,7 +209,8 @@ final class EventMetrics implements ChangeListener {
         status);
   }
 
-  private static void onSale(String event, String status, long places, MetricFamilies families) {
+  private static void exportOnSale(
+      String event, String status, long places, MetricFamilies families) {
     families.gauge(
         "event_on_sale",
         "Unsold seats: available outside channels, or held; 0 while the event is not on sale",
@@ -219,26 +221,26 @@ final class EventMetrics implements ChangeListener {
         status);
   }
 
-  private void rank(Gathering gathered) {
-    forget(gathered.keys);
-    fill(gathered.keys);
-    decay();
-    List<Watched> byScore =
+  private void rankEvents(Scrape scrape) {
+    evictEvents(scrape.keys);
+    assignUnusedSeries(scrape.keys);
+    decayScores();
+    List<TrackedEvent> byScore =
         events.values().stream()
-            .sorted(Comparator.comparingDouble((Watched watched) -> watched.score).reversed())
+            .sorted(Comparator.comparingDouble((TrackedEvent tracked) -> tracked.score).reversed())
             .toList();
-    List<Watched> rising =
-        byScore.stream().filter(watched -> watched.own == null && !watched.shares).toList();
-    List<Watched> falling =
-        byScore.reversed().stream().filter(watched -> watched.own != null).toList();
+    List<TrackedEvent> rising =
+        byScore.stream().filter(tracked -> tracked.own == null && !tracked.shares).toList();
+    List<TrackedEvent> falling =
+        byScore.reversed().stream().filter(tracked -> tracked.own != null).toList();
     int place = 0;
-    for (Watched candidate : rising) {
+    for (TrackedEvent candidate : rising) {
       if (named < MAX_NAMED) {
-        name(candidate);
+        assignSeries(candidate);
       } else if (place < falling.size()
-          && candidate.score > LEAD * falling.get(place).score + NOTHING) {
-        unname(falling.get(place++));
-        name(candidate);
+          && candidate.score > DISPLACEMENT_FACTOR * falling.get(place).score + IDLE_SCORE) {
+        releaseSeries(falling.get(place++));
+        assignSeries(candidate);
       } else {
         break;
       }
@@ -249,18 +251,18 @@ final class EventMetrics implements ChangeListener {
    * Evicts deleted events and, when full, idle ones. An event whose key is {@value #OTHER} joins
    * the shared series.
    */
-  private void forget(Map<Integer, String> keys) {
-    boolean full = events.size() >= MAX_WATCHED;
+  private void evictEvents(Map<Integer, String> keys) {
+    boolean full = events.size() >= MAX_TRACKED;
     List<Integer> gone = new ArrayList<>();
-    for (Map.Entry<Integer, Watched> event : events.entrySet()) {
-      Watched watched = event.getValue();
-      EventCounts own = watched.own;
+    for (Map.Entry<Integer, TrackedEvent> event : events.entrySet()) {
+      TrackedEvent tracked = event.getValue();
+      EventCounts own = tracked.own;
       String key = keys.get(event.getKey());
       if (OTHER.equals(key) && own != null) {
         other.add(own);
-        unname(watched);
-        watched.shares = true;
-      } else if (key == null || (full && own == null && watched.score < NOTHING)) {
+        releaseSeries(tracked);
+        tracked.shares = true;
+      } else if (key == null || (full && own == null && tracked.score < IDLE_SCORE)) {
         gone.add(event.getKey());
         named -= own == null ? 0 : 1;
       }
@@ -269,26 +271,26 @@ final class EventMetrics implements ChangeListener {
   }
 
   /** Assigns unused series to events, even before they have any activity. */
-  private void fill(Map<Integer, String> keys) {
+  private void assignUnusedSeries(Map<Integer, String> keys) {
     for (Map.Entry<Integer, String> event : keys.entrySet()) {
       if (named >= MAX_NAMED) {
         return;
       }
       if (!event.getValue().equals(OTHER)) {
-        Watched watched = events.computeIfAbsent(event.getKey(), _ -> new Watched());
-        if (watched.own == null) {
-          name(watched);
+        TrackedEvent tracked = events.computeIfAbsent(event.getKey(), _ -> new TrackedEvent());
+        if (tracked.own == null) {
+          assignSeries(tracked);
         }
       }
     }
   }
 
-  private void decay() {
+  private void decayScores() {
     long nowNanos = nanoTime.getAsLong();
     double kept = Math.pow(0.5, (nowNanos - rankedNanos) / HALF_LIFE_NANOS);
     rankedNanos = nowNanos;
-    for (Watched watched : events.values()) {
-      watched.score = watched.score * kept + watched.done.sumThenReset();
+    for (TrackedEvent tracked : events.values()) {
+      tracked.score = tracked.score * kept + tracked.activity.sumThenReset();
     }
   }
 }

@@ -24,23 +24,23 @@ import org.jspecify.annotations.Nullable;
 public final class EventRates implements ChangeListener {
   static final int MAX_EVENTS = 256;
 
-  private final Map<Integer, Rings> events = new ConcurrentHashMap<>();
+  private final Map<Integer, Counters> events = new ConcurrentHashMap<>();
   private final LongSupplier nanoTime;
   private final long originNanos;
 
-  private static final class Rings {
+  private static final class Counters {
     private final PerSecondCounter sold = new PerSecondCounter();
     private final PerSecondCounter attempts = new PerSecondCounter();
-    private final PerSecondCounter refusals = new PerSecondCounter();
+    private final PerSecondCounter rejections = new PerSecondCounter();
     private final PerSecondCounter held = new PerSecondCounter();
     private final PerSecondCounter expired = new PerSecondCounter();
-    private final PerSecondCounter askedToWait = new PerSecondCounter();
-    private volatile int touched;
+    private final PerSecondCounter throttled = new PerSecondCounter();
+    private volatile int lastActiveSecond;
 
     /** The second in which the sale was last opened, paused or closed; 0 if not observed. */
     private volatile int saleChanged;
 
-    void changed(ObjectChanged object, int second) {
+    void recordChange(ObjectChanged object, int second) {
       switch (object.reason()) {
         case HELD -> held.add(second, object.quantity());
         case BOOKED -> sold.add(second, object.quantity());
@@ -56,22 +56,22 @@ public final class EventRates implements ChangeListener {
    * Counts per completed second, oldest first. Sold, held and expired count seats.
    *
    * @param attempts hold and booking requests
-   * @param refusals attempts that were rejected or got no reply
-   * @param askedToWait throttled requests, which no other count includes
+   * @param rejections attempts that were rejected or got no reply
+   * @param throttled throttled requests, which no other count includes
    * @param steadySeconds time since the sale was opened, paused or closed, up to ten minutes
    */
   public record Series(
       List<Integer> sold,
       List<Integer> attempts,
-      List<Integer> refusals,
+      List<Integer> rejections,
       List<Integer> held,
       List<Integer> expired,
-      List<Integer> askedToWait,
+      List<Integer> throttled,
       int steadySeconds) {
 
     /** The time without a sale despite demand; 0 if the sale is not stalled. */
-    public int standstillSeconds() {
-      return SaleStallDetector.seconds(this);
+    public int stallSeconds() {
+      return SaleStallDetector.stallSeconds(this);
     }
   }
 
@@ -81,18 +81,18 @@ public final class EventRates implements ChangeListener {
   }
 
   /** Counts a hold or booking request. */
-  public void attempted(int event, boolean refused) {
-    int second = second();
-    Rings rings = rings(event, second);
-    rings.attempts.add(second, 1);
-    if (refused) {
-      rings.refusals.add(second, 1);
+  public void recordAttempt(int event, boolean rejected) {
+    int second = currentSecond();
+    Counters counters = countersOf(event, second);
+    counters.attempts.add(second, 1);
+    if (rejected) {
+      counters.rejections.add(second, 1);
     }
   }
 
-  void askedToWait(int event) {
-    int second = second();
-    rings(event, second).askedToWait.add(second, 1);
+  void recordThrottled(int event) {
+    int second = currentSecond();
+    countersOf(event, second).throttled.add(second, 1);
   }
 
   @Override
@@ -100,75 +100,75 @@ public final class EventRates implements ChangeListener {
     if (changes.isEmpty()) {
       return;
     }
-    int second = second();
+    int second = currentSecond();
     for (Change change : changes) {
       if (change instanceof ObjectChanged object) {
-        rings(object.event(), second).changed(object, second);
-      } else if (change instanceof EventChanged event && isOfItsSale(event.fact())) {
-        rings(event.event(), second).saleChanged = second;
+        countersOf(object.event(), second).recordChange(object, second);
+      } else if (change instanceof EventChanged event && isSaleChange(event.fact())) {
+        countersOf(event.event(), second).saleChanged = second;
       }
     }
   }
 
-  private static boolean isOfItsSale(EventFact fact) {
+  private static boolean isSaleChange(EventFact fact) {
     return fact == EventFact.SALE_CHANGED || fact == EventFact.SALE_OPENED;
   }
 
   public Series series(int event) {
-    Rings rings = events.get(event);
-    if (rings == null) {
+    Counters counters = events.get(event);
+    if (counters == null) {
       List<Integer> nothing = Collections.nCopies(PerSecondCounter.SECONDS, 0);
       return new Series(
           nothing, nothing, nothing, nothing, nothing, nothing, PerSecondCounter.SECONDS);
     }
-    int end = second();
-    int changed = rings.saleChanged;
+    int end = currentSecond();
+    int changed = counters.saleChanged;
     return new Series(
-        rings.sold.before(end),
-        rings.attempts.before(end),
-        rings.refusals.before(end),
-        rings.held.before(end),
-        rings.expired.before(end),
-        rings.askedToWait.before(end),
+        counters.sold.countsBefore(end),
+        counters.attempts.countsBefore(end),
+        counters.rejections.countsBefore(end),
+        counters.held.countsBefore(end),
+        counters.expired.countsBefore(end),
+        counters.throttled.countsBefore(end),
         changed == 0
             ? PerSecondCounter.SECONDS
             : Math.min(PerSecondCounter.SECONDS, end - changed));
   }
 
-  Set<Integer> remembered() {
+  Set<Integer> trackedEvents() {
     return Set.copyOf(events.keySet());
   }
 
   /** Seconds since the origin, from 1: a slot that was never written has the second 0. */
-  private int second() {
+  private int currentSecond() {
     return 1 + (int) TimeUnit.NANOSECONDS.toSeconds(nanoTime.getAsLong() - originNanos);
   }
 
-  private Rings rings(int event, int second) {
-    Rings known = events.get(event);
-    Rings rings = known == null ? remember(event) : known;
-    if (rings.touched != second) {
-      rings.touched = second;
+  private Counters countersOf(int event, int second) {
+    Counters known = events.get(event);
+    Counters counters = known == null ? trackEvent(event) : known;
+    if (counters.lastActiveSecond != second) {
+      counters.lastActiveSecond = second;
     }
-    return rings;
+    return counters;
   }
 
-  private synchronized Rings remember(int event) {
+  private synchronized Counters trackEvent(int event) {
     if (events.size() >= MAX_EVENTS && !events.containsKey(event)) {
-      Integer idlest = idlest();
+      Integer idlest = leastRecentEvent();
       if (idlest != null) {
         events.remove(idlest);
       }
     }
-    return events.computeIfAbsent(event, _ -> new Rings());
+    return events.computeIfAbsent(event, _ -> new Counters());
   }
 
-  private @Nullable Integer idlest() {
+  private @Nullable Integer leastRecentEvent() {
     Integer idlest = null;
     int least = Integer.MAX_VALUE;
-    for (Map.Entry<Integer, Rings> entry : events.entrySet()) {
-      if (entry.getValue().touched < least) {
-        least = entry.getValue().touched;
+    for (Map.Entry<Integer, Counters> entry : events.entrySet()) {
+      if (entry.getValue().lastActiveSecond < least) {
+        least = entry.getValue().lastActiveSecond;
         idlest = entry.getKey();
       }
     }

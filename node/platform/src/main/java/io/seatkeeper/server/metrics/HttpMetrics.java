@@ -35,7 +35,7 @@ final class HttpMetrics {
   }
 
   /** Routes and methods must come from a fixed set, which bounds the number of series. */
-  void answered(String route, String method, int status, long nanos) {
+  void recordResponse(String route, String method, int status, long nanos) {
     Map<String, AtomicReferenceArray<@Nullable Timer>> methods = routes.get(route);
     if (methods == null) {
       methods = routes.computeIfAbsent(route, _ -> new ConcurrentHashMap<>());

@@ -16,19 +16,19 @@ final class LimitMetrics {
     this.heap = new HeapUsage(node.router());
   }
 
-  void show(MetricFamilies families) {
+  void export(MetricFamilies families) {
     try {
       for (Shard shard : node.shards()) {
-        show(shard.name(), shard.read(LimitUsage::of), families);
+        export(shard.name(), shard.read(LimitUsage::of), families);
       }
-      show("", List.of(LimitUsage.of(heap)), families);
-      show(NodeIdentity.PEOPLE, node.people().read(LimitUsage::ofPersonalData), families);
+      export("", List.of(LimitUsage.of(heap)), families);
+      export(NodeIdentity.PEOPLE, node.personalData().read(LimitUsage::ofPersonalData), families);
     } catch (ShardUnavailableException _) {
       // The node is stopping, or does not serve personal data yet.
     }
   }
 
-  private static void show(String shard, List<LimitUsage> limits, MetricFamilies families) {
+  private static void export(String shard, List<LimitUsage> limits, MetricFamilies families) {
     for (LimitUsage limit : limits) {
       String[] labels = {"limit", limit.name(), "shard", shard};
       families.gauge("limit_used", "Usage of a limit", limit.used(), labels);

@@ -19,10 +19,11 @@ public record LimitUsage(String name, long used, long max, boolean archivable) {
         new LimitUsage("orders", view.orderCount(), Limits.ORDERS, true),
         new LimitUsage("events", view.eventCount(), Limits.EVENTS, true),
         new LimitUsage("event_objects", usage.eventObjects(), Limits.EVENT_OBJECTS, true),
-        new LimitUsage("documents", usage.documents(), Limits.documents(version), true),
+        new LimitUsage("documents", usage.documents(), Limits.maxDocuments(version), true),
         new LimitUsage(
-            "document_bytes", usage.documentBytes(), Limits.documentBytes(version), true),
-        new LimitUsage("picture_quota_bytes", usage.documentBytes(), Limits.ALL_PAPER_BYTES, true),
+            "document_bytes", usage.documentBytes(), Limits.maxDocumentBytes(version), true),
+        new LimitUsage(
+            "picture_quota_bytes", usage.documentBytes(), Limits.LEGACY_ALL_DOCUMENT_BYTES, true),
         new LimitUsage("chart_versions", usage.chartVersions(), Limits.CHART_VERSIONS, false),
         new LimitUsage("chart_objects", usage.chartObjects(), Limits.CHART_OBJECTS, false),
         new LimitUsage("workspaces", usage.workspaces(), Limits.WORKSPACES, false),
@@ -35,7 +36,8 @@ public record LimitUsage(String name, long used, long max, boolean archivable) {
 
   static List<LimitUsage> ofPersonalData(PersonalDataView view) {
     return List.of(
-        new LimitUsage("personal_records", view.size(), PersonalDataState.RECORDS, false),
-        new LimitUsage("personal_bytes", view.bytes(), PersonalDataState.ALL_BYTES, false));
+        new LimitUsage("personal_records", view.size(), PersonalDataState.MAX_RECORDS, false),
+        new LimitUsage(
+            "personal_bytes", view.totalBytes(), PersonalDataState.MAX_TOTAL_BYTES, false));
   }
 }

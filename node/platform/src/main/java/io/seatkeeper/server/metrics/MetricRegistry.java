@@ -47,8 +47,8 @@ public final class MetricRegistry implements AutoCloseable {
   private final EventRates rates;
   private final CommandRates commandRates;
   private final DoubleSaleDetector detector = new DoubleSaleDetector();
-  private final JvmGcMetrics collections = new JvmGcMetrics();
-  private volatile ToIntFunction<String> numbers = _ -> EventMetrics.UNKNOWN;
+  private final JvmGcMetrics gcMetrics = new JvmGcMetrics();
+  private volatile ToIntFunction<String> eventLookup = _ -> EventMetrics.UNKNOWN;
 
   public MetricRegistry(TimeSource time) {
     this(true, time);
@@ -69,13 +69,13 @@ public final class MetricRegistry implements AutoCloseable {
     new UptimeMetrics().bindTo(registry);
     new FileDescriptorMetrics().bindTo(registry);
     ProcessMemory.bindTo(registry);
-    collections.bindTo(registry);
+    gcMetrics.bindTo(registry);
   }
 
   /** Registers the metrics of a node, its shards and its data directory. */
-  public void watch(Node node, Path data) {
+  public void registerNode(Node node, Path data) {
     if (!enabled) {
-      registry.getPrometheusRegistry().register((MultiCollector) MetricRegistry::build);
+      registry.getPrometheusRegistry().register((MultiCollector) MetricRegistry::collectBuildInfo);
       return;
     }
     node.router()
@@ -83,20 +83,20 @@ public final class MetricRegistry implements AutoCloseable {
             shard -> {
               ShardMetrics shardMetrics = new ShardMetrics(registry, shard.name());
               shards.put(shard.name(), shardMetrics);
-              shard.observe(shardMetrics);
+              shard.setObserver(shardMetrics);
             });
     node.router().subscribe(_ -> events);
-    refusals("queue", () -> refusedByQueues(node));
+    rejectionCounter("queue", () -> queueRejections(node));
     registry.getPrometheusRegistry().register(new NodeMetrics(node, data, events, time));
   }
 
-  private static long refusedByQueues(Node node) {
+  private static long queueRejections(Node node) {
     return node.shards().stream().map(Shard::status).mapToLong(ShardStatus::commandsRefused).sum();
   }
 
-  private static MetricSnapshots build() {
+  private static MetricSnapshots collectBuildInfo() {
     MetricFamilies families = new MetricFamilies();
-    NodeMetrics.showBuild(families);
+    NodeMetrics.exportBuild(families);
     return families.snapshots();
   }
 
@@ -119,7 +119,7 @@ public final class MetricRegistry implements AutoCloseable {
   }
 
   /** Registers a counter of overload rejections with a one-word reason. */
-  public void refusals(String reason, Supplier<Number> count) {
+  public void rejectionCounter(String reason, Supplier<Number> count) {
     counter("refused", "Requests rejected due to overload, by reason", count, "reason", reason);
   }
 
@@ -131,22 +131,22 @@ public final class MetricRegistry implements AutoCloseable {
         .register(registry);
   }
 
-  public void answered(String route, String method, int status, long nanos) {
+  public void recordResponse(String route, String method, int status, long nanos) {
     if (enabled) {
-      http.answered(route, method, status, nanos);
+      http.recordResponse(route, method, status, nanos);
     }
   }
 
-  public void replied(
+  public void recordReply(
       String shard, Command command, Outcome outcome, boolean repeated, long nanos) {
     if (outcome instanceof Refused) {
-      commandRates.refused();
+      commandRates.recordRejection();
     } else {
-      commandRates.committed(
+      commandRates.recordCommit(
           command instanceof Command.HoldObjects || command instanceof Command.HoldBestAvailable,
           nanos);
     }
-    count(
+    countCommand(
         shard,
         command,
         outcome instanceof Refused refused
@@ -155,23 +155,23 @@ public final class MetricRegistry implements AutoCloseable {
   }
 
   /** Counts a command that got no reply, with a one-word reason. */
-  public void unanswered(String shard, Command command, String reason) {
-    commandRates.refused();
-    count(shard, command, reason);
+  public void recordNoReply(String shard, Command command, String reason) {
+    commandRates.recordRejection();
+    countCommand(shard, command, reason);
   }
 
-  private void count(String shard, Command command, String outcome) {
+  private void countCommand(String shard, Command command, String outcome) {
     ShardMetrics shardMetrics = shards.get(shard);
     if (shardMetrics != null) {
-      shardMetrics.count(command, outcome);
+      shardMetrics.countCommand(command, outcome);
     }
   }
 
   /** Counts a hold or booking request. */
-  public void attempted(int event, boolean refused) {
-    rates.attempted(event, refused);
+  public void recordAttempt(int event, boolean refused) {
+    rates.recordAttempt(event, refused);
     if (enabled && refused) {
-      events.refused(event);
+      events.recordRejection(event);
     }
   }
 
@@ -180,22 +180,22 @@ public final class MetricRegistry implements AutoCloseable {
    *
    * @param key the event key as the client sent it; if empty or unknown, only the total counts
    */
-  public void askedToWait(String key) {
-    int event = key.isEmpty() ? EventMetrics.UNKNOWN : numbers.applyAsInt(key);
+  public void recordThrottled(String key) {
+    int event = key.isEmpty() ? EventMetrics.UNKNOWN : eventLookup.applyAsInt(key);
     if (enabled) {
-      events.askedToWait(event);
+      events.recordThrottled(event);
     }
     if (event != EventMetrics.UNKNOWN) {
-      rates.askedToWait(event);
+      rates.recordThrottled(event);
     }
   }
 
   /** Sets the lookup from event key to number. It returns 0 if unknown, and must not block. */
-  public void findEvents(ToIntFunction<String> found) {
-    numbers = found;
+  public void setEventLookup(ToIntFunction<String> found) {
+    eventLookup = found;
   }
 
-  public EventRates rates() {
+  public EventRates eventRates() {
     return rates;
   }
 
@@ -203,7 +203,7 @@ public final class MetricRegistry implements AutoCloseable {
     return commandRates;
   }
 
-  public DoubleSaleDetector witness() {
+  public DoubleSaleDetector doubleSaleDetector() {
     return detector;
   }
 
@@ -214,7 +214,7 @@ public final class MetricRegistry implements AutoCloseable {
 
   @Override
   public void close() {
-    collections.close();
+    gcMetrics.close();
     registry.close();
   }
 }

@@ -45,7 +45,7 @@ final class NodeMetrics implements MultiCollector {
   }
 
   /** Exported even when metrics are disabled. */
-  static void showBuild(MetricFamilies families) {
+  static void exportBuild(MetricFamilies families) {
     String version = NodeMetrics.class.getPackage().getImplementationVersion();
     families.info(
         "build",
@@ -59,33 +59,33 @@ final class NodeMetrics implements MultiCollector {
   @Override
   public MetricSnapshots collect() {
     MetricFamilies families = new MetricFamilies();
-    showBuild(families);
-    EventMetrics.Gathering gathering = new EventMetrics.Gathering();
-    WaitingRoomMetrics.Gathering waiting = new WaitingRoomMetrics.Gathering();
+    exportBuild(families);
+    EventMetrics.Scrape gathering = new EventMetrics.Scrape();
+    WaitingRoomMetrics.Scrape waiting = new WaitingRoomMetrics.Scrape();
     for (Shard shard : node.shards()) {
-      showStatus(shard.status(), families);
-      showState(shard, gathering, waiting, families);
+      exportStatus(shard.status(), families);
+      exportState(shard, gathering, waiting, families);
     }
-    events.show(gathering, families);
-    rooms.show(waiting, families);
-    node.standings()
-        .forEach(shardReplicationStatus -> showStanding(shardReplicationStatus, families));
-    node.votes().forEach(quorumStatus -> showVotes(quorumStatus, families));
-    node.raftMeters().forEach(metric -> showRaft(metric, families));
-    node.cluster().ifPresent(cluster -> showClocks(cluster, families));
-    node.cluster().ifPresent(cluster -> showTolerance(cluster.faultTolerance(), families));
-    showFiles(families);
-    limits.show(families);
+    events.export(gathering, families);
+    rooms.export(waiting, families);
+    node.replicationStatuses()
+        .forEach(shardReplicationStatus -> exportReplication(shardReplicationStatus, families));
+    node.quorumStatuses().forEach(quorumStatus -> exportQuorum(quorumStatus, families));
+    node.raftMetrics().forEach(metric -> exportRaft(metric, families));
+    node.cluster().ifPresent(cluster -> exportClocks(cluster, families));
+    node.cluster().ifPresent(cluster -> exportFaultTolerance(cluster.faultTolerance(), families));
+    exportFileMetrics(families);
+    limits.export(families);
     return families.snapshots();
   }
 
-  private static void showStatus(ShardStatus status, MetricFamilies families) {
+  private static void exportStatus(ShardStatus status, MetricFamilies families) {
     String shard = status.group();
     families.gauge("log_index", "Last applied log index", status.index(), SHARD, shard);
     families.gauge(
-        "leader", "1 when this node is the shard's leader", one(status.leader()), SHARD, shard);
+        "leader", "1 when this node is the shard's leader", oneIf(status.leader()), SHARD, shard);
     families.gauge(
-        "ready", "1 when this replica accepts requests", one(status.ready()), SHARD, shard);
+        "ready", "1 when this replica accepts requests", oneIf(status.ready()), SHARD, shard);
     families.gauge(
         "queue_commands", "Commands queued on this node", status.queuedCommands(), SHARD, shard);
     families.gauge(
@@ -122,31 +122,31 @@ final class NodeMetrics implements MultiCollector {
       int capacity,
       int orders,
       long fenced,
-      ShardView.Archived archived) {
+      ShardView.ArchiveTotals archived) {
     static State of(
-        ShardView view, EventMetrics.Gathering gathering, WaitingRoomMetrics.Gathering waiting) {
-      waiting.see(view);
+        ShardView view, EventMetrics.Scrape gathering, WaitingRoomMetrics.Scrape waiting) {
+      waiting.addShard(view);
       long fenced = 0;
       for (EventView event : view.residentEvents()) {
-        gathering.see(event);
+        gathering.addEvent(event);
         fenced += event.fenced() ? 1 : 0;
       }
       return new State(
           view.requestCount(),
-          view.firmRequestCount(),
+          view.pinnedRequestCount(),
           view.requestCapacity(),
           view.orderCount(),
           fenced,
-          view.archived());
+          view.archiveTotals());
     }
   }
 
-  private static void showState(
+  private static void exportState(
       Shard shard,
-      EventMetrics.Gathering gathering,
-      WaitingRoomMetrics.Gathering waiting,
+      EventMetrics.Scrape gathering,
+      WaitingRoomMetrics.Scrape waiting,
       MetricFamilies families) {
-    State state = read(shard, gathering, waiting);
+    State state = readState(shard, gathering, waiting);
     if (state == null) {
       return;
     }
@@ -180,11 +180,11 @@ final class NodeMetrics implements MultiCollector {
         state.fenced(),
         SHARD,
         shard.name());
-    showArchives(shard, state.archived(), families);
+    exportArchives(shard, state.archived(), families);
   }
 
-  private static void showArchives(
-      Shard shard, ShardView.Archived archived, MetricFamilies families) {
+  private static void exportArchives(
+      Shard shard, ShardView.ArchiveTotals archived, MetricFamilies families) {
     String[] labels = {SHARD, shard.name()};
     families.gauge("archived_events", "Events in archive files", archived.events(), labels);
     families.gauge("archived_orders", "Orders in archive files", archived.orders(), labels);
@@ -195,8 +195,8 @@ final class NodeMetrics implements MultiCollector {
         labels);
   }
 
-  private static @Nullable State read(
-      Shard shard, EventMetrics.Gathering gathering, WaitingRoomMetrics.Gathering waiting) {
+  private static @Nullable State readState(
+      Shard shard, EventMetrics.Scrape gathering, WaitingRoomMetrics.Scrape waiting) {
     try {
       return shard.read(view -> State.of(view, gathering, waiting));
     } catch (ShardUnavailableException e) {
@@ -205,13 +205,13 @@ final class NodeMetrics implements MultiCollector {
     }
   }
 
-  private void showStanding(
+  private void exportReplication(
       ShardReplicationStatus shardReplicationStatus, MetricFamilies families) {
     String shard = shardReplicationStatus.shard();
     families.gauge(
         "leader_known",
         "1 when this node knows the shard's leader",
-        one(shardReplicationStatus.leaderKnown()),
+        oneIf(shardReplicationStatus.leaderKnown()),
         SHARD,
         shard);
     families.counter(
@@ -256,24 +256,24 @@ final class NodeMetrics implements MultiCollector {
     }
   }
 
-  private static void showVotes(QuorumStatus quorumStatus, MetricFamilies families) {
+  private static void exportQuorum(QuorumStatus quorumStatus, MetricFamilies families) {
     families.gauge(
         "vote_awaited",
         "1 while this node awaits promotion to voter",
-        one(quorumStatus.voteAwaited() != null),
+        oneIf(quorumStatus.voteAwaited() != null),
         SHARD,
         quorumStatus.shard());
-    if (quorumStatus.led()) {
+    if (quorumStatus.hasLeader()) {
       families.gauge(
           "losses_left",
           "Further voter failures that the shard can tolerate, as observed by this node",
-          quorumStatus.lossesLeft(),
+          quorumStatus.tolerableFailures(),
           SHARD,
           quorumStatus.shard());
     }
   }
 
-  private static void showTolerance(FaultTolerance tolerance, MetricFamilies families) {
+  private static void exportFaultTolerance(FaultTolerance tolerance, MetricFamilies families) {
     families.gauge(
         "fault_tolerance",
         "The largest failure that every log survives: 0 none, 1 any node, 2 any zone, 3 any region",
@@ -284,7 +284,7 @@ final class NodeMetrics implements MultiCollector {
         tolerance.attainable().level());
   }
 
-  private static void showRaft(RaftMetric metric, MetricFamilies families) {
+  private static void exportRaft(RaftMetric metric, MetricFamilies families) {
     String name = "raft_" + metric.name();
     String help = metric.meaning() + " (Raft library)";
     switch (metric) {
@@ -304,7 +304,7 @@ final class NodeMetrics implements MultiCollector {
     }
   }
 
-  private static void showClocks(ClusterParticipant cluster, MetricFamilies families) {
+  private static void exportClocks(ClusterParticipant cluster, MetricFamilies families) {
     cluster
         .clockOffsets()
         .forEach(
@@ -318,10 +318,10 @@ final class NodeMetrics implements MultiCollector {
     families.gauge(
         "clock_trusted",
         "1 when this node's wall clock agrees with a majority's",
-        one(cluster.isClockTrusted()));
+        oneIf(cluster.isClockTrusted()));
   }
 
-  private void showFiles(MetricFamilies families) {
+  private void exportFileMetrics(MetricFamilies families) {
     families.gauge(
         "data_free_bytes",
         "Space available to this process on the file system of the data directory",
@@ -343,7 +343,7 @@ final class NodeMetrics implements MultiCollector {
                     expiry.toEpochMilli() / 1000.0));
   }
 
-  private static long one(boolean yes) {
+  private static long oneIf(boolean yes) {
     return yes ? 1 : 0;
   }
 }

@@ -34,7 +34,7 @@ final class PerSecondCounter {
   }
 
   /** The counts of the seconds before {@code end}, the oldest first. */
-  List<Integer> before(int end) {
+  List<Integer> countsBefore(int end) {
     List<Integer> counts = new ArrayList<>(SECONDS);
     for (int second = end - SECONDS; second < end; second++) {
       long slot = second < 1 ? 0 : slots.get(second & (SLOTS - 1));

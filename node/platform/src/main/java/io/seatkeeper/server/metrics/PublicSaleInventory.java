@@ -16,7 +16,7 @@ public record PublicSaleInventory(long free, long held) {
 
   public static PublicSaleInventory of(EventView event) {
     return event.sale().state() == SaleState.ON_SALE
-        ? new PublicSaleInventory(event.freeToAll(), event.counts().held())
+        ? new PublicSaleInventory(event.freeToPublic(), event.counts().held())
         : NONE;
   }
 
@@ -24,7 +24,7 @@ public record PublicSaleInventory(long free, long held) {
    * Whether enough inventory remains that demand should lead to sales. With nothing available, a
    * few holds mean a normal sell-out, whereas many mean that nobody can pay.
    */
-  public boolean isMuchLeft(long booked) {
+  public boolean hasSignificantStock(long booked) {
     return free > 0 || held > booked / 10;
   }
 

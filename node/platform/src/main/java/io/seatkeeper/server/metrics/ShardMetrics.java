@@ -20,9 +20,10 @@ final class ShardMetrics implements ShardObserver {
   private static final String SHARD = "shard";
   private static final double[] COMMANDS = {1, 2, 5, 10, 25, 50, 100, 250, 500, 1000, 2500, 5000};
   private static final Duration[] COMMIT =
-      micros(250, 500, 1000, 2500, 5000, 10_000, 25_000, 50_000, 100_000, 250_000, 1_000_000);
+      bucketsInMicros(
+          250, 500, 1000, 2500, 5000, 10_000, 25_000, 50_000, 100_000, 250_000, 1_000_000);
   private static final Duration[] APPLY =
-      micros(10, 25, 50, 100, 250, 500, 1000, 2500, 5000, 10_000, 25_000, 100_000);
+      bucketsInMicros(10, 25, 50, 100, 250, 500, 1000, 2500, 5000, 10_000, 25_000, 100_000);
 
   private final MeterRegistry registry;
   private final String shard;
@@ -47,7 +48,7 @@ final class ShardMetrics implements ShardObserver {
     this.snapshot = timer("snapshot", "Time to write a snapshot in the background");
   }
 
-  private static Duration[] micros(long... bounds) {
+  private static Duration[] bucketsInMicros(long... bounds) {
     return LongStream.of(bounds)
         .mapToObj(micros -> Duration.ofNanos(micros * 1000))
         .toArray(Duration[]::new);
@@ -61,7 +62,7 @@ final class ShardMetrics implements ShardObserver {
         .register(registry);
   }
 
-  void count(Command command, String outcome) {
+  void countCommand(Command command, String outcome) {
     Class<?> kind = command.getClass();
     Map<String, Counter> known = commands.get(kind);
     Map<String, Counter> outcomes =

@@ -7,14 +7,16 @@ import io.seatkeeper.replication.storage.StopReason;
 public final class ShutdownMetrics {
   private ShutdownMetrics() {}
 
-  public static void watch(Node node, MetricRegistry metricRegistry) {
+  public static void register(Node node, MetricRegistry metricRegistry) {
     metricRegistry.gauge(
-        "live", "0 while the node exits after a fatal error", () -> node.stop().isEmpty() ? 1 : 0);
+        "live",
+        "0 while the node exits after a fatal error",
+        () -> node.fatalStop().isEmpty() ? 1 : 0);
     metricRegistry.gauge(
         "state.hash.mismatch",
         "1 while the node exits because its state hash does not match the log's checkpoint",
         () ->
-            node.stop().filter(stop -> stop.reason() == StopReason.HASH_MISMATCH).isPresent()
+            node.fatalStop().filter(stop -> stop.reason() == StopReason.HASH_MISMATCH).isPresent()
                 ? 1
                 : 0);
     node.lastStop()

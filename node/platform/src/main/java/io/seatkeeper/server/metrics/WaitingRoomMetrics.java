@@ -20,41 +20,43 @@ final class WaitingRoomMetrics {
 
   private static final String EVENT = "event";
 
-  private final AdmissionStallDetector doors;
+  private final AdmissionStallDetector stallDetector;
 
   WaitingRoomMetrics(LongSupplier nanoTime) {
-    this.doors = new AdmissionStallDetector(nanoTime);
+    this.stallDetector = new AdmissionStallDetector(nanoTime);
   }
 
-  record Room(String event, WaitingRoomStatistics figures, AdmissionStallDetector.Door door) {}
+  record Room(
+      String event, WaitingRoomStatistics statistics, AdmissionStallDetector.Progress progress) {}
 
-  static final class Gathering {
+  static final class Scrape {
     private final Map<Integer, Room> rooms = new HashMap<>();
 
     /** An event that is moving may be added by two shards. */
-    void see(ShardView view) {
+    void addShard(ShardView view) {
       for (EventView event : view.eventsWithRooms()) {
         WaitingRoomView room = Objects.requireNonNull(event.room());
         WaitingRoomStatistics figures = WaitingRoomStatistics.of(view, event, room);
-        see(
+        addRoom(
             event.event(),
-            new Room(event.key(), figures, AdmissionStallDetector.Door.of(event, room, figures)));
+            new Room(
+                event.key(), figures, AdmissionStallDetector.Progress.of(event, room, figures)));
       }
     }
 
-    void see(int event, Room room) {
+    void addRoom(int event, Room room) {
       rooms.put(event, room);
     }
   }
 
-  private record Shown(String event, WaitingRoomStatistics figures, double stillSeconds) {
-    private static final Shown NOBODY =
-        new Shown(EventMetrics.OTHER, new WaitingRoomStatistics(0, 0, 0, 0, 0, 0, 0), 0);
+  private record Sample(String event, WaitingRoomStatistics statistics, double stallSeconds) {
+    private static final Sample EMPTY =
+        new Sample(EventMetrics.OTHER, new WaitingRoomStatistics(0, 0, 0, 0, 0, 0, 0), 0);
 
-    Shown plus(Shown more) {
-      WaitingRoomStatistics one = figures;
-      WaitingRoomStatistics other = more.figures;
-      return new Shown(
+    Sample plus(Sample more) {
+      WaitingRoomStatistics one = statistics;
+      WaitingRoomStatistics other = more.statistics;
+      return new Sample(
           EventMetrics.OTHER,
           new WaitingRoomStatistics(
               one.people() + other.people(),
@@ -64,44 +66,46 @@ final class WaitingRoomMetrics {
               one.choosing() + other.choosing(),
               one.looking() + other.looking(),
               one.free() + other.free()),
-          Math.max(stillSeconds, more.stillSeconds));
+          Math.max(stallSeconds, more.stallSeconds));
     }
   }
 
-  synchronized void show(Gathering gathered, MetricFamilies families) {
-    doors.keep(gathered.rooms.keySet());
-    List<Shown> rooms =
-        gathered.rooms.entrySet().stream()
-            .map(room -> shown(room.getKey(), room.getValue()))
-            .sorted(Comparator.comparingLong((Shown room) -> room.figures().people()).reversed())
+  synchronized void export(Scrape scrape, MetricFamilies families) {
+    stallDetector.retainEvents(scrape.rooms.keySet());
+    List<Sample> rooms =
+        scrape.rooms.entrySet().stream()
+            .map(room -> sampleRoom(room.getKey(), room.getValue()))
+            .sorted(
+                Comparator.comparingLong((Sample room) -> room.statistics().people()).reversed())
             .toList();
     int named = 0;
-    Shown rest = null;
-    for (Shown room : rooms) {
+    Sample rest = null;
+    for (Sample room : rooms) {
       // An event may be called like the rest: it is among them.
       if (named < MAX_NAMED && !room.event().equals(EventMetrics.OTHER)) {
-        show(room, families);
+        export(room, families);
         named++;
       } else {
-        rest = rest == null ? room.plus(Shown.NOBODY) : rest.plus(room);
+        rest = rest == null ? room.plus(Sample.EMPTY) : rest.plus(room);
       }
     }
     if (rest != null) {
-      show(rest, families);
+      export(rest, families);
     }
   }
 
-  private Shown shown(int event, Room room) {
-    return new Shown(room.event(), room.figures(), doors.seconds(event, room.door()));
+  private Sample sampleRoom(int event, Room room) {
+    return new Sample(
+        room.event(), room.statistics(), stallDetector.stallSeconds(event, room.progress()));
   }
 
-  private static void show(Shown room, MetricFamilies families) {
+  private static void export(Sample room, MetricFamilies families) {
     String event = room.event();
-    WaitingRoomStatistics figures = room.figures();
+    WaitingRoomStatistics figures = room.statistics();
     families.gauge("room_people", "Visitors who joined the queue", figures.people(), EVENT, event);
     families.gauge("room_called", "Queue positions called", figures.called(), EVENT, event);
-    letIn(event, "line", figures.came(), families);
-    letIn(event, "guest", figures.guests(), families);
+    exportAdmitted(event, "line", figures.came(), families);
+    exportAdmitted(event, "guest", figures.guests(), families);
     families.gauge(
         "room_choosing",
         "Admitted visitors who have time left and have not ordered yet",
@@ -111,12 +115,13 @@ final class WaitingRoomMetrics {
     families.gauge(
         "room_door_still_seconds",
         "Time without admissions while visitors wait, seats are available and nothing is paused",
-        room.stillSeconds(),
+        room.stallSeconds(),
         EVENT,
         event);
   }
 
-  private static void letIn(String event, String way, long people, MetricFamilies families) {
+  private static void exportAdmitted(
+      String event, String way, long people, MetricFamilies families) {
     families.gauge(
         "room_let_in",
         "Visitors admitted from the queue or as guests",

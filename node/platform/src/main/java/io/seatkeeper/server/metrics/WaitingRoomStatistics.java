@@ -21,20 +21,20 @@ public record WaitingRoomStatistics(
 
   public static WaitingRoomStatistics of(ShardView view, EventView event, WaitingRoomView room) {
     return new WaitingRoomStatistics(
-        room.people(),
-        room.called(),
-        (long) room.entries() - room.guests(),
-        room.guests(),
-        view.choosing(event.event()),
+        room.joinedCount(),
+        room.calledCount(),
+        (long) room.admissionCount() - room.guestCount(),
+        room.guestCount(),
+        view.activeBuyers(event.event()),
         looking(view, event, room),
-        event.freeToAll());
+        event.freeToPublic());
   }
 
   private static int looking(ShardView view, EventView event, WaitingRoomView room) {
-    long since = view.logMillis() + Math.max(0, room.plan().insideMillis() - LOOKING_MILLIS);
+    long since = view.logMillis() + Math.max(0, room.settings().insideMillis() - LOOKING_MILLIS);
     int looking = 0;
-    for (int number = 0; number < room.entries(); number++) {
-      AdmittedVisitor visitor = room.entry(number);
+    for (int number = 0; number < room.admissionCount(); number++) {
+      AdmittedVisitor visitor = room.admission(number);
       looking += visitor.deadlineLogMillis() > since && isLooking(view, event, visitor) ? 1 : 0;
     }
     return looking;
@@ -45,7 +45,7 @@ public record WaitingRoomStatistics(
     return token == null
         || (!token.ended()
             && token.selections().isEmpty()
-            && token.use().orders() == 0
-            && event.peopleOf(token.buyer()) == 0);
+            && token.lifecycle().orders() == 0
+            && event.quantityOf(token.buyer()) == 0);
   }
 }

@@ -128,12 +128,12 @@ public record Problem(
   }
 
   /** Returns a copy that names a field, header or parameter. */
-  public Problem about(String aboutField) {
+  public Problem withField(String aboutField) {
     return copyWith(copy -> copy.field = aboutField);
   }
 
   /** Returns a copy with a JSON pointer into the body, whose last segment becomes the field. */
-  public Problem at(String place) {
+  public Problem withPointer(String place) {
     String last = place.substring(place.lastIndexOf('/') + 1);
     return copyWith(
         copy -> {
@@ -143,7 +143,7 @@ public record Problem(
   }
 
   /** Returns a copy that names the affected labels or keys. */
-  public Problem naming(List<String> labels) {
+  public Problem withObjects(List<String> labels) {
     return copyWith(copy -> copy.objects = List.copyOf(labels));
   }
 
@@ -151,23 +151,23 @@ public record Problem(
     return copyWith(copy -> copy.retryAfterSeconds = seconds);
   }
 
-  public Problem allowing(String methods) {
+  public Problem withAllowedMethods(String methods) {
     return copyWith(copy -> copy.allow = methods);
   }
 
-  public Problem with(List<DrawingFault> drawingFaults) {
+  public Problem withFaults(List<DrawingFault> drawingFaults) {
     return copyWith(copy -> copy.faults = List.copyOf(drawingFaults));
   }
 
-  public Problem asking(@Nullable SeatListImportQuestion asked) {
+  public Problem withQuestion(@Nullable SeatListImportQuestion asked) {
     return copyWith(copy -> copy.question = asked);
   }
 
-  public Problem ofRequest(String id) {
+  public Problem withRequestId(String id) {
     return copyWith(copy -> copy.requestId = id);
   }
 
-  public ProblemException thrown() {
+  public ProblemException toException() {
     return new ProblemException(this);
   }
 

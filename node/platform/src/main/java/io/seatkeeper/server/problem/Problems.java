@@ -35,14 +35,14 @@ public final class Problems {
       case ShardException noReply -> of(noReply);
       case CausalTokenException token ->
           Problem.of(ProblemCode.CAUSAL_TOKEN_FOREIGN, String.valueOf(token.getMessage()));
-      default -> unforeseen(cause);
+      default -> internalError(cause);
     };
   }
 
   private static Problem of(InvalidJsonException exception) {
     return Problem.of(
             ProblemCode.valueOf(exception.kind().name()), String.valueOf(exception.getMessage()))
-        .at(exception.pointer());
+        .withPointer(exception.pointer());
   }
 
   private static Problem of(ShardException noReply) {
@@ -78,10 +78,10 @@ public final class Problems {
   }
 
   public static Problem objectsUnknown(List<String> labels) {
-    return Problem.of(Rejection.OBJECT_UNKNOWN, String.join(", ", labels)).naming(labels);
+    return Problem.of(Rejection.OBJECT_UNKNOWN, String.join(", ", labels)).withObjects(labels);
   }
 
-  private static Problem unforeseen(@Nullable Throwable cause) {
+  private static Problem internalError(@Nullable Throwable cause) {
     LOG.error("A request failed with an unexpected error", cause);
     return Problem.of(
         ProblemCode.INTERNAL_ERROR,
@@ -91,14 +91,14 @@ public final class Problems {
 
   /** Rejects the value at a JSON pointer in the body. */
   public static ProblemException invalidValue(String pointer, String detail) {
-    return Problem.of(ProblemCode.VALUE_INVALID, detail).at(pointer).thrown();
+    return Problem.of(ProblemCode.VALUE_INVALID, detail).withPointer(pointer).toException();
   }
 
   public static ProblemException missingField(String pointer, String detail) {
-    return Problem.of(ProblemCode.FIELD_MISSING, detail).at(pointer).thrown();
+    return Problem.of(ProblemCode.FIELD_MISSING, detail).withPointer(pointer).toException();
   }
 
   public static ProblemException invalidQuery(String parameter, String detail) {
-    return Problem.of(ProblemCode.QUERY_INVALID, detail).about(parameter).thrown();
+    return Problem.of(ProblemCode.QUERY_INVALID, detail).withField(parameter).toException();
   }
 }

@@ -24,10 +24,10 @@ public final class RetryAfter {
     return header == null
         ? Duration.ZERO
         : Duration.ofSeconds(
-            seconds(header.strip(), now).max(BigInteger.ZERO).min(MAX_SECONDS).longValue());
+            parseSeconds(header.strip(), now).max(BigInteger.ZERO).min(MAX_SECONDS).longValue());
   }
 
-  private static BigInteger seconds(String value, Instant now) {
+  private static BigInteger parseSeconds(String value, Instant now) {
     if (SECONDS.matcher(value).matches()) {
       return new BigInteger(value);
     }

@@ -7,16 +7,16 @@ import java.util.concurrent.ThreadLocalRandom;
  * Exponential backoff with jitter, for every outside service. Each delay is shortened at random by
  * up to half, so that requests that failed together are not retried together.
  *
- * @param first the longest delay after the first failure; it doubles with each further one
- * @param longest where doubling stops
+ * @param initialDelay the longest delay after the first failure; it doubles with each further one
+ * @param maxDelay where doubling stops
  */
-public record RetryPolicy(Duration first, Duration longest) {
+public record RetryPolicy(Duration initialDelay, Duration maxDelay) {
   private static final int MAX_DOUBLINGS = 30;
 
   /** The delay after so many consecutive failures. */
   public Duration delay(int failures) {
     int doublings = Math.clamp(failures - 1L, 0, MAX_DOUBLINGS);
-    long millis = Math.min(longest.toMillis(), first.toMillis() << doublings);
+    long millis = Math.min(maxDelay.toMillis(), initialDelay.toMillis() << doublings);
     return Duration.ofMillis(millis - ThreadLocalRandom.current().nextLong(millis / 2 + 1));
   }
 

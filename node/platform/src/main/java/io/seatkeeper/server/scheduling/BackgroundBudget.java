@@ -61,7 +61,7 @@ public final class BackgroundBudget {
   }
 
   /** Counts changes of seats and orders that this node has applied. */
-  public synchronized void count(int changes) {
+  public synchronized void recordChanges(int changes) {
     long nowNanos = time.nanos();
     if (nowNanos - windowNanos > window.toNanos()) {
       windowNanos = nowNanos;
@@ -83,7 +83,7 @@ public final class BackgroundBudget {
   }
 
   /** Creates the share of a kind of work, so that no kind starves another. */
-  public Share share(String kind) {
+  public Share newShare(String kind) {
     Share share = new Share();
     metrics.counter(
         "background.seconds",
@@ -136,7 +136,7 @@ public final class BackgroundBudget {
     }
 
     /** Runs work in its turn, and charges its duration. */
-    public <T> T inTurn(Callable<T> work) throws Exception {
+    public <T> T runInTurn(Callable<T> work) throws Exception {
       awaitTurn();
       long beganNanos = time.nanos();
       try {

@@ -22,7 +22,7 @@ public final class PeriodicTask {
    * @param millis the delay; 0 for work that blocks itself
    */
   public static ScheduledTask every(Scheduler scheduler, long millis, String name, Work work) {
-    return scheduler.every(Duration.ofMillis(millis), name, () -> attempt(name, work));
+    return scheduler.every(Duration.ofMillis(millis), name, () -> runLoggingFailure(name, work));
   }
 
   /** Runs a task once after a delay, on a virtual thread. */
@@ -40,20 +40,20 @@ public final class PeriodicTask {
   }
 
   /** Runs one part of a task and logs its failure, so that the other parts still run. */
-  public static void attempt(String name, Work part) throws InterruptedException {
+  public static void runLoggingFailure(String name, Work part) throws InterruptedException {
     try {
       part.run();
     } catch (ShardException | ProblemException e) {
       LOG.debug("Task {} failed; will retry: {}", name, e.getMessage());
     } catch (RuntimeException e) {
-      LOG.warn("Task {} failed; will retry", name, withoutText(e));
+      LOG.warn("Task {} failed; will retry", name, withoutMessage(e));
     }
   }
 
   /** Keeps only the type and stack trace: the message may contain a buyer's personal data. */
-  private static Exception withoutText(RuntimeException failure) {
-    Exception told = new Exception(failure.getClass().getName());
-    told.setStackTrace(failure.getStackTrace());
-    return told;
+  private static Exception withoutMessage(RuntimeException failure) {
+    Exception redacted = new Exception(failure.getClass().getName());
+    redacted.setStackTrace(failure.getStackTrace());
+    return redacted;
   }
 }

@@ -53,7 +53,7 @@ public final class SeatsioWire {
   private SeatsioWire() {}
 
   /** Accepts a path or a route's template. */
-  public static boolean has(@Nullable String path) {
+  public static boolean isSeatsioPath(@Nullable String path) {
     return path != null && path.startsWith(PREFIX);
   }
 
@@ -85,7 +85,7 @@ public final class SeatsioWire {
   }
 
   /** Seats.io clients retry only after 429, and expect 400 for any other rejection of a sale. */
-  public static int status(Problem problem) {
+  public static int errorStatus(Problem problem) {
     if (problem.is(Rejection.REQUEST_KEY_REUSED)) {
       return 422;
     }
@@ -98,7 +98,7 @@ public final class SeatsioWire {
   }
 
   /** Encodes a problem in Seats.io's error format. */
-  public static byte[] body(Problem problem) {
+  public static byte[] errorBody(Problem problem) {
     String code =
         ILLEGAL_CHANGES.stream().anyMatch(problem::is)
             ? "ILLEGAL_STATUS_CHANGE"
@@ -116,7 +116,7 @@ public final class SeatsioWire {
           default -> problem.detail();
         };
     return new JsonObject()
-        .put("status", status(problem))
+        .put("status", errorStatus(problem))
         .put("messages", JsonArray.of(message))
         .put("errors", JsonArray.of(JsonObject.of("code", code, "message", message)))
         .put("warnings", JsonArray.of())

@@ -15,7 +15,7 @@ final class CollectorStatusLog implements SpanExporter {
 
   private final SpanExporter exporter;
   private final String endpoint;
-  private final AtomicBoolean away = new AtomicBoolean();
+  private final AtomicBoolean unreachable = new AtomicBoolean();
 
   CollectorStatusLog(SpanExporter exporter, String endpoint) {
     this.exporter = exporter;
@@ -25,22 +25,22 @@ final class CollectorStatusLog implements SpanExporter {
   @Override
   public CompletableResultCode export(Collection<SpanData> spans) {
     CompletableResultCode result = exporter.export(spans);
-    return result.whenComplete(() -> told(result));
+    return result.whenComplete(() -> logStatusChange(result));
   }
 
-  private void told(CompletableResultCode result) {
-    if (!result.isSuccess() && away.compareAndSet(false, true)) {
+  private void logStatusChange(CompletableResultCode result) {
+    if (!result.isSuccess() && unreachable.compareAndSet(false, true)) {
       LOG.warn(
           "Cannot export traces to {} ({}); dropping them until it is reachable. Nothing else is"
               + " delayed",
           endpoint,
-          reason(result.getFailureThrowable()));
-    } else if (result.isSuccess() && away.compareAndSet(true, false)) {
+          rootCause(result.getFailureThrowable()));
+    } else if (result.isSuccess() && unreachable.compareAndSet(true, false)) {
       LOG.info("Exporting traces to {} again", endpoint);
     }
   }
 
-  private static String reason(@Nullable Throwable failure) {
+  private static String rootCause(@Nullable Throwable failure) {
     Throwable cause = failure;
     while (cause != null && cause.getCause() != null) {
       cause = cause.getCause();

@@ -44,43 +44,45 @@ record CommandSpans(Tracer tracer, Context parent, Moment moment) implements Com
   }
 
   @Override
-  public void queued(String shard, Interval waited) {
-    end(span("queue", shard, waited.fromNanos()).startSpan(), waited);
+  public void onDequeued(String shard, Interval waited) {
+    endSpan(spanBuilder("queue", shard, waited.fromNanos()).startSpan(), waited);
   }
 
   @Override
-  public void committed(String shard, Interval took, long index, int commands) {
-    logged("commit", shard, took, index, commands);
+  public void onCommitted(String shard, Interval took, long index, int commands) {
+    recordEntrySpan("commit", shard, took, index, commands);
   }
 
   @Override
-  public void applied(String shard, Interval took, long index, int commands) {
-    logged("apply", shard, took, index, commands);
+  public void onApplied(String shard, Interval took, long index, int commands) {
+    recordEntrySpan("apply", shard, took, index, commands);
   }
 
-  private void logged(String name, String shard, Interval took, long index, int commands) {
+  private void recordEntrySpan(String name, String shard, Interval took, long index, int commands) {
     SpanBuilder span =
-        span(name, shard, took.fromNanos())
+        spanBuilder(name, shard, took.fromNanos())
             .setAttribute(INDEX, index)
             .setAttribute(COMMANDS, (long) commands);
-    end(span.startSpan(), took);
+    endSpan(span.startSpan(), took);
   }
 
   @Override
-  public void lost(String shard, Interval took, ShardException why) {
-    Span span = span("commit", shard, took.fromNanos()).startSpan();
+  public void onCommitFailed(String shard, Interval took, ShardException why) {
+    Span span = spanBuilder("commit", shard, took.fromNanos()).startSpan();
     span.setStatus(StatusCode.ERROR);
     span.setAttribute(ERROR, why.getClass().getSimpleName());
-    end(span, took);
+    endSpan(span, took);
   }
 
   @Override
-  public Hop forwarded(String shard) {
+  public Hop startForwarding(String shard) {
     return new ForwardSpan(
-        span("forward", shard, moment.time().nanos()).setSpanKind(SpanKind.CLIENT).startSpan());
+        spanBuilder("forward", shard, moment.time().nanos())
+            .setSpanKind(SpanKind.CLIENT)
+            .startSpan());
   }
 
-  private SpanBuilder span(String name, String shard, long fromNanos) {
+  private SpanBuilder spanBuilder(String name, String shard, long fromNanos) {
     return tracer
         .spanBuilder(name)
         .setParent(parent)
@@ -88,7 +90,7 @@ record CommandSpans(Tracer tracer, Context parent, Moment moment) implements Com
         .setAttribute(SHARD, shard);
   }
 
-  private void end(Span span, Interval took) {
+  private void endSpan(Span span, Interval took) {
     span.end(moment.epochNanosAt(took.toNanos()), TimeUnit.NANOSECONDS);
   }
 
@@ -108,13 +110,13 @@ record CommandSpans(Tracer tracer, Context parent, Moment moment) implements Com
     }
 
     @Override
-    public void left(String leader) {
+    public void onSent(String leader) {
       attempts++;
       span.setAttribute(LEADER, leader);
     }
 
     @Override
-    public void ended(boolean replied) {
+    public void onEnded(boolean replied) {
       if (attempts != 1) {
         span.setAttribute(ATTEMPTS, attempts);
       }

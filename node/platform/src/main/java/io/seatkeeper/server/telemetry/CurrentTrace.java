@@ -16,12 +16,12 @@ public final class CurrentTrace {
     return CURRENT.orElse(CommandTrace.NONE);
   }
 
-  public static <T> T call(CommandTrace trace, Callable<T> work) throws Exception {
-    return trace.isHeard() ? ScopedValue.where(CURRENT, trace).call(work::call) : work.call();
+  public static <T> T callWith(CommandTrace trace, Callable<T> work) throws Exception {
+    return trace.isEnabled() ? ScopedValue.where(CURRENT, trace).call(work::call) : work.call();
   }
 
-  public static void run(CommandTrace trace, Runnable work) {
-    if (trace.isHeard()) {
+  public static void runWith(CommandTrace trace, Runnable work) {
+    if (trace.isEnabled()) {
       ScopedValue.where(CURRENT, trace).run(work);
     } else {
       work.run();

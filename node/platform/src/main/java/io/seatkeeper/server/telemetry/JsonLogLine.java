@@ -30,7 +30,7 @@ final class JsonLogLine {
 
   private JsonLogLine() {}
 
-  static byte[] of(ILoggingEvent event) {
+  static byte[] encode(ILoggingEvent event) {
     ByteArrayOutputStream line = new ByteArrayOutputStream(512);
     try (JsonGenerator json = JSON.createGenerator(line)) {
       json.writeStartObject();
@@ -49,7 +49,7 @@ final class JsonLogLine {
       List<KeyValuePair> pairs = event.getKeyValuePairs();
       if (pairs != null) {
         for (KeyValuePair pair : pairs) {
-          write(json, pair.key, pair.value);
+          writeField(json, pair.key, pair.value);
         }
       }
       IThrowableProxy thrown = event.getThrowableProxy();
@@ -64,7 +64,7 @@ final class JsonLogLine {
     return line.toByteArray();
   }
 
-  private static void write(JsonGenerator json, String key, @Nullable Object value)
+  private static void writeField(JsonGenerator json, String key, @Nullable Object value)
       throws IOException {
     if (value instanceof Long || value instanceof Integer) {
       json.writeNumberField(key, ((Number) value).longValue());

@@ -15,11 +15,11 @@ public final class LogEncoder extends EncoderBase<ILoggingEvent> {
 
   /** Sets the format by its name; {@code logback.xml} does. */
   public void setFormat(String name) {
-    LogFormat named = LogFormat.named(name);
+    LogFormat named = LogFormat.fromName(name);
     if (named == null) {
       addError("The log format must be text or json, not '" + name + "'.");
     } else {
-      use(named);
+      switchFormat(named);
     }
   }
 
@@ -28,7 +28,7 @@ public final class LogEncoder extends EncoderBase<ILoggingEvent> {
     text.setPattern(pattern);
   }
 
-  void use(LogFormat other) {
+  void switchFormat(LogFormat other) {
     format = other;
   }
 
@@ -41,7 +41,9 @@ public final class LogEncoder extends EncoderBase<ILoggingEvent> {
 
   @Override
   public byte[] encode(ILoggingEvent event) {
-    return format == LogFormat.JSON ? JsonLogLine.of(event) : text.doLayout(event).getBytes(UTF_8);
+    return format == LogFormat.JSON
+        ? JsonLogLine.encode(event)
+        : text.doLayout(event).getBytes(UTF_8);
   }
 
   @Override

@@ -21,7 +21,7 @@ public enum LogFormat {
   static final String NODE = "node";
 
   /** The format of that name; null for none. */
-  public static @Nullable LogFormat named(String name) {
+  public static @Nullable LogFormat fromName(String name) {
     return switch (name.toLowerCase(Locale.ROOT)) {
       case "text" -> TEXT;
       case "json" -> JSON;
@@ -30,7 +30,7 @@ public enum LogFormat {
   }
 
   /** Switches this process's log to this format, with the given node name. */
-  public void use(String node) {
+  public void activate(String node) {
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
       context.putProperty(NODE, node);
       context
@@ -40,7 +40,7 @@ public enum LogFormat {
               appender -> {
                 if (appender instanceof OutputStreamAppender<?> stream
                     && stream.getEncoder() instanceof LogEncoder encoder) {
-                  encoder.use(this);
+                  encoder.switchFormat(this);
                 }
               });
     }

@@ -26,7 +26,7 @@ public final class RequestTrace {
     return span.getSpanContext().getTraceId();
   }
 
-  public CommandTrace commands() {
+  public CommandTrace commandTrace() {
     return commands;
   }
 
@@ -35,7 +35,7 @@ public final class RequestTrace {
    *
    * @param code the problem's code; empty for none
    */
-  public void answered(int status, String code) {
+  public void end(int status, String code) {
     span.setAttribute(STATUS, (long) status);
     if (!code.isEmpty()) {
       span.setAttribute(CODE, code);

@@ -76,7 +76,7 @@ public final class Tracing implements CommandTrace.Source, AutoCloseable {
    * @param route the path's template, without what the caller put into it
    * @param beganNanos when the request came
    */
-  public @Nullable RequestTrace began(
+  public @Nullable RequestTrace startIfSampled(
       UnaryOperator<@Nullable String> headers,
       String method,
       String route,
@@ -94,12 +94,12 @@ public final class Tracing implements CommandTrace.Source, AutoCloseable {
         span.isValid()
             ? span.isSampled()
             : ThreadLocalRandom.current().nextDouble() < settings.ratio();
-    return wanted && hasRoom(settings.requestsPerSecond())
-        ? begin(caller, method, route, requestId.get(), beganNanos)
+    return wanted && tryAcquirePermit(settings.requestsPerSecond())
+        ? startTrace(caller, method, route, requestId.get(), beganNanos)
         : null;
   }
 
-  private RequestTrace begin(
+  private RequestTrace startTrace(
       Context caller, String method, String route, String requestId, long beganNanos) {
     Moment moment = Moment.now(time);
     // The event loop stamps a request in real time.
@@ -121,7 +121,7 @@ public final class Tracing implements CommandTrace.Source, AutoCloseable {
   }
 
   @Override
-  public CommandTrace continued(String context) {
+  public CommandTrace continueTrace(String context) {
     if (settings == null || context.length() != CONTEXT_CHARACTERS) {
       return CommandTrace.NONE;
     }
@@ -133,7 +133,7 @@ public final class Tracing implements CommandTrace.Source, AutoCloseable {
   }
 
   /** Limits the rate of traces, with a burst of one second's worth. */
-  private boolean hasRoom(int perSecond) {
+  private boolean tryAcquirePermit(int perSecond) {
     long now = time.nanos();
     while (true) {
       long paced = pacedNanos.get();

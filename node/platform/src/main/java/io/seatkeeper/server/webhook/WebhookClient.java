@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 /** Posts webhook messages on a dedicated thread, so that no request waits for a slow receiver. */
 public final class WebhookClient implements AutoCloseable {
   /** Messages that may be on their way to one address at once. */
-  public static final int AT_ONCE = 8;
+  public static final int MAX_IN_FLIGHT = 8;
 
   private static final int CONNECT_MILLIS = 5_000;
-  private static final long ANSWER_SECONDS = 15;
+  private static final long TIMEOUT_SECONDS = 15;
   private static final int MAX_FETCHED = 16_384;
   private static final int TOO_MANY_REQUESTS = 429;
   private static final int UNAVAILABLE = 503;
@@ -71,16 +71,16 @@ public final class WebhookClient implements AutoCloseable {
   public Receipt send(String url, WebhookSecret secret, String id, byte[] body)
       throws InterruptedException {
     try {
-      URI uri = WebhookUrlPolicy.parsed(url);
+      URI uri = WebhookUrlPolicy.parseUrl(url);
       Receipt receipt = new Receipt(0, "address");
       for (InetAddress address : webhookUrlPolicy.resolve(uri)) {
-        receipt = send(options(uri, address, secret, id, body), body);
+        receipt = send(requestOptions(uri, address, secret, id, body), body);
         if (!receipt.fault.equals("connection")) {
           break;
         }
       }
       return receipt;
-    } catch (WebhookUrlPolicy.Closed _) {
+    } catch (WebhookUrlPolicy.RejectedUrlException _) {
       return new Receipt(0, "address");
     }
   }
@@ -88,49 +88,52 @@ public final class WebhookClient implements AutoCloseable {
   /** Reads a short document from an address; empty when there is none, whatever the reason. */
   public String fetch(String url) throws InterruptedException {
     try {
-      URI uri = WebhookUrlPolicy.parsed(url);
+      URI uri = WebhookUrlPolicy.parseUrl(url);
       for (InetAddress address : webhookUrlPolicy.resolve(uri)) {
-        String read = fetch(options(uri, address));
+        String read = fetch(requestOptions(uri, address));
         if (!read.isEmpty()) {
           return read;
         }
       }
       return "";
-    } catch (WebhookUrlPolicy.Closed _) {
+    } catch (WebhookUrlPolicy.RejectedUrlException _) {
       return "";
     }
   }
 
   private String fetch(RequestOptions options) throws InterruptedException {
     Buffer read = Buffer.buffer();
-    Future<HttpClientRequest> asking = client().request(options);
-    Future<Void> answered =
-        asking.compose(
+    Future<HttpClientRequest> pending = client().request(options);
+    Future<Void> completed =
+        pending.compose(
             request ->
                 request
                     .exceptionHandler(_ -> {})
                     .send()
                     .compose(
-                        answer ->
-                            answer
+                        response ->
+                            response
                                 .handler(
                                     part ->
                                         read.appendBuffer(
                                             read.length() < MAX_FETCHED ? part : Buffer.buffer()))
                                 .end()));
     try {
-      answered.toCompletionStage().toCompletableFuture().get(CONNECT_MILLIS, TimeUnit.MILLISECONDS);
+      completed
+          .toCompletionStage()
+          .toCompletableFuture()
+          .get(CONNECT_MILLIS, TimeUnit.MILLISECONDS);
       return read.toString();
     } catch (ExecutionException | TimeoutException _) {
-      asking.onSuccess(HttpClientRequest::reset);
+      pending.onSuccess(HttpClientRequest::reset);
       return "";
     }
   }
 
-  private RequestOptions options(
+  private RequestOptions requestOptions(
       URI uri, InetAddress address, WebhookSecret secret, String id, byte[] body) {
     long seconds = time.millis() / 1000;
-    return options(uri, address)
+    return requestOptions(uri, address)
         .setMethod(HttpMethod.POST)
         .putHeader("content-type", "application/json")
         .putHeader("webhook-id", id)
@@ -138,7 +141,7 @@ public final class WebhookClient implements AutoCloseable {
         .putHeader("webhook-signature", secret.signature(id, seconds, body));
   }
 
-  private static RequestOptions options(URI uri, InetAddress address) {
+  private static RequestOptions requestOptions(URI uri, InetAddress address) {
     boolean secure = WebhookUrlPolicy.isSecure(uri);
     int port = uri.getPort() >= 0 ? uri.getPort() : secure ? 443 : 80;
     URI ascii = URI.create(uri.toASCIIString());
@@ -154,24 +157,24 @@ public final class WebhookClient implements AutoCloseable {
   }
 
   private Receipt send(RequestOptions options, byte[] body) throws InterruptedException {
-    Future<HttpClientRequest> asking = client().request(options);
-    Future<Receipt> answered =
-        asking.compose(
+    Future<HttpClientRequest> pending = client().request(options);
+    Future<Receipt> completed =
+        pending.compose(
             request ->
                 request
                     .exceptionHandler(_ -> {})
                     .send(Buffer.buffer(body))
                     // The body is read and dropped: a receiver can make it as long as it likes.
-                    .compose(answer -> answer.handler(_ -> {}).end().map(receipt(answer))));
+                    .compose(response -> response.handler(_ -> {}).end().map(receipt(response))));
     try {
-      return answered
+      return completed
           .toCompletionStage()
           .toCompletableFuture()
-          .get(ANSWER_SECONDS, TimeUnit.SECONDS);
+          .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       return new Receipt(0, e.getCause() instanceof SSLException ? "certificate" : "connection");
     } catch (TimeoutException _) {
-      asking.onSuccess(HttpClientRequest::reset);
+      pending.onSuccess(HttpClientRequest::reset);
       return new Receipt(0, "silence");
     }
   }
@@ -191,7 +194,7 @@ public final class WebhookClient implements AutoCloseable {
       made =
           vertx.createHttpClient(
               new HttpClientOptions().setKeepAliveTimeout(2),
-              new PoolOptions().setHttp1MaxSize(4 * AT_ONCE));
+              new PoolOptions().setHttp1MaxSize(4 * MAX_IN_FLIGHT));
       client = made;
     }
     return made;

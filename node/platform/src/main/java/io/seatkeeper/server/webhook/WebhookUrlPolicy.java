@@ -24,7 +24,7 @@ public record WebhookUrlPolicy(List<String> names, List<CidrRange> networks) {
 
   /** IPv4 that is not the internet, by IANA's registry of addresses for special purposes. */
   private static final List<CidrRange> SPECIAL =
-      networks(
+      parseNetworks(
           "0.0.0.0/8",
           "10.0.0.0/8",
           "100.64.0.0/10",
@@ -39,14 +39,14 @@ public record WebhookUrlPolicy(List<String> names, List<CidrRange> networks) {
           "2001::/32",
           "2002::/16");
 
-  private static final List<CidrRange> GLOBAL = networks("0.0.0.0/0", "2000::/3");
+  private static final List<CidrRange> GLOBAL = parseNetworks("0.0.0.0/0", "2000::/3");
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9.-]*");
 
   /** An invalid, unresolvable or forbidden URL; the message says which. */
-  public static final class Closed extends Exception {
+  public static final class RejectedUrlException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    Closed(String sentence) {
+    RejectedUrlException(String sentence) {
       super(sentence, null, false, false);
     }
   }
@@ -56,21 +56,21 @@ public record WebhookUrlPolicy(List<String> names, List<CidrRange> networks) {
    *
    * @throws IllegalArgumentException with a sentence that says what is wrong
    */
-  public static WebhookUrlPolicy and(List<String> own) {
+  public static WebhookUrlPolicy allowingHosts(List<String> own) {
     Map<Boolean, List<String>> named =
         own.stream()
             .map(each -> each.toLowerCase(Locale.ROOT))
             .collect(Collectors.partitioningBy(NAME.asMatchPredicate()));
     return new WebhookUrlPolicy(
         named.getOrDefault(true, List.of()),
-        networks(named.getOrDefault(false, List.of()).toArray(String[]::new)));
+        parseNetworks(named.getOrDefault(false, List.of()).toArray(String[]::new)));
   }
 
-  private static List<CidrRange> networks(String... texts) {
+  private static List<CidrRange> parseNetworks(String... texts) {
     return Stream.of(texts).map(CidrRange::of).toList();
   }
 
-  public static URI parsed(String url) throws Closed {
+  public static URI parseUrl(String url) throws RejectedUrlException {
     try {
       URI uri = new URI(url.strip());
       boolean web =
@@ -81,7 +81,7 @@ public record WebhookUrlPolicy(List<String> names, List<CidrRange> networks) {
     } catch (URISyntaxException _) {
       // Reported below, like any other invalid URL.
     }
-    throw new Closed(
+    throw new RejectedUrlException(
         "Give a full URL without a password, such as https://shop.example/seatkeeper.");
   }
 
@@ -89,34 +89,35 @@ public record WebhookUrlPolicy(List<String> names, List<CidrRange> networks) {
    * Resolves and checks a URL's addresses; may block. Connect to exactly these: a second lookup
    * could return others.
    */
-  public List<InetAddress> resolve(URI url) throws Closed {
+  public List<InetAddress> resolve(URI url) throws RejectedUrlException {
     try {
       List<InetAddress> all = List.of(InetAddress.getAllByName(url.getHost()));
       for (InetAddress address : all) {
-        permit(url, address);
+        requireAllowed(url, address);
       }
       return all;
     } catch (UnknownHostException | SocketException _) {
-      throw new Closed(
+      throw new RejectedUrlException(
           "The host name " + url.getHost() + " cannot be resolved. Check its spelling.");
     }
   }
 
-  void permit(URI url, InetAddress address) throws Closed, SocketException {
-    if (names.contains(url.getHost().toLowerCase(Locale.ROOT)) || isIn(networks, address)) {
+  void requireAllowed(URI url, InetAddress address) throws RejectedUrlException, SocketException {
+    if (names.contains(url.getHost().toLowerCase(Locale.ROOT)) || isInNetworks(networks, address)) {
       return;
     }
-    if (!isIn(GLOBAL, address)
-        || isIn(SPECIAL, address)
+    if (!isInNetworks(GLOBAL, address)
+        || isInNetworks(SPECIAL, address)
         || NetworkInterface.getByInetAddress(address) != null) {
-      throw new Closed(
+      throw new RejectedUrlException(
           "The URL points into the node's own network. If that is intended, ask the operator to"
               + " list "
               + url.getHost()
               + " under webhooks.own-network in the configuration.");
     }
     if (!isSecure(url)) {
-      throw new Closed("Use https: anyone could read what is sent over the internet by http.");
+      throw new RejectedUrlException(
+          "Use https: anyone could read what is sent over the internet by http.");
     }
   }
 
@@ -124,7 +125,7 @@ public record WebhookUrlPolicy(List<String> names, List<CidrRange> networks) {
     return "https".equalsIgnoreCase(url.getScheme());
   }
 
-  private static boolean isIn(List<CidrRange> networks, InetAddress address) {
-    return networks.stream().anyMatch(network -> network.has(address));
+  private static boolean isInNetworks(List<CidrRange> networks, InetAddress address) {
+    return networks.stream().anyMatch(network -> network.contains(address));
   }
 }

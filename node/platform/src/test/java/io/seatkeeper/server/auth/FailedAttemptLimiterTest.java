@@ -12,13 +12,13 @@ class FailedAttemptLimiterTest {
 
   private void wrong(String address, int times, long nowNanos) {
     for (int time = 0; time < times; time++) {
-      limiter.wrong(address, nowNanos);
+      limiter.recordFailure(address, nowNanos);
     }
   }
 
   @Test
   void shouldLetAnAddressTryTenTimesAMinute() {
-    wrong("a", FailedAttemptLimiter.MAX_WRONG - 1, 0);
+    wrong("a", FailedAttemptLimiter.MAX_FAILURES - 1, 0);
     assertThat(limiter.waitSeconds("a", 20 * SECOND)).isZero();
 
     wrong("a", 1, 20 * SECOND);
@@ -30,7 +30,7 @@ class FailedAttemptLimiterTest {
 
   @Test
   void shouldCountAnewAfterAMinute() {
-    wrong("a", FailedAttemptLimiter.MAX_WRONG, 0);
+    wrong("a", FailedAttemptLimiter.MAX_FAILURES, 0);
 
     wrong("a", 1, 61 * SECOND);
 
@@ -39,21 +39,21 @@ class FailedAttemptLimiterTest {
 
   @Test
   void shouldCountTheSameMistakeOnceAMinute() {
-    wrong("a", FailedAttemptLimiter.MAX_WRONG - 2, 0);
+    wrong("a", FailedAttemptLimiter.MAX_FAILURES - 2, 0);
 
-    limiter.wrongOnce("a", 7, SECOND);
-    limiter.wrongOnce("a", 7, 2 * SECOND);
+    limiter.recordFailureOnce("a", 7, SECOND);
+    limiter.recordFailureOnce("a", 7, 2 * SECOND);
     assertThat(limiter.waitSeconds("a", 2 * SECOND)).isZero();
-    limiter.wrongOnce("a", 8, 2 * SECOND);
+    limiter.recordFailureOnce("a", 8, 2 * SECOND);
 
     assertThat(limiter.waitSeconds("a", 2 * SECOND)).isEqualTo(58);
   }
 
   @Test
   void shouldForgetTheAddressThatTriedLongestAgo() {
-    wrong("first", FailedAttemptLimiter.MAX_WRONG, 0);
+    wrong("first", FailedAttemptLimiter.MAX_FAILURES, 0);
     for (int address = 0; address < FailedAttemptLimiter.MAX_ADDRESSES; address++) {
-      limiter.wrong("address " + address, SECOND);
+      limiter.recordFailure("address " + address, SECOND);
     }
 
     assertThat(limiter.waitSeconds("first", SECOND)).isZero();

@@ -17,7 +17,7 @@ class HoldTokenSignerTest {
 
   @Test
   void shouldVerifyWhatItMade() {
-    HoldToken made = signer.make(random, 5000, 900_000, "buyer-7");
+    HoldToken made = signer.issue(random, 5000, 900_000, "buyer-7");
 
     HoldToken verified = signer.verify(made.text());
 
@@ -29,8 +29,8 @@ class HoldTokenSignerTest {
 
   @Test
   void shouldCountTheTokenItselfWhenThereIsNoBuyer() {
-    HoldToken one = signer.make(random, 0, 1000, "");
-    HoldToken other = signer.make(random, 0, 1000, "");
+    HoldToken one = signer.issue(random, 0, 1000, "");
+    HoldToken other = signer.issue(random, 0, 1000, "");
 
     assertThat(one.lease().buyer()).startsWith("token:").isNotEqualTo(other.lease().buyer());
     assertThat(signer.verify(one.text()).lease().buyer()).isEqualTo(one.lease().buyer());
@@ -38,7 +38,7 @@ class HoldTokenSignerTest {
 
   @Test
   void shouldRefuseATokenWithAnyByteChanged() {
-    byte[] signed = Base64.getUrlDecoder().decode(signer.make(random, 5000, 900_000, "b").text());
+    byte[] signed = Base64.getUrlDecoder().decode(signer.issue(random, 5000, 900_000, "b").text());
 
     for (int index = 0; index < signed.length; index++) {
       byte[] changed = signed.clone();
@@ -53,7 +53,7 @@ class HoldTokenSignerTest {
 
   @Test
   void shouldRefuseATokenOfAnotherNodeOrWorkspace() {
-    HoldToken made = signer.make(random, 5000, 900_000, "");
+    HoldToken made = signer.issue(random, 5000, 900_000, "");
 
     assertThat(refusal(new HoldTokenSigner("main", new byte[] {1}), made.text()))
         .isEqualTo("HOLD_TOKEN_INVALID");

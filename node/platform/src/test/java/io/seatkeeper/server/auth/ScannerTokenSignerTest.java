@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.seatkeeper.server.auth.ScannerToken.Door;
+import io.seatkeeper.server.auth.ScannerToken.EventAccess;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,9 +14,9 @@ class ScannerTokenSignerTest {
   private static final ScannerTokenSigner PASSES = passes("main", "a secret");
 
   private final ScannerToken token =
-      PASSES.make(
-          PASSES.maker("a key's hash"),
-          List.of(new Door("gala", 0), new Door("gala.second", 7)),
+      PASSES.issue(
+          PASSES.issuerFingerprint("a key's hash"),
+          List.of(new EventAccess("gala", 0), new EventAccess("gala.second", 7)),
           "Entrée nord",
           NOW.plusSeconds(60));
 
@@ -26,7 +26,7 @@ class ScannerTokenSignerTest {
 
   @Test
   void shouldSayWhatItOpens() {
-    ScannerToken claimed = ScannerTokenSigner.claimed(token.text());
+    ScannerToken claimed = ScannerTokenSigner.parseUnverified(token.text());
 
     PASSES.verify(claimed, NOW);
 
@@ -37,13 +37,13 @@ class ScannerTokenSignerTest {
   @Test
   void shouldOpenWithAPassOfAnEarlierBuild() {
     ScannerToken claimed =
-        ScannerTokenSigner.claimed(
+        ScannerTokenSigner.parseUnverified(
             "AWspfnQEbWFpbgxFbnRyw6llIG5vcmQEZ2FsYQtnYWxhLnNlY29uZPxVyDtLr28hYQZ743vMzM8");
 
     PASSES.verify(claimed, NOW);
 
     assertThat(claimed.events()).containsExactly("gala", "gala.second");
-    assertThat(claimed.maker()).isZero();
+    assertThat(claimed.issuer()).isZero();
   }
 
   @Test
@@ -66,7 +66,7 @@ class ScannerTokenSignerTest {
       char other = token.text().charAt(at) == 'A' ? 'B' : 'A';
       String altered = token.text().substring(0, at) + other + token.text().substring(at + 1);
 
-      assertThatThrownBy(() -> PASSES.verify(ScannerTokenSigner.claimed(altered), NOW))
+      assertThatThrownBy(() -> PASSES.verify(ScannerTokenSigner.parseUnverified(altered), NOW))
           .as(altered)
           .hasMessageContaining("not issued here");
     }
@@ -75,7 +75,7 @@ class ScannerTokenSignerTest {
   @Test
   void shouldRefuseWhatIsNoPass() {
     for (String text : List.of("", "x", "====", "AAAA", "A".repeat(3000))) {
-      assertThatThrownBy(() -> ScannerTokenSigner.claimed(text))
+      assertThatThrownBy(() -> ScannerTokenSigner.parseUnverified(text))
           .hasMessageContaining("not issued here");
     }
   }

@@ -47,14 +47,14 @@ class SessionTest {
   }
 
   private Session begin(String key) {
-    return here.begin(Objects.requireNonNull(here.known(key)), random, NOW);
+    return here.startSession(Objects.requireNonNull(here.lookUp(key)), random, NOW);
   }
 
   @Test
   void shouldBeKnownToEveryNodeOfTheCluster() {
     Session begun = begin(TEST_KEY);
 
-    Session known = Objects.requireNonNull(there.session(begun.text(), NOW + 1000));
+    Session known = Objects.requireNonNull(there.verifySession(begun.text(), NOW + 1000));
 
     assertThat(known.credential().workspace()).isEqualTo("test");
     assertThat(known.credential().secret()).isTrue();
@@ -63,7 +63,7 @@ class SessionTest {
 
   @Test
   void shouldBeUnknownWhereTheWorkspaceHasAnotherSecret() {
-    assertThat(node("another secret").session(begin(TEST_KEY).text(), NOW)).isNull();
+    assertThat(node("another secret").verifySession(begin(TEST_KEY).text(), NOW)).isNull();
   }
 
   @Test
@@ -72,7 +72,7 @@ class SessionTest {
         "AWVKe8sj8FOV4DfVGQTKz8NTqjhuPvYKmkTHTJKBFauuAAABoxrvfgCNc8T_l44q8757tVIiufj10SdNfMLiWICy8t8Q"
             + "JYvW2CBxPriIG3COPpjI4Ph_X7o";
 
-    Session known = Objects.requireNonNull(here.session(before, NOW + 1000));
+    Session known = Objects.requireNonNull(here.verifySession(before, NOW + 1000));
 
     assertThat(known.csrf()).isEqualTo("YcWpGgieUYL_HkLSI1gCbhkT3nwIei_n-bc0ch_iB_s");
   }
@@ -87,10 +87,10 @@ class SessionTest {
   @Test
   void shouldEndAfterTwelveHours() {
     Session begun = begin(TEST_KEY);
-    long end = NOW + ApiKeyCache.SESSION.toMillis();
+    long end = NOW + ApiKeyCache.SESSION_LIFETIME.toMillis();
 
-    assertThat(here.session(begun.text(), end - 1)).isNotNull();
-    assertThat(here.session(begun.text(), end)).isNull();
+    assertThat(here.verifySession(begun.text(), end - 1)).isNotNull();
+    assertThat(here.verifySession(begun.text(), end)).isNull();
   }
 
   @Test
@@ -101,7 +101,7 @@ class SessionTest {
 
     String forged = Base64.getUrlEncoder().withoutPadding().encodeToString(sealed);
 
-    assertThat(here.session(forged, NOW)).isNull();
+    assertThat(here.verifySession(forged, NOW)).isNull();
   }
 
   @Test
@@ -112,7 +112,7 @@ class SessionTest {
       changed[at] ^= 1;
       String text = Base64.getUrlEncoder().withoutPadding().encodeToString(changed);
 
-      assertThat(here.session(text, NOW)).as("byte %d changed", at).isNull();
+      assertThat(here.verifySession(text, NOW)).as("byte %d changed", at).isNull();
     }
   }
 
@@ -121,7 +121,7 @@ class SessionTest {
     Session begun = begin(TEST_KEY);
 
     assertThat(List.of("", "x", "ä", "=", "A".repeat(119), begun.csrf(), begun.text() + "AAAA"))
-        .allSatisfy(text -> assertThat(here.session(text, NOW)).isNull());
+        .allSatisfy(text -> assertThat(here.verifySession(text, NOW)).isNull());
   }
 
   @Test

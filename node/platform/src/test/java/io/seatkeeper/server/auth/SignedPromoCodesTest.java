@@ -13,12 +13,12 @@ class SignedPromoCodesTest {
 
   @Test
   void shouldKnowEachOfItsCodesByItsNumber() {
-    for (int number : new int[] {0, 1, 25, 26, 9999, SignedPromoCodes.NUMBERS - 1}) {
+    for (int number : new int[] {0, 1, 25, 26, 9999, SignedPromoCodes.MAX_CODES - 1}) {
       String plain = codes.code(number).replace("-", "");
 
-      assertThat(plain).hasSize(SignedPromoCodes.CHARACTERS);
-      assertThat(SignedPromoCodes.number(plain)).isEqualTo(number);
-      assertThat(codes.isCode(plain)).isTrue();
+      assertThat(plain).hasSize(SignedPromoCodes.CODE_LENGTH);
+      assertThat(SignedPromoCodes.parseNumber(plain)).isEqualTo(number);
+      assertThat(codes.isValid(plain)).isTrue();
     }
   }
 
@@ -31,13 +31,13 @@ class SignedPromoCodesTest {
   void shouldKnowNoCodeOfAnotherList() {
     SignedPromoCodes other = new SignedPromoCodes(SignedPromoCodes.newKey(new SecureRandom()));
 
-    assertThat(codes.isCode(other.code(7).replace("-", ""))).isFalse();
+    assertThat(codes.isValid(other.code(7).replace("-", ""))).isFalse();
   }
 
   @Test
   void shouldTakeNothingElseForACode() {
-    assertThat(SignedPromoCodes.number("SUMMER")).isNegative();
-    assertThat(SignedPromoCodes.number("0000AAAAAAAA")).isNegative();
-    assertThat(SignedPromoCodes.number("ÄÖÜßAAAAAAAA")).isNegative();
+    assertThat(SignedPromoCodes.parseNumber("SUMMER")).isNegative();
+    assertThat(SignedPromoCodes.parseNumber("0000AAAAAAAA")).isNegative();
+    assertThat(SignedPromoCodes.parseNumber("ÄÖÜßAAAAAAAA")).isNegative();
   }
 }

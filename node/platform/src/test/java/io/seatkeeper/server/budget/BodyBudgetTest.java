@@ -11,26 +11,26 @@ class BodyBudgetTest {
 
   @Test
   void shouldLeavePurchasesRoomWhateverLargeBodiesTake() {
-    assertThat(budget.take(0, MIB)).isTrue();
-    assertThat(budget.take(0, MIB)).isTrue();
-    assertThat(budget.take(0, MIB)).isFalse();
+    assertThat(budget.tryAcquire(0, MIB)).isTrue();
+    assertThat(budget.tryAcquire(0, MIB)).isTrue();
+    assertThat(budget.tryAcquire(0, MIB)).isFalse();
 
     for (int purchase = 0; purchase < 100; purchase++) {
-      assertThat(budget.take(0, 10_000)).isTrue();
+      assertThat(budget.tryAcquire(0, 10_000)).isTrue();
     }
-    assertThat(budget.refused()).isEqualTo(1);
+    assertThat(budget.rejections()).isEqualTo(1);
   }
 
   @Test
   void shouldHaveAllAgainOnceAllIsGivenBack() {
     for (int turn = 0; turn < 100; turn++) {
       long taken = 0;
-      while (budget.take(taken, 50_000)) {
+      while (budget.tryAcquire(taken, 50_000)) {
         taken += 50_000;
       }
       assertThat(taken).isBetween(2L * MIB, 2L * MIB + BodyBudget.BEGINNING_BYTES);
 
-      budget.giveBack(taken);
+      budget.release(taken);
     }
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.seatkeeper.replication.time.AdjustableTime;
-import io.seatkeeper.server.certificate.CertificateRenewer.Wish;
+import io.seatkeeper.server.certificate.CertificateRenewer.CertificateRequest;
 import io.seatkeeper.server.json.Json;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,17 +26,17 @@ class CertificateRenewerTest {
     private boolean broken;
 
     @Override
-    public Wish wish() {
-      return new Wish("tickets.example", 1);
+    public CertificateRequest certificateRequest() {
+      return new CertificateRequest("tickets.example", 1);
     }
 
     @Override
-    public StoredCertificate kept() {
+    public StoredCertificate storedCertificate() {
       return stored;
     }
 
     @Override
-    public void keep(StoredCertificate certificate) {
+    public void saveCertificate(StoredCertificate certificate) {
       if (broken) {
         throw new IllegalStateException("the log is unavailable");
       }
@@ -44,7 +44,7 @@ class CertificateRenewerTest {
     }
 
     @Override
-    public boolean leads() {
+    public boolean isLeader() {
       return true;
     }
   }
@@ -64,13 +64,13 @@ class CertificateRenewerTest {
     AcmeSettings settings =
         new AcmeSettings(true, "", "127.0.0.1", 443, 80, authority.directory(), null);
     renewer = new CertificateRenewer(settings, store, time);
-    renewer.portsSay("");
+    renewer.setPortError("");
   }
 
   /** The number of orders so far. */
   private int lookAfter(Duration duration) throws InterruptedException {
     time.advance(duration);
-    renewer.look();
+    renewer.renewIfDue();
     return authority.orders.size();
   }
 
@@ -79,7 +79,7 @@ class CertificateRenewerTest {
   void shouldHonourRetryAfterAcrossLeaders(int status) throws InterruptedException {
     authority.orderStatus = status;
     authority.retryAfter = "86400";
-    renewer.look();
+    renewer.renewIfDue();
     changeLeader();
 
     assertThat(lookAfter(Duration.ofHours(23))).isEqualTo(1);
@@ -89,7 +89,7 @@ class CertificateRenewerTest {
   @Test
   void shouldBackOffToADay() throws InterruptedException {
     authority.orderStatus = 500;
-    renewer.look();
+    renewer.renewIfDue();
     assertThat(lookAfter(Duration.ofMinutes(5))).isEqualTo(1);
     assertThat(lookAfter(Duration.ofMinutes(10))).isEqualTo(2);
 
@@ -104,13 +104,13 @@ class CertificateRenewerTest {
   @Test
   void shouldRetryAFailureThatAnEarlierReleaseStored() throws InterruptedException {
     store.stored =
-        Json.lenient(StoredCertificate.class)
+        Json.lenientType(StoredCertificate.class)
             .fromJson(
                 """
                 {"accountKey":"","failure":{"wish":"tickets.example/1","cause":"name","detail":"","wallMillis":1}}
                 """);
 
-    renewer.look();
+    renewer.renewIfDue();
 
     assertThat(store.stored.issued()).isNotNull();
   }
@@ -120,7 +120,7 @@ class CertificateRenewerTest {
   void shouldRenewInTimeWhateverTheAuthoritySuggests(int lifeDays, int dueDays)
       throws InterruptedException {
     authority.life = Duration.ofDays(lifeDays);
-    renewer.look();
+    renewer.renewIfDue();
 
     assertThat(lookAfter(Duration.ofDays(dueDays).minusHours(1))).isEqualTo(1);
     assertThat(lookAfter(Duration.ofHours(2))).isEqualTo(2);
@@ -128,7 +128,7 @@ class CertificateRenewerTest {
 
   @Test
   void shouldReplaceACertificateEarlyWhenTheAuthorityAsks() throws InterruptedException {
-    renewer.look();
+    renewer.renewIfDue();
     assertThat(lookAfter(Duration.ZERO)).isEqualTo(1);
 
     authority.windowStart = time.instant();
@@ -141,7 +141,7 @@ class CertificateRenewerTest {
   @CsvSource({"500, true", "409, false"})
   void shouldNameTheReplacedCertificateAgainUnlessItIsAlreadyReplaced(int status, boolean named)
       throws InterruptedException {
-    renewer.look();
+    renewer.renewIfDue();
     lookAfter(Duration.ZERO);
     authority.windowStart = time.instant();
     authority.orderStatus = status;
@@ -154,7 +154,7 @@ class CertificateRenewerTest {
   @Test
   void shouldRenewEarlyAtMostOnceADay() throws InterruptedException {
     authority.windowStart = time.instant().minusSeconds(60);
-    renewer.look();
+    renewer.renewIfDue();
 
     assertThat(lookAfter(Duration.ZERO)).isEqualTo(2);
     assertThat(lookAfter(Duration.ofHours(23))).isEqualTo(2);
@@ -164,8 +164,8 @@ class CertificateRenewerTest {
   @Test
   void shouldPollRenewalInformationAsOftenAsTheAuthoritySays() throws InterruptedException {
     authority.retryAfter = "3600";
-    renewer.look();
-    renewer.look();
+    renewer.renewIfDue();
+    renewer.renewIfDue();
 
     lookAfter(Duration.ofMinutes(50));
     assertThat(authority.polls).hasValue(1);
@@ -176,8 +176,8 @@ class CertificateRenewerTest {
   @Test
   void shouldNotOrderAgainWhileACertificateCannotBeStored() throws InterruptedException {
     store.broken = true;
-    assertThatIllegalStateException().isThrownBy(renewer::look);
-    assertThatIllegalStateException().isThrownBy(renewer::look);
+    assertThatIllegalStateException().isThrownBy(renewer::renewIfDue);
+    assertThatIllegalStateException().isThrownBy(renewer::renewIfDue);
     store.broken = false;
 
     assertThat(lookAfter(Duration.ZERO)).isEqualTo(1);

@@ -2,7 +2,7 @@ package io.seatkeeper.server.exchange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.exchange.AdaptiveAdmission.Ended;
+import io.seatkeeper.server.exchange.AdaptiveAdmission.Completion;
 import io.seatkeeper.server.exchange.CrowdedNode.Figures;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -88,33 +88,33 @@ class AdaptiveAdmissionTest {
   @Test
   void shouldPrepareNoMorePurchasesThanItCouldLetInWhileThereIsACrowd() {
     AdaptiveAdmission admission = new AdaptiveAdmission(0);
-    int places = admission.places();
+    int places = admission.concurrencyLimit();
     for (int hold = 0; hold <= places; hold++) {
-      admission.tryToEnter(hold);
+      admission.tryAcquire(hold);
     }
-    admission.leave(0, 1000, 0, Ended.ANSWERED);
-    admission.leave(1, 1000, 0, Ended.ANSWERED);
+    admission.release(0, 1000, 0, Completion.SERVED);
+    admission.release(1, 1000, 0, Completion.SERVED);
 
-    assertThat(admission.secondsToPrepare(2000, 0)).isZero();
-    assertThat(admission.secondsToPrepare(2000, 0)).isZero();
-    assertThat(admission.secondsToPrepare(2000, 0)).isPositive();
+    assertThat(admission.tryReserveSlot(2000, 0)).isZero();
+    assertThat(admission.tryReserveSlot(2000, 0)).isZero();
+    assertThat(admission.tryReserveSlot(2000, 0)).isPositive();
   }
 
   @Test
   void shouldNotKeepPlacesForThosePreparedWhoTakeTheirTime() {
     AdaptiveAdmission admission = new AdaptiveAdmission(0);
-    for (int token = 0; token < admission.places(); token++) {
-      admission.secondsToPrepare(0, 0);
+    for (int token = 0; token < admission.concurrencyLimit(); token++) {
+      admission.tryReserveSlot(0, 0);
     }
-    assertThat(admission.hasPlace(1)).isFalse();
+    assertThat(admission.hasFreeSlot(1)).isFalse();
 
-    assertThat(admission.hasPlace(2_000_000_000L)).isTrue();
+    assertThat(admission.hasFreeSlot(2_000_000_000L)).isTrue();
   }
 
   @Test
   void shouldStopRejectingWhileAScriptTakesTokensThatItNeverUses() {
     AdaptiveAdmission admission = new AdaptiveAdmission(0);
-    admission.secondsAway(0);
+    admission.recordQueueRejection(0);
 
     assertThat(requestTokens(admission, 0, 1)).as("at first").isLessThan(100);
     requestTokens(admission, 1, 10);
@@ -125,49 +125,49 @@ class AdaptiveAdmissionTest {
   @Test
   void shouldNotAdmitMoreHoldsBecauseOfUnusedTokens() {
     AdaptiveAdmission admission = new AdaptiveAdmission(0);
-    int places = admission.places();
-    admission.secondsAway(0);
+    int places = admission.concurrencyLimit();
+    admission.recordQueueRejection(0);
 
     requestTokens(admission, 0, 60);
 
-    assertThat(admission.places()).isEqualTo(places);
+    assertThat(admission.concurrencyLimit()).isEqualTo(places);
   }
 
   @Test
   void shouldNotOverbookACrowdThatComesAfterAScript() {
     AdaptiveAdmission admission = new AdaptiveAdmission(0);
-    admission.secondsAway(0);
+    admission.recordQueueRejection(0);
     requestTokens(admission, 0, 20);
 
-    admission.secondsAway(30_000_000_000L);
+    admission.recordQueueRejection(30_000_000_000L);
 
-    assertThat(requestTokens(admission, 30, 31)).isEqualTo(admission.places());
+    assertThat(requestTokens(admission, 30, 31)).isEqualTo(admission.concurrencyLimit());
   }
 
   @Test
   void shouldStopOverbookingWhenTokensTurnOutToBeQueuedUpstream() {
     AdaptiveAdmission admission = new AdaptiveAdmission(0);
-    admission.secondsAway(0);
+    admission.recordQueueRejection(0);
     requestTokens(admission, 0, 19);
     assertThat(requestTokens(admission, 19, 20)).isEqualTo(1000);
 
     for (int hold = 0; hold < 10; hold++) {
-      admission.enter(20_000_000_000L);
-      admission.sawToken(20_000_000_000L, 9_000, 10_000);
-      admission.leave(20_000_000_000L, 20_000_000_000L, 0, Ended.ANSWERED);
+      admission.acquire(20_000_000_000L);
+      admission.recordTokenAge(20_000_000_000L, 9_000, 10_000);
+      admission.release(20_000_000_000L, 20_000_000_000L, 0, Completion.SERVED);
     }
 
-    assertThat(requestTokens(admission, 20, 21)).isLessThanOrEqualTo(admission.places());
+    assertThat(requestTokens(admission, 20, 21)).isLessThanOrEqualTo(admission.concurrencyLimit());
   }
 
   @Test
   void shouldIssueNoTokensWhileUnansweredHoldsTakeEverySlot() {
     AdaptiveAdmission admission = new AdaptiveAdmission(0);
-    admission.secondsAway(0);
+    admission.recordQueueRejection(0);
     requestTokens(admission, 0, 20);
 
-    for (int hold = admission.places(); hold >= 0; hold--) {
-      admission.tryToEnter(20_000_000_000L);
+    for (int hold = admission.concurrencyLimit(); hold >= 0; hold--) {
+      admission.tryAcquire(20_000_000_000L);
     }
 
     assertThat(requestTokens(admission, 20, 30)).isZero();
@@ -178,8 +178,8 @@ class AdaptiveAdmissionTest {
     int issued = 0;
     for (long millis = fromSecond * 1000; millis < toSecond * 1000; millis++) {
       long nanos = millis * 1_000_000;
-      boolean passes = !admission.isCrowded(nanos) || admission.hasPlace(nanos);
-      issued += passes && admission.secondsToPrepare(nanos, 0) == 0 ? 1 : 0;
+      boolean passes = !admission.isCrowded(nanos) || admission.hasFreeSlot(nanos);
+      issued += passes && admission.tryReserveSlot(nanos, 0) == 0 ? 1 : 0;
     }
     return issued;
   }
@@ -187,20 +187,20 @@ class AdaptiveAdmissionTest {
   @Test
   void shouldNotTakeForLateWhoeverEntersAfterTheTimeThatSomebodyElseTells() {
     AdaptiveAdmission admission = new AdaptiveAdmission(0);
-    int places = admission.places();
+    int places = admission.concurrencyLimit();
 
     for (int group = 0; group < 100; group++) {
       long nanos = (group + 1) * AdaptiveAdmission.GOAL_NANOS;
       for (int hold = 0; hold < 10; hold++) {
-        admission.tryToEnter(nanos + hold);
+        admission.tryAcquire(nanos + hold);
       }
-      admission.hasPlace(nanos);
+      admission.hasFreeSlot(nanos);
       for (int hold = 0; hold < 10; hold++) {
-        admission.leave(nanos + hold, nanos + 1000, 0, Ended.ANSWERED);
+        admission.release(nanos + hold, nanos + 1000, 0, Completion.SERVED);
       }
     }
 
-    assertThat(admission.places()).isGreaterThanOrEqualTo(places);
+    assertThat(admission.concurrencyLimit()).isGreaterThanOrEqualTo(places);
   }
 
   @Test
@@ -208,21 +208,22 @@ class AdaptiveAdmissionTest {
     AdaptiveAdmission admission = new AdaptiveAdmission(0);
 
     for (int token = 0; token < 10_000; token++) {
-      assertThat(admission.secondsToPrepare(token, 0)).isZero();
+      assertThat(admission.tryReserveSlot(token, 0)).isZero();
     }
   }
 
   @Test
   void shouldNotCountWhatTookNoWork() {
     AdaptiveAdmission admission = new AdaptiveAdmission(0);
-    int places = admission.places();
+    int places = admission.concurrencyLimit();
 
     for (int request = 0; request < 1000; request++) {
       long nanos = request * 10_000_000L;
-      admission.tryToEnter(nanos);
-      admission.leave(nanos, nanos + 2 * AdaptiveAdmission.GOAL_NANOS, 0, Ended.WITHOUT_WORK);
+      admission.tryAcquire(nanos);
+      admission.release(
+          nanos, nanos + 2 * AdaptiveAdmission.GOAL_NANOS, 0, Completion.WITHOUT_WORK);
     }
 
-    assertThat(admission.places()).isEqualTo(places);
+    assertThat(admission.concurrencyLimit()).isEqualTo(places);
   }
 }

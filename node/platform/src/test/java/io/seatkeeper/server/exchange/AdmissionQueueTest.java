@@ -9,7 +9,7 @@ import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpVersion;
-import io.seatkeeper.server.exchange.AdaptiveAdmission.Ended;
+import io.seatkeeper.server.exchange.AdaptiveAdmission.Completion;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.http.HttpServerRequest;
@@ -89,7 +89,7 @@ class AdmissionQueueTest {
         vertx
             .createHttpServer()
             .connectionHandler(
-                connection -> admissionQueue.came(((ConnectionBase) connection).channel()))
+                connection -> admissionQueue.onConnection(((ConnectionBase) connection).channel()))
             .requestHandler(this::answer)
             .listen(0, "127.0.0.1")
             .await()
@@ -130,11 +130,12 @@ class AdmissionQueueTest {
     request.headers().set("x-request-id", "mine-1");
     ResponseWriter writer = new ResponseWriter(AllowedOrigins.ALL);
 
-    for (int seconds = 1; seconds <= RetryAfterSpreader.LONGEST_SECONDS; seconds++) {
-      FullHttpResponse response = writer.comeBack(request, seconds);
+    for (int seconds = 1; seconds <= RetryAfterSpreader.MAX_SECONDS; seconds++) {
+      FullHttpResponse response = writer.overloadResponse(request, seconds);
 
       assertThat(ByteBufUtil.getBytes(response.content()))
-          .isEqualTo(FixedRateAdmission.comeBack(seconds).problem().ofRequest("mine-1").toJson());
+          .isEqualTo(
+              FixedRateAdmission.overloadError(seconds).problem().withRequestId("mine-1").toJson());
       assertThat(response.headers().get("retry-after")).isEqualTo(String.valueOf(seconds));
     }
   }
@@ -240,7 +241,7 @@ class AdmissionQueueTest {
   private List<Long> takeAllPlaces() {
     List<Long> inside = new ArrayList<>();
     for (long nowNanos = System.nanoTime();
-        admission.tryToEnter(nowNanos) == 0;
+        admission.tryAcquire(nowNanos) == 0;
         nowNanos = System.nanoTime()) {
       inside.add(nowNanos);
     }
@@ -249,6 +250,6 @@ class AdmissionQueueTest {
 
   private void leave(List<Long> inside) {
     long nowNanos = System.nanoTime();
-    inside.forEach(entered -> admission.leave(entered, nowNanos, 0, Ended.ANSWERED));
+    inside.forEach(entered -> admission.release(entered, nowNanos, 0, Completion.SERVED));
   }
 }

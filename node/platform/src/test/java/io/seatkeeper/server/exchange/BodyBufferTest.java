@@ -27,7 +27,7 @@ class BodyBufferTest {
 
     assertThat(
             String.join(
-                "", bodyBuffer.pieces().stream().map(piece -> new String(piece, UTF_8)).toList()))
+                "", bodyBuffer.chunks().stream().map(piece -> new String(piece, UTF_8)).toList()))
         .isEqualTo("one two three");
   }
 
@@ -40,7 +40,7 @@ class BodyBufferTest {
     for (int arrived = 0; arrived < MAX_BYTES; arrived += CHUNK_BYTES) {
       bodyBuffer.add(chunk);
     }
-    List<byte[]> whole = bodyBuffer.pieces();
+    List<byte[]> whole = bodyBuffer.chunks();
     long taken = threads.getCurrentThreadAllocatedBytes() - before;
 
     assertThat(whole.stream().mapToInt(piece -> piece.length).sum()).isEqualTo(MAX_BYTES);

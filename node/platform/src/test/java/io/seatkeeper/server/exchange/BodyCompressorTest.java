@@ -21,7 +21,7 @@ class BodyCompressorTest {
   private void pack(byte[] bytes) {
     for (int from = 0; from < bytes.length; from += CHUNK_BYTES) {
       packed.writeBytes(
-          bodyCompressor.pack(
+          bodyCompressor.compress(
               Arrays.copyOfRange(bytes, from, Math.min(bytes.length, from + CHUNK_BYTES))));
     }
   }
@@ -36,7 +36,7 @@ class BodyCompressorTest {
   void shouldTakeLittleTroubleWithPictures() {
     pack(picture());
 
-    assertThat(bodyCompressor.fullBytes()).isLessThan(PICTURE_BYTES / 10);
+    assertThat(bodyCompressor.fullEffortBytes()).isLessThan(PICTURE_BYTES / 10);
   }
 
   @Test
@@ -45,7 +45,7 @@ class BodyCompressorTest {
 
     pack(letters);
 
-    assertThat(bodyCompressor.fullBytes()).isLessThan(letters.length / 10);
+    assertThat(bodyCompressor.fullEffortBytes()).isLessThan(letters.length / 10);
     assertThat(packed.size()).isLessThan(letters.length * 4 / 5);
   }
 

@@ -24,9 +24,9 @@ class BuyerRateLimiterTest {
   }
 
   private static boolean buys(BuyerRateLimiter limits, ClientConnection buyer, long nowNanos) {
-    boolean passed = limits.take(buyer, true, nowNanos) == null;
+    boolean passed = limits.tryAcquire(buyer, true, nowNanos) == null;
     for (int request = 1; request < PURCHASE; request++) {
-      passed &= limits.take(buyer, false, nowNanos) == null;
+      passed &= limits.tryAcquire(buyer, false, nowNanos) == null;
     }
     return passed;
   }
@@ -42,25 +42,25 @@ class BuyerRateLimiterTest {
   void shouldLimitOneConnectionAndNobodyElseAtItsAddress() {
     ClientConnection greedy = from(GATEWAY, 1);
     int passed = 0;
-    while (usual.take(greedy, false, 0) == null) {
+    while (usual.tryAcquire(greedy, false, 0) == null) {
       passed++;
     }
 
     assertThat(passed).isEqualTo(100);
     assertThat(buys(usual, from(GATEWAY, 2), 0)).isTrue();
-    assertThat(usual.take(greedy, false, SECOND)).isNull();
+    assertThat(usual.tryAcquire(greedy, false, SECOND)).isNull();
   }
 
   @Test
   void shouldLimitABuyerOverAllConnectionsAndTokensOfTheirs() {
     int passed = 0;
-    while (usual.take(new TokenLease(passed + 1, "hall", 0, "anna"), 0) == null) {
+    while (usual.tryAcquire(new TokenLease(passed + 1, "hall", 0, "anna"), 0) == null) {
       passed++;
     }
 
     assertThat(passed).isEqualTo(100);
-    assertThat(usual.take(new TokenLease(1, "hall", 0, "bert"), 0)).isNull();
-    assertThat(usual.take(new TokenLease(1, "other hall", 0, "anna"), 0)).isNull();
+    assertThat(usual.tryAcquire(new TokenLease(1, "hall", 0, "bert"), 0)).isNull();
+    assertThat(usual.tryAcquire(new TokenLease(1, "other hall", 0, "anna"), 0)).isNull();
   }
 
   @Test
@@ -69,11 +69,11 @@ class BuyerRateLimiterTest {
         new BuyerRateLimiter(new Rate(30, 100), new Rate(100, 1000), Rate.UNLIMITED);
     for (int round = 0; round < 100; round++) {
       for (int port = 1; port <= 10; port++) {
-        narrow.take(from(GATEWAY, port), false, 0);
+        narrow.tryAcquire(from(GATEWAY, port), false, 0);
       }
     }
 
-    assertThat(narrow.take(from(GATEWAY, 1), false, 0)).isNotNull();
+    assertThat(narrow.tryAcquire(from(GATEWAY, 1), false, 0)).isNotNull();
     assertThat(buys(narrow, from(GATEWAY, 11), 0)).isTrue();
   }
 
@@ -81,19 +81,19 @@ class BuyerRateLimiterTest {
   void shouldCountTheHoldTokensThatAnAddressGets() {
     BuyerRateLimiter few = new BuyerRateLimiter(Rate.UNLIMITED, Rate.UNLIMITED, new Rate(10, 40));
     int made = 0;
-    while (few.take(from(GATEWAY, made + 1), true, 0) == null) {
+    while (few.tryAcquire(from(GATEWAY, made + 1), true, 0) == null) {
       made++;
     }
 
     assertThat(made).isEqualTo(40);
-    assertThat(few.take(from(GATEWAY, 1), false, 0)).isNull();
-    assertThat(few.take(from(ELSEWHERE, 1), true, 0)).isNull();
+    assertThat(few.tryAcquire(from(GATEWAY, 1), false, 0)).isNull();
+    assertThat(few.tryAcquire(from(ELSEWHERE, 1), true, 0)).isNull();
   }
 
   @Test
   void shouldCountWhoSharesAConnectionByTheirAddressAlone() {
     for (int request = 0; request < 10_000; request++) {
-      assertThat(usual.take(from(GATEWAY, 0), false, 0)).isNull();
+      assertThat(usual.tryAcquire(from(GATEWAY, 0), false, 0)).isNull();
     }
   }
 
@@ -109,7 +109,7 @@ class BuyerRateLimiterTest {
             false);
     BuyerRateLimiter byAddress = limits(old);
     int passed = 0;
-    while (byAddress.take(from(GATEWAY, passed % 7), true, 0) == null) {
+    while (byAddress.tryAcquire(from(GATEWAY, passed % 7), true, 0) == null) {
       passed++;
     }
 

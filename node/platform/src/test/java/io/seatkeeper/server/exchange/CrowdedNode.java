@@ -1,6 +1,6 @@
 package io.seatkeeper.server.exchange;
 
-import io.seatkeeper.server.exchange.AdaptiveAdmission.Ended;
+import io.seatkeeper.server.exchange.AdaptiveAdmission.Completion;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
@@ -58,7 +58,7 @@ final class CrowdedNode {
   Figures run(int seconds) {
     Histogram micros = new Histogram(3);
     tookMicros = micros;
-    long refusedBefore = admission.refused();
+    long refusedBefore = admission.rejections();
     long endNanos = nowNanos + seconds * SECOND;
     while (!steps.isEmpty() && steps.element().nanos() <= endNanos) {
       Step next = steps.remove();
@@ -68,14 +68,14 @@ final class CrowdedNode {
     nowNanos = endNanos;
     return new Figures(
         (double) micros.getTotalCount() / seconds,
-        (double) (admission.refused() - refusedBefore) / seconds,
+        (double) (admission.rejections() - refusedBefore) / seconds,
         micros.getValueAtPercentile(99) / 1000.0);
   }
 
   private Histogram tookMicros = new Histogram(3);
 
   private void come(long comesNanos) {
-    int seconds = admission.tryToEnter(comesNanos);
+    int seconds = admission.tryAcquire(comesNanos);
     if (seconds > 0) {
       at(comesNanos + (long) (seconds * SECOND * (1 + random.nextDouble() / 2)), this::come);
       return;
@@ -85,7 +85,7 @@ final class CrowdedNode {
         freeNanos + quickestNanos,
         nanos -> {
           tookMicros.recordValue((nanos - comesNanos) / 1000);
-          admission.leave(comesNanos, nanos, 0, Ended.ANSWERED);
+          admission.release(comesNanos, nanos, 0, Completion.SERVED);
           at(nanos + random.nextLong(SECOND / 10), this::come);
         });
   }

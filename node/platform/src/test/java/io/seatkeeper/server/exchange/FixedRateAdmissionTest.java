@@ -17,7 +17,7 @@ class FixedRateAdmissionTest {
     List<Integer> seconds = new ArrayList<>();
     for (int each = 0; each < count; each++) {
       try {
-        admission.pass(nowNanos);
+        admission.admit(nowNanos);
         seconds.add(0);
       } catch (ProblemException e) {
         seconds.add(e.problem().retryAfterSeconds());
@@ -32,7 +32,7 @@ class FixedRateAdmissionTest {
 
     assertThat(come(admission, 8, 0)).startsWith(0, 0, 0, 0, 0).doesNotContainSequence(0, 1, 0);
     assertThat(come(admission, 3, SECOND / 10)).containsOnlyOnce(0);
-    assertThat(admission.refused()).isEqualTo(5);
+    assertThat(admission.rejections()).isEqualTo(5);
   }
 
   @Test
@@ -40,7 +40,7 @@ class FixedRateAdmissionTest {
     FixedRateAdmission admission = new FixedRateAdmission(new Rate(10, 2));
     come(admission, 3, 0);
 
-    admission.giveBack();
+    admission.returnPermit();
 
     assertThat(come(admission, 2, 0)).containsOnlyOnce(0);
   }
@@ -69,6 +69,6 @@ class FixedRateAdmissionTest {
     FixedRateAdmission admission = new FixedRateAdmission(Rate.UNLIMITED);
 
     assertThatCode(() -> come(admission, 10_000, 0)).doesNotThrowAnyException();
-    assertThat(admission.refused()).isZero();
+    assertThat(admission.rejections()).isZero();
   }
 }

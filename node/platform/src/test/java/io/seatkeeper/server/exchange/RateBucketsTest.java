@@ -16,29 +16,29 @@ class RateBucketsTest {
   @Test
   void shouldLetABurstPassAndThenAnEvenPace() {
     for (int request = 0; request < 5; request++) {
-      assertThat(buckets.take("a", 0)).isZero();
+      assertThat(buckets.tryAcquire("a", 0)).isZero();
     }
-    assertThat(buckets.take("a", 0)).isEqualTo(SECOND / 10);
-    assertThat(buckets.take("a", SECOND / 10 - 1)).isEqualTo(1);
-    assertThat(buckets.take("a", SECOND / 10)).isZero();
-    assertThat(buckets.take("a", SECOND / 10)).isEqualTo(SECOND / 10);
+    assertThat(buckets.tryAcquire("a", 0)).isEqualTo(SECOND / 10);
+    assertThat(buckets.tryAcquire("a", SECOND / 10 - 1)).isEqualTo(1);
+    assertThat(buckets.tryAcquire("a", SECOND / 10)).isZero();
+    assertThat(buckets.tryAcquire("a", SECOND / 10)).isEqualTo(SECOND / 10);
   }
 
   @Test
   void shouldNotCountWhatItRefused() {
     for (int request = 0; request < 50; request++) {
-      buckets.take("a", 0);
+      buckets.tryAcquire("a", 0);
     }
 
-    assertThat(buckets.take("a", SECOND / 10)).isZero();
+    assertThat(buckets.tryAcquire("a", SECOND / 10)).isZero();
   }
 
   @Test
   void shouldLetTheSameBurstPassHoweverLongNobodyAsked() {
-    buckets.take("a", 0);
+    buckets.tryAcquire("a", 0);
 
     int passed = 0;
-    while (buckets.take("a", 1000 * SECOND) == 0) {
+    while (buckets.tryAcquire("a", 1000 * SECOND) == 0) {
       passed++;
     }
 
@@ -48,22 +48,22 @@ class RateBucketsTest {
   @Test
   void shouldCountEachCallerByItself() {
     for (int request = 0; request < 6; request++) {
-      buckets.take("a", 0);
+      buckets.tryAcquire("a", 0);
     }
 
-    assertThat(buckets.take("a", 0)).isPositive();
-    assertThat(buckets.take("b", 0)).isZero();
+    assertThat(buckets.tryAcquire("a", 0)).isPositive();
+    assertThat(buckets.tryAcquire("b", 0)).isZero();
   }
 
   @Test
   void shouldForgetWhoHasNotAskedForLongestWhenThereAreTooMany() {
     for (int request = 0; request < 6; request++) {
-      buckets.take("busy", 0);
+      buckets.tryAcquire("busy", 0);
     }
 
     for (int caller = 0; caller < 1000; caller++) {
-      buckets.take("caller " + caller, 0);
-      assertThat(buckets.take("busy", 0)).isPositive();
+      buckets.tryAcquire("caller " + caller, 0);
+      assertThat(buckets.tryAcquire("busy", 0)).isPositive();
     }
 
     assertThat(buckets.size()).isEqualTo(3);
@@ -73,12 +73,12 @@ class RateBucketsTest {
   void shouldWorkWhereTheClockWrapsAround() {
     long late = Long.MAX_VALUE - SECOND / 20;
     for (int request = 0; request < 5; request++) {
-      assertThat(buckets.take("a", late)).isZero();
+      assertThat(buckets.tryAcquire("a", late)).isZero();
     }
 
-    assertThat(buckets.take("a", late)).isEqualTo(SECOND / 10);
-    assertThat(buckets.take("a", late + SECOND / 10)).isZero();
-    assertThat(buckets.take("a", late + 10 * SECOND)).isZero();
+    assertThat(buckets.tryAcquire("a", late)).isEqualTo(SECOND / 10);
+    assertThat(buckets.tryAcquire("a", late + SECOND / 10)).isZero();
+    assertThat(buckets.tryAcquire("a", late + 10 * SECOND)).isZero();
   }
 
   @ParameterizedTest
@@ -90,7 +90,7 @@ class RateBucketsTest {
 
     while (now < 60 * SECOND) {
       now += random.nextLong(SECOND / 15);
-      passed += buckets.take("a", now) == 0 ? 1 : 0;
+      passed += buckets.tryAcquire("a", now) == 0 ? 1 : 0;
     }
 
     assertThat(passed).as("seed %d", seed).isBetween(500, 5 + 600 + 1);

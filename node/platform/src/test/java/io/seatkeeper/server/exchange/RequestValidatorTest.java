@@ -14,7 +14,7 @@ class RequestValidatorTest {
                 "application/vnd.ms-excel",
                 "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
                 "application/vnd.oasis.opendocument.spreadsheet"))
-        .allMatch(RequestValidator::isTable);
-    assertThat(RequestValidator.isTable("application/json")).isFalse();
+        .allMatch(RequestValidator::isSpreadsheetType);
+    assertThat(RequestValidator.isSpreadsheetType("application/json")).isFalse();
   }
 }

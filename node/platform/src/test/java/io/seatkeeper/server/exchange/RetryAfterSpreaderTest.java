@@ -12,7 +12,7 @@ class RetryAfterSpreaderTest {
   private List<Integer> told(int people, long second, int perSecond) {
     List<Integer> seconds = new ArrayList<>();
     for (int person = 0; person < people; person++) {
-      seconds.add(spreader.next(second, perSecond));
+      seconds.add(spreader.nextDelaySeconds(second, perSecond));
     }
     return seconds;
   }

@@ -77,7 +77,7 @@ class RouteTableTest {
 
   @Test
   void shouldSayWhichMethodsAPathTakes() {
-    assertThat(table.match("/v1/events/show").allowed()).isEqualTo("DELETE, GET, HEAD");
+    assertThat(table.match("/v1/events/show").allowedMethods()).isEqualTo("DELETE, GET, HEAD");
   }
 
   @Test

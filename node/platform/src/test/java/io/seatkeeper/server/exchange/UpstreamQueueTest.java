@@ -2,7 +2,7 @@ package io.seatkeeper.server.exchange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.exchange.AdaptiveAdmission.Ended;
+import io.seatkeeper.server.exchange.AdaptiveAdmission.Completion;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
@@ -32,33 +32,33 @@ class UpstreamQueueTest {
   @Test
   void shouldNotThrottleBuyersWhoTakeTheirTimeAmongOthers() {
     AdaptiveAdmission admission = new AdaptiveAdmission(0);
-    int places = admission.places();
+    int places = admission.concurrencyLimit();
 
     for (int buyer = 0; buyer < 1000; buyer++) {
       long nanos = buyer * 10L * MILLI;
-      assertThat(admission.secondsToPrepare(nanos, 0)).isZero();
+      assertThat(admission.tryReserveSlot(nanos, 0)).isZero();
       hold(admission, nanos, buyer % 5 == 0 ? 100 : 500_000);
     }
 
-    assertThat(admission.places()).isEqualTo(places);
+    assertThat(admission.concurrencyLimit()).isEqualTo(places);
   }
 
   @Test
   void shouldNotThrottleOldTokensWhileNoNewOnesAreIssued() {
     AdaptiveAdmission admission = new AdaptiveAdmission(0);
-    int places = admission.places();
+    int places = admission.concurrencyLimit();
 
     for (int buyer = 0; buyer < 1000; buyer++) {
       hold(admission, buyer * 10L * MILLI, 500_000);
     }
 
-    assertThat(admission.places()).isEqualTo(places);
+    assertThat(admission.concurrencyLimit()).isEqualTo(places);
   }
 
   private static void hold(AdaptiveAdmission admission, long nanos, long ageMillis) {
-    assertThat(admission.tryToEnter(nanos)).isZero();
-    admission.sawToken(nanos, ageMillis, 600_000);
-    admission.leave(nanos, nanos + MILLI, 0, Ended.ANSWERED);
+    assertThat(admission.tryAcquire(nanos)).isZero();
+    admission.recordTokenAge(nanos, ageMillis, 600_000);
+    admission.release(nanos, nanos + MILLI, 0, Completion.SERVED);
   }
 
   /** Each buyer gets a token, holds and books, again and again. */
@@ -98,7 +98,7 @@ class UpstreamQueueTest {
 
     private void token() {
       long issuedNanos = nowNanos;
-      int seconds = admission.secondsToPrepare(nowNanos, 0);
+      int seconds = admission.tryReserveSlot(nowNanos, 0);
       if (seconds > 0) {
         retryAfter(seconds);
       } else {
@@ -108,16 +108,16 @@ class UpstreamQueueTest {
 
     private void hold(long issuedNanos) {
       long enteredNanos = nowNanos;
-      int seconds = admission.tryToEnter(nowNanos);
+      int seconds = admission.tryAcquire(nowNanos);
       if (seconds > 0) {
         retryAfter(seconds);
         return;
       }
-      admission.sawToken(nowNanos, ageMillis(issuedNanos), lifetimeMillis);
+      admission.recordTokenAge(nowNanos, ageMillis(issuedNanos), lifetimeMillis);
       at(
           nowNanos + 20 * MILLI,
           () -> {
-            admission.leave(enteredNanos, nowNanos, 0, Ended.ANSWERED);
+            admission.release(enteredNanos, nowNanos, 0, Completion.SERVED);
             send(ageMillis(issuedNanos) < lifetimeMillis ? () -> book(issuedNanos) : this::token);
           });
     }

@@ -82,7 +82,7 @@ class ConnectionThrottleTest {
     EmbeddedChannel channel = new EmbeddedChannel();
     channel.freezeTime();
     channel.pipeline().addLast("handler", new ChannelInboundHandlerAdapter());
-    connectionThrottle.came(channel);
+    connectionThrottle.onConnection(channel);
     String[] words = request.split(" ", -1);
     channel.writeInbound(
         new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.valueOf(words[0]), words[1]));
@@ -95,7 +95,7 @@ class ConnectionThrottleTest {
     return vertx
         .createHttpServer(new HttpServerOptions().setHttp2ClearTextEnabled(false))
         .connectionHandler(
-            connection -> connectionThrottle.came(((ConnectionBase) connection).channel()))
+            connection -> connectionThrottle.onConnection(((ConnectionBase) connection).channel()))
         .requestHandler(request -> request.response().end())
         .listen(0, "127.0.0.1")
         .await()

@@ -17,7 +17,7 @@ class ListenersTest {
       value = OS.LINUX,
       architectures = {"amd64", "aarch64"})
   void shouldUseEpollOnLinux() {
-    Vertx vertx = Listeners.vertx();
+    Vertx vertx = Listeners.newVertx();
     try {
       assertThat(vertx.unavailableNativeTransportCause()).isNull();
       assertThat(vertx.isNativeTransportEnabled()).isTrue();

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.live.EncodedSeatMapCache.Reading;
+import io.seatkeeper.server.live.EncodedSeatMapCache.CachedMap;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -96,7 +96,7 @@ class EncodedSeatMapCacheTest {
     nanos.addAndGet(EncodedSeatMapCache.PAUSE_MILLIS * MILLI - 1);
     int reads = shard.reads();
 
-    Reading second = read();
+    CachedMap second = read();
 
     assertThat(second.map()).isSameAs(first);
     assertThat(second.ageMillis(nanos.get())).isEqualTo(EncodedSeatMapCache.PAUSE_MILLIS - 1);
@@ -117,11 +117,11 @@ class EncodedSeatMapCacheTest {
 
   @Test
   void shouldKeepTheMapOfAnEventThatDoesNotChange() throws Exception {
-    Reading first = read();
+    CachedMap first = read();
     shard.create(9, "other", 1);
     nanos.addAndGet(EncodedSeatMapCache.PAUSE_MILLIS * MILLI);
 
-    Reading second = read();
+    CachedMap second = read();
 
     assertThat(second.map()).isSameAs(first.map());
     assertThat(second.index()).isGreaterThan(first.index());
@@ -135,7 +135,7 @@ class EncodedSeatMapCacheTest {
     long before = timed.read("gala", null).get(60, SECONDS).map().version();
     shard.apply(() -> List.of(gala.move(1, "held")));
 
-    Reading after = timed.read("gala", shard.status().token()).get(60, SECONDS);
+    CachedMap after = timed.read("gala", shard.status().token()).get(60, SECONDS);
 
     assertThat(after.map().version()).isEqualTo(before + 1);
     assertThat(after.index()).isEqualTo(shard.status().index());
@@ -146,13 +146,13 @@ class EncodedSeatMapCacheTest {
     EncodedSeatMapCache timed =
         new EncodedSeatMapCache(shard.router(), executor, TimeSource.SYSTEM);
     int reads = shard.reads();
-    List<CompletableFuture<Reading>> asked = new ArrayList<>();
+    List<CompletableFuture<CachedMap>> asked = new ArrayList<>();
     long began = System.nanoTime();
     for (int caller = 0; caller < 500; caller++) {
       shard.apply(() -> List.of(gala.move(1, "held")));
       asked.add(timed.read("gala", shard.status().token()));
     }
-    for (CompletableFuture<Reading> reading : asked) {
+    for (CompletableFuture<CachedMap> reading : asked) {
       assertThat(reading.get(60, SECONDS).map().event()).isEqualTo(3);
     }
     long pauses = (System.nanoTime() - began) / (EncodedSeatMapCache.PAUSE_MILLIS * MILLI);
@@ -190,7 +190,7 @@ class EncodedSeatMapCacheTest {
     cache.read("event-" + (2 * EncodedSeatMapCache.MAX_EVENTS - 1), null).get(60, SECONDS);
 
     assertThat(shard.reads()).as("the newest is still kept").isEqualTo(reads);
-    assertThat(cache.kept()).isEqualTo(EncodedSeatMapCache.MAX_EVENTS);
+    assertThat(cache.size()).isEqualTo(EncodedSeatMapCache.MAX_EVENTS);
   }
 
   @Test
@@ -198,14 +198,14 @@ class EncodedSeatMapCacheTest {
     EncodedSeatMap map = read().map();
     CausalToken token = map.token();
 
-    assertThat(map.isNamedBy(map.etag())).isTrue();
-    assertThat(map.isNamedBy("\"x\", \"" + token + "\"")).isTrue();
-    assertThat(map.isNamedBy("*")).isTrue();
-    assertThat(map.isNamedBy("\"" + token + "0\"")).isFalse();
-    assertThat(map.isNamedBy(null)).isFalse();
+    assertThat(map.matchesEtag(map.etag())).isTrue();
+    assertThat(map.matchesEtag("\"x\", \"" + token + "\"")).isTrue();
+    assertThat(map.matchesEtag("*")).isTrue();
+    assertThat(map.matchesEtag("\"" + token + "0\"")).isFalse();
+    assertThat(map.matchesEtag(null)).isFalse();
   }
 
-  private Reading read() throws Exception {
+  private CachedMap read() throws Exception {
     return cache.read("gala", null).get(60, SECONDS);
   }
 

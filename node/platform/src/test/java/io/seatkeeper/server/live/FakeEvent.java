@@ -188,7 +188,7 @@ final class FakeEvent implements EventView {
   }
 
   @Override
-  public List<ReturnIndex.Offer> returns() {
+  public List<ReturnIndex.Offer> returnOffers() {
     return List.of();
   }
 
@@ -223,7 +223,7 @@ final class FakeEvent implements EventView {
   }
 
   @Override
-  public int statusCodes() {
+  public int statusCodeCount() {
     return statuses.size();
   }
 
@@ -288,7 +288,7 @@ final class FakeEvent implements EventView {
   }
 
   @Override
-  public int peopleOf(String buyer) {
+  public int quantityOf(String buyer) {
     return 0;
   }
 

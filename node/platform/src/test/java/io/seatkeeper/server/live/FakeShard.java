@@ -127,7 +127,7 @@ final class FakeShard implements Shard, AuditReader {
   }
 
   @Override
-  public void observe(ShardObserver observer) {
+  public void setObserver(ShardObserver observer) {
     throw new UnsupportedOperationException();
   }
 

@@ -346,7 +346,7 @@ class LiveFeedTest {
       try (SseClient second = open(null)) {
         assertThat(second.status()).isEqualTo(503);
       }
-      assertThat(feed().counters().refusals()).isEqualTo(1);
+      assertThat(feed().counters().rejections()).isEqualTo(1);
       assertThat(feed().counters().watchers()).isEqualTo(1);
     }
     Until.holds("the first has left", () -> feed().counters().watchers() == 0);

@@ -21,27 +21,27 @@ class CommandRatesTest {
   @Test
   void shouldCountWholeSecondsOnly() {
     pass(2_500);
-    rates.committed(true, 1_000_000);
-    rates.committed(false, 1_000_000);
-    rates.refused();
+    rates.recordCommit(true, 1_000_000);
+    rates.recordCommit(false, 1_000_000);
+    rates.recordRejection();
     CommandRates.Series during = rates.series(2);
     pass(1_000);
-    rates.committed(false, 1_000_000);
+    rates.recordCommit(false, 1_000_000);
     CommandRates.Series after = rates.series(2);
 
     assertThat(during.committed()).containsExactly(0, 0);
     assertThat(after.committed()).containsExactly(0, 2);
     assertThat(after.holds()).containsExactly(0, 1);
-    assertThat(after.refused()).containsExactly(0, 1);
+    assertThat(after.rejected()).containsExactly(0, 1);
   }
 
   @Test
   void shouldForgetWhatIsOlderThanTenMinutes() {
-    rates.committed(false, 1_000_000);
+    rates.recordCommit(false, 1_000_000);
     pass(600_000);
     int last = rates.series(600).committed().getFirst();
     pass(424_000);
-    rates.committed(false, 1_000_000);
+    rates.recordCommit(false, 1_000_000);
     pass(1_000);
 
     assertThat(last).isEqualTo(1);
@@ -53,27 +53,27 @@ class CommandRatesTest {
   @ValueSource(longs = {100, 640, 1_000, 4_999, 77_000, 1_500_000})
   void shouldTellLatenciesToAFifth(long micros) {
     for (int command = 0; command < 100; command++) {
-      rates.committed(false, TimeUnit.MICROSECONDS.toNanos(micros));
+      rates.recordCommit(false, TimeUnit.MICROSECONDS.toNanos(micros));
     }
     pass(1_000);
 
     CommandRates.Series series = rates.series(1);
     assertThat(series.medianMicros().getFirst())
         .isCloseTo((int) micros, Percentage.withPercentage(26));
-    assertThat(series.slowMicros().getFirst()).isGreaterThanOrEqualTo((int) micros);
+    assertThat(series.p99Micros().getFirst()).isGreaterThanOrEqualTo((int) micros);
   }
 
   @Test
   void shouldTellTheSlowOnesFromTheRest() {
     for (int command = 0; command < 98; command++) {
-      rates.committed(false, TimeUnit.MILLISECONDS.toNanos(1));
+      rates.recordCommit(false, TimeUnit.MILLISECONDS.toNanos(1));
     }
-    rates.committed(false, TimeUnit.SECONDS.toNanos(4));
-    rates.committed(false, TimeUnit.HOURS.toNanos(4));
+    rates.recordCommit(false, TimeUnit.SECONDS.toNanos(4));
+    rates.recordCommit(false, TimeUnit.HOURS.toNanos(4));
     pass(1_000);
 
     CommandRates.Series series = rates.series(1);
     assertThat(series.medianMicros().getFirst()).isCloseTo(1_000, within(300));
-    assertThat(series.slowMicros().getFirst()).isBetween(4_000_000, 5_000_000);
+    assertThat(series.p99Micros().getFirst()).isBetween(4_000_000, 5_000_000);
   }
 }

@@ -9,7 +9,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.Reason;
 import io.seatkeeper.core.state.InventoryCounts;
-import io.seatkeeper.server.metrics.EventMetrics.Places;
+import io.seatkeeper.server.metrics.EventMetrics.Inventory;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,7 +30,7 @@ class EventMetricsTest {
     eventMetrics.onEntry(1, 1, 1, List.of(change(1, Reason.HELD, 2), change(1, Reason.BOOKED, 3)));
     eventMetrics.onEntry(
         2, 1, 1, List.of(change(1, Reason.EXPIRED, 1), change(2, Reason.RELEASED, 1)));
-    eventMetrics.refused(2);
+    eventMetrics.recordRejection(2);
 
     assertThat(counters("event_holds")).containsEntry("e1", 2.0).containsEntry("e2", 0.0);
     assertThat(counters("event_bookings")).containsEntry("e1", 3.0);
@@ -40,8 +40,8 @@ class EventMetricsTest {
 
   @Test
   void shouldCountWhoWasAskedToWaitForTheNodeAndForTheEventThatIsKnown() {
-    eventMetrics.askedToWait(2);
-    eventMetrics.askedToWait(EventMetrics.UNKNOWN);
+    eventMetrics.recordThrottled(2);
+    eventMetrics.recordThrottled(EventMetrics.UNKNOWN);
 
     assertThat(counters("event_asked_to_wait"))
         .containsOnly(Map.entry("e1", 0.0), Map.entry("e2", 1.0), Map.entry("other", 0.0));
@@ -87,7 +87,7 @@ class EventMetricsTest {
     for (int round = 0; round < 5; round++) {
       for (int event = 1; event <= MANY; event++) {
         hold(event, 1 + event * round % 7);
-        eventMetrics.refused(event);
+        eventMetrics.recordRejection(event);
       }
       pass(60);
       Map<String, Double> holds = counters("event_holds");
@@ -137,18 +137,18 @@ class EventMetricsTest {
   void shouldNotConfuseAnEventOfThatNameWithTheRest() {
     hold(1, 1);
     hold(7, 4);
-    EventMetrics.Gathering gathering = new EventMetrics.Gathering();
-    gathering.see(1, "e1", places(new InventoryCounts(1, 0, 0, 0, 0)));
-    gathering.see(7, "other", places(new InventoryCounts(2, 0, 0, 0, 0)));
+    EventMetrics.Scrape gathering = new EventMetrics.Scrape();
+    gathering.addEvent(1, "e1", places(new InventoryCounts(1, 0, 0, 0, 0)));
+    gathering.addEvent(7, "other", places(new InventoryCounts(2, 0, 0, 0, 0)));
     MetricFamilies families = new MetricFamilies();
 
-    eventMetrics.show(gathering, families);
+    eventMetrics.export(gathering, families);
     hold(7, 2);
 
     assertThat(counters(families, "event_holds"))
         .containsOnly(Map.entry("e1", 1.0), Map.entry("other", 4.0));
     MetricFamilies later = new MetricFamilies();
-    eventMetrics.show(gathering, later);
+    eventMetrics.export(gathering, later);
     assertThat(counters(later, "event_holds")).containsEntry("other", 6.0);
   }
 
@@ -179,17 +179,17 @@ class EventMetricsTest {
   }
 
   /** Half of the free ones belong to a channel. */
-  private static Places places(InventoryCounts counts) {
-    return new Places(counts, new PublicSaleInventory(counts.free() / 2, counts.held()), 0);
+  private static Inventory places(InventoryCounts counts) {
+    return new Inventory(counts, new PublicSaleInventory(counts.free() / 2, counts.held()), 0);
   }
 
   private List<? extends DataPointSnapshot> points(String family) {
-    EventMetrics.Gathering gathering = new EventMetrics.Gathering();
+    EventMetrics.Scrape gathering = new EventMetrics.Scrape();
     for (int event = 1; event <= events; event++) {
-      gathering.see(event, "e" + event, places(new InventoryCounts(3, 2, 1, 0, 0)));
+      gathering.addEvent(event, "e" + event, places(new InventoryCounts(3, 2, 1, 0, 0)));
     }
     MetricFamilies families = new MetricFamilies();
-    eventMetrics.show(gathering, families);
+    eventMetrics.export(gathering, families);
     return points(families, family);
   }
 

@@ -38,17 +38,17 @@ class EventRatesTest {
 
   @Test
   void shouldCountSecondBySecond() {
-    rates.attempted(3, false);
-    rates.attempted(3, true);
+    rates.recordAttempt(3, false);
+    rates.recordAttempt(3, true);
     sell(3, 4);
     passSeconds(1);
-    rates.attempted(3, true);
+    rates.recordAttempt(3, true);
     passSeconds(2);
 
     Series series = rates.series(3);
 
     assertThat(last(series.attempts(), 4)).containsExactly(0, 2, 1, 0);
-    assertThat(last(series.refusals(), 4)).containsExactly(0, 1, 1, 0);
+    assertThat(last(series.rejections(), 4)).containsExactly(0, 1, 1, 0);
     assertThat(last(series.sold(), 4)).containsExactly(0, 4, 0, 0);
     assertThat(series.sold()).hasSize(600);
   }
@@ -58,16 +58,16 @@ class EventRatesTest {
     change(3, Reason.HELD, 4);
     change(3, Reason.EXPIRED, 2);
     change(3, Reason.RELEASED, 1);
-    rates.askedToWait(3);
-    rates.askedToWait(3);
-    rates.askedToWait(3);
+    rates.recordThrottled(3);
+    rates.recordThrottled(3);
+    rates.recordThrottled(3);
     passSeconds(1);
 
     Series series = rates.series(3);
 
     assertThat(last(series.held(), 2)).containsExactly(0, 4);
     assertThat(last(series.expired(), 2)).containsExactly(0, 2);
-    assertThat(last(series.askedToWait(), 2)).containsExactly(0, 3);
+    assertThat(last(series.throttled(), 2)).containsExactly(0, 3);
     assertThat(series.attempts()).containsOnly(0);
     assertThat(series.sold()).containsOnly(0);
   }
@@ -89,14 +89,14 @@ class EventRatesTest {
 
   @Test
   void shouldLeaveOutTheSecondThatGoesOn() {
-    rates.attempted(3, false);
+    rates.recordAttempt(3, false);
 
     assertThat(rates.series(3).attempts()).containsOnly(0);
   }
 
   @Test
   void shouldForgetAfterTenMinutes() {
-    rates.attempted(3, false);
+    rates.recordAttempt(3, false);
     passSeconds(600);
     assertThat(rates.series(3).attempts().getFirst()).isEqualTo(1);
 
@@ -105,14 +105,14 @@ class EventRatesTest {
 
     // By then the count would stand where another second's is.
     passSeconds(1024 - 601);
-    rates.attempted(3, false);
+    rates.recordAttempt(3, false);
     passSeconds(1);
     assertThat(last(rates.series(3).attempts(), 2)).containsExactly(0, 1);
   }
 
   @Test
   void shouldTellEventsApart() {
-    rates.attempted(3, false);
+    rates.recordAttempt(3, false);
     passSeconds(1);
 
     assertThat(rates.series(4).attempts()).hasSize(600).containsOnly(0);
@@ -120,10 +120,10 @@ class EventRatesTest {
 
   @Test
   void shouldForgetTheEventThatWasIdleLongest() {
-    rates.attempted(0, false);
+    rates.recordAttempt(0, false);
     passSeconds(1);
     for (int event = 1; event <= EventRates.MAX_EVENTS; event++) {
-      rates.attempted(event, false);
+      rates.recordAttempt(event, false);
     }
     passSeconds(1);
 
@@ -141,7 +141,7 @@ class EventRatesTest {
               .start(
                   () -> {
                     for (int count = 0; count < 10_000; count++) {
-                      rates.attempted(3, false);
+                      rates.recordAttempt(3, false);
                     }
                   }));
     }

@@ -12,13 +12,13 @@ class MetricRegistryTest {
   @Test
   void shouldRememberNothingOfKeysThatNoEventHas() {
     try (MetricRegistry metricRegistry = new MetricRegistry(TimeSource.SYSTEM)) {
-      metricRegistry.findEvents(key -> key.equals("show") ? SHOW : EventMetrics.UNKNOWN);
+      metricRegistry.setEventLookup(key -> key.equals("show") ? SHOW : EventMetrics.UNKNOWN);
 
       for (String key : List.of("show", "", "nowhere")) {
-        metricRegistry.askedToWait(key);
+        metricRegistry.recordThrottled(key);
       }
 
-      assertThat(metricRegistry.rates().remembered()).containsExactly(SHOW);
+      assertThat(metricRegistry.eventRates().trackedEvents()).containsExactly(SHOW);
     }
   }
 }

@@ -7,17 +7,17 @@ import org.junit.jupiter.api.Test;
 class PublicSaleInventoryTest {
   @Test
   void shouldHaveMuchLeftWhileAnythingIsFree() {
-    assertThat(new PublicSaleInventory(1, 0).isMuchLeft(20_000)).isTrue();
+    assertThat(new PublicSaleInventory(1, 0).hasSignificantStock(20_000)).isTrue();
   }
 
   @Test
   void shouldTellManyHeldSeatsFromTheLastBasketsOfAGoodSale() {
-    assertThat(new PublicSaleInventory(0, 19_000).isMuchLeft(1_000)).isTrue();
-    assertThat(new PublicSaleInventory(0, 40).isMuchLeft(19_960)).isFalse();
+    assertThat(new PublicSaleInventory(0, 19_000).hasSignificantStock(1_000)).isTrue();
+    assertThat(new PublicSaleInventory(0, 40).hasSignificantStock(19_960)).isFalse();
   }
 
   @Test
   void shouldHaveNothingLeftWhenItIsNotOnSale() {
-    assertThat(PublicSaleInventory.NONE.isMuchLeft(0)).isFalse();
+    assertThat(PublicSaleInventory.NONE.hasSignificantStock(0)).isFalse();
   }
 }

@@ -40,7 +40,7 @@ class SaleStallDetectorTest {
   }
 
   private int standstill() {
-    return rates.series(EVENT).standstillSeconds();
+    return rates.series(EVENT).stallSeconds();
   }
 
   @Test
@@ -71,7 +71,7 @@ class SaleStallDetectorTest {
   void shouldBeOverWhenNobodyAsksAnyMore() {
     each(70, Reason.HELD, 50);
 
-    pass(SaleStallDetector.SILENCE_SECONDS + 1);
+    pass(SaleStallDetector.MAX_GAP_SECONDS + 1);
 
     assertThat(standstill()).isZero();
   }
@@ -91,7 +91,7 @@ class SaleStallDetectorTest {
   @Test
   void shouldNotCountTheTimeBeforeTheSaleWasOpened() {
     for (int second = 0; second < 100; second++) {
-      rates.attempted(EVENT, true);
+      rates.recordAttempt(EVENT, true);
       pass(1);
     }
     rates.onEntry(1, 1, 1, List.of(new EventChanged(EVENT, 1, EventFact.SALE_CHANGED, "ON_SALE")));
@@ -114,8 +114,8 @@ class SaleStallDetectorTest {
   @Test
   void shouldCountThoseWhoAreRefusedOrAskedToWait() {
     for (int second = 0; second < 60; second++) {
-      rates.attempted(EVENT, true);
-      rates.askedToWait(EVENT);
+      rates.recordAttempt(EVENT, true);
+      rates.recordThrottled(EVENT);
       pass(1);
     }
 

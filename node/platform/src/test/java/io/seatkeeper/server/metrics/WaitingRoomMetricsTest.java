@@ -3,7 +3,7 @@ package io.seatkeeper.server.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
-import io.seatkeeper.server.metrics.AdmissionStallDetector.Door;
+import io.seatkeeper.server.metrics.AdmissionStallDetector.Progress;
 import io.seatkeeper.server.metrics.WaitingRoomMetrics.Room;
 import java.util.List;
 import java.util.Map;
@@ -14,22 +14,22 @@ import org.junit.jupiter.api.Test;
 
 class WaitingRoomMetricsTest {
   private static final long DRAW_MILLIS = 120_000;
-  private static final Door DUE = new Door(true, 10, 20, true, DRAW_MILLIS);
+  private static final Progress DUE = new Progress(true, 10, 20, true, DRAW_MILLIS);
 
   private final AtomicLong nanos = new AtomicLong();
   private final WaitingRoomMetrics waitingRoomMetrics = new WaitingRoomMetrics(nanos::get);
 
-  private static Room room(String event, long people, Door door) {
+  private static Room room(String event, long people, Progress door) {
     return new Room(event, new WaitingRoomStatistics(people, 10, 8, 2, 5, 5, 100), door);
   }
 
   private Map<String, Double> show(String family, Room... rooms) {
-    WaitingRoomMetrics.Gathering gathering = new WaitingRoomMetrics.Gathering();
+    WaitingRoomMetrics.Scrape gathering = new WaitingRoomMetrics.Scrape();
     for (int event = 0; event < rooms.length; event++) {
-      gathering.see(event + 1, rooms[event]);
+      gathering.addRoom(event + 1, rooms[event]);
     }
     MetricFamilies families = new MetricFamilies();
-    waitingRoomMetrics.show(gathering, families);
+    waitingRoomMetrics.export(gathering, families);
     Map<String, Double> shown = new TreeMap<>();
     families.snapshots().stream()
         .filter(known -> known.getMetadata().getName().equals("seatkeeper_room_" + family))
@@ -44,7 +44,7 @@ class WaitingRoomMetricsTest {
   }
 
   /** How long the door of the only room has stood still, some time after the last look. */
-  private double still(long afterSeconds, Door door) {
+  private double still(long afterSeconds, Progress door) {
     nanos.addAndGet(TimeUnit.SECONDS.toNanos(afterSeconds));
     return show("door_still_seconds", room("show", 100, door)).getOrDefault("show", -1.0);
   }
@@ -78,7 +78,7 @@ class WaitingRoomMetricsTest {
 
   @Test
   void shouldCountTheSecondsSinceTheDoorMoved() {
-    Door moved = new Door(true, 11, 20, true, DRAW_MILLIS);
+    Progress moved = new Progress(true, 11, 20, true, DRAW_MILLIS);
 
     assertThat(List.of(still(0, DUE), still(40, DUE), still(30, DUE), still(5, moved)))
         .containsExactly(0.0, 40.0, 70.0, 0.0);
@@ -87,7 +87,7 @@ class WaitingRoomMetricsTest {
 
   @Test
   void shouldNotCountWhileTheDoorNeedNotMove() {
-    Door idle = new Door(false, 10, 20, true, DRAW_MILLIS);
+    Progress idle = new Progress(false, 10, 20, true, DRAW_MILLIS);
     still(0, DUE);
 
     assertThat(List.of(still(50, idle), still(50, idle), still(50, DUE), still(9, DUE)))
@@ -96,7 +96,7 @@ class WaitingRoomMetricsTest {
 
   @Test
   void shouldGiveTheDrawItsTimeBeforeTheDoorIsSaidToStandStill() {
-    Door drawing = new Door(true, 0, 0, false, DRAW_MILLIS);
+    Progress drawing = new Progress(true, 0, 0, false, DRAW_MILLIS);
     still(0, drawing);
 
     assertThat(still(120, drawing)).isZero();

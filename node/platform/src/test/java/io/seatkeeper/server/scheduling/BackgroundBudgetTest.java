@@ -23,7 +23,7 @@ class BackgroundBudgetTest {
   private final BackgroundBudget budget =
       new BackgroundBudget(time, PROCESSORS, Duration.ofHours(1), metrics);
 
-  private final Share mail = budget.share("mail");
+  private final Share mail = budget.newShare("mail");
 
   @AfterEach
   void close() {
@@ -32,7 +32,7 @@ class BackgroundBudgetTest {
 
   @Test
   void shouldNotPauseWithoutARush() {
-    budget.count(BackgroundBudget.RUSH_CHANGES - 1);
+    budget.recordChanges(BackgroundBudget.RUSH_CHANGES - 1);
 
     work(mail, Duration.ofSeconds(2));
 
@@ -41,7 +41,7 @@ class BackgroundBudgetTest {
 
   @Test
   void shouldPauseInProportionToTheWork() {
-    budget.count(BackgroundBudget.RUSH_CHANGES);
+    budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
 
     work(mail, Duration.ofSeconds(2));
 
@@ -53,7 +53,7 @@ class BackgroundBudgetTest {
 
   @Test
   void shouldLimitThePauseAfterLongWork() {
-    budget.count(BackgroundBudget.RUSH_CHANGES);
+    budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
 
     work(mail, Duration.ofMinutes(1));
 
@@ -63,8 +63,8 @@ class BackgroundBudgetTest {
 
   @Test
   void shouldNotPauseOneKindForAnother() {
-    Share index = budget.share("index");
-    budget.count(BackgroundBudget.RUSH_CHANGES);
+    Share index = budget.newShare("index");
+    budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
 
     work(mail, Duration.ofSeconds(2));
 
@@ -73,7 +73,7 @@ class BackgroundBudgetTest {
 
   @Test
   void shouldEndThePauseWithTheRush() {
-    budget.count(BackgroundBudget.RUSH_CHANGES);
+    budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
     time.advance(Duration.ofHours(1).minusSeconds(3));
 
     work(mail, Duration.ofSeconds(2));
@@ -84,9 +84,9 @@ class BackgroundBudgetTest {
 
   @Test
   void shouldRunWaitingWorkAfterThePause() throws Exception {
-    budget.count(BackgroundBudget.RUSH_CHANGES);
+    budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
     work(mail, Duration.ofMinutes(1));
-    FutureTask<String> next = new FutureTask<>(() -> mail.inTurn(() -> "sent"));
+    FutureTask<String> next = new FutureTask<>(() -> mail.runInTurn(() -> "sent"));
     Thread thread = Thread.ofPlatform().start(next);
     Until.holds("it waits", () -> thread.getState() == Thread.State.TIMED_WAITING);
     assertThat(mail.waiting()).isOne();
@@ -98,7 +98,7 @@ class BackgroundBudgetTest {
 
   @Test
   void shouldPauseSlicedWorkAtMostForItsLimit() throws Exception {
-    budget.count(BackgroundBudget.RUSH_CHANGES);
+    budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
     AtomicInteger slices = new AtomicInteger();
     Thread thread =
         Thread.ofPlatform()

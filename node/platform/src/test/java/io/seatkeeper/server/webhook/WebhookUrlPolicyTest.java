@@ -33,7 +33,8 @@ class WebhookUrlPolicyTest {
         "2002:a00:1::"
       })
   void shouldKeepOutOfTheOwnNetwork(String address) {
-    assertThatThrownBy(() -> WebhookUrlPolicy.PUBLIC.permit(SECURE, InetAddress.ofLiteral(address)))
+    assertThatThrownBy(
+            () -> WebhookUrlPolicy.PUBLIC.requireAllowed(SECURE, InetAddress.ofLiteral(address)))
         .hasMessageContaining("own network");
   }
 
@@ -42,10 +43,11 @@ class WebhookUrlPolicyTest {
   void shouldGoToTheInternetByHttpsOnly(String address) {
     InetAddress outside = InetAddress.ofLiteral(address);
 
-    assertThatCode(() -> WebhookUrlPolicy.PUBLIC.permit(SECURE, outside))
+    assertThatCode(() -> WebhookUrlPolicy.PUBLIC.requireAllowed(SECURE, outside))
         .doesNotThrowAnyException();
     assertThatThrownBy(
-            () -> WebhookUrlPolicy.PUBLIC.permit(URI.create("http://shop.example/"), outside))
+            () ->
+                WebhookUrlPolicy.PUBLIC.requireAllowed(URI.create("http://shop.example/"), outside))
         .hasMessageContaining("Use https");
   }
 
@@ -54,8 +56,9 @@ class WebhookUrlPolicyTest {
   void shouldGoWhereTheConfigurationSays(String named) {
     assertThatCode(
             () ->
-                WebhookUrlPolicy.and(List.of(named))
-                    .permit(URI.create("http://shop.example/"), InetAddress.ofLiteral("10.1.2.3")))
+                WebhookUrlPolicy.allowingHosts(List.of(named))
+                    .requireAllowed(
+                        URI.create("http://shop.example/"), InetAddress.ofLiteral("10.1.2.3")))
         .doesNotThrowAnyException();
   }
 
@@ -70,7 +73,7 @@ class WebhookUrlPolicyTest {
         "https://shop.example:99999"
       })
   void shouldSayHowAnAddressIsWritten(String typed) {
-    assertThatThrownBy(() -> WebhookUrlPolicy.parsed(typed))
+    assertThatThrownBy(() -> WebhookUrlPolicy.parseUrl(typed))
         .hasMessageContaining("such as https://");
   }
 }

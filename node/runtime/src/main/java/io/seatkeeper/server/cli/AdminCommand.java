@@ -63,7 +63,7 @@ public final class AdminCommand implements Runnable {
   }
 
   /** The base of subcommands that read a node's configuration file. */
-  abstract static class Order implements Callable<Integer> {
+  abstract static class Subcommand implements Callable<Integer> {
     @Option(
         names = "--config",
         required = true,
@@ -75,13 +75,13 @@ public final class AdminCommand implements Runnable {
       return Configuration.read(config);
     }
 
-    NodeConfig node() {
+    NodeConfig nodeConfig() {
       return configuration().node();
     }
 
     /** Runs an action against the cluster and maps its failures to exit codes. */
-    int carryOut(ToIntFunction<ClusterSetup> order) {
-      NodeConfig node = node();
+    int runOnCluster(ToIntFunction<ClusterSetup> action) {
+      NodeConfig node = nodeConfig();
       if (node.cluster() == null) {
         throw new CommandException(
             ExitCode.USAGE,
@@ -90,13 +90,13 @@ public final class AdminCommand implements Runnable {
                 + " a cluster, see docs/operators/cluster.md.");
       }
       try (ClusterSetup setup = new ClusterSetup(node)) {
-        return order.applyAsInt(setup);
+        return action.applyAsInt(setup);
       } catch (PeerUnreachableException | PeerRefusedException e) {
         throw new CommandException(ExitCode.NOT_VERIFIED, String.valueOf(e.getMessage()), e);
       } catch (NodeStartException e) {
         throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
       } catch (StorageException e) {
-        throw new CommandException(ExitCode.BROKEN, e.line(true), e);
+        throw new CommandException(ExitCode.BROKEN, e.operatorMessage(true), e);
       }
     }
   }
@@ -105,7 +105,7 @@ public final class AdminCommand implements Runnable {
       name = "init",
       mixinStandardHelpOptions = true,
       description = "Initialises an empty data directory as the first node of a new cluster.")
-  static final class Init extends Order {
+  static final class Init extends Subcommand {
     @Option(
         names = "--shards",
         defaultValue = "1",
@@ -117,12 +117,12 @@ public final class AdminCommand implements Runnable {
     @Override
     public Integer call() {
       NumberBounds.check("--shards", shards, 1, NodeIdentity.MAX_SHARDS);
-      return carryOut(
+      return runOnCluster(
           setup -> {
             NodeIdentity identity = setup.init(shards);
             System.out.println("Founded cluster " + identity.cluster() + ".");
             System.out.println("Start its first node: seatkeeper serve --config FILE");
-            return ExitCode.WELL;
+            return ExitCode.OK;
           });
     }
   }
@@ -134,15 +134,15 @@ public final class AdminCommand implements Runnable {
         "Initialises an empty data directory as an additional node of the seeds' cluster.",
         "Writes nothing if no seed responds."
       })
-  static final class Join extends Order {
+  static final class Join extends Subcommand {
     @Override
     public Integer call() {
-      return carryOut(
+      return runOnCluster(
           setup -> {
             NodeIdentity identity = setup.join();
             System.out.println("Joined cluster " + identity.cluster() + ".");
             System.out.println("Start the node: seatkeeper serve --config FILE");
-            return ExitCode.WELL;
+            return ExitCode.OK;
           });
     }
   }
@@ -154,14 +154,14 @@ public final class AdminCommand implements Runnable {
         "Lists the nodes, including unreachable ones, and which are voters.",
         "Also shows how many voters each log can lose."
       })
-  static final class Members extends Order {
+  static final class Members extends Subcommand {
     @Override
     public Integer call() {
-      return carryOut(
+      return runOnCluster(
           setup -> {
-            ClusterStatusTableFormatter.members(ObservedCluster.of(setup))
+            ClusterStatusTableFormatter.formatMembers(ObservedCluster.of(setup))
                 .forEach(System.out::println);
-            return ExitCode.WELL;
+            return ExitCode.OK;
           });
     }
   }
@@ -173,7 +173,7 @@ public final class AdminCommand implements Runnable {
         "Lists the logs of every node, with the last known status for unreachable nodes.",
         "Nodes at the same index of a shard have the same state hash."
       })
-  static final class Shards extends Order {
+  static final class Shards extends Subcommand {
     @Option(
         names = "--add",
         arity = "0..1",
@@ -190,21 +190,21 @@ public final class AdminCommand implements Runnable {
 
     private int add(int count) {
       NumberBounds.check("--add", count, 1, NodeIdentity.MAX_SHARDS - 1);
-      return carryOut(
+      return runOnCluster(
           setup -> {
             System.out.println("Added " + String.join(", ", setup.addShards(count)) + ".");
             System.out.println("Quiet groups now move to even out the load; see 'admin groups'.");
-            return ExitCode.WELL;
+            return ExitCode.OK;
           });
     }
 
     private int list() {
-      return carryOut(
+      return runOnCluster(
           setup -> {
             ObservedCluster cluster = ObservedCluster.of(setup);
-            ClusterStatusTableFormatter.shards(cluster).forEach(System.out::println);
+            ClusterStatusTableFormatter.formatShards(cluster).forEach(System.out::println);
             setup.pendingShards(cluster.nodes().getFirst()).forEach(System.out::println);
-            return ExitCode.WELL;
+            return ExitCode.OK;
           });
     }
   }
@@ -213,10 +213,10 @@ public final class AdminCommand implements Runnable {
       name = "groups",
       mixinStandardHelpOptions = true,
       description = "Lists which placement group is on which shard, and which are moving.")
-  static final class Groups extends Order {
+  static final class Groups extends Subcommand {
     @Override
     public Integer call() {
-      return carryOut(
+      return runOnCluster(
           setup -> {
             System.out.printf(
                 Locale.ROOT, "%-32s %-8s %-7s %s%n", "GROUP", "SHARD", "EPOCH", "MOVING TO");
@@ -230,7 +230,7 @@ public final class AdminCommand implements Runnable {
                   each.epoch(),
                   movingTo == null ? "-" : movingTo);
             }
-            return ExitCode.WELL;
+            return ExitCode.OK;
           });
     }
   }
@@ -244,7 +244,7 @@ public final class AdminCommand implements Runnable {
         "Buyers wait briefly; nothing is lost. An event's group is the part of its key before the"
             + " dot, or the whole key."
       })
-  static final class Move extends Order {
+  static final class Move extends Subcommand {
     @Option(
         names = "--group",
         required = true,
@@ -260,11 +260,11 @@ public final class AdminCommand implements Runnable {
 
     @Override
     public Integer call() {
-      return carryOut(
+      return runOnCluster(
           setup -> {
             setup.move(group, target);
             System.out.println("Group " + group + " is on " + target + " now.");
-            return ExitCode.WELL;
+            return ExitCode.OK;
           });
     }
   }
@@ -273,7 +273,7 @@ public final class AdminCommand implements Runnable {
       name = "transfer",
       mixinStandardHelpOptions = true,
       description = "Transfers the leadership of a shard to another node.")
-  static final class Transfer extends Order {
+  static final class Transfer extends Subcommand {
     @Option(
         names = "--shard",
         required = true,
@@ -285,11 +285,11 @@ public final class AdminCommand implements Runnable {
 
     @Override
     public Integer call() {
-      return carryOut(
+      return runOnCluster(
           setup -> {
-            setup.transfer(shard, target);
+            setup.transferLeadership(shard, target);
             System.out.println(target + " leads " + shard + " now.");
-            return ExitCode.WELL;
+            return ExitCode.OK;
           });
     }
   }
@@ -298,7 +298,7 @@ public final class AdminCommand implements Runnable {
       name = "prefer",
       mixinStandardHelpOptions = true,
       description = "Keeps the leader of a shard in a region, whenever a node there is available.")
-  static final class Prefer extends Order {
+  static final class Prefer extends Subcommand {
     @Option(
         names = "--shard",
         required = true,
@@ -310,7 +310,7 @@ public final class AdminCommand implements Runnable {
 
     @Override
     public Integer call() {
-      return carryOut(
+      return runOnCluster(
           setup -> {
             setup.preferRegion(shard, region);
             System.out.println(
@@ -318,7 +318,7 @@ public final class AdminCommand implements Runnable {
                     + (region.isEmpty()
                         ? " has no preferred leader region."
                         : " prefers a leader in " + region + "."));
-            return ExitCode.WELL;
+            return ExitCode.OK;
           });
     }
   }
@@ -331,7 +331,7 @@ public final class AdminCommand implements Runnable {
             + " no new requests.",
         "The node keeps serving requests. A restart or --end ends the drain."
       })
-  static final class Drain extends Order {
+  static final class Drain extends Subcommand {
     @Option(
         names = "--node",
         paramLabel = "NODE",
@@ -343,12 +343,12 @@ public final class AdminCommand implements Runnable {
 
     @Override
     public Integer call() {
-      return carryOut(
+      return runOnCluster(
           setup -> {
-            String name = Objects.requireNonNullElse(node, setup.name());
+            String name = Objects.requireNonNullElse(node, setup.nodeName());
             setup.drain(name, !end);
             System.out.println(name + (end ? " is no longer drained." : " can be stopped."));
-            return ExitCode.WELL;
+            return ExitCode.OK;
           });
     }
   }

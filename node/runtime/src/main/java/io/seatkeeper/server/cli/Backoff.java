@@ -4,7 +4,7 @@ package io.seatkeeper.server.cli;
  * The delay before a restart: {@code firstMillis}, doubled for each consecutive run shorter than
  * {@code wellMillis}, up to {@code longestMillis}.
  */
-public record Backoff(long firstMillis, long longestMillis, long wellMillis) {
+public record Backoff(long firstMillis, long maxMillis, long stableMillis) {
   /** Restarts a node promptly after a stable run, and every ten seconds in a crash loop. */
   public static final Backoff NODE = new Backoff(250, 10_000, 20_000);
 
@@ -13,12 +13,12 @@ public record Backoff(long firstMillis, long longestMillis, long wellMillis) {
   /** {@link #NODE}, with a pause of at least so long before every start. */
   public static Backoff atLeast(long millis) {
     return new Backoff(
-        Math.max(NODE.firstMillis, millis), Math.max(NODE.longestMillis, millis), NODE.wellMillis);
+        Math.max(NODE.firstMillis, millis), Math.max(NODE.maxMillis, millis), NODE.stableMillis);
   }
 
   /** Whether a run was long enough to reset the backoff. */
-  boolean ranWell(long ranMillis) {
-    return ranMillis >= wellMillis;
+  boolean isStableRun(long ranMillis) {
+    return ranMillis >= stableMillis;
   }
 
   /**
@@ -28,6 +28,6 @@ public record Backoff(long firstMillis, long longestMillis, long wellMillis) {
    */
   long pauseMillis(int shortRuns) {
     int doublings = Math.clamp(shortRuns - 1, 0, MAX_DOUBLINGS);
-    return Math.min(longestMillis, firstMillis << doublings);
+    return Math.min(maxMillis, firstMillis << doublings);
   }
 }

@@ -35,11 +35,11 @@ import picocli.CommandLine.Option;
       "Without --to: shows how far the continuous backup of the node on this machine reaches"
           + " (setting 'backup')."
     })
-final class BackupCommand extends AdminCommand.Order {
+final class BackupCommand extends AdminCommand.Subcommand {
   private static final String ROUTE = "/v1/cluster/backup";
 
   /** Allows time for writing a snapshot. */
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   @Option(
       names = "--to",
@@ -57,24 +57,24 @@ final class BackupCommand extends AdminCommand.Order {
   private @Nullable List<String> recipients;
 
   @FunctionalInterface
-  private interface Copy {
-    BackupManifest make(Path target) throws IOException, InterruptedException;
+  private interface Copier {
+    BackupManifest copyTo(Path target) throws IOException, InterruptedException;
   }
 
   @Override
   public Integer call() throws InterruptedException {
-    NodeConfig node = node();
+    NodeConfig node = nodeConfig();
     if (target == null) {
-      return tellStatus(LocalNodeClient.on(node.dataDirectory()));
+      return printStatus(LocalNodeClient.forDataDirectory(node.dataDirectory()));
     }
     return node.cluster() == null
-        ? tell(to -> copyAlone(node.dataDirectory(), to))
-        : carryOut(setup -> tell(setup::backup));
+        ? backUpAndReport(to -> copyStandalone(node.dataDirectory(), to))
+        : runOnCluster(setup -> backUpAndReport(setup::backup));
   }
 
-  private static int tellStatus(LocalNodeClient node) throws InterruptedException {
+  private static int printStatus(LocalNodeClient node) throws InterruptedException {
     BackupStatus status =
-        Json.type(BackupStatus.class).fromJson(node.ask("GET", ROUTE, null, PATIENCE));
+        Json.type(BackupStatus.class).fromJson(node.send("GET", ROUTE, null, TIMEOUT));
     if (status.folder() == null) {
       throw new CommandException(
           ExitCode.USAGE, "This node has no continuous backup. Set 'backup.folder', or pass --to.");
@@ -85,24 +85,24 @@ final class BackupCommand extends AdminCommand.Order {
             + (until == null
                 ? " contains no backup yet."
                 : " has everything up to "
-                    + TimestampArgument.show(Instant.parse(until), ZoneId.systemDefault())
+                    + TimestampArgument.format(Instant.parse(until), ZoneId.systemDefault())
                     + "."));
     if (status.fault() != null) {
       throw new CommandException(
           ExitCode.NOT_VERIFIED, "Continuous backup is failing: " + status.fault() + ".");
     }
-    return ExitCode.WELL;
+    return ExitCode.OK;
   }
 
-  private int tell(Copy copy) {
+  private int backUpAndReport(Copier copy) {
     try {
-      BackupManifest manifest = make(copy, Objects.requireNonNull(target));
+      BackupManifest manifest = createBackup(copy, Objects.requireNonNull(target));
       System.out.println("Backed up cluster " + manifest.cluster() + ":");
       new TreeMap<>(manifest.snapshots())
           .forEach(
               (shard, snapshot) ->
                   System.out.println(shard + " up to log index " + snapshot.index()));
-      return ExitCode.WELL;
+      return ExitCode.OK;
     } catch (IOException e) {
       throw new CommandException(
           ExitCode.NOT_VERIFIED, "The backup did not complete: " + e.getMessage(), e);
@@ -112,19 +112,20 @@ final class BackupCommand extends AdminCommand.Order {
     }
   }
 
-  private BackupManifest make(Copy copy, Path to) throws IOException, InterruptedException {
+  private BackupManifest createBackup(Copier copy, Path to)
+      throws IOException, InterruptedException {
     BackupEncryption encryption = encryption();
-    if (!encryption.isOn()) {
-      return copy.make(to);
+    if (!encryption.isEnabled()) {
+      return copy.copyTo(to);
     }
     try {
-      ClusterBackup.prepare(to);
+      ClusterBackup.prepareTarget(to);
     } catch (StorageException e) {
       throw new CommandException(ExitCode.BROKEN, String.valueOf(e.getMessage()), e);
     }
-    return BackupInput.inScratch(
+    return BackupInput.withTempDirectory(
         scratch -> {
-          BackupManifest manifest = copy.make(scratch.resolve("backup"));
+          BackupManifest manifest = copy.copyTo(scratch.resolve("backup"));
           encryption.encryptBackup(scratch.resolve("backup"), to);
           return manifest;
         });
@@ -143,10 +144,10 @@ final class BackupCommand extends AdminCommand.Order {
   }
 
   /** The node writes the snapshots and records completion; this process copies the files. */
-  private static BackupManifest copyAlone(Path data, Path target)
+  private static BackupManifest copyStandalone(Path data, Path target)
       throws IOException, InterruptedException {
-    LocalNodeClient node = LocalNodeClient.on(data);
-    BackupState begun = take(node, false);
+    LocalNodeClient node = LocalNodeClient.forDataDirectory(data);
+    BackupState begun = requestBackupStep(node, false);
     Map<String, SnapshotId> snapshots = new TreeMap<>();
     for (LogSnapshot each : begun.snapshots()) {
       snapshots.put(each.log(), SnapshotId.ofFileName(each.file()).orElseThrow());
@@ -160,15 +161,16 @@ final class BackupCommand extends AdminCommand.Order {
             Map.of());
     try {
       BackupManifest manifest = ClusterBackup.copyDirectory(data, wanted, target);
-      take(node, true);
+      requestBackupStep(node, true);
       return manifest;
     } catch (StorageException e) {
       throw new CommandException(ExitCode.BROKEN, String.valueOf(e.getMessage()), e);
     }
   }
 
-  private static BackupState take(LocalNodeClient node, boolean whole) throws InterruptedException {
+  private static BackupState requestBackupStep(LocalNodeClient node, boolean whole)
+      throws InterruptedException {
     String step = Json.type(BackupStep.class).toJson(new BackupStep(whole));
-    return Json.type(BackupState.class).fromJson(node.ask("PUT", ROUTE, step, PATIENCE));
+    return Json.type(BackupState.class).fromJson(node.send("PUT", ROUTE, step, TIMEOUT));
   }
 }

@@ -51,34 +51,34 @@ final class BackupInput {
   private boolean acceptLoss;
 
   @FunctionalInterface
-  interface Use {
+  interface BackupAction {
     int run(BackupSource source, BackupCondition condition)
         throws IOException, InterruptedException;
   }
 
   @FunctionalInterface
-  interface InDirectory<T> {
+  interface DirectoryAction<T> {
     T run(Path directory) throws IOException, InterruptedException;
   }
 
   /** Runs work in a private directory that is deleted afterwards, also after Ctrl-C. */
-  static <T> T inScratch(InDirectory<T> work) throws IOException, InterruptedException {
+  static <T> T withTempDirectory(DirectoryAction<T> work) throws IOException, InterruptedException {
     String parent = Objects.requireNonNullElse(System.getenv("TMPDIR"), "");
     Path scratch =
         parent.isEmpty()
             ? Files.createTempDirectory("seatkeeper-")
             : Files.createTempDirectory(Path.of(parent), "seatkeeper-");
-    Thread cleanup = new Thread(() -> delete(scratch));
+    Thread cleanup = new Thread(() -> deleteTempDirectory(scratch));
     Runtime.getRuntime().addShutdownHook(cleanup);
     try {
       return work.run(scratch);
     } finally {
-      delete(scratch);
+      deleteTempDirectory(scratch);
       Runtime.getRuntime().removeShutdownHook(cleanup);
     }
   }
 
-  private static void delete(Path scratch) {
+  private static void deleteTempDirectory(Path scratch) {
     try {
       DurableFiles.deleteTree(scratch);
     } catch (IOException e) {
@@ -93,7 +93,7 @@ final class BackupInput {
    * @param noTime thrown if a time is given but the backup is not continuous
    * @param failure the message prefix if the backup cannot be read
    */
-  int open(@Nullable Instant wanted, CommandException noTime, String failure, Use use)
+  int open(@Nullable Instant wanted, CommandException noTime, String failure, BackupAction use)
       throws InterruptedException {
     Path backup = Objects.requireNonNull(from);
     try {
@@ -101,9 +101,9 @@ final class BackupInput {
         return readLive(backup, wanted, noTime, use);
       }
       BackupDecryption decryption = new BackupDecryption(identityFile());
-      return inScratch(
+      return withTempDirectory(
           plain -> {
-            decryption.copy(backup, plain);
+            decryption.copyDecrypted(backup, plain);
             try {
               return read(plain, wanted, noTime, use);
             } catch (StorageException e) {
@@ -136,7 +136,8 @@ final class BackupInput {
   }
 
   /** A running node deletes files that it has replaced, which is no damage. */
-  private int readLive(Path folder, @Nullable Instant wanted, CommandException noTime, Use use)
+  private int readLive(
+      Path folder, @Nullable Instant wanted, CommandException noTime, BackupAction use)
       throws IOException, InterruptedException {
     for (int attempt = 1; ; attempt++) {
       try {
@@ -152,17 +153,17 @@ final class BackupInput {
     }
   }
 
-  private int read(Path folder, @Nullable Instant wanted, CommandException noTime, Use use)
+  private int read(Path folder, @Nullable Instant wanted, CommandException noTime, BackupAction use)
       throws IOException, InterruptedException {
     try {
-      BackupSource source = source(folder, wanted, noTime);
+      BackupSource source = openSource(folder, wanted, noTime);
       BackupCondition condition = source.condition();
       warn(folder, condition.damage());
       warn(folder, condition.losses());
       return use.run(source, condition);
     } catch (DamagedBackupException e) {
       warn(folder, e.condition().damage());
-      showReach(e.condition(), System.err);
+      printCoverage(e.condition(), System.err);
       throw new CommandException(
           ExitCode.BROKEN,
           e.getMessage()
@@ -181,9 +182,9 @@ final class BackupInput {
     }
   }
 
-  static void showReach(BackupCondition condition, PrintStream out) {
+  static void printCoverage(BackupCondition condition, PrintStream out) {
     condition
-        .reach()
+        .intactUntil()
         .forEach(
             (log, millis) ->
                 out.println(
@@ -191,12 +192,12 @@ final class BackupInput {
                         + log
                         + (millis == 0
                             ? ": nothing to restore."
-                            : ": good up to " + show(millis) + ".")));
+                            : ": good up to " + formatTime(millis) + ".")));
   }
 
-  private BackupSource source(Path backup, @Nullable Instant wanted, CommandException noTime)
+  private BackupSource openSource(Path backup, @Nullable Instant wanted, CommandException noTime)
       throws IOException, InterruptedException {
-    if (RestorePoint.isIn(backup)) {
+    if (RestorePoint.isContinuousBackup(backup)) {
       return RestorePoint.find(backup, wanted == null ? null : wanted.toEpochMilli(), acceptLoss);
     }
     if (wanted != null) {
@@ -206,19 +207,19 @@ final class BackupInput {
   }
 
   /** The error for an option that names a time, if the backup has only one. */
-  CommandException notContinuous(int exitCode, String option) {
+  CommandException notContinuousError(int exitCode, String option) {
     return new CommandException(
         exitCode, from + " is not a continuous backup. For a full backup, omit " + option + ".");
   }
 
   /** The time that an option names; null if it is absent. */
-  static @Nullable Instant time(@Nullable String text) {
+  static @Nullable Instant parseTime(@Nullable String text) {
     return text == null
         ? null
-        : TimestampArgument.read(text, ZoneId.systemDefault(), RestoreCommand.TIME.instant());
+        : TimestampArgument.parse(text, ZoneId.systemDefault(), RestoreCommand.TIME.instant());
   }
 
-  static String show(long wallMillis) {
-    return TimestampArgument.show(Instant.ofEpochMilli(wallMillis), ZoneId.systemDefault());
+  static String formatTime(long wallMillis) {
+    return TimestampArgument.format(Instant.ofEpochMilli(wallMillis), ZoneId.systemDefault());
   }
 }

@@ -8,33 +8,33 @@ import org.jspecify.annotations.Nullable;
 
 /** The section {@code backup} of a configuration file: the node's continuous backup. */
 final class BackupSection {
-  private static final int LONGEST_SECONDS = 3_600;
-  private static final int LONGEST_DAYS = 3_650;
+  private static final int MAX_SECONDS = 3_600;
+  private static final int MAX_DAYS = 3_650;
 
   private BackupSection() {}
 
   /** Returns null if the section is absent. */
   static @Nullable BackupSettings read(YamlSection root) {
     YamlSection backup = root.section("backup");
-    if (!backup.isThere()) {
+    if (!backup.isPresent()) {
       return null;
     }
     Path folder = backup.path("folder", null);
     if (folder == null) {
-      throw backup.wrong(
+      throw backup.invalidSetting(
           "folder", "is missing: specify a folder on a different disk from the data");
     }
     int usualSeconds = (int) Duration.ofMillis(BackupSettings.EVERY_MILLIS).toSeconds();
     int usualDays = (int) Duration.ofMillis(BackupSettings.KEEP_MILLIS).toDays();
-    int seconds = backup.number("every-seconds", usualSeconds, 1, LONGEST_SECONDS);
-    int days = backup.number("keep-days", usualDays, 1, LONGEST_DAYS);
+    int seconds = backup.number("every-seconds", usualSeconds, 1, MAX_SECONDS);
+    int days = backup.number("keep-days", usualDays, 1, MAX_DAYS);
     BackupEncryption encryption;
     try {
       encryption = new BackupEncryption(backup.texts("recipients"));
     } catch (IllegalArgumentException e) {
-      throw backup.wrong("recipients", String.valueOf(e.getMessage()));
+      throw backup.invalidSetting("recipients", String.valueOf(e.getMessage()));
     }
-    backup.end();
+    backup.rejectUnknownKeys();
     return new BackupSettings(
         folder,
         Duration.ofSeconds(seconds).toMillis(),

@@ -29,13 +29,13 @@ import picocli.CommandLine.Option;
           + " that option once the cluster exists, or use --require-empty-seeds: otherwise that"
           + " node bootstraps a second cluster if it loses its directory and cannot reach any seed."
     })
-final class ClusterAutoJoinCommand extends AdminCommand.Order {
+final class ClusterAutoJoinCommand extends AdminCommand.Subcommand {
   /** The delay between join attempts. */
   private static final long PAUSE_MILLIS = 500;
 
   private static final long REMINDER_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-  private static final int LONGEST_SECONDS = 86_400;
+  private static final int MAX_SECONDS = 86_400;
 
   @Option(
       names = "--founder",
@@ -46,8 +46,7 @@ final class ClusterAutoJoinCommand extends AdminCommand.Order {
   @Option(
       names = "--shards",
       defaultValue = "1",
-      description =
-          "Number of shards to create; cannot be changed later (default: ${DEFAULT-VALUE}).")
+      description = "Number of shards to create (default: ${DEFAULT-VALUE}).")
   private int shards;
 
   @Option(
@@ -72,27 +71,27 @@ final class ClusterAutoJoinCommand extends AdminCommand.Order {
   @Override
   public Integer call() {
     NumberBounds.check("--shards", shards, 1, NodeIdentity.MAX_SHARDS);
-    NumberBounds.check("--seconds", seconds, 1, LONGEST_SECONDS);
-    return carryOut(this::enter);
+    NumberBounds.check("--seconds", seconds, 1, MAX_SECONDS);
+    return runOnCluster(this::ensureInitialised);
   }
 
-  private int enter(ClusterSetup setup) {
-    if (setup.isNodes()) {
+  private int ensureInitialised(ClusterSetup setup) {
+    if (setup.isInitialised()) {
       System.out.println("The data directory is already initialised.");
     } else if (requireEmptySeeds) {
-      enterWhenConfirmed(setup);
+      joinOrAwaitEmptySeeds(setup);
     } else {
-      enterInTime(setup);
+      joinWithTimeout(setup);
     }
-    return ExitCode.WELL;
+    return ExitCode.OK;
   }
 
-  private void enterInTime(ClusterSetup setup) {
-    boolean founds = setup.name().equals(founder);
-    long patience = TimeUnit.SECONDS.toNanos(seconds) / (founds ? 4 : 1);
+  private void joinWithTimeout(ClusterSetup setup) {
+    boolean founds = setup.nodeName().equals(founder);
+    long timeoutNanos = TimeUnit.SECONDS.toNanos(seconds) / (founds ? 4 : 1);
     long began = TimeSource.SYSTEM.nanos();
-    for (var failure = join(setup); failure != null; failure = join(setup)) {
-      if (TimeSource.SYSTEM.nanos() - began < patience) {
+    for (var failure = tryJoin(setup); failure != null; failure = tryJoin(setup)) {
+      if (TimeSource.SYSTEM.nanos() - began < timeoutNanos) {
         pause();
       } else if (founds) {
         bootstrap(setup);
@@ -103,12 +102,12 @@ final class ClusterAutoJoinCommand extends AdminCommand.Order {
     }
   }
 
-  private void enterWhenConfirmed(ClusterSetup setup) {
+  private void joinOrAwaitEmptySeeds(ClusterSetup setup) {
     long reminded = TimeSource.SYSTEM.nanos() - REMINDER_NANOS;
-    try (EmptySeeds seeds = setup.emptySeeds()) {
-      for (var failure = join(setup); failure != null; failure = join(setup)) {
+    try (EmptySeeds seeds = setup.openEmptySeedsCheck()) {
+      for (var failure = tryJoin(setup); failure != null; failure = tryJoin(setup)) {
         String status = "Waiting for a cluster. " + failure.getMessage();
-        if (setup.name().equals(founder)) {
+        if (setup.nodeName().equals(founder)) {
           List<String> unconfirmed = seeds.unconfirmed();
           if (unconfirmed.isEmpty()) {
             bootstrap(setup);
@@ -131,7 +130,7 @@ final class ClusterAutoJoinCommand extends AdminCommand.Order {
   }
 
   /** Returns null once it has joined, or else why no seed responds. */
-  private static @Nullable PeerUnreachableException join(ClusterSetup setup) {
+  private static @Nullable PeerUnreachableException tryJoin(ClusterSetup setup) {
     try {
       System.out.println("Joined cluster " + setup.join().cluster() + ".");
       return null;

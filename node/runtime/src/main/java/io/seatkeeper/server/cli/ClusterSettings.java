@@ -12,36 +12,36 @@ import org.jspecify.annotations.Nullable;
 final class ClusterSettings {
   private static final String NAME = "[a-z0-9][a-z0-9-]{0,31}";
   private static final String ADDRESS = "[^\\s:]+:[0-9]{1,5}|\\[[0-9A-Fa-f:.]+\\]:[0-9]{1,5}";
-  private static final long LONGEST_REPAIR_MILLIS = 7L * 86_400_000;
+  private static final long MAX_REPAIR_MILLIS = 7L * 86_400_000;
 
   private ClusterSettings() {}
 
   /** Standalone nodes have a name too. */
   static String nodeName(YamlSection root) {
-    return root.section("node").matching("name", Telemetry.NODE, NAME);
+    return root.section("node").textMatching("name", Telemetry.NODE, NAME);
   }
 
   /** Returns null for a standalone node. The section {@code node} may have further keys. */
   static @Nullable ClusterConfig read(YamlSection root, YamlSection node) {
-    String name = node.matching("name", Telemetry.NODE, NAME);
+    String name = node.textMatching("name", Telemetry.NODE, NAME);
     Locality locality =
         new Locality(
-            node.matching("region", Locality.DEFAULT.region(), Locality.NAME),
-            node.matching("zone", zoneOfMachine(), "(" + Locality.NAME + ")?"));
+            node.textMatching("region", Locality.DEFAULT.region(), Locality.NAME),
+            node.textMatching("zone", zoneOfMachine(), "(" + Locality.NAME + ")?"));
     YamlSection cluster = root.section("cluster");
-    if (!cluster.isThere()) {
+    if (!cluster.isPresent()) {
       return null;
     }
-    String address = address(cluster, "address", cluster.text("address", ""));
+    String address = validateAddress(cluster, "address", cluster.text("address", ""));
     String host = address.substring(0, address.lastIndexOf(':'));
     List<String> seeds = cluster.texts("seeds");
     for (String seed : seeds) {
-      address(cluster, "seeds", seed);
+      validateAddress(cluster, "seeds", seed);
     }
-    boolean plainText = cluster.yes("plain-text", false);
-    TlsFiles tls = tls(cluster.section("tls"));
+    boolean plainText = cluster.bool("plain-text", false);
+    TlsFiles tls = readTls(cluster.section("tls"));
     if (plainText == (tls != null)) {
-      throw cluster.wrong(
+      throw cluster.invalidSetting(
           plainText ? "plain-text" : "tls",
           plainText
               ? "cannot be combined with 'cluster.tls': set it to false, or remove 'cluster.tls'"
@@ -55,18 +55,15 @@ final class ClusterSettings {
             address,
             cluster.text("listen", host),
             seeds,
-            cluster.yes("votes", true),
+            cluster.bool("votes", true),
             cluster.number("voters", ClusterConfig.VOTERS, 1, 7),
             cluster.number(
-                "repair-after-millis",
-                ClusterConfig.REPAIR_AFTER_MILLIS,
-                1000,
-                LONGEST_REPAIR_MILLIS),
+                "repair-after-millis", ClusterConfig.REPAIR_AFTER_MILLIS, 1000, MAX_REPAIR_MILLIS),
             cluster.number(
                 "election-timeout-millis", ClusterConfig.ELECTION_TIMEOUT_MILLIS, 300, 10_000),
             tls);
     cluster.number("gateway-port", 0, 0, 65_535);
-    cluster.end();
+    cluster.rejectUnknownKeys();
     return config.standing(locality, config.votes());
   }
 
@@ -85,32 +82,34 @@ final class ClusterSettings {
     return root.section("cluster").number("gateway-port", 0, 0, 65_535);
   }
 
-  static @Nullable TlsFiles tls(YamlSection section) {
-    if (!section.isThere()) {
+  static @Nullable TlsFiles readTls(YamlSection section) {
+    if (!section.isPresent()) {
       return null;
     }
     TlsFiles files =
         new TlsFiles(
-            file(section, "certificate"), file(section, "key"), file(section, "authorities"));
-    section.end();
+            requirePemFile(section, "certificate"),
+            requirePemFile(section, "key"),
+            requirePemFile(section, "authorities"));
+    section.rejectUnknownKeys();
     return files;
   }
 
-  static Path file(YamlSection section, String key) {
+  static Path requirePemFile(YamlSection section, String key) {
     Path file = section.path(key, null);
     if (file == null) {
-      throw section.wrong(key, "is missing: specify a PEM file");
+      throw section.invalidSetting(key, "is missing: specify a PEM file");
     }
     return file;
   }
 
-  static String address(YamlSection cluster, String key, String address) {
+  static String validateAddress(YamlSection cluster, String key, String address) {
     if (!address.matches(ADDRESS)) {
-      throw cluster.wrong(key, "must be host:port; '" + address + "' is not");
+      throw cluster.invalidSetting(key, "must be host:port; '" + address + "' is not");
     }
     int port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
     if (port < 1 || port > 65_535) {
-      throw cluster.wrong(key, "must have a port from 1 to 65535");
+      throw cluster.invalidSetting(key, "must have a port from 1 to 65535");
     }
     return address;
   }

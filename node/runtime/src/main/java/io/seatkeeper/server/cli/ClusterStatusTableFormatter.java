@@ -23,44 +23,44 @@ final class ClusterStatusTableFormatter {
   private ClusterStatusTableFormatter() {}
 
   /** Lists all members, including unreachable ones, and the fault tolerance of each log. */
-  static List<String> members(ObservedCluster cluster) {
-    List<QuorumStatus> votes = cluster.votes();
+  static List<String> formatMembers(ObservedCluster cluster) {
+    List<QuorumStatus> votes = cluster.quorums();
     List<String> lines = new ArrayList<>();
-    lines.add(member("NAME", "REGION", "ADDRESS", "VOTES", "CLOCK", "BUILD", "NODE", ""));
+    lines.add(memberRow("NAME", "REGION", "ADDRESS", "VOTES", "CLOCK", "BUILD", "NODE", ""));
     PeerStatus first = cluster.nodes().getFirst();
     for (PeerStatus node : cluster.nodes()) {
       lines.add(
-          member(
+          memberRow(
               node.name(),
               node.region(),
               node.address(),
-              voting(node.node(), votes),
-              clock(first, node),
-              node.build().equals(NodeBuildInfo.UNSAID) ? "-" : node.build().version(),
+              formatVotes(node.node(), votes),
+              formatClockOffset(first, node),
+              node.build().equals(NodeBuildInfo.UNKNOWN) ? "-" : node.build().version(),
               node.node(),
               node.draining() ? " draining" : ""));
     }
-    for (Member member : cluster.silent()) {
-      Optional<ClusterNode> word = cluster.word(member.id());
+    for (Member member : cluster.unreachableMembers()) {
+      Optional<ClusterNode> lastKnown = cluster.findNode(member.id());
       lines.add(
-          member(
+          memberRow(
               member.name().isEmpty() ? "?" : member.name(),
-              word.map(ClusterNode::region).orElse(""),
+              lastKnown.map(ClusterNode::region).orElse(""),
               member.address(),
-              voting(member.id(), votes),
+              formatVotes(member.id(), votes),
               "",
               "-",
               member.id(),
-              silence(word)));
+              unreachableNote(lastKnown)));
     }
     lines.add("");
-    lines.addAll(placement(cluster.known()));
-    lines.addAll(losses(votes));
+    lines.addAll(formatPlacement(cluster.overview()));
+    lines.addAll(formatFaultTolerance(votes));
     return lines;
   }
 
   /** Zones have lines of their own, because scripts read the table by column. */
-  private static List<String> placement(@Nullable Cluster known) {
+  private static List<String> formatPlacement(@Nullable Cluster known) {
     ClusterResponses.ClusterPlacement placement = known == null ? null : known.placement();
     if (known == null || placement == null) {
       return List.of();
@@ -77,7 +77,7 @@ final class ClusterStatusTableFormatter {
       lines.add("Shard " + each.shard() + " prefers a leader in region " + each.region() + ".");
     }
     lines.add(
-        placement.survives().equals(FailureDomain.NONE.word())
+        placement.survives().equals(FailureDomain.NONE.apiName())
             ? "The loss of one node can stop sales."
             : "The cluster survives the loss of any " + placement.survives() + ".");
     if (!placement.couldSurvive().equals(placement.survives())) {
@@ -89,7 +89,7 @@ final class ClusterStatusTableFormatter {
     return lines;
   }
 
-  private static String voting(String node, List<QuorumStatus> votes) {
+  private static String formatVotes(String node, List<QuorumStatus> votes) {
     long voting =
         votes.stream()
             .filter(log -> log.voters().stream().anyMatch(voter -> voter.id().equals(node)))
@@ -98,7 +98,7 @@ final class ClusterStatusTableFormatter {
   }
 
   /** The node's clock offset, as measured by the first node. */
-  private static String clock(PeerStatus first, PeerStatus node) {
+  private static String formatClockOffset(PeerStatus first, PeerStatus node) {
     for (PeerStatus.Clock clock : first.clocks()) {
       if (clock.node().equals(node.name())) {
         return String.format(Locale.ROOT, "%+d +-%d ms", clock.offsetMillis(), clock.errorMillis());
@@ -107,53 +107,53 @@ final class ClusterStatusTableFormatter {
     return "";
   }
 
-  private static String silence(Optional<ClusterNode> word) {
-    if (word.isEmpty()) {
+  private static String unreachableNote(Optional<ClusterNode> lastKnown) {
+    if (lastKnown.isEmpty()) {
       return " does not answer";
     }
-    return word.get().alive()
+    return lastKnown.get().alive()
         ? " is busy: it answers other nodes only"
-        : " silent for " + word.get().silentMillis() / 1000 + " s";
+        : " silent for " + lastKnown.get().silentMillis() / 1000 + " s";
   }
 
   /** Logs with the same fault tolerance share a line. */
-  private static List<String> losses(List<QuorumStatus> votes) {
+  private static List<String> formatFaultTolerance(List<QuorumStatus> votes) {
     Map<String, List<String>> sentences = new LinkedHashMap<>();
     for (QuorumStatus log : votes) {
-      sentences.computeIfAbsent(sentence(log), _ -> new ArrayList<>()).add(log.shard());
+      sentences.computeIfAbsent(describeQuorum(log), _ -> new ArrayList<>()).add(log.shard());
     }
     return sentences.entrySet().stream()
         .map(each -> String.join(", ", each.getValue()) + ": " + each.getKey())
         .toList();
   }
 
-  private static String sentence(QuorumStatus log) {
+  private static String describeQuorum(QuorumStatus log) {
     int voters = log.voters().size();
-    int heard = voters - log.missing().size();
+    int heard = voters - log.missingVoters().size();
     String answer = heard + " of " + voters + " voters answer.";
     if (heard <= voters / 2) {
       return "TAKES NO CHANGES: " + answer;
     }
-    return switch (log.lossesLeft()) {
+    return switch (log.tolerableFailures()) {
       case 0 ->
           voters < QuorumStatus.VOTERS_THAT_SURVIVE_ONE
               ? "stops when a voter is lost. Three voters survive that."
               : "STOPS WITH THE NEXT LOSS: " + answer;
       case 1 -> "sells on when one voter is lost.";
-      default -> "sells on when " + log.lossesLeft() + " voters are lost.";
+      default -> "sells on when " + log.tolerableFailures() + " voters are lost.";
     };
   }
 
   /** Lists all replicas, with the last known status of unreachable ones. */
-  static List<String> shards(ObservedCluster cluster) {
+  static List<String> formatShards(ObservedCluster cluster) {
     List<String> lines = new ArrayList<>();
-    lines.add(copy("SHARD", "NODE", "ROLE", "TERM", "INDEX", "STATE HASH", ""));
-    for (QuorumStatus log : cluster.votes()) {
+    lines.add(replicaRow("SHARD", "NODE", "ROLE", "TERM", "INDEX", "STATE HASH", ""));
+    for (QuorumStatus log : cluster.quorums()) {
       for (PeerStatus node : cluster.nodes()) {
         for (PeerStatus.Log here : node.groups()) {
           if (here.group().equals(log.shard())) {
             lines.add(
-                copy(
+                replicaRow(
                     here.group(),
                     node.name(),
                     here.role(),
@@ -164,38 +164,40 @@ final class ClusterStatusTableFormatter {
           }
         }
       }
-      for (Member member : cluster.silent()) {
+      for (Member member : cluster.unreachableMembers()) {
         if (log.voters().contains(member) || log.followers().contains(member)) {
-          lines.add(silentCopy(cluster, log.shard(), member));
+          lines.add(unreachableReplicaRow(cluster, log.shard(), member));
         }
       }
     }
     for (PeerStatus node : cluster.nodes()) {
       if (node.groups().isEmpty()) {
-        lines.add(copy("-", node.name(), "starting", "-", "-", "-", ""));
+        lines.add(replicaRow("-", node.name(), "starting", "-", "-", "-", ""));
       }
     }
     return lines;
   }
 
-  private static String silentCopy(ObservedCluster cluster, String shard, Member member) {
-    Optional<ClusterNode> word = cluster.word(member.id());
-    Optional<ClusterReplica> last = word.flatMap(node -> cluster.copy(shard, node));
-    return copy(
+  private static String unreachableReplicaRow(
+      ObservedCluster cluster, String shard, Member member) {
+    Optional<ClusterNode> lastKnown = cluster.findNode(member.id());
+    Optional<ClusterReplica> last =
+        lastKnown.flatMap(node -> cluster.lastKnownReplica(shard, node));
+    return replicaRow(
         shard,
         member.name().isEmpty() ? member.address() : member.name(),
-        cluster.isFollowed(member.id(), shard) ? "leader" : "away",
+        cluster.hasFollowers(member.id(), shard) ? "leader" : "away",
         last.map(copy -> String.valueOf(copy.term())).orElse("-"),
         last.map(copy -> String.valueOf(copy.appliedIndex())).orElse("-"),
         last.map(ClusterReplica::stateHash).orElse("-"),
-        silence(word));
+        unreachableNote(lastKnown));
   }
 
-  private static String member(Object... columns) {
+  private static String memberRow(Object... columns) {
     return String.format(Locale.ROOT, "%-12s %-12s %-22s %-6s %-16s %-16s %s%s", columns);
   }
 
-  private static String copy(Object... columns) {
+  private static String replicaRow(Object... columns) {
     return String.format(Locale.ROOT, "%-8s %-12s %-10s %-7s %-12s %s%s", columns);
   }
 }

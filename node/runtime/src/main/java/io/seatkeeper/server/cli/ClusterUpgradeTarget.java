@@ -26,27 +26,27 @@ import java.util.TreeMap;
  * builds managed by a fleet.
  */
 public final class ClusterUpgradeTarget implements UpgradeTarget {
-  private static final int LEAST_VOTERS = 3;
-  private static final Duration ANSWER = Duration.ofSeconds(5);
+  private static final int MIN_VOTERS = 3;
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final ClusterSetup operator;
   private final Map<String, URI> urls;
   private final Fleet fleet;
-  private final HttpClient client = NodeReadiness.client();
+  private final HttpClient client = NodeReadiness.newHttpClient();
 
   /** The supervisor of the nodes, which controls the build that each runs. */
   interface Fleet {
     /** The build last assigned to a node, in the format of {@link #install}. */
-    String build(String node);
+    String assignedBuild(String node);
 
     /** Requests a graceful restart with a build, without waiting for it. */
     void install(String node, String build) throws IOException, InterruptedException;
 
     /** The reason that no build can be installed on a node now; empty if there is none. */
-    String whatIsWrong(String node);
+    String findProblem(String node);
 
     /** Returns an empty string if the output is unknown. */
-    String lastWords(String node);
+    String lastOutput(String node);
   }
 
   /** Takes the HTTP URL of each node, by node name. */
@@ -62,8 +62,8 @@ public final class ClusterUpgradeTarget implements UpgradeTarget {
   }
 
   @Override
-  public String build(String node) {
-    return fleet.build(node);
+  public String assignedBuild(String node) {
+    return fleet.assignedBuild(node);
   }
 
   @Override
@@ -72,32 +72,32 @@ public final class ClusterUpgradeTarget implements UpgradeTarget {
   }
 
   @Override
-  public String words(String build) {
-    return new ProgramClasspath(build).words();
+  public String describeBuild(String build) {
+    return new ProgramClasspath(build).displayName();
   }
 
   @Override
-  public String lastWords(String node) {
-    return fleet.lastWords(node);
+  public String lastOutput(String node) {
+    return fleet.lastOutput(node);
   }
 
   @Override
-  public String whatIsWrong() throws InterruptedException {
+  public String findProblem() throws InterruptedException {
     try {
-      List<PeerStatus> hellos = operator.hellos();
-      String wrong = wrongWithNodes(hellos);
-      if (wrong.isEmpty()) {
-        wrong = wrongWithLogs(hellos);
+      List<PeerStatus> statuses = operator.hellos();
+      String problem = findNodeProblem(statuses);
+      if (problem.isEmpty()) {
+        problem = findLogProblem(statuses);
       }
-      return wrong.isEmpty() ? wrongWithGroups() : wrong;
+      return problem.isEmpty() ? findGroupProblem() : problem;
     } catch (PeerUnreachableException | PeerRefusedException e) {
       return String.valueOf(e.getMessage());
     }
   }
 
-  private String wrongWithNodes(List<PeerStatus> hellos) throws InterruptedException {
+  private String findNodeProblem(List<PeerStatus> statuses) throws InterruptedException {
     Set<String> unheard = new HashSet<>(urls.keySet());
-    for (PeerStatus status : hellos) {
+    for (PeerStatus status : statuses) {
       if (!urls.containsKey(status.name())) {
         return status.name()
             + " is also a node of the cluster, but its URL was not given. Specify every node.";
@@ -111,19 +111,19 @@ public final class ClusterUpgradeTarget implements UpgradeTarget {
       return String.join(", ", unheard) + " does not respond to the other nodes: start it first.";
     }
     for (String node : urls.keySet()) {
-      String wrong = fleet.whatIsWrong(node);
-      if (!wrong.isEmpty()) {
-        return wrong;
+      String problem = fleet.findProblem(node);
+      if (!problem.isEmpty()) {
+        return problem;
       }
-      NodeReadiness readiness = NodeReadiness.ask(client, url(node));
-      if (!readiness.whole()) {
-        return node + " at " + urls.get(node) + " is not ready: " + why(readiness);
+      NodeReadiness readiness = NodeReadiness.fetch(client, url(node));
+      if (!readiness.isFullyReady()) {
+        return node + " at " + urls.get(node) + " is not ready: " + notReadyReason(readiness);
       }
     }
     return "";
   }
 
-  private static String why(NodeReadiness readiness) {
+  private static String notReadyReason(NodeReadiness readiness) {
     for (NodeReadiness.ShardHealth shard : readiness.shards()) {
       if (readiness.ready() && !shard.ready()) {
         return "it does not take part in " + shard.shard() + " yet.";
@@ -132,14 +132,14 @@ public final class ClusterUpgradeTarget implements UpgradeTarget {
     return readiness.reason().isEmpty() ? "see its log for the reason." : readiness.reason();
   }
 
-  private static String wrongWithLogs(List<PeerStatus> hellos) {
+  private static String findLogProblem(List<PeerStatus> statuses) {
     Set<String> live = new HashSet<>();
-    hellos.forEach(status -> live.add(status.node()));
-    for (PeerStatus status : hellos) {
+    statuses.forEach(status -> live.add(status.node()));
+    for (PeerStatus status : statuses) {
       for (PeerStatus.Log log : status.groups()) {
         List<String> voters =
             log.peers().stream().filter(PeerStatus.Peer::voter).map(PeerStatus.Peer::id).toList();
-        if (voters.stream().filter(live::contains).count() < LEAST_VOTERS) {
+        if (voters.stream().filter(live::contains).count() < MIN_VOTERS) {
           return log.group()
               + " has fewer than three live voters: stopping one would stop sales. Join and start"
               + " another node.";
@@ -147,7 +147,7 @@ public final class ClusterUpgradeTarget implements UpgradeTarget {
         if (!live.containsAll(voters)) {
           return "A voter of " + log.group() + " is unreachable: start it, or wait for the repair.";
         }
-        if (hellos.stream().filter(each -> leads(each, log.group())).count() != 1) {
+        if (statuses.stream().filter(each -> leads(each, log.group())).count() != 1) {
           return log.group() + " has no leader just now: try again in a second.";
         }
       }
@@ -155,7 +155,7 @@ public final class ClusterUpgradeTarget implements UpgradeTarget {
     return "";
   }
 
-  private String wrongWithGroups() {
+  private String findGroupProblem() {
     for (ShardPlacementView placement : operator.placements()) {
       String target = placement.movingTo();
       if (target != null) {
@@ -174,7 +174,7 @@ public final class ClusterUpgradeTarget implements UpgradeTarget {
   }
 
   @Override
-  public boolean leads(String node) {
+  public boolean isLeader(String node) {
     try {
       return operator.hellos().stream()
           .filter(status -> status.name().equals(node))
@@ -196,17 +196,17 @@ public final class ClusterUpgradeTarget implements UpgradeTarget {
 
   @Override
   public boolean isReady(String node) throws InterruptedException {
-    return NodeReadiness.ask(client, url(node)).whole();
+    return NodeReadiness.fetch(client, url(node)).isFullyReady();
   }
 
   @Override
-  public Optional<RequestCounts> figures(String node) throws InterruptedException {
+  public Optional<RequestCounts> requestCounts(String node) throws InterruptedException {
     HttpRequest request =
-        HttpRequest.newBuilder(url(node).resolve("/metrics")).timeout(ANSWER).build();
+        HttpRequest.newBuilder(url(node).resolve("/metrics")).timeout(TIMEOUT).build();
     try {
-      HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
-      return answer.statusCode() == 200
-          ? Optional.of(RequestCounts.parse(answer.body()))
+      HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
+      return response.statusCode() == 200
+          ? Optional.of(RequestCounts.parse(response.body()))
           : Optional.empty();
     } catch (IOException | NumberFormatException _) {
       return Optional.empty();
@@ -222,7 +222,7 @@ public final class ClusterUpgradeTarget implements UpgradeTarget {
   }
 
   @Override
-  public void pause(long millis) throws InterruptedException {
+  public void sleep(long millis) throws InterruptedException {
     TimeSource.SYSTEM.sleep(Duration.ofMillis(millis));
   }
 

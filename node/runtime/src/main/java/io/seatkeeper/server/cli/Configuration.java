@@ -42,14 +42,14 @@ import org.jspecify.annotations.Nullable;
  * @param retries what is remembered to answer retries
  * @param logFormat how the lines of the log are written
  * @param telemetry what the node tells of its requests
- * @param endMillis how long a node that ends itself can still be asked why
+ * @param exitDelayMillis how long a node that ends itself can still be asked why
  * @param gatewayPort where gateways reach it; 0 for nowhere
  * @param stripe how it takes money with Stripe; null for not at all
  * @param mail how it sends mail to buyers; null for not at all
  * @param https where it speaks HTTPS as well; null for nowhere
  * @param gateway how it runs as a gateway without data; null for a data node
  * @param backup how it copies its logs while it runs; null for not at all
- * @param outside what it says of the services that the owner may connect
+ * @param integrations what it says of the services that the owner may connect
  */
 public record Configuration(
     NodeConfig node,
@@ -64,16 +64,16 @@ public record Configuration(
     RetryMemory retries,
     LogFormat logFormat,
     Telemetry telemetry,
-    long endMillis,
+    long exitDelayMillis,
     int gatewayPort,
     @Nullable StripeSettings stripe,
     @Nullable MailSettings mail,
     @Nullable HttpsSettings https,
     @Nullable GatewayConfig gateway,
     @Nullable BackupSettings backup,
-    IntegrationFileSettings outside) {
+    IntegrationFileSettings integrations) {
   /** Longer than Prometheus' scrape interval of five seconds. */
-  private static final long END_MILLIS = 6_000;
+  private static final long EXIT_DELAY_MILLIS = 6_000;
 
   private static final Path DATA = Path.of("data");
   private static final long DAY_MILLIS = 86_400_000;
@@ -91,39 +91,39 @@ public record Configuration(
     int port = root.number("port", ServerConfig.PORT, 0, 65_535);
     Path keysFile = root.path("keys-file", null);
     YamlSection workspace = root.section("workspace");
-    String name = workspace.matching("name", ServerConfig.WORKSPACE, WORKSPACE);
-    boolean live = workspace.word("mode", "test", "test", "live").equals("live");
-    workspace.end();
+    String name = workspace.textMatching("name", ServerConfig.WORKSPACE, WORKSPACE);
+    boolean live = workspace.oneOf("mode", "test", "test", "live").equals("live");
+    workspace.rejectUnknownKeys();
     YamlSection log = root.section("log");
     YamlSection itself = root.section("node");
-    long endMillis = itself.number("end-millis", END_MILLIS, 0, 60_000);
+    long endMillis = itself.number("end-millis", EXIT_DELAY_MILLIS, 0, 60_000);
     NodeConfig node =
         new NodeConfig(
             data,
-            batching(log),
-            upkeep(log),
-            patience(log),
+            readBatching(log),
+            readMaintenance(log),
+            readTimeouts(log),
             ClusterSettings.read(root, itself),
             log.number("forget-millis", NodeConfig.FORGET_MILLIS, 1_000, DAY_MILLIS / 2),
             new Scheduler(TimeSource.SYSTEM));
     boolean gatewayOnly = GatewaySettings.isGatewayOnly(itself);
-    itself.end();
-    log.end();
+    itself.rejectUnknownKeys();
+    log.rejectUnknownKeys();
     YamlSection bounds = root.section("http");
-    HttpBounds http = http(bounds, gatewayOnly);
+    HttpBounds http = readHttpBounds(bounds, gatewayOnly);
     RateLimits limits = LimitSettings.read(bounds);
-    AllowedOrigins origins = origins(bounds);
-    HttpsSettings https = https(bounds.section("tls"));
-    bounds.end();
+    AllowedOrigins origins = readOrigins(bounds);
+    HttpsSettings https = readHttps(bounds.section("tls"));
+    bounds.rejectUnknownKeys();
     YamlSection memory = root.section("retries");
-    RetryMemory retries = retries(memory);
-    memory.end();
+    RetryMemory retries = readRetries(memory);
+    memory.rejectUnknownKeys();
     YamlSection logs = root.section("logs");
     YamlSection traces = root.section("traces");
-    LogFormat format = TelemetrySettings.format(logs);
+    LogFormat format = TelemetrySettings.readLogFormat(logs);
     Telemetry telemetry = TelemetrySettings.read(root, logs, traces);
-    logs.end();
-    traces.end();
+    logs.rejectUnknownKeys();
+    traces.rejectUnknownKeys();
     GatewayConfig gateway =
         gatewayOnly ? GatewaySettings.read(root, host, port, http, limits, origins, https) : null;
     int gatewayPort = ClusterSettings.gatewayPort(root);
@@ -134,9 +134,9 @@ public record Configuration(
         MailSection.read(root, acme.name().isEmpty() ? "" : acme.origin(acme.name()));
     IntegrationFileSettings outside =
         new IntegrationFileSettings(
-            PaymentSection.standIn(root), acme, destinations(root.section("webhooks")));
+            PaymentSection.fakeStripeUrl(root), acme, readWebhookPolicy(root.section("webhooks")));
     BackupSettings backup = BackupSection.read(root);
-    root.end();
+    root.rejectUnknownKeys();
     return new Configuration(
         node,
         host,
@@ -184,105 +184,108 @@ public record Configuration(
         retries,
         logFormat,
         telemetry,
-        endMillis,
+        exitDelayMillis,
         gatewayPort,
         stripe,
         mail,
         https,
-        gateway == null ? null : gateway.listening(itsHost, itsPort),
+        gateway == null ? null : gateway.withAddress(itsHost, itsPort),
         backup,
-        outside);
+        integrations);
   }
 
-  private static Batching batching(YamlSection log) {
-    Batching usual = Batching.DEFAULT;
-    long queueBytes = log.number("queue-bytes", usual.queueBytes(), 1024, 4L << 30);
+  private static Batching readBatching(YamlSection log) {
+    Batching defaults = Batching.DEFAULT;
+    long queueBytes = log.number("queue-bytes", defaults.queueBytes(), 1024, 4L << 30);
     int batchBytes =
-        log.number("batch-bytes", usual.batchBytes(), 1024, Batching.LARGEST_BATCH_BYTES);
+        log.number("batch-bytes", defaults.batchBytes(), 1024, Batching.LARGEST_BATCH_BYTES);
     if (queueBytes < batchBytes) {
-      throw log.wrong("queue-bytes", "must be at least 'log.batch-bytes', which is " + batchBytes);
+      throw log.invalidSetting(
+          "queue-bytes", "must be at least 'log.batch-bytes', which is " + batchBytes);
     }
     return new Batching(
-        log.number("queue-commands", usual.queueCommands(), 1, 1_000_000),
+        log.number("queue-commands", defaults.queueCommands(), 1, 1_000_000),
         queueBytes,
         batchBytes,
-        log.number("entries-in-flight", usual.entriesInFlight(), 1, 64),
-        log.number("answer-millis", usual.answerMillis(), 100, 600_000));
+        log.number("entries-in-flight", defaults.entriesInFlight(), 1, 64),
+        log.number("answer-millis", defaults.answerMillis(), 100, 600_000));
   }
 
-  private static Upkeep upkeep(YamlSection log) {
-    Upkeep usual = Upkeep.DEFAULT;
+  private static Upkeep readMaintenance(YamlSection log) {
+    Upkeep defaults = Upkeep.DEFAULT;
     return new Upkeep(
-        log.number("snapshot-entries", usual.snapshotEntries(), 1, 1L << 40),
-        log.number("snapshot-bytes", usual.snapshotBytes(), 1, 1L << 40),
-        log.number("checkpoint-commands", usual.checkpointCommands(), 1, 1L << 40),
-        log.number("checkpoint-millis", usual.checkpointMillis(), 100, DAY_MILLIS),
-        log.number("tick-millis", usual.tickMillis(), 10, 10_000),
-        log.number("marker-millis", usual.markerMillis(), 10, 60_000));
+        log.number("snapshot-entries", defaults.snapshotEntries(), 1, 1L << 40),
+        log.number("snapshot-bytes", defaults.snapshotBytes(), 1, 1L << 40),
+        log.number("checkpoint-commands", defaults.checkpointCommands(), 1, 1L << 40),
+        log.number("checkpoint-millis", defaults.checkpointMillis(), 100, DAY_MILLIS),
+        log.number("tick-millis", defaults.tickMillis(), 10, 10_000),
+        log.number("marker-millis", defaults.markerMillis(), 10, 60_000));
   }
 
-  private static Patience patience(YamlSection log) {
-    Patience usual = Patience.DEFAULT;
+  private static Patience readTimeouts(YamlSection log) {
+    Patience defaults = Patience.DEFAULT;
     return new Patience(
-        log.number("stuck-millis", usual.stuckMillis(), 1_000, DAY_MILLIS),
-        log.number("standstill-millis", usual.standstillMillis(), 1_000, DAY_MILLIS));
+        log.number("stuck-millis", defaults.stuckMillis(), 1_000, DAY_MILLIS),
+        log.number("standstill-millis", defaults.standstillMillis(), 1_000, DAY_MILLIS));
   }
 
   /** A gateway's default limit for bodies leaves heap for its live feed clients. */
-  private static HttpBounds http(YamlSection bounds, boolean gatewayOnly) {
-    HttpBounds usual = HttpBounds.DEFAULT;
+  private static HttpBounds readHttpBounds(YamlSection bounds, boolean gatewayOnly) {
+    HttpBounds defaults = HttpBounds.DEFAULT;
     long mostBodyBytes = gatewayOnly ? Runtime.getRuntime().maxMemory() / 4 : Long.MAX_VALUE;
     return new HttpBounds(
-        bounds.number("requests-in-progress", usual.requestsInProgress(), 1, 1_000_000),
-        bounds.number("body-bytes", Math.min(usual.bodyBytes(), mostBodyBytes), 1 << 20, 64L << 30),
-        bounds.number("blocking-requests", usual.blockingRequests(), 1, 100_000),
-        bounds.number("body-millis", usual.bodyMillis(), 100, DAY_MILLIS),
-        bounds.number("causal-millis", usual.causalMillis(), 0, 60_000),
-        bounds.number("watchers", usual.watchers(), 0, 1_000_000),
-        bounds.number("drain-millis", usual.drainMillis(), 0, 600_000),
-        bounds.number("idle-millis", usual.idleMillis(), 1_000, 3_600_000),
-        bounds.number("proxy-idle-millis", usual.proxyIdleMillis(), 1_000, 86_400_000));
+        bounds.number("requests-in-progress", defaults.requestsInProgress(), 1, 1_000_000),
+        bounds.number(
+            "body-bytes", Math.min(defaults.bodyBytes(), mostBodyBytes), 1 << 20, 64L << 30),
+        bounds.number("blocking-requests", defaults.blockingRequests(), 1, 100_000),
+        bounds.number("body-millis", defaults.bodyMillis(), 100, DAY_MILLIS),
+        bounds.number("causal-millis", defaults.causalMillis(), 0, 60_000),
+        bounds.number("watchers", defaults.watchers(), 0, 1_000_000),
+        bounds.number("drain-millis", defaults.drainMillis(), 0, 600_000),
+        bounds.number("idle-millis", defaults.idleMillis(), 1_000, 3_600_000),
+        bounds.number("proxy-idle-millis", defaults.proxyIdleMillis(), 1_000, 86_400_000));
   }
 
-  private static @Nullable HttpsSettings https(YamlSection tls) {
-    if (!tls.isThere()) {
+  private static @Nullable HttpsSettings readHttps(YamlSection tls) {
+    if (!tls.isPresent()) {
       return null;
     }
     HttpsSettings settings =
         new HttpsSettings(
             tls.number("port", HttpsSettings.PORT, 1, 65_535),
-            ClusterSettings.file(tls, "certificate"),
-            ClusterSettings.file(tls, "key"));
-    tls.end();
+            ClusterSettings.requirePemFile(tls, "certificate"),
+            ClusterSettings.requirePemFile(tls, "key"));
+    tls.rejectUnknownKeys();
     return settings;
   }
 
-  private static AllowedOrigins origins(YamlSection section) {
+  private static AllowedOrigins readOrigins(YamlSection section) {
     try {
       return AllowedOrigins.of(section.texts("allowed-origins"));
     } catch (IllegalArgumentException e) {
-      throw section.wrong("allowed-origins", String.valueOf(e.getMessage()));
+      throw section.invalidSetting("allowed-origins", String.valueOf(e.getMessage()));
     }
   }
 
-  private static RetryMemory retries(YamlSection memory) {
-    RetryMemory usual = RetryMemory.DEFAULT;
+  private static RetryMemory readRetries(YamlSection memory) {
+    RetryMemory defaults = RetryMemory.DEFAULT;
     return new RetryMemory(
-        memory.number("outcomes", usual.outcomes(), 0, RetryMemory.MOST_OUTCOMES),
+        memory.number("outcomes", defaults.outcomes(), 0, RetryMemory.MOST_OUTCOMES),
         memory.number(
             "window-millis",
-            usual.windowMillis(),
+            defaults.windowMillis(),
             RetryMemory.SHORTEST_WINDOW_MILLIS,
             30 * DAY_MILLIS));
   }
 
-  private static WebhookUrlPolicy destinations(YamlSection webhooks) {
+  private static WebhookUrlPolicy readWebhookPolicy(YamlSection webhooks) {
     try {
-      WebhookUrlPolicy webhookUrlPolicy = WebhookUrlPolicy.and(webhooks.texts("own-network"));
-      webhooks.end();
+      WebhookUrlPolicy webhookUrlPolicy =
+          WebhookUrlPolicy.allowingHosts(webhooks.texts("own-network"));
+      webhooks.rejectUnknownKeys();
       return webhookUrlPolicy;
     } catch (IllegalArgumentException e) {
-      throw webhooks.wrong("own-network", String.valueOf(e.getMessage()));
+      throw webhooks.invalidSetting("own-network", String.valueOf(e.getMessage()));
     }
   }
 }

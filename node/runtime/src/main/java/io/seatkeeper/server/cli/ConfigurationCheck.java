@@ -24,29 +24,30 @@ final class ConfigurationCheck {
   /** Throws a {@link CommandException} with the exit code that a start would fail with. */
   static void check(Configuration configuration) {
     if (configuration.gateway() != null) {
-      certificates(configuration.gateway().tls(), null, ExitCode.USAGE);
+      checkCertificates(configuration.gateway().tls(), null, ExitCode.USAGE);
     } else {
       ClusterConfig cluster = configuration.node().cluster();
       // A node tries again: who renews certificates may be at it.
       if (cluster != null) {
-        certificates(cluster.tls(), cluster.host(), ExitCode.BROKEN);
+        checkCertificates(cluster.tls(), cluster.host(), ExitCode.BROKEN);
       }
       Path data = configuration.node().dataDirectory().toAbsolutePath();
-      directory(data);
-      if (configuration.keysFile() != null && !DataDirectory.isNodes(data)) {
-        keysFile(configuration.keysFile().toAbsolutePath());
+      checkDataDirectory(data);
+      if (configuration.keysFile() != null && !DataDirectory.isInitialised(data)) {
+        checkKeysFile(configuration.keysFile().toAbsolutePath());
       }
     }
     if (configuration.https() != null) {
       try {
-        configuration.https().open().close();
+        configuration.https().loadCertificates().close();
       } catch (IOException e) {
         throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
       }
     }
   }
 
-  private static void certificates(@Nullable TlsFiles files, @Nullable String host, int exitCode) {
+  private static void checkCertificates(
+      @Nullable TlsFiles files, @Nullable String host, int exitCode) {
     if (files != null) {
       try {
         PeerCertificates.check(files, host);
@@ -57,9 +58,9 @@ final class ConfigurationCheck {
   }
 
   /** An existing directory and its entries must be accessible; a missing one must be creatable. */
-  private static void directory(Path data) {
+  private static void checkDataDirectory(Path data) {
     if (!Files.exists(data)) {
-      requireAccess(existing(data));
+      requireAccess(nearestExistingPath(data));
       return;
     }
     requireAccess(data);
@@ -71,8 +72,8 @@ final class ConfigurationCheck {
     }
   }
 
-  private static void keysFile(Path file) {
-    Path place = Files.exists(file) ? file : existing(file);
+  private static void checkKeysFile(Path file) {
+    Path place = Files.exists(file) ? file : nearestExistingPath(file);
     if (Files.isDirectory(file) || !Files.isWritable(place)) {
       throw new CommandException(
           ExitCode.USAGE,
@@ -82,7 +83,7 @@ final class ConfigurationCheck {
     }
   }
 
-  private static Path existing(Path path) {
+  private static Path nearestExistingPath(Path path) {
     Path place = path;
     while (!Files.exists(place) && place.getParent() != null) {
       place = place.getParent();

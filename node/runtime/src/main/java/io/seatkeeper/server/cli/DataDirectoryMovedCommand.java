@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
       "Otherwise a node whose directory was copied rejoins its cluster as a new node, since it may"
           + " be missing sales. Run it on every node before starting the first one."
     })
-final class DataDirectoryMovedCommand extends AdminCommand.Order {
+final class DataDirectoryMovedCommand extends AdminCommand.Subcommand {
   @Option(
       names = "--put-back",
       description =
@@ -25,13 +25,13 @@ final class DataDirectoryMovedCommand extends AdminCommand.Order {
 
   @Override
   public Integer call() {
-    return carryOut(
+    return runOnCluster(
         setup -> {
           try {
-            NodeIdentity identity = setup.moved(putBack);
+            NodeIdentity identity = setup.confirmMoved(putBack);
             System.out.println("Node " + identity.node() + " will resume from this directory.");
             System.out.println("Run this command on every node before you start any.");
-            return ExitCode.WELL;
+            return ExitCode.OK;
           } catch (IOException e) {
             throw new CommandException(
                 ExitCode.BROKEN, "The data directory cannot be written: " + e.getMessage(), e);

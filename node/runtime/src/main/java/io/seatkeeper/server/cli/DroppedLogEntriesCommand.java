@@ -38,7 +38,7 @@ final class DroppedLogEntriesCommand implements Callable<Integer> {
       if (files.isEmpty()) {
         System.out.println("This node has dropped no log entries.");
       }
-      return ExitCode.WELL;
+      return ExitCode.OK;
     } catch (IOException e) {
       throw new CommandException(
           ExitCode.BROKEN, "The dropped entries cannot be read: " + e.getMessage(), e);

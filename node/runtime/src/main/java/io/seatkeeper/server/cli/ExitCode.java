@@ -4,7 +4,7 @@ import io.seatkeeper.replication.storage.StopReason;
 
 /** The process's exit codes. */
 public final class ExitCode {
-  public static final int WELL = 0;
+  public static final int OK = 0;
 
   /** A verification failed. */
   public static final int NOT_VERIFIED = 1;
@@ -25,13 +25,13 @@ public final class ExitCode {
   public static final int HASH_MISMATCH = 6;
 
   /** Restarting will not help until an operator intervenes. */
-  public static final int HOPELESS = 7;
+  public static final int NEEDS_OPERATOR = 7;
 
   private ExitCode() {}
 
   static int of(StopReason reason) {
     return switch (reason) {
-      case ORDERLY -> WELL;
+      case ORDERLY -> OK;
       case KILLED, DISK -> BROKEN;
       case LOG -> LOG;
       case STUCK -> STUCK;

@@ -13,39 +13,39 @@ import org.jspecify.annotations.Nullable;
  * and monitors a moment to read it, and halts.
  */
 final class FatalExit implements FatalHandler {
-  private final long millis;
-  private final boolean aloud;
-  private final SystemdNotifier services;
-  private final AtomicReference<@Nullable Stop> heard = new AtomicReference<>();
+  private final long delayMillis;
+  private final boolean printToStderr;
+  private final SystemdNotifier systemd;
+  private final AtomicReference<@Nullable Stop> fatalStop = new AtomicReference<>();
 
   /**
    * Creates the handler.
    *
-   * @param millis the delay before the process halts
-   * @param aloud whether to print the reason to standard error as well as the log; false if
+   * @param delayMillis the delay before the process halts
+   * @param printToStderr whether to print the reason to standard error as well as the log; false if
    *     programs parse that stream
    */
-  FatalExit(long millis, boolean aloud, SystemdNotifier services) {
-    this.millis = millis;
-    this.aloud = aloud;
-    this.services = services;
+  FatalExit(long delayMillis, boolean printToStderr, SystemdNotifier systemd) {
+    this.delayMillis = delayMillis;
+    this.printToStderr = printToStderr;
+    this.systemd = systemd;
   }
 
   @Override
   public void broken(Stop stop, @Nullable Throwable cause) {
-    heard.set(stop);
+    fatalStop.set(stop);
     // First of all: whatever else there is to say may wait for a disk.
     Thread.ofPlatform().name("end").daemon().start(() -> halt(stop));
-    if (aloud) {
+    if (printToStderr) {
       System.err.println("seatkeeper: " + stop.line());
       System.err.flush();
     }
-    services.stopping("fatal error (" + stop.reason().word() + "): " + stop.line());
+    systemd.notifyStopping("fatal error (" + stop.reason().word() + "): " + stop.line());
   }
 
   private void halt(Stop stop) {
     try {
-      TimeSource.SYSTEM.sleep(Duration.ofMillis(millis));
+      TimeSource.SYSTEM.sleep(Duration.ofMillis(delayMillis));
     } catch (InterruptedException _) {
       // Whoever is in such a hurry gets its way.
     }
@@ -54,7 +54,7 @@ final class FatalExit implements FatalHandler {
 
   /** The exit code for a requested shutdown, which reflects any earlier fatal error. */
   int exitCode() {
-    Stop stop = heard.get();
-    return stop == null ? ExitCode.WELL : ExitCode.of(stop.reason());
+    Stop stop = fatalStop.get();
+    return stop == null ? ExitCode.OK : ExitCode.of(stop.reason());
   }
 }

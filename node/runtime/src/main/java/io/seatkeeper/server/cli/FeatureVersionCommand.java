@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
       "1:rejected, or no node responds; the message says why",
       "2:invalid usage"
     })
-final class FeatureVersionCommand extends AdminCommand.Order {
+final class FeatureVersionCommand extends AdminCommand.Subcommand {
   @Option(names = "--switch", description = "Switches every shard that is at an older version.")
   private boolean switches;
 
@@ -40,17 +40,17 @@ final class FeatureVersionCommand extends AdminCommand.Order {
 
   @Override
   public Integer call() {
-    int version = to == null ? NodeBuildInfo.own().behaviour() : to;
+    int version = to == null ? NodeBuildInfo.current().behaviour() : to;
     NumberBounds.check(
-        "--to", version, SeatEngine.OLDEST_BEHAVIOUR, NodeBuildInfo.own().behaviour());
-    return carryOut(
+        "--to", version, SeatEngine.OLDEST_BEHAVIOUR, NodeBuildInfo.current().behaviour());
+    return runOnCluster(
         setup -> {
           if (switches) {
             switchAll(setup, version, System.out::println);
           } else {
-            show(setup.hellos());
+            printVersions(setup.hellos());
           }
-          return ExitCode.WELL;
+          return ExitCode.OK;
         });
   }
 
@@ -59,7 +59,7 @@ final class FeatureVersionCommand extends AdminCommand.Order {
     List<PeerStatus> nodes = setup.hellos();
     for (PeerStatus.Log log : nodes.getFirst().groups()) {
       String shard = log.group();
-      int before = behaviour(nodes, shard);
+      int before = shardVersion(nodes, shard);
       if (before >= version) {
         progress.accept(shard + " is at behaviour version " + before + " already.");
       } else {
@@ -70,7 +70,7 @@ final class FeatureVersionCommand extends AdminCommand.Order {
   }
 
   /** The highest version that any node reports for a shard; 0 if none does. */
-  static int behaviour(List<PeerStatus> nodes, String shard) {
+  static int shardVersion(List<PeerStatus> nodes, String shard) {
     return nodes.stream()
         .flatMap(node -> node.groups().stream())
         .filter(log -> log.group().equals(shard))
@@ -80,15 +80,15 @@ final class FeatureVersionCommand extends AdminCommand.Order {
   }
 
   /** The latest version that all nodes support; 0 if any node does not report one. */
-  static int knownToAll(List<PeerStatus> nodes) {
+  static int maxCommonVersion(List<PeerStatus> nodes) {
     return nodes.stream().mapToInt(node -> node.build().behaviour()).min().orElse(0);
   }
 
-  private static void show(List<PeerStatus> nodes) {
+  private static void printVersions(List<PeerStatus> nodes) {
     System.out.println("SHARD        BEHAVIOUR");
     for (PeerStatus.Log log : nodes.getFirst().groups()) {
       System.out.printf(
-          Locale.ROOT, "%-12s %s%n", log.group(), said(behaviour(nodes, log.group())));
+          Locale.ROOT, "%-12s %s%n", log.group(), formatVersion(shardVersion(nodes, log.group())));
     }
     System.out.println("NODE         BUILD            KNOWS UP TO");
     for (PeerStatus node : nodes) {
@@ -97,11 +97,11 @@ final class FeatureVersionCommand extends AdminCommand.Order {
           "%-12s %-16s %s%n",
           node.name(),
           node.build().version().isEmpty() ? "-" : node.build().version(),
-          said(node.build().behaviour()));
+          formatVersion(node.build().behaviour()));
     }
   }
 
-  private static String said(int version) {
+  private static String formatVersion(int version) {
     return version == 0 ? "does not say: its build is too old" : Integer.toString(version);
   }
 }

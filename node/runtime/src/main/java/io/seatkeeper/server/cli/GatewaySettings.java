@@ -17,7 +17,7 @@ final class GatewaySettings {
   private static final String DATA = "data";
   private static final String GATEWAY = "gateway";
 
-  private static final List<String> OF_DATA_NODES =
+  private static final List<String> DATA_NODE_SECTIONS =
       List.of("cluster", "log", "workspace", "retries");
 
   private GatewaySettings() {}
@@ -31,7 +31,7 @@ final class GatewaySettings {
     if (roles.equals(List.of(GATEWAY))) {
       return true;
     }
-    throw node.wrong(
+    throw node.invalidSetting(
         "roles",
         "must be [data, gateway], which is the default, or [gateway] for a node without data");
   }
@@ -44,26 +44,26 @@ final class GatewaySettings {
       RateLimits limits,
       AllowedOrigins origins,
       @Nullable HttpsSettings https) {
-    for (String section : OF_DATA_NODES) {
-      if (root.section(section).isThere()) {
-        throw root.wrong(
+    for (String section : DATA_NODE_SECTIONS) {
+      if (root.section(section).isPresent()) {
+        throw root.invalidSetting(
             section, "applies only to data nodes, but 'node.roles' is [gateway]. Remove it");
       }
     }
     YamlSection gateway = root.section(GATEWAY);
     List<String> nodes = gateway.texts("nodes");
     if (nodes.isEmpty() || nodes.size() > GatewayConfig.MAX_NODES) {
-      throw gateway.wrong(
+      throw gateway.invalidSetting(
           "nodes",
           "must name the gateway ports ('cluster.gateway-port') of 1 to "
               + GatewayConfig.MAX_NODES
               + " data nodes");
     }
-    nodes.forEach(address -> ClusterSettings.address(gateway, "nodes", address));
-    boolean plainText = gateway.yes("plain-text", false);
-    @Nullable TlsFiles tls = ClusterSettings.tls(gateway.section("tls"));
+    nodes.forEach(address -> ClusterSettings.validateAddress(gateway, "nodes", address));
+    boolean plainText = gateway.bool("plain-text", false);
+    @Nullable TlsFiles tls = ClusterSettings.readTls(gateway.section("tls"));
     if (plainText == (tls != null)) {
-      throw gateway.wrong(
+      throw gateway.invalidSetting(
           plainText ? "plain-text" : "tls",
           plainText
               ? "cannot be combined with 'gateway.tls': set it to false, or remove 'gateway.tls'"
@@ -76,15 +76,15 @@ final class GatewaySettings {
             port,
             nodes,
             tls,
-            gateway.number("answer-millis", GatewayConfig.ANSWER_MILLIS, 100, 600_000),
+            gateway.number("answer-millis", GatewayConfig.DEFAULT_TIMEOUT_MILLIS, 100, 600_000),
             gateway.number(
-                "watchers", GatewayConfig.watchersThatFit(), 1, GatewayConfig.MAX_WATCHERS),
+                "watchers", GatewayConfig.defaultMaxWatchers(), 1, GatewayConfig.MAX_WATCHERS),
             bounds,
             limits.admission(),
             limits.proxies(),
             origins,
             https);
-    gateway.end();
+    gateway.rejectUnknownKeys();
     return config;
   }
 }

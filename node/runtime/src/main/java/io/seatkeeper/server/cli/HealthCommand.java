@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:it is live", "1:it is not live, or does not respond"})
 public final class HealthCommand implements Callable<Integer> {
-  private static final int PATIENCE_MILLIS = 4_000;
+  private static final int TIMEOUT_MILLIS = 4_000;
   private static final int MAX_BYTES = 2_000;
 
   @Option(
@@ -40,41 +40,42 @@ public final class HealthCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    URI route = route();
+    URI route = livenessUrl();
     try {
       HttpURLConnection connection =
           (HttpURLConnection) route.toURL().openConnection(Proxy.NO_PROXY);
-      connection.setConnectTimeout(PATIENCE_MILLIS);
-      connection.setReadTimeout(PATIENCE_MILLIS);
+      connection.setConnectTimeout(TIMEOUT_MILLIS);
+      connection.setReadTimeout(TIMEOUT_MILLIS);
       int status = connection.getResponseCode();
       if (status == HttpURLConnection.HTTP_OK) {
-        return ExitCode.WELL;
+        return ExitCode.OK;
       }
       throw new CommandException(
-          ExitCode.NOT_VERIFIED, route + " responded with " + status + " " + said(connection));
+          ExitCode.NOT_VERIFIED,
+          route + " responded with " + status + " " + readErrorBody(connection));
     } catch (IOException e) {
-      throw notLive(route + " does not respond: " + e.getMessage(), e);
+      throw notLiveError(route + " does not respond: " + e.getMessage(), e);
     }
   }
 
-  private URI route() {
+  private URI livenessUrl() {
     try {
       YamlSection settings = config == null ? YamlSection.empty() : YamlSection.read(config);
       String host = settings.text("host", ServerConfig.HOST);
       int port = settings.number("port", ServerConfig.PORT, 0, 65_535);
       return LocalUrl.of(host, port).resolve("/health/live");
     } catch (CommandException | IOException e) {
-      throw notLive(String.valueOf(e.getMessage()), e);
+      throw notLiveError(String.valueOf(e.getMessage()), e);
     }
   }
 
   /** Avoids the usage exit code, which container engines reserve in health checks. */
-  private static CommandException notLive(String why, Exception cause) {
+  private static CommandException notLiveError(String why, Exception cause) {
     return new CommandException(ExitCode.NOT_VERIFIED, why, cause);
   }
 
   /** Best effort: the status alone is a sufficient result. */
-  private static String said(HttpURLConnection connection) {
+  private static String readErrorBody(HttpURLConnection connection) {
     try (InputStream body = connection.getErrorStream()) {
       return body == null ? "" : new String(body.readNBytes(MAX_BYTES), UTF_8);
     } catch (IOException e) {

@@ -9,12 +9,12 @@ public final class HomeFolder {
 
   private HomeFolder() {}
 
-  public static Path path(String text) {
+  public static Path expand(String text) {
     String home = System.getenv("HOME");
-    return path(text, home == null || home.isEmpty() ? System.getProperty("user.home") : home);
+    return expand(text, home == null || home.isEmpty() ? System.getProperty("user.home") : home);
   }
 
-  public static Path path(String text, String home) {
+  public static Path expand(String text, String home) {
     Path written = Path.of(text);
     // Earlier builds made a folder of that name; what they keep in it is still theirs.
     if (!written.startsWith(HOME) || Files.exists(written)) {

@@ -25,22 +25,23 @@ final class HttpsSection {
     AcmeSettings usual = AcmeSettings.DEFAULT;
     YamlSection https = root.isText(KEY) ? YamlSection.empty() : root.section(KEY);
     String typed = root.isText(KEY) ? root.text(KEY, "") : https.text("name", "");
-    String name = typed.isEmpty() ? "" : AcmeSettings.nameOf(typed);
+    String name = typed.isEmpty() ? "" : AcmeSettings.parseHostName(typed);
     if (name == null) {
-      throw root.wrong(KEY, "must be a plain host name, such as tickets.example.org, or off");
+      throw root.invalidSetting(
+          KEY, "must be a plain host name, such as tickets.example.org, or off");
     }
-    if (!possible && (https.isThere() || !name.isEmpty())) {
-      throw root.wrong(
+    if (!possible && (https.isPresent() || !name.isEmpty())) {
+      throw root.invalidSetting(
           KEY,
           "applies only to data nodes without 'http.tls': remove one of the conflicting settings");
     }
     String directory = https.text("directory", usual.directory().toString());
-    if (!UrlInput.isPage(directory) || !directory.startsWith("https://")) {
-      throw https.wrong("directory", "must be the https:// URL of an ACME directory");
+    if (!UrlInput.isWebUrl(directory) || !directory.startsWith("https://")) {
+      throw https.invalidSetting("directory", "must be the https:// URL of an ACME directory");
     }
     Path authorities = https.path("authorities", null);
     if (authorities != null && !Files.isReadable(authorities)) {
-      throw https.wrong("authorities", "names a file that cannot be read: " + authorities);
+      throw https.invalidSetting("authorities", "names a file that cannot be read: " + authorities);
     }
     AcmeSettings settings =
         new AcmeSettings(
@@ -51,7 +52,7 @@ final class HttpsSection {
             https.number("challenge-port", usual.challengePort(), 1, 65_535),
             URI.create(directory),
             authorities);
-    https.end();
+    https.rejectUnknownKeys();
     return settings;
   }
 }

@@ -81,29 +81,29 @@ final class KeysCommand implements Callable<Integer> {
     }
     Path directory =
         Configuration.read(config).overriddenBy(data, null, null, null).node().dataDirectory();
-    LocalNodeClient node = LocalNodeClient.on(directory);
+    LocalNodeClient node = LocalNodeClient.forDataDirectory(directory);
     if (added != null) {
       add(node, added);
     } else if (revoked != null) {
-      node.ask("DELETE", "/v1/keys/" + URLEncoder.encode(revoked, StandardCharsets.UTF_8), null);
+      node.send("DELETE", "/v1/keys/" + URLEncoder.encode(revoked, StandardCharsets.UTF_8), null);
       System.out.println("Key " + revoked + " revoked.");
     } else {
       list(node);
     }
-    return ExitCode.WELL;
+    return ExitCode.OK;
   }
 
   private void add(LocalNodeClient node, String name) throws InterruptedException {
     NewKey wanted = new NewKey(name, forBrowsers ? "public" : "secret", role);
     NewAccessKey key =
         Json.type(NewAccessKey.class)
-            .fromJson(node.ask("POST", "/v1/keys", Json.type(NewKey.class).toJson(wanted)));
+            .fromJson(node.send("POST", "/v1/keys", Json.type(NewKey.class).toJson(wanted)));
     System.out.println("The key " + key.name() + ", shown this once:");
     System.out.println("  " + key.key());
   }
 
   private static void list(LocalNodeClient node) throws InterruptedException {
-    AccessKeys keys = Json.type(AccessKeys.class).fromJson(node.ask("GET", "/v1/keys", null));
+    AccessKeys keys = Json.type(AccessKeys.class).fromJson(node.send("GET", "/v1/keys", null));
     System.out.println("NAME                             KIND    ADDED                     FOR");
     for (AccessKey key : keys.items()) {
       System.out.printf(

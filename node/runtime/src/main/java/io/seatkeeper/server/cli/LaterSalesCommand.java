@@ -48,29 +48,30 @@ final class LaterSalesCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     return backup.open(
-        BackupInput.time(after),
-        backup.notContinuous(ExitCode.BROKEN, "--after"),
+        BackupInput.parseTime(after),
+        backup.notContinuousError(ExitCode.BROKEN, "--after"),
         "The backup cannot be read",
         (source, _) -> {
           LaterSalesReport report = new LaterSalesReport(source);
-          report.write(stripe ? payments(report) : List.of(), System.out);
+          report.write(stripe ? fetchStripePayments(report) : List.of(), System.out);
           System.err.println(
               "The list is complete up to "
-                  + BackupInput.show(report.backupEnd().toEpochMilli())
+                  + BackupInput.formatTime(report.backupEnd().toEpochMilli())
                   + (stripe
                       ? ". After that it has only Stripe's payments: cash, bank transfers and your"
                           + " shop's own payments are unknown."
                       : ". For later sales, check the payment provider: add --stripe."));
-          return ExitCode.WELL;
+          return ExitCode.OK;
         });
   }
 
-  private List<ProviderPayment> payments(LaterSalesReport report) throws InterruptedException {
+  private List<ProviderPayment> fetchStripePayments(LaterSalesReport report)
+      throws InterruptedException {
     Configuration configuration = Configuration.read(config);
     StripeSettings settings = configuration.stripe();
     StripeKeys stored = report.stripeKeys();
     if (settings == null && stored != null) {
-      settings = StripeSettings.of(stored).answeredBy(configuration.outside().stripeStandIn());
+      settings = StripeSettings.of(stored).withFake(configuration.integrations().stripeStandIn());
     }
     if (settings == null) {
       throw new CommandException(
@@ -79,7 +80,7 @@ final class LaterSalesCommand implements Callable<Integer> {
               + " FILE.");
     }
     try {
-      return StripeStatement.since(settings, report.restorePoint(), RestoreCommand.TIME);
+      return StripeStatement.paymentsSince(settings, report.restorePoint(), RestoreCommand.TIME);
     } catch (IOException e) {
       throw new CommandException(
           ExitCode.NOT_VERIFIED,

@@ -7,7 +7,7 @@ import io.seatkeeper.server.exchange.TrustedProxies;
 /** The rate limits of a configuration file. */
 final class LimitSettings {
   /** The default for an address limit of which only the rate or the burst is set. */
-  private static final Rate ADDRESS_ALONE = new Rate(30, 100);
+  private static final Rate DEFAULT_ADDRESS_RATE = new Rate(30, 100);
 
   private static final int UNSET = -1;
 
@@ -15,41 +15,42 @@ final class LimitSettings {
 
   /** Reads the section {@code http}. */
   static RateLimits read(YamlSection section) {
-    RateLimits usual = RateLimits.DEFAULT;
+    RateLimits defaults = RateLimits.DEFAULT;
     // Whoever has set a limit for addresses, or has lifted it, has weighed what theirs need: it
     // counts alone, unless the same file has one for buyers.
     boolean byAddress = isSet(section, "live-address");
     return new RateLimits(
         byAddress && !isSet(section, "live-buyer")
             ? Rate.UNLIMITED
-            : rate(section, "live-buyer", usual.liveBuyer()),
-        rate(section, "live-address", byAddress ? ADDRESS_ALONE : usual.liveAddress()),
+            : readRate(section, "live-buyer", defaults.liveBuyer()),
+        readRate(
+            section, "live-address", byAddress ? DEFAULT_ADDRESS_RATE : defaults.liveAddress()),
         byAddress && !isSet(section, "live-token")
             ? Rate.UNLIMITED
-            : rate(section, "live-token", usual.liveTokens()),
-        rate(section, "test-address", usual.testAddress()),
-        rate(section, "public-key", usual.publicKey()),
-        rate(section, "admission", usual.admission()),
-        proxies(section),
-        section.yes("signed-buyers", usual.signedBuyers()));
+            : readRate(section, "live-token", defaults.liveTokens()),
+        readRate(section, "test-address", defaults.testAddress()),
+        readRate(section, "public-key", defaults.publicKey()),
+        readRate(section, "admission", defaults.admission()),
+        readProxies(section),
+        section.bool("signed-buyers", defaults.signedBuyers()));
   }
 
-  private static boolean isSet(YamlSection section, String whose) {
-    return section.number(whose + "-requests", UNSET, 0, Rate.MOST) != UNSET
-        || section.number(whose + "-burst", UNSET, 1, Rate.MOST) != UNSET;
+  private static boolean isSet(YamlSection section, String prefix) {
+    return section.number(prefix + "-requests", UNSET, 0, Rate.MOST) != UNSET
+        || section.number(prefix + "-burst", UNSET, 1, Rate.MOST) != UNSET;
   }
 
-  private static TrustedProxies proxies(YamlSection section) {
+  private static TrustedProxies readProxies(YamlSection section) {
     try {
       return TrustedProxies.of(section.texts("trusted-proxies"));
     } catch (IllegalArgumentException e) {
-      throw section.wrong("trusted-proxies", String.valueOf(e.getMessage()));
+      throw section.invalidSetting("trusted-proxies", String.valueOf(e.getMessage()));
     }
   }
 
-  private static Rate rate(YamlSection section, String whose, Rate usual) {
+  private static Rate readRate(YamlSection section, String prefix, Rate defaults) {
     return new Rate(
-        section.number(whose + "-requests", usual.perSecond(), 0, Rate.MOST),
-        section.number(whose + "-burst", usual.burst(), 1, Rate.MOST));
+        section.number(prefix + "-requests", defaults.perSecond(), 0, Rate.MOST),
+        section.number(prefix + "-burst", defaults.burst(), 1, Rate.MOST));
   }
 }

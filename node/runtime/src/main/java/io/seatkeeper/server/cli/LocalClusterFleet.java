@@ -25,9 +25,9 @@ public final class LocalClusterFleet implements ClusterUpgradeTarget.Fleet {
   }
 
   @Override
-  public String build(String node) {
+  public String assignedBuild(String node) {
     try {
-      return node(node).build().classPath();
+      return node(node).assignedBuild().classPath();
     } catch (IOException e) {
       throw new CommandException(
           ExitCode.USAGE, node(node).buildFile() + " cannot be read: " + e.getMessage(), e);
@@ -36,22 +36,23 @@ public final class LocalClusterFleet implements ClusterUpgradeTarget.Fleet {
 
   @Override
   public void install(String node, String build) throws IOException {
-    node(node).build(new ProgramClasspath(build));
+    node(node).assignBuild(new ProgramClasspath(build));
   }
 
   @Override
-  public String whatIsWrong(String node) {
-    Optional<ProcessHandle> keeper = keeper(node(node)).filter(ProcessHandle::isAlive);
-    return keeper.isPresent()
+  public String findProblem(String node) {
+    Optional<ProcessHandle> supervisor = findSupervisor(node(node)).filter(ProcessHandle::isAlive);
+    return supervisor.isPresent()
         ? ""
         : "No supervisor that can replace its build is running "
             + node
             + ": start the cluster with this program's 'cluster --data', in its folder.";
   }
 
-  private static Optional<ProcessHandle> keeper(LocalNode node) {
+  private static Optional<ProcessHandle> findSupervisor(LocalNode node) {
     try {
-      return ProcessHandle.of(Long.parseLong(Files.readString(node.keeperFile(), UTF_8).strip()));
+      return ProcessHandle.of(
+          Long.parseLong(Files.readString(node.supervisorPidFile(), UTF_8).strip()));
     } catch (IOException | NumberFormatException _) {
       return Optional.empty();
     }
@@ -59,7 +60,7 @@ public final class LocalClusterFleet implements ClusterUpgradeTarget.Fleet {
 
   /** The last line of its log. */
   @Override
-  public String lastWords(String node) {
+  public String lastOutput(String node) {
     try {
       byte[] log = Files.readAllBytes(node(node).log());
       int from = Math.max(0, log.length - TAIL_BYTES);

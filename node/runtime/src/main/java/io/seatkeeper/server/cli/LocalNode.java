@@ -47,7 +47,7 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
    */
   public static List<LocalNode> plan(Path folder, int nodes, int port, UnaryOperator<String> hosts)
       throws IOException {
-    List<LocalNode> planned = in(folder);
+    List<LocalNode> planned = readAll(folder);
     if (!planned.isEmpty()) {
       if (planned.size() != nodes) {
         throw new CommandException(
@@ -74,7 +74,7 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
   }
 
   /** Returns an empty list if the folder contains no cluster. */
-  public static List<LocalNode> in(Path folder) {
+  public static List<LocalNode> readAll(Path folder) {
     List<LocalNode> nodes = new ArrayList<>();
     if (Files.exists(folder.resolve("n1/seatkeeper.yaml"))) {
       for (int number = 1; Files.exists(folder.resolve("n" + number)); number++) {
@@ -96,7 +96,7 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
   }
 
   /** Plans another node in a sibling folder, on the next free ports. */
-  public LocalNode next(String itsName, UnaryOperator<String> hosts) {
+  public LocalNode planSibling(String itsName, UnaryOperator<String> hosts) {
     return new LocalNode(
         itsName,
         folder.resolveSibling(itsName),
@@ -125,17 +125,17 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
     return folder.resolve("build");
   }
 
-  public Path keeperFile() {
+  public Path supervisorPidFile() {
     return folder.resolve("keeper");
   }
 
-  public ProgramClasspath build() throws IOException {
+  public ProgramClasspath assignedBuild() throws IOException {
     return Files.exists(buildFile())
         ? new ProgramClasspath(Files.readString(buildFile(), UTF_8).strip())
         : ProgramClasspath.STARTERS;
   }
 
-  public void build(ProgramClasspath build) throws IOException {
+  public void assignBuild(ProgramClasspath build) throws IOException {
     if (build.classPath().isEmpty()) {
       Files.deleteIfExists(buildFile());
     } else {
@@ -156,7 +156,7 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
 
   /** Whether it has founded or joined its cluster. */
   public boolean isMember() {
-    return DataDirectory.isNodes(data());
+    return DataDirectory.isInitialised(data());
   }
 
   private String address() {
@@ -178,10 +178,10 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
       return;
     }
     Files.createDirectories(folder);
-    Files.writeString(config(), yaml(all) + settings, UTF_8);
+    Files.writeString(config(), configYaml(all) + settings, UTF_8);
   }
 
-  private String yaml(List<LocalNode> all) {
+  private String configYaml(List<LocalNode> all) {
     return """
     data: '%s'
     host: %s
@@ -204,7 +204,7 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
   }
 
   private static int freePortFrom(int port) {
-    return FreePort.from(port)
+    return FreePort.firstFrom(port)
         .orElseThrow(
             () ->
                 new CommandException(

@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends requests to the node on this machine, using its operator key. */
 record LocalNodeClient(OperatorKey key) {
-  private static final Duration ANSWER = Duration.ofSeconds(15);
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(15);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(15);
+  private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(15);
   private static final long PAUSE_MILLIS = 250;
   private static final int UNAVAILABLE = 503;
 
   /** Throws a {@link CommandException} if no node is running on the directory. */
-  static LocalNodeClient on(Path dataDirectory) {
+  static LocalNodeClient forDataDirectory(Path dataDirectory) {
     try {
       return new LocalNodeClient(OperatorKey.read(dataDirectory));
     } catch (NoSuchFileException _) {
@@ -45,15 +45,15 @@ record LocalNodeClient(OperatorKey key) {
    *
    * @throws CommandException if the request is rejected or gets no response
    */
-  String ask(String method, String path, @Nullable String body) throws InterruptedException {
-    return ask(method, path, body, ANSWER);
+  String send(String method, String path, @Nullable String body) throws InterruptedException {
+    return send(method, path, body, RESPONSE_TIMEOUT);
   }
 
-  String ask(String method, String path, @Nullable String body, Duration answer)
+  String send(String method, String path, @Nullable String body, Duration timeout)
       throws InterruptedException {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(key.url().resolve(path))
-            .timeout(answer)
+            .timeout(timeout)
             .header("authorization", "Bearer " + key.secretKey())
             .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
     if (body != null) {
@@ -63,13 +63,13 @@ record LocalNodeClient(OperatorKey key) {
     long beganNanos = TimeSource.SYSTEM.nanos();
     try (HttpClient client = HttpClient.newHttpClient()) {
       while (true) {
-        HttpResponse<String> said = client.send(request.build(), BodyHandlers.ofString());
-        if (said.statusCode() < 300) {
-          return said.body();
+        HttpResponse<String> response = client.send(request.build(), BodyHandlers.ofString());
+        if (response.statusCode() < 300) {
+          return response.body();
         }
-        if (said.statusCode() != UNAVAILABLE
-            || TimeSource.SYSTEM.nanos() - beganNanos > PATIENCE_NANOS) {
-          Problem problem = Json.type(Problem.class).fromJson(said.body());
+        if (response.statusCode() != UNAVAILABLE
+            || TimeSource.SYSTEM.nanos() - beganNanos > RETRY_NANOS) {
+          Problem problem = Json.type(Problem.class).fromJson(response.body());
           throw new CommandException(ExitCode.NOT_VERIFIED, problem.detail());
         }
         TimeSource.SYSTEM.sleep(Duration.ofMillis(PAUSE_MILLIS));

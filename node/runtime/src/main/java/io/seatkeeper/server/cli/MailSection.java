@@ -25,32 +25,34 @@ final class MailSection {
    */
   static @Nullable MailSettings read(YamlSection root, String pages) {
     YamlSection mail = root.section("mail");
-    if (!mail.isThere()) {
+    if (!mail.isPresent()) {
       return null;
     }
-    String host = needed(mail, "host", "specify the mail server, such as smtp.example.org");
+    String host = requireText(mail, "host", "specify the mail server, such as smtp.example.org");
     int port = mail.number("port", MailSettings.PORT, 1, 65_535);
-    String security = mail.word("security", "starttls", "starttls", "tls", "none");
+    String security = mail.oneOf("security", "starttls", "starttls", "tls", "none");
     String user = mail.text("user", "");
     Path passwordFile = mail.path(PASSWORD, null);
     Path tokenFile = mail.path(TOKEN, null);
     if (passwordFile != null && tokenFile != null) {
-      throw mail.wrong(TOKEN, "and 'mail.password-file' are mutually exclusive: set only one");
+      throw mail.invalidSetting(
+          TOKEN, "and 'mail.password-file' are mutually exclusive: set only one");
     }
     if (user.isEmpty() != (passwordFile == null && tokenFile == null)) {
-      throw mail.wrong(PASSWORD, "and 'mail.user' go together: set both or neither");
+      throw mail.invalidSetting(PASSWORD, "and 'mail.user' go together: set both or neither");
     }
-    String password = passwordFile == null ? "" : secret(mail, PASSWORD, "password", passwordFile);
+    String password =
+        passwordFile == null ? "" : readSecret(mail, PASSWORD, "password", passwordFile);
     if (tokenFile != null) {
-      var _ = secret(mail, TOKEN, "token", tokenFile);
+      var _ = readSecret(mail, TOKEN, "token", tokenFile);
     }
-    String from = address(mail, "from");
+    String from = readAddress(mail, "from");
     if (from.isEmpty()) {
-      throw mail.wrong("from", "is missing: specify the sender's email address");
+      throw mail.invalidSetting("from", "is missing: specify the sender's email address");
     }
     String name = mail.text("from-name", "");
     if (!name.matches(MailSettings.NAME)) {
-      throw mail.wrong(
+      throw mail.invalidSetting(
           "from-name", "must be at most 100 characters on one line, without < > ( ) @ or quotes");
     }
     MailSettings settings =
@@ -62,48 +64,49 @@ final class MailSection {
             password,
             from,
             name,
-            address(mail, "reply-to"),
-            pages(mail, pages),
+            readAddress(mail, "reply-to"),
+            readPagesUrl(mail, pages),
             tokenFile);
-    mail.end();
+    mail.rejectUnknownKeys();
     return settings;
   }
 
-  private static String needed(YamlSection mail, String key, String advice) {
+  private static String requireText(YamlSection mail, String key, String advice) {
     String text = mail.text(key, "");
     if (text.isBlank()) {
-      throw mail.wrong(key, "is missing: " + advice);
+      throw mail.invalidSetting(key, "is missing: " + advice);
     }
     return text;
   }
 
-  private static String address(YamlSection mail, String key) {
+  private static String readAddress(YamlSection mail, String key) {
     String address = mail.text(key, "");
     if (!address.isEmpty() && !address.matches(MailSettings.ADDRESS)) {
-      throw mail.wrong(key, "must be a single email address, such as tickets@example.org");
+      throw mail.invalidSetting(key, "must be a single email address, such as tickets@example.org");
     }
     return address;
   }
 
-  private static String secret(YamlSection mail, String key, String what, Path file) {
+  private static String readSecret(YamlSection mail, String key, String what, Path file) {
     try {
       String secret = Files.readString(file, UTF_8).strip();
       if (secret.isEmpty() || secret.lines().count() > 1) {
-        throw mail.wrong(key, "must name a file that contains only the " + what + ", on one line");
+        throw mail.invalidSetting(
+            key, "must name a file that contains only the " + what + ", on one line");
       }
       return secret;
     } catch (IOException e) {
-      throw mail.wrong(key, "names a file that cannot be read: " + e);
+      throw mail.invalidSetting(key, "names a file that cannot be read: " + e);
     }
   }
 
-  private static String pages(YamlSection mail, String usual) {
+  private static String readPagesUrl(YamlSection mail, String usual) {
     String advice =
         "specify the URL at which buyers open the pages, such as https://tickets.example";
-    String text = usual.isEmpty() ? needed(mail, "pages", advice) : mail.text("pages", usual);
-    String origin = UrlInput.origin(text);
+    String text = usual.isEmpty() ? requireText(mail, "pages", advice) : mail.text("pages", usual);
+    String origin = UrlInput.parseOrigin(text);
     if (origin == null) {
-      throw mail.wrong("pages", "is not a valid URL: " + advice);
+      throw mail.invalidSetting("pages", "is not a valid URL: " + advice);
     }
     return origin;
   }

@@ -32,11 +32,11 @@ public final class NodeProcess implements ProcessSupervisor.Child {
   public static final String READY = "Seatkeeper is ready on ";
 
   private static final long READY_MILLIS = 60_000;
-  private static final long END_MILLIS = 15_000;
+  private static final long EXIT_MILLIS = 15_000;
   private static final int LOG_TAIL = 5;
 
   /** Precedes the reason for a fatal error in a node's log. */
-  private static final String STOPS = "The node stops";
+  private static final String FATAL_MARKER = "The node stops";
 
   private final Process process;
   private final Path log;
@@ -93,16 +93,16 @@ public final class NodeProcess implements ProcessSupervisor.Child {
     return start(log, Surroundings.NONE, options);
   }
 
-  public static NodeProcess start(Path log, Surroundings surroundings, List<String> options)
+  public static NodeProcess start(Path log, Surroundings launchOptions, List<String> options)
       throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(surroundings.prefix());
-    command.addAll(javaCommand(surroundings.classes(), surroundings.program()));
+    List<String> command = new ArrayList<>(launchOptions.prefix());
+    command.addAll(javaCommand(launchOptions.classes(), launchOptions.program()));
     command.add("serve");
     command.add("--stop-with-parent");
     command.addAll(options);
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
-    builder.environment().putAll(surroundings.environment());
+    builder.environment().putAll(launchOptions.environment());
     long logStartBytes = Files.exists(log) ? Files.size(log) : 0;
     Process process = builder.start();
     NodeProcess node = new NodeProcess(process, log, logStartBytes);
@@ -110,7 +110,7 @@ public final class NodeProcess implements ProcessSupervisor.Child {
       node.ready.get(READY_MILLIS, TimeUnit.MILLISECONDS);
       return node;
     } catch (ExecutionException e) {
-      process.waitFor(END_MILLIS, TimeUnit.MILLISECONDS);
+      process.waitFor(EXIT_MILLIS, TimeUnit.MILLISECONDS);
       node.kill();
       throw new IOException("The node did not start. " + node.lastWords(), e);
     } catch (TimeoutException e) {
@@ -176,7 +176,7 @@ public final class NodeProcess implements ProcessSupervisor.Child {
   }
 
   @Override
-  public CompletableFuture<?> ended() {
+  public CompletableFuture<?> onExit() {
     return process.onExit();
   }
 
@@ -190,7 +190,7 @@ public final class NodeProcess implements ProcessSupervisor.Child {
     String words;
     try (InputStream said = Files.newInputStream(log)) {
       said.skipNBytes(logStartBytes);
-      words = lastWords(new String(said.readAllBytes(), UTF_8).lines().toList());
+      words = summariseLog(new String(said.readAllBytes(), UTF_8).lines().toList());
     } catch (IOException e) {
       words = "Its log " + log + " cannot be read: " + e.getMessage();
     }
@@ -198,9 +198,9 @@ public final class NodeProcess implements ProcessSupervisor.Child {
   }
 
   /** A node keeps logging for seconds after a fatal error, so the tail may lack the cause. */
-  static String lastWords(List<String> log) {
+  static String summariseLog(List<String> log) {
     return log.stream()
-        .filter(line -> line.contains(STOPS))
+        .filter(line -> line.contains(FATAL_MARKER))
         .findFirst()
         .orElseGet(
             () -> String.join(" ", log.subList(Math.max(0, log.size() - LOG_TAIL), log.size())));
@@ -210,22 +210,22 @@ public final class NodeProcess implements ProcessSupervisor.Child {
   @Override
   public void kill() {
     process.destroyForcibly();
-    waitFor();
+    awaitExit();
   }
 
   /** Shuts down gracefully, or kills the process after a timeout. */
   @Override
   public void close() {
     process.destroy();
-    if (!waitFor()) {
+    if (!awaitExit()) {
       kill();
     }
   }
 
-  private boolean waitFor() {
+  private boolean awaitExit() {
     boolean interrupted = Thread.interrupted();
     try {
-      return process.waitFor(END_MILLIS, TimeUnit.MILLISECONDS);
+      return process.waitFor(EXIT_MILLIS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException _) {
       interrupted = true;
       return false;

@@ -20,9 +20,9 @@ import java.util.List;
  * @param shards its replicas; none when it did not answer
  */
 public record NodeReadiness(boolean ready, String reason, List<ShardHealth> shards) {
-  public static final NodeReadiness AWAY = new NodeReadiness(false, List.of());
+  public static final NodeReadiness UNREACHABLE = new NodeReadiness(false, List.of());
 
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   /** A replica's status and log index. */
   public record ShardHealth(String shard, boolean ready, boolean leader, long index) {}
@@ -36,35 +36,35 @@ public record NodeReadiness(boolean ready, String reason, List<ShardHealth> shar
   }
 
   /** Whether it is ready and has a leader and all entries in each shard. */
-  public boolean whole() {
+  public boolean isFullyReady() {
     return ready && shards.stream().allMatch(ShardHealth::ready);
   }
 
-  /** A client for {@link #ask}. */
-  public static HttpClient client() {
+  /** A client for {@link #fetch}. */
+  public static HttpClient newHttpClient() {
     return HttpClient.newBuilder()
         .version(HttpClient.Version.HTTP_1_1)
-        .connectTimeout(PATIENCE)
+        .connectTimeout(TIMEOUT)
         .build();
   }
 
-  /** Returns {@link #AWAY} if the node does not respond within a second. */
-  public static NodeReadiness ask(HttpClient client, URI node) throws InterruptedException {
+  /** Returns {@link #UNREACHABLE} if the node does not respond within a second. */
+  public static NodeReadiness fetch(HttpClient client, URI node) throws InterruptedException {
     HttpRequest request =
-        HttpRequest.newBuilder(node.resolve("/health/ready")).timeout(PATIENCE).build();
+        HttpRequest.newBuilder(node.resolve("/health/ready")).timeout(TIMEOUT).build();
     try {
       return parse(client.send(request, HttpResponse.BodyHandlers.ofString()).body());
     } catch (IOException _) {
-      return AWAY;
+      return UNREACHABLE;
     }
   }
 
-  /** Returns {@link #AWAY} for a malformed response. */
+  /** Returns {@link #UNREACHABLE} for a malformed response. */
   public static NodeReadiness parse(String json) {
     try {
-      JsonObject answer = new JsonObject(json);
+      JsonObject response = new JsonObject(json);
       List<ShardHealth> shards = new ArrayList<>();
-      for (Object each : answer.getJsonArray("shards", new JsonArray())) {
+      for (Object each : response.getJsonArray("shards", new JsonArray())) {
         JsonObject shard = (JsonObject) each;
         shards.add(
             new ShardHealth(
@@ -73,9 +73,10 @@ public record NodeReadiness(boolean ready, String reason, List<ShardHealth> shar
                 shard.getBoolean("leader"),
                 shard.getLong("index")));
       }
-      return new NodeReadiness(answer.getBoolean("ready"), answer.getString("reason", ""), shards);
+      return new NodeReadiness(
+          response.getBoolean("ready"), response.getString("reason", ""), shards);
     } catch (DecodeException | ClassCastException | NullPointerException _) {
-      return AWAY;
+      return UNREACHABLE;
     }
   }
 }

@@ -5,10 +5,10 @@ public final class NumberBounds {
   private NumberBounds() {}
 
   /** Throws a {@link CommandException} if the value is outside the inclusive range. */
-  public static void check(String option, long value, long least, long most) {
-    if (value < least || value > most) {
+  public static void check(String option, long value, long min, long max) {
+    if (value < min || value > max) {
       throw new CommandException(
-          ExitCode.USAGE, option + " must be from " + least + " to " + most + ", not " + value);
+          ExitCode.USAGE, option + " must be from " + min + " to " + max + ", not " + value);
     }
   }
 }

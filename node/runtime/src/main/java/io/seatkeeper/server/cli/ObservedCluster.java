@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
  * know of those that do not.
  *
  * @param nodes who answers; at least one
- * @param known what one of them knows of all; null where no build among them says it
+ * @param overview what one of them knows of all; null where no build among them says it
  */
-record ObservedCluster(List<PeerStatus> nodes, @Nullable Cluster known) {
-  private static final JsonType<Cluster> CLUSTER = Json.lenient(Cluster.class);
+record ObservedCluster(List<PeerStatus> nodes, @Nullable Cluster overview) {
+  private static final JsonType<Cluster> CLUSTER = Json.lenientType(Cluster.class);
 
   ObservedCluster {
     nodes = List.copyOf(nodes);
@@ -45,10 +45,13 @@ record ObservedCluster(List<PeerStatus> nodes, @Nullable Cluster known) {
     List<PeerStatus> nodes = operator.hellos();
     return new ObservedCluster(
         nodes,
-        operator.report(nodes, ClusterEndpoints.WHOLE).map(ObservedCluster::read).orElse(null));
+        operator
+            .fetchReport(nodes, ClusterEndpoints.CLUSTER_SUBJECT)
+            .map(ObservedCluster::parseReport)
+            .orElse(null));
   }
 
-  private static @Nullable Cluster read(byte[] report) {
+  private static @Nullable Cluster parseReport(byte[] report) {
     try {
       return CLUSTER.fromJson(new String(report, UTF_8));
     } catch (JsonException | IllegalStateException e) {
@@ -58,11 +61,11 @@ record ObservedCluster(List<PeerStatus> nodes, @Nullable Cluster known) {
   }
 
   /** Each log's membership according to its leader, or else its most advanced replica. */
-  List<QuorumStatus> votes() {
-    return TopologyReader.logs(nodes).stream().map(this::votes).toList();
+  List<QuorumStatus> quorums() {
+    return TopologyReader.logs(nodes).stream().map(this::quorumOf).toList();
   }
 
-  private QuorumStatus votes(PeerStatus.Log log) {
+  private QuorumStatus quorumOf(PeerStatus.Log log) {
     List<Member> voters = new ArrayList<>();
     List<Member> followers = new ArrayList<>();
     for (PeerStatus.Peer peer : log.peers()) {
@@ -77,31 +80,31 @@ record ObservedCluster(List<PeerStatus> nodes, @Nullable Cluster known) {
         return new Member(node.name(), peer.id(), peer.address(), true);
       }
     }
-    return word(peer.id())
+    return findNode(peer.id())
         .map(node -> new Member(node.name(), peer.id(), peer.address(), node.alive()))
         .orElseGet(() -> new Member("", peer.id(), peer.address(), false));
   }
 
   /** Also finds unreachable nodes. */
-  Optional<ClusterNode> word(String id) {
-    return known == null
+  Optional<ClusterNode> findNode(String id) {
+    return overview == null
         ? Optional.empty()
-        : known.nodes().stream().filter(node -> node.id().equals(id)).findFirst();
+        : overview.nodes().stream().filter(node -> node.id().equals(id)).findFirst();
   }
 
-  Optional<ClusterReplica> copy(String shard, ClusterNode node) {
-    return known == null
+  Optional<ClusterReplica> lastKnownReplica(String shard, ClusterNode node) {
+    return overview == null
         ? Optional.empty()
-        : known.shards().stream()
+        : overview.shards().stream()
             .filter(each -> each.shard().equals(shard))
             .flatMap(each -> each.replicas().stream())
             .filter(copy -> copy.node().equals(node.name()) && copy.heard() == node.alive())
             .findFirst();
   }
 
-  List<Member> silent() {
+  List<Member> unreachableMembers() {
     Map<String, Member> silent = new LinkedHashMap<>();
-    for (QuorumStatus log : votes()) {
+    for (QuorumStatus log : quorums()) {
       log.voters().forEach(member -> silent.putIfAbsent(member.id(), member));
       log.followers().forEach(member -> silent.putIfAbsent(member.id(), member));
     }
@@ -110,7 +113,7 @@ record ObservedCluster(List<PeerStatus> nodes, @Nullable Cluster known) {
   }
 
   /** Whether any reachable node follows the given node as the leader of a log. */
-  boolean isFollowed(String id, String shard) {
+  boolean hasFollowers(String id, String shard) {
     return nodes.stream()
         .flatMap(node -> node.groups().stream())
         .filter(log -> log.group().equals(shard) && log.role().equals("follower"))

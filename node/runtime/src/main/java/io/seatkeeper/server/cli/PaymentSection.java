@@ -23,31 +23,31 @@ final class PaymentSection {
     YamlSection payments = root.section("payments");
     Path file = payments.path(KEYS, null);
     String standIn = payments.text(STAND_IN, "");
-    payments.end();
+    payments.rejectUnknownKeys();
     if (file == null) {
       return null;
     }
-    StripeKeys keys = keys(payments, file);
+    StripeKeys keys = readKeys(payments, file);
     if (mode == Mode.LIVE && keys.mode() != Mode.LIVE) {
-      throw payments.wrong(
+      throw payments.invalidSetting(
           KEYS,
           "names sandbox keys, which cannot take real payments. A live workspace needs live keys");
     }
-    return StripeSettings.of(keys).answeredBy(standIn);
+    return StripeSettings.of(keys).withFake(standIn);
   }
 
   /** The URL of a fake Stripe, also used with keys from the box office; empty for Stripe itself. */
-  static String standIn(YamlSection root) {
+  static String fakeStripeUrl(YamlSection root) {
     return root.section("payments").text(STAND_IN, "");
   }
 
-  private static StripeKeys keys(YamlSection payments, Path file) {
+  private static StripeKeys readKeys(YamlSection payments, Path file) {
     try {
       return StripeKeys.read(file);
     } catch (IOException e) {
-      throw payments.wrong(KEYS, "names a file that cannot be read: " + e);
+      throw payments.invalidSetting(KEYS, "names a file that cannot be read: " + e);
     } catch (IllegalArgumentException e) {
-      throw payments.wrong(KEYS, "names an invalid file. " + e.getMessage());
+      throw payments.invalidSetting(KEYS, "names an invalid file. " + e.getMessage());
     }
   }
 }

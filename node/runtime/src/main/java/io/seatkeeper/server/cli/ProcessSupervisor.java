@@ -18,9 +18,9 @@ public final class ProcessSupervisor implements AutoCloseable {
   private final Object lock = new Object();
   private State state = State.STARTING;
   private @Nullable Child child;
-  private String lastWords = "";
+  private String lastOutput = "";
   private int starts;
-  private int ends;
+  private int failures;
   private boolean killed;
   private boolean held;
   private boolean restarting;
@@ -42,7 +42,7 @@ public final class ProcessSupervisor implements AutoCloseable {
     long pid();
 
     /** Completes when the process has ended. */
-    CompletableFuture<?> ended();
+    CompletableFuture<?> onExit();
 
     String lastWords();
 
@@ -64,10 +64,10 @@ public final class ProcessSupervisor implements AutoCloseable {
    * The status of a supervised program.
    *
    * @param pid 0 while no process is ready
-   * @param ends the number of unexpected exits and failed starts
-   * @param lastWords its output at the last exit; may be empty
+   * @param failures the number of unexpected exits and failed starts
+   * @param lastOutput its output at the last exit; may be empty
    */
-  public record Status(State state, long pid, int restarts, int ends, String lastWords) {}
+  public record Status(State state, long pid, int restarts, int failures, String lastOutput) {}
 
   private ProcessSupervisor(String name, Launcher launcher, Backoff backoff) {
     this.launcher = launcher;
@@ -85,7 +85,7 @@ public final class ProcessSupervisor implements AutoCloseable {
   public Status status() {
     synchronized (lock) {
       return new Status(
-          state, child == null ? 0 : child.pid(), Math.max(0, starts - 1), ends, lastWords);
+          state, child == null ? 0 : child.pid(), Math.max(0, starts - 1), failures, lastOutput);
     }
   }
 
@@ -150,9 +150,9 @@ public final class ProcessSupervisor implements AutoCloseable {
       long startNanos = TimeSource.SYSTEM.nanos();
       try {
         runOnce();
-        boolean well = backoff.ranWell(millisSince(startNanos)) || isRestarting();
+        boolean well = backoff.isStableRun(millisSince(startNanos)) || isRestarting();
         shortRuns = well ? 0 : shortRuns + 1;
-        if (!isRestarting() && !pause(backoff.pauseMillis(shortRuns))) {
+        if (!isRestarting() && !awaitNextStart(backoff.pauseMillis(shortRuns))) {
           return;
         }
       } catch (InterruptedException _) {
@@ -189,10 +189,10 @@ public final class ProcessSupervisor implements AutoCloseable {
         state = State.RUNNING;
       }
       // Not join: whoever closes this may find it here, before the process was theirs to end.
-      started.ended().get();
-      hasEnded(started.lastWords());
+      started.onExit().get();
+      recordExit(started.lastWords());
     } catch (IOException | ExecutionException e) {
-      hasEnded(String.valueOf(e.getMessage()));
+      recordExit(String.valueOf(e.getMessage()));
     } finally {
       synchronized (lock) {
         child = null;
@@ -200,17 +200,17 @@ public final class ProcessSupervisor implements AutoCloseable {
     }
   }
 
-  private void hasEnded(String words) {
+  private void recordExit(String words) {
     synchronized (lock) {
-      lastWords = words;
+      lastOutput = words;
       if (!killed && !restarting && !closing) {
-        ends++;
+        failures++;
       }
     }
   }
 
   /** Waits before the next start, or until {@link #resume}; false when there is to be none. */
-  private boolean pause(long millis) throws InterruptedException {
+  private boolean awaitNextStart(long millis) throws InterruptedException {
     long startNanos = TimeSource.SYSTEM.nanos();
     boolean wasHeld = false;
     synchronized (lock) {

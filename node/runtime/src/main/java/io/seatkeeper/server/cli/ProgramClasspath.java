@@ -27,9 +27,9 @@ public record ProgramClasspath(String classPath) {
   private static final String JAR = "seatkeeper-server.jar";
   private static final String PROGRAM = "seatkeeper ";
   private static final String BEHAVIOUR = "behaviour versions up to ";
-  private static final long ANSWER_SECONDS = 60;
+  private static final long TIMEOUT_SECONDS = 60;
 
-  public static ProgramClasspath running() {
+  public static ProgramClasspath current() {
     return new ProgramClasspath(
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
             .map(entry -> Path.of(entry).toAbsolutePath().normalize().toString())
@@ -56,7 +56,7 @@ public record ProgramClasspath(String classPath) {
             + " with its lib folder next to it, or the folder that contains both.");
   }
 
-  public String words() {
+  public String displayName() {
     return classPath.isEmpty()
         ? "the build of what keeps it running"
         : classPath.contains(File.pathSeparator) ? "this program" : classPath;
@@ -67,9 +67,9 @@ public record ProgramClasspath(String classPath) {
    *
    * @throws CommandException if the build does not run
    */
-  OptionalInt newestBehaviour() throws InterruptedException {
-    String said = version();
-    return said.lines()
+  OptionalInt maxFeatureVersion() throws InterruptedException {
+    String text = readVersionOutput();
+    return text.lines()
         .filter(line -> line.startsWith(BEHAVIOUR))
         .mapToInt(line -> Integer.parseInt(line.substring(BEHAVIOUR.length()).strip()))
         .findFirst();
@@ -80,28 +80,30 @@ public record ProgramClasspath(String classPath) {
     return new String[] {PROGRAM + version, BEHAVIOUR + newestBehaviour};
   }
 
-  private String version() throws InterruptedException {
+  private String readVersionOutput() throws InterruptedException {
     try {
       Path output = Files.createTempFile("seatkeeper-version-", ".txt");
       try {
-        boolean ended = print(output);
-        String said = Files.readString(output, UTF_8);
-        if (ended && said.contains(PROGRAM)) {
-          return said;
+        boolean ended = runVersionCommand(output);
+        String text = Files.readString(output, UTF_8);
+        if (ended && text.contains(PROGRAM)) {
+          return text;
         }
         throw new CommandException(
             ExitCode.USAGE,
-            words() + " does not run on this Java: " + said.lines().findFirst().orElse("silence"));
+            displayName()
+                + " does not run on this Java: "
+                + text.lines().findFirst().orElse("silence"));
       } finally {
         Files.deleteIfExists(output);
       }
     } catch (IOException e) {
       throw new CommandException(
-          ExitCode.USAGE, words() + " cannot be started: " + e.getMessage(), e);
+          ExitCode.USAGE, displayName() + " cannot be started: " + e.getMessage(), e);
     }
   }
 
-  private boolean print(Path output) throws IOException, InterruptedException {
+  private boolean runVersionCommand(Path output) throws IOException, InterruptedException {
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -113,8 +115,8 @@ public record ProgramClasspath(String classPath) {
             .redirectOutput(output.toFile())
             .start();
     try {
-      return process.waitFor(ANSWER_SECONDS, TimeUnit.SECONDS)
-          && process.exitValue() == ExitCode.WELL;
+      return process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+          && process.exitValue() == ExitCode.OK;
     } finally {
       process.destroyForcibly();
     }

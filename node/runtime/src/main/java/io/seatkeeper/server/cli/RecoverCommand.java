@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
       "2:invalid usage",
       "3:a directory is unusable; the message says why"
     })
-final class RecoverCommand extends AdminCommand.Order {
+final class RecoverCommand extends AdminCommand.Subcommand {
   private static final String ACCEPT = "--accept-lost-sales";
 
   @Option(
@@ -52,11 +52,11 @@ final class RecoverCommand extends AdminCommand.Order {
 
   @Override
   public Integer call() {
-    return carryOut(
+    return runOnCluster(
         setup -> {
           try (QuorumLossRecovery recovery = QuorumLossRecovery.open(setup, others)) {
-            show(recovery);
-            return accepted ? found(setup, recovery) : refuse();
+            printSurvivingData(recovery);
+            return accepted ? bootstrap(setup, recovery) : rejectUnconfirmed();
           } catch (IOException e) {
             throw new CommandException(
                 ExitCode.BROKEN, "The surviving data cannot be read: " + e.getMessage(), e);
@@ -64,16 +64,16 @@ final class RecoverCommand extends AdminCommand.Order {
         });
   }
 
-  private static int found(ClusterSetup setup, QuorumLossRecovery recovery) {
-    NodeIdentity identity = recovery.found();
+  private static int bootstrap(ClusterSetup setup, QuorumLossRecovery recovery) {
+    NodeIdentity identity = recovery.bootstrapCluster();
     System.out.println("Founded cluster " + identity.cluster() + " from it.");
     System.out.println("Start its first node: seatkeeper serve --config FILE");
     System.out.println("Then empty the other nodes' directories, and join them.");
     System.out.println("Old files of this node are in " + setup.dataDirectory() + "/set-aside.");
-    return ExitCode.WELL;
+    return ExitCode.OK;
   }
 
-  private static int refuse() {
+  private static int rejectUnconfirmed() {
     throw new CommandException(
         ExitCode.NOT_VERIFIED,
         "Nothing was changed. If no more disks can be recovered, run the command again with "
@@ -81,8 +81,8 @@ final class RecoverCommand extends AdminCommand.Order {
             + ".");
   }
 
-  private static void show(QuorumLossRecovery recovery) {
-    System.out.println("Surviving data of cluster " + recovery.lost().cluster() + ":");
+  private static void printSurvivingData(QuorumLossRecovery recovery) {
+    System.out.println("Surviving data of cluster " + recovery.lostIdentity().cluster() + ":");
     System.out.println("LOG      ENTRY        TERM    LAST CHANGE           TAKEN  DIRECTORY");
     long newest = 0;
     for (Map.Entry<String, List<QuorumLossRecovery.Copy>> log : recovery.copies().entrySet()) {
@@ -94,10 +94,10 @@ final class RecoverCommand extends AdminCommand.Order {
             log.getKey(),
             extent.last().index(),
             extent.last().term(),
-            time(extent.wallMillis()),
-            copy.taken() ? "yes" : "",
+            formatTime(extent.wallMillis()),
+            copy.chosen() ? "yes" : "",
             copy.directory());
-        if (copy.taken() && extent.lost() > 0) {
+        if (copy.chosen() && extent.lost() > 0) {
           System.out.println("  " + extent.lost() + " log entries were lost from this disk.");
         }
         newest = Math.max(newest, extent.wallMillis());
@@ -106,11 +106,11 @@ final class RecoverCommand extends AdminCommand.Order {
     System.out.println(
         "Sales stored only on the lost disks cannot be recovered or listed. The latest surviving"
             + " change was at "
-            + time(newest)
+            + formatTime(newest)
             + ": reconcile payments with orders, starting a few minutes earlier.");
   }
 
-  private static String time(long wallMillis) {
+  private static String formatTime(long wallMillis) {
     return wallMillis == 0
         ? "-"
         : Instant.ofEpochMilli(wallMillis).truncatedTo(ChronoUnit.SECONDS).toString();

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
       "Rejected if the remaining live nodes would not form a majority. The node exits and cannot"
           + " rejoin; its machine can join with an empty directory."
     })
-final class RemoveNodeCommand extends AdminCommand.Order {
+final class RemoveNodeCommand extends AdminCommand.Subcommand {
   @Option(
       names = "--node",
       required = true,
@@ -24,11 +24,11 @@ final class RemoveNodeCommand extends AdminCommand.Order {
 
   @Override
   public Integer call() {
-    return carryOut(
+    return runOnCluster(
         setup -> {
-          setup.remove(node, "");
+          setup.removeNode(node, "");
           System.out.println(node + " was removed. Its data directory can be deleted.");
-          return ExitCode.WELL;
+          return ExitCode.OK;
         });
   }
 }

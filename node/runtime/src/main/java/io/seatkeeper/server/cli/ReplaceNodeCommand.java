@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
           + " continue.",
       "Join the new node first, under its own name, and wait until it is ready."
     })
-final class ReplaceNodeCommand extends AdminCommand.Order {
+final class ReplaceNodeCommand extends AdminCommand.Subcommand {
   @Option(
       names = "--node",
       required = true,
@@ -30,12 +30,12 @@ final class ReplaceNodeCommand extends AdminCommand.Order {
 
   @Override
   public Integer call() {
-    return carryOut(
+    return runOnCluster(
         setup -> {
-          setup.remove(node, heir);
+          setup.removeNode(node, heir);
           System.out.println(
               heir + " has replaced " + node + ", whose data directory can be deleted.");
-          return ExitCode.WELL;
+          return ExitCode.OK;
         });
   }
 }

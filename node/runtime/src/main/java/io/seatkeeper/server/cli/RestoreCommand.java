@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
       "Seats sold after the restore point stay off sale until 'admin reconcile'. Rejects an"
           + " incomplete or damaged backup."
     })
-final class RestoreCommand extends AdminCommand.Order {
+final class RestoreCommand extends AdminCommand.Subcommand {
   static final TimeSource TIME = TimeSource.SYSTEM;
 
   private static final String UNTIL =
@@ -45,30 +45,30 @@ final class RestoreCommand extends AdminCommand.Order {
 
   @Override
   public Integer call() throws InterruptedException {
-    Path data = node().dataDirectory();
-    Instant wanted = BackupInput.time(until);
+    Path data = nodeConfig().dataDirectory();
+    Instant wanted = BackupInput.parseTime(until);
     return backup.open(
         wanted,
-        backup.notContinuous(ExitCode.USAGE, "--until"),
+        backup.notContinuousError(ExitCode.USAGE, "--until"),
         FAILURE,
         (source, condition) -> {
           if (source instanceof RestorePoint point) {
-            System.out.println("Restoring to " + BackupInput.show(point.wallMillis()) + ".");
+            System.out.println("Restoring to " + BackupInput.formatTime(point.wallMillis()) + ".");
             if (wanted != null && wanted.toEpochMilli() != point.wallMillis()) {
               System.out.println("At the requested time, events were moving between shards.");
             }
           }
-          BackupInput.showReach(condition, System.out);
-          tell(ClusterRestore.restore(source, data, quarantine, TIME));
-          return ExitCode.WELL;
+          BackupInput.printCoverage(condition, System.out);
+          printReport(ClusterRestore.restore(source, data, quarantine, TIME));
+          return ExitCode.OK;
         });
   }
 
-  private void tell(ClusterRestore.Report report) {
+  private void printReport(ClusterRestore.Report report) {
     report.notices().forEach(System.out::println);
     System.out.println(
         "The backup has no data after "
-            + BackupInput.show(report.restore().backupEndMillis())
+            + BackupInput.formatTime(report.restore().backupEndMillis())
             + ": later sales, refunds and key revocations are lost. Check the payment provider"
             + " with 'admin later-sales --stripe', and revoke such keys again.");
     System.out.println(
@@ -125,23 +125,23 @@ final class RestoreCommand extends AdminCommand.Order {
         NumberBounds.check("--max-age-hours", maxAgeHours, 1, 1_000_000);
       }
       return backup.open(
-          BackupInput.time(until),
-          backup.notContinuous(ExitCode.USAGE, "--until"),
+          BackupInput.parseTime(until),
+          backup.notContinuousError(ExitCode.USAGE, "--until"),
           FAILURE,
           (source, condition) -> {
-            BackupInput.showReach(condition, System.out);
-            return judge(
+            BackupInput.printCoverage(condition, System.out);
+            return evaluateRestore(
                 condition,
-                BackupInput.inScratch(
+                BackupInput.withTempDirectory(
                     scratch ->
                         ClusterRestore.restore(source, scratch.resolve("data"), true, TIME)));
           });
     }
 
-    private int judge(BackupCondition condition, ClusterRestore.Report report) {
+    private int evaluateRestore(BackupCondition condition, ClusterRestore.Report report) {
       long end = report.restore().backupEndMillis();
       System.out.println(
-          "Restored to " + BackupInput.show(report.restore().restorePointMillis()) + ".");
+          "Restored to " + BackupInput.formatTime(report.restore().restorePointMillis()) + ".");
       System.out.println(
           "Events: %d. Orders: %d. Later sales: %d."
               .formatted(report.events(), report.orders(), report.laterSales()));
@@ -158,12 +158,12 @@ final class RestoreCommand extends AdminCommand.Order {
         throw new CommandException(
             ExitCode.NOT_VERIFIED,
             "The backup ends at %s, more than %d hours ago."
-                .formatted(BackupInput.show(end), maxAgeHours));
+                .formatted(BackupInput.formatTime(end), maxAgeHours));
       }
       System.out.println(
           "The backup is intact: checksums, state hashes, audit logs and invariants were"
               + " verified.");
-      return ExitCode.WELL;
+      return ExitCode.OK;
     }
   }
 }

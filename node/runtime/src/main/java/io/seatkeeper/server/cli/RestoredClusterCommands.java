@@ -42,7 +42,7 @@ final class RestoredClusterCommands {
         "1:some are in conflict, or the node does not respond",
         "2:invalid usage"
       })
-  static final class Reconcile extends AdminCommand.Order {
+  static final class Reconcile extends AdminCommand.Subcommand {
     @Option(names = "--apply", description = "Gives them their state at the end of the backup.")
     private boolean apply;
 
@@ -72,17 +72,17 @@ final class RestoredClusterCommands {
         throw new CommandException(
             ExitCode.USAGE, "--event and --order require --apply or --discard.");
       }
-      LocalNodeClient node = LocalNodeClient.on(node().dataDirectory());
-      return apply || discard ? decide(node) : list(node);
+      LocalNodeClient node = LocalNodeClient.forDataDirectory(nodeConfig().dataDirectory());
+      return apply || discard ? applyOrDiscard(node) : listPendingSales(node);
     }
 
-    private int decide(LocalNodeClient node) throws InterruptedException {
+    private int applyOrDiscard(LocalNodeClient node) throws InterruptedException {
       String request =
           Json.type(ReconciliationRequest.class)
               .toJson(new ReconciliationRequest(apply ? "apply" : "discard", event, orders));
       ReconciliationResult result =
           Json.type(ReconciliationResult.class)
-              .fromJson(node.ask("POST", ROUTE + "/reconciliations", request, TIMEOUT));
+              .fromJson(node.send("POST", ROUTE + "/reconciliations", request, TIMEOUT));
       for (SaleConflict conflict : result.conflicts()) {
         System.out.println(
             conflict.event() + " " + printable(conflict.order() + ": " + conflict.reason()));
@@ -95,10 +95,10 @@ final class RestoredClusterCommands {
           && (event != null || orders != null)) {
         System.out.println("No pending sale matches.");
       }
-      return result.conflicts().isEmpty() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
+      return result.conflicts().isEmpty() ? ExitCode.OK : ExitCode.NOT_VERIFIED;
     }
 
-    private static int list(LocalNodeClient node) throws InterruptedException {
+    private static int listPendingSales(LocalNodeClient node) throws InterruptedException {
       String row = "%-24s %-20s %-10s %s%n";
       System.out.printf(Locale.ROOT, row, "EVENT", "ORDER", "CHANGE", "SEATS");
       String after = "";
@@ -106,7 +106,7 @@ final class RestoredClusterCommands {
         String query = after.isEmpty() ? "" : "&after=" + URLEncoder.encode(after, UTF_8);
         PendingSalePage page =
             Json.type(PendingSalePage.class)
-                .fromJson(node.ask("GET", ROUTE + "/later-sales?limit=1000" + query, null));
+                .fromJson(node.send("GET", ROUTE + "/later-sales?limit=1000" + query, null));
         for (PendingSale sale : page.items()) {
           String seats =
               Stream.concat(
@@ -123,7 +123,7 @@ final class RestoredClusterCommands {
         }
         after = page.next();
       }
-      return ExitCode.WELL;
+      return ExitCode.OK;
     }
 
     /** Shops choose references, and a terminal would obey their control characters. */
@@ -140,21 +140,21 @@ final class RestoredClusterCommands {
             + " payment provider.",
         "The cluster that was backed up must be stopped for good."
       })
-  static final class Promote extends AdminCommand.Order {
+  static final class Promote extends AdminCommand.Subcommand {
     @Override
     public Integer call() throws InterruptedException {
       RestoreStatus status =
           Json.type(RestoreStatus.class)
               .fromJson(
-                  LocalNodeClient.on(node().dataDirectory())
-                      .ask("POST", ROUTE + "/promotion", "{}"));
+                  LocalNodeClient.forDataDirectory(nodeConfig().dataDirectory())
+                      .send("POST", ROUTE + "/promotion", "{}"));
       System.out.println("The cluster is promoted: it sells, and contacts outside services.");
       if (status.pending() > 0) {
         System.out.println(
             "Later sales still pending: %d. Their seats stay off sale until 'admin reconcile'."
                 .formatted(status.pending()));
       }
-      return ExitCode.WELL;
+      return ExitCode.OK;
     }
   }
 }

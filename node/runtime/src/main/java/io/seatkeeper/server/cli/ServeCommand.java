@@ -99,7 +99,7 @@ public final class ServeCommand implements Callable<Integer> {
     if (check) {
       ConfigurationCheck.check(configuration);
       System.out.println("The configuration is valid.");
-      return ExitCode.WELL;
+      return ExitCode.OK;
     }
     if (pages != null
         && (configuration.gateway() != null || !Files.isDirectory(pages.resolve("shop")))) {
@@ -108,10 +108,10 @@ public final class ServeCommand implements Callable<Integer> {
           "--pages requires a data node, and must name the pages' source folder:"
               + " web/pages/src/main/resources/page.");
     }
-    configuration.logFormat().use(configuration.telemetry().node());
+    configuration.logFormat().activate(configuration.telemetry().node());
     requirePorts(configuration);
     return configuration.gateway() == null
-        ? serveData(configuration)
+        ? serveDataNode(configuration)
         : serveGateway(configuration, configuration.gateway());
   }
 
@@ -119,13 +119,14 @@ public final class ServeCommand implements Callable<Integer> {
   private static void requirePorts(Configuration configuration) {
     ClusterConfig cluster = configuration.node().cluster();
     try (ListenCheck check = new ListenCheck()) {
-      check.take(configuration.host(), configuration.port(), "'host' or 'port'");
+      check.reserve(configuration.host(), configuration.port(), "'host' or 'port'");
       if (configuration.https() != null) {
-        check.take(configuration.host(), configuration.https().port(), "'http.tls.port'");
+        check.reserve(configuration.host(), configuration.https().port(), "'http.tls.port'");
       }
       if (cluster != null && configuration.gateway() == null) {
-        check.take(cluster.listenHost(), cluster.port(), "'cluster.address' or 'cluster.listen'");
-        check.take(
+        check.reserve(
+            cluster.listenHost(), cluster.port(), "'cluster.address' or 'cluster.listen'");
+        check.reserve(
             cluster.listenHost(),
             configuration.gatewayPort(),
             "'cluster.gateway-port' or 'cluster.listen'");
@@ -135,27 +136,27 @@ public final class ServeCommand implements Callable<Integer> {
     }
   }
 
-  private int serveData(Configuration configuration) throws InterruptedException {
-    SystemdNotifier services = services();
-    FatalExit fatalExit = lastWords(configuration, services);
+  private int serveDataNode(Configuration configuration) throws InterruptedException {
+    SystemdNotifier systemd = systemdNotifier();
+    FatalExit fatalExit = createFatalExit(configuration, systemd);
     SeatkeeperServer server = start(configuration, fatalExit);
-    stopInOrder(server::close, fatalExit, services);
+    addShutdownHook(server::close, fatalExit, systemd);
     if (configuration.backup() != null) {
-      server.backUp(configuration.backup(), configuration.telemetry().node());
+      server.startBackup(configuration.backup(), configuration.telemetry().node());
     }
     if (pages != null) {
-      server.followPages(pages);
+      server.watchPageSources(pages);
     }
-    services.ready(server::isLive, server::statusLine);
-    return serveUntilTold(configuration.host(), server.port());
+    systemd.notifyReady(server::isLive, server::statusLine);
+    return serveUntilStopped(configuration.host(), server.port());
   }
 
-  private static FatalExit lastWords(Configuration configuration, SystemdNotifier services) {
+  private static FatalExit createFatalExit(Configuration configuration, SystemdNotifier systemd) {
     return new FatalExit(
-        configuration.endMillis(), configuration.logFormat() == LogFormat.TEXT, services);
+        configuration.exitDelayMillis(), configuration.logFormat() == LogFormat.TEXT, systemd);
   }
 
-  private static SystemdNotifier services() {
+  private static SystemdNotifier systemdNotifier() {
     return SystemdNotifier.of(System.getenv(), ProcessHandle.current().pid());
   }
 
@@ -167,20 +168,20 @@ public final class ServeCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
     }
-    SystemdNotifier services = services();
-    stopInOrder(server::close, lastWords(configuration, services), services);
-    services.ready(() -> true, server::statusLine);
-    return serveUntilTold(configuration.host(), server.port());
+    SystemdNotifier systemd = systemdNotifier();
+    addShutdownHook(server::close, createFatalExit(configuration, systemd), systemd);
+    systemd.notifyReady(() -> true, server::statusLine);
+    return serveUntilStopped(configuration.host(), server.port());
   }
 
-  private int serveUntilTold(String listening, int itsPort) throws InterruptedException {
+  private int serveUntilStopped(String listening, int itsPort) throws InterruptedException {
     CountDownLatch stopping = new CountDownLatch(1);
-    System.out.println(NodeProcess.READY + "http://" + shownHost(listening) + ":" + itsPort);
+    System.out.println(NodeProcess.READY + "http://" + displayHost(listening) + ":" + itsPort);
     if (stopWithParent) {
       Thread.ofPlatform().name("parent watch").daemon().start(() -> awaitEndOfInput(stopping));
     }
     stopping.await();
-    return ExitCode.WELL;
+    return ExitCode.OK;
   }
 
   private static SeatkeeperServer start(Configuration configuration, FatalExit fatalExit) {
@@ -202,30 +203,31 @@ public final class ServeCommand implements Callable<Integer> {
               configuration.https(),
               configuration.mail()),
           StripeProvider.settings(configuration.stripe(), configuration.node().scheduler()),
-          configuration.outside(),
-          keys -> tellKeys(keys, configuration.keysFile()));
+          configuration.integrations(),
+          keys -> outputKeys(keys, configuration.keysFile()));
     } catch (NodeStartException e) {
-      throw new CommandException(codeOf(e), String.valueOf(e.getMessage()), e);
+      throw new CommandException(exitCodeOf(e), String.valueOf(e.getMessage()), e);
     } catch (IOException e) {
       throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
     }
   }
 
-  private static int codeOf(NodeStartException refusal) {
-    if (refusal.getCause() instanceof ListenException) {
+  private static int exitCodeOf(NodeStartException failure) {
+    if (failure.getCause() instanceof ListenException) {
       return ExitCode.USAGE;
     }
-    return refusal.isHopeless() ? ExitCode.HOPELESS : ExitCode.of(refusal.reason());
+    return failure.isPermanent() ? ExitCode.NEEDS_OPERATOR : ExitCode.of(failure.reason());
   }
 
-  private static void stopInOrder(Runnable closing, FatalExit fatalExit, SystemdNotifier services) {
+  private static void addShutdownHook(
+      Runnable closing, FatalExit fatalExit, SystemdNotifier systemd) {
     Runtime.getRuntime()
         .addShutdownHook(
             Thread.ofPlatform()
                 .name("orderly end")
                 .unstarted(
                     () -> {
-                      services.stopping("shutting down");
+                      systemd.notifyStopping("shutting down");
                       Runtime.getRuntime().halt(close(closing, fatalExit));
                     }));
   }
@@ -244,7 +246,7 @@ public final class ServeCommand implements Callable<Integer> {
    * Outputs a new workspace's keys; on failure returns false, and the next start retries. Standard
    * output ends up in shipped logs, so they are printed only if no file is given.
    */
-  private static boolean tellKeys(WorkspaceKeys keys, @Nullable Path file) {
+  private static boolean outputKeys(WorkspaceKeys keys, @Nullable Path file) {
     if (file == null) {
       System.out.println("The keys of this node, shown this once:");
       System.out.println("  secret key  " + keys.secretKey() + "  (everything; for your servers)");
@@ -272,7 +274,7 @@ public final class ServeCommand implements Callable<Integer> {
     PrivateFile.write(file, text);
   }
 
-  private static String shownHost(String host) {
+  private static String displayHost(String host) {
     return switch (host) {
       case "127.0.0.1", "0.0.0.0", "::", "::1" -> "localhost";
       default -> host.indexOf(':') < 0 ? host : "[" + host + "]";

@@ -24,7 +24,7 @@ final class ShellCommandFleet implements ClusterUpgradeTarget.Fleet {
   }
 
   @Override
-  public String build(String node) {
+  public String assignedBuild(String node) {
     return builds.getOrDefault(node, previous);
   }
 
@@ -48,12 +48,12 @@ final class ShellCommandFleet implements ClusterUpgradeTarget.Fleet {
   }
 
   @Override
-  public String whatIsWrong(String node) {
+  public String findProblem(String node) {
     return "";
   }
 
   @Override
-  public String lastWords(String node) {
+  public String lastOutput(String node) {
     return "";
   }
 }

@@ -16,11 +16,11 @@ final class TelemetrySettings {
   private TelemetrySettings() {}
 
   /** The environment variable overrides the file. An invalid value in either is an error. */
-  static LogFormat format(YamlSection logs) {
-    LogFormat format = LogFormat.named(logs.word("format", "text", "text", "json"));
+  static LogFormat readLogFormat(YamlSection logs) {
+    LogFormat format = LogFormat.fromName(logs.oneOf("format", "text", "text", "json"));
     String variable = System.getenv(LogFormat.VARIABLE);
     if (variable != null && !variable.isEmpty()) {
-      format = LogFormat.named(variable);
+      format = LogFormat.fromName(variable);
       if (format == null) {
         throw new CommandException(
             ExitCode.USAGE, LogFormat.VARIABLE + " in the environment must be one of: text, json.");
@@ -31,19 +31,19 @@ final class TelemetrySettings {
 
   static Telemetry read(YamlSection root, YamlSection logs, YamlSection traces) {
     YamlSection metrics = root.section("metrics");
-    boolean metered = metrics.yes("enabled", true);
-    metrics.end();
+    boolean metered = metrics.bool("enabled", true);
+    metrics.rejectUnknownKeys();
     YamlSection monitoring = root.section("monitoring");
-    URI alertmanager = alertmanager(monitoring);
-    monitoring.end();
+    URI alertmanager = readAlertmanagerUrl(monitoring);
+    monitoring.rejectUnknownKeys();
     long slow = logs.number("slow-request-millis", Telemetry.SLOW_REQUEST_MILLIS, 0, 3_600_000);
     return new Telemetry(
-        ClusterSettings.nodeName(root), metered, slow, traces(traces), alertmanager);
+        ClusterSettings.nodeName(root), metered, slow, readTraces(traces), alertmanager);
   }
 
-  private static @Nullable TraceSettings traces(YamlSection traces) {
+  private static @Nullable TraceSettings readTraces(YamlSection traces) {
     String endpoint = traces.text("endpoint", "");
-    double ratio = traces.share("ratio", TraceSettings.RATIO);
+    double ratio = traces.fraction("ratio", TraceSettings.RATIO);
     int perSecond =
         traces.number("requests-per-second", TraceSettings.REQUESTS_PER_SECOND, 1, 1_000_000);
     long timeout = traces.number("timeout-millis", TraceSettings.TIMEOUT_MILLIS, 100, 60_000);
@@ -51,19 +51,19 @@ final class TelemetrySettings {
     if (endpoint.isEmpty()) {
       return null;
     }
-    if (plainUrl(endpoint) == null) {
-      throw traces.wrong(
+    if (parseSafeUrl(endpoint) == null) {
+      throw traces.invalidSetting(
           "endpoint",
           "must be a URL such as http://127.0.0.1:4318/v1/traces, without user, query or fragment");
     }
     return new TraceSettings(endpoint, ratio, perSecond, timeout, queue);
   }
 
-  private static @Nullable URI alertmanager(YamlSection monitoring) {
+  private static @Nullable URI readAlertmanagerUrl(YamlSection monitoring) {
     String text = monitoring.text("alertmanager", "");
-    URI address = text.isEmpty() ? null : plainUrl(text);
+    URI address = text.isEmpty() ? null : parseSafeUrl(text);
     if (address == null && !text.isEmpty()) {
-      throw monitoring.wrong(
+      throw monitoring.invalidSetting(
           "alertmanager",
           "must be a URL such as http://10.0.0.9:9093, without user, query or fragment");
     }
@@ -71,7 +71,7 @@ final class TelemetrySettings {
   }
 
   /** Returns null unless it is an HTTP(S) URL that cannot hold secrets: logs and pages show it. */
-  private static @Nullable URI plainUrl(String text) {
+  private static @Nullable URI parseSafeUrl(String text) {
     try {
       URI url = new URI(text);
       boolean web = "http".equals(url.getScheme()) || "https".equals(url.getScheme());

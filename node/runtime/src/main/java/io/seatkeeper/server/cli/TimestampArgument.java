@@ -23,7 +23,7 @@ final class TimestampArgument {
           "(?:(\\d{4}-\\d{2}-\\d{2})[T ])?(\\d{2}:\\d{2}(?::\\d{2}(?:\\.\\d{1,9})?)?)"
               + " ?([A-Za-z+-]\\S*)?");
 
-  private static final DateTimeFormatter SHOWN =
+  private static final DateTimeFormatter OUTPUT_FORMAT =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS xxx", Locale.ROOT);
 
   private TimestampArgument() {}
@@ -35,10 +35,10 @@ final class TimestampArgument {
    * @param now a time without a date means its last occurrence before this instant
    * @throws CommandException if it is invalid, or a clock change skips or repeats it
    */
-  static Instant read(String text, ZoneId own, Instant now) {
+  static Instant parse(String text, ZoneId own, Instant now) {
     Matcher form = FORM.matcher(text.strip());
     if (!form.matches()) {
-      throw wrong(
+      throw invalidTime(
           text,
           "write it as 2026-12-18 20:15:30, optionally followed by +01:00, Z or Europe/Paris");
     }
@@ -46,23 +46,23 @@ final class TimestampArgument {
       ZoneId zone = form.group(3) == null ? own : ZoneId.of(form.group(3));
       LocalTime time = LocalTime.parse(form.group(2));
       if (form.group(1) != null) {
-        return instant(text, LocalDate.parse(form.group(1)).atTime(time), zone);
+        return toInstant(text, LocalDate.parse(form.group(1)).atTime(time), zone);
       }
       LocalDate today = now.atZone(zone).toLocalDate();
-      Instant last = instant(text, today.atTime(time), zone);
-      return last.isAfter(now) ? instant(text, today.minusDays(1).atTime(time), zone) : last;
+      Instant last = toInstant(text, today.atTime(time), zone);
+      return last.isAfter(now) ? toInstant(text, today.minusDays(1).atTime(time), zone) : last;
     } catch (DateTimeException e) {
-      throw wrong(text, String.valueOf(e.getMessage()));
+      throw invalidTime(text, String.valueOf(e.getMessage()));
     }
   }
 
-  private static Instant instant(String text, LocalDateTime local, ZoneId zone) {
+  private static Instant toInstant(String text, LocalDateTime local, ZoneId zone) {
     List<ZoneOffset> offsets = zone.getRules().getValidOffsets(local);
     if (offsets.isEmpty()) {
-      throw wrong(text, "the clocks in " + zone + " went forward and skipped it");
+      throw invalidTime(text, "the clocks in " + zone + " went forward and skipped it");
     }
     if (offsets.size() > 1) {
-      throw wrong(
+      throw invalidTime(
           text,
           "the clocks in "
               + zone
@@ -75,12 +75,12 @@ final class TimestampArgument {
     return local.toInstant(offsets.getFirst());
   }
 
-  private static CommandException wrong(String text, String why) {
+  private static CommandException invalidTime(String text, String why) {
     return new CommandException(ExitCode.USAGE, "'" + text + "' is not a valid time: " + why + ".");
   }
 
   /** Formats an instant in a zone, followed by UTC. */
-  static String show(Instant moment, ZoneId own) {
-    return SHOWN.format(moment.atZone(own)) + " (" + moment + ")";
+  static String format(Instant moment, ZoneId own) {
+    return OUTPUT_FORMAT.format(moment.atZone(own)) + " (" + moment + ")";
   }
 }

@@ -52,9 +52,9 @@ final class UpgradeCommand implements Callable<Integer> {
   static final int NOT_SWITCHED = 4;
 
   @ArgGroup(multiplicity = "1")
-  private @Nullable Where where;
+  private @Nullable ClusterOptions where;
 
-  static final class Where {
+  static final class ClusterOptions {
     @Option(
         names = "--data",
         required = true,
@@ -63,11 +63,11 @@ final class UpgradeCommand implements Callable<Integer> {
     private @Nullable Path folder;
 
     @ArgGroup(exclusive = false)
-    private @Nullable Elsewhere elsewhere;
+    private @Nullable ExternalCluster elsewhere;
   }
 
   /** A cluster under an external supervisor. */
-  static final class Elsewhere {
+  static final class ExternalCluster {
     @Option(
         names = "--config",
         required = true,
@@ -141,8 +141,8 @@ final class UpgradeCommand implements Callable<Integer> {
     NumberBounds.check("--ready-seconds", readySeconds, 1, 3_600);
     NumberBounds.check("--watch-seconds", watchSeconds, 1, 600);
     ProgramClasspath target =
-        build == null ? ProgramClasspath.running() : ProgramClasspath.at(build);
-    Where which = Objects.requireNonNull(where);
+        build == null ? ProgramClasspath.current() : ProgramClasspath.at(build);
+    ClusterOptions which = Objects.requireNonNull(where);
     try {
       return which.folder == null
           ? upgrade(Objects.requireNonNull(which.elsewhere), target)
@@ -156,7 +156,7 @@ final class UpgradeCommand implements Callable<Integer> {
 
   private int upgrade(Path folder, ProgramClasspath target)
       throws IOException, InterruptedException {
-    List<LocalNode> nodes = LocalNode.in(folder);
+    List<LocalNode> nodes = LocalNode.readAll(folder);
     if (nodes.isEmpty()) {
       throw new CommandException(
           ExitCode.USAGE, folder + " does not contain a cluster created by 'seatkeeper cluster'.");
@@ -178,7 +178,8 @@ final class UpgradeCommand implements Callable<Integer> {
     }
   }
 
-  private int upgrade(Elsewhere cluster, ProgramClasspath target) throws InterruptedException {
+  private int upgrade(ExternalCluster cluster, ProgramClasspath target)
+      throws InterruptedException {
     NodeConfig node = Configuration.read(cluster.config).node();
     if (node.cluster() == null) {
       throw new CommandException(ExitCode.USAGE, cluster.config + " has no section 'cluster'.");
@@ -195,8 +196,8 @@ final class UpgradeCommand implements Callable<Integer> {
       ClusterUpgradeTarget.Fleet fleet,
       ProgramClasspath target)
       throws InterruptedException {
-    refuseWhatCannotGoBack(urls, fleet, target);
-    refuseWhatKnowsTooLittle(operator.hellos(), target);
+    requireRollbackBuild(urls, fleet, target);
+    requireFeatureSupport(operator.hellos(), target);
     UpgradeReport report =
         RollingUpgrade.run(
             new ClusterUpgradeTarget(operator, urls, fleet),
@@ -205,12 +206,12 @@ final class UpgradeCommand implements Callable<Integer> {
                 TimeUnit.SECONDS.toMillis(readySeconds),
                 TimeUnit.SECONDS.toMillis(watchSeconds)),
             System.out::println);
-    write(report);
+    writeJsonReport(report);
     return switch (report.result()) {
       case UPGRADED -> {
-        System.out.println("Every node runs " + target.words() + ".");
-        endWell(operator, finish);
-        yield ExitCode.WELL;
+        System.out.println("Every node runs " + target.displayName() + ".");
+        finishUpgrade(operator, finish);
+        yield ExitCode.OK;
       }
       case REFUSED ->
           throw new CommandException(ExitCode.USAGE, "Nothing was changed. " + report.reason());
@@ -226,30 +227,31 @@ final class UpgradeCommand implements Callable<Integer> {
   }
 
   /** Overwriting the running build would leave nothing to roll back to. */
-  private static void refuseWhatCannotGoBack(
+  private static void requireRollbackBuild(
       Map<String, URI> urls, ClusterUpgradeTarget.Fleet fleet, ProgramClasspath target) {
     boolean everyNode =
-        urls.keySet().stream().allMatch(node -> fleet.build(node).equals(target.classPath()));
+        urls.keySet().stream()
+            .allMatch(node -> fleet.assignedBuild(node).equals(target.classPath()));
     if (everyNode) {
       throw new CommandException(
           ExitCode.USAGE,
           "Every node is already set to run "
-              + target.words()
+              + target.displayName()
               + ". Put a newer build in another folder: a rollback needs the old one.");
     }
   }
 
-  private static void refuseWhatKnowsTooLittle(List<PeerStatus> nodes, ProgramClasspath target)
+  private static void requireFeatureSupport(List<PeerStatus> nodes, ProgramClasspath target)
       throws InterruptedException {
-    OptionalInt knows = target.newestBehaviour();
+    OptionalInt knows = target.maxFeatureVersion();
     for (PeerStatus.Log log : nodes.getFirst().groups()) {
-      int needed = FeatureVersionCommand.behaviour(nodes, log.group());
+      int needed = FeatureVersionCommand.shardVersion(nodes, log.group());
       if (knows.isPresent() && knows.getAsInt() < needed) {
         throw new CommandException(
             ExitCode.USAGE,
             log.group()
                 + (" is at feature version " + needed)
-                + (", but " + target.words() + " supports only up to " + knows.getAsInt())
+                + (", but " + target.displayName() + " supports only up to " + knows.getAsInt())
                 + ": it could not read the log. Use a build that supports this version.");
       }
     }
@@ -260,10 +262,10 @@ final class UpgradeCommand implements Callable<Integer> {
    *
    * @throws CommandException if a requested switch fails
    */
-  static void endWell(ClusterSetup operator, boolean finish) {
+  static void finishUpgrade(ClusterSetup operator, boolean finish) {
     try {
       if (finish) {
-        int known = FeatureVersionCommand.knownToAll(operator.hellos());
+        int known = FeatureVersionCommand.maxCommonVersion(operator.hellos());
         FeatureVersionCommand.switchAll(operator, known, System.out::println);
       } else {
         adviseToSwitch(operator.hellos());
@@ -282,9 +284,9 @@ final class UpgradeCommand implements Callable<Integer> {
   }
 
   private static void adviseToSwitch(List<PeerStatus> nodes) {
-    int known = FeatureVersionCommand.knownToAll(nodes);
+    int known = FeatureVersionCommand.maxCommonVersion(nodes);
     for (PeerStatus.Log log : nodes.getFirst().groups()) {
-      int behaviour = FeatureVersionCommand.behaviour(nodes, log.group());
+      int behaviour = FeatureVersionCommand.shardVersion(nodes, log.group());
       if (behaviour < known) {
         System.out.println(
             log.group()
@@ -294,7 +296,7 @@ final class UpgradeCommand implements Callable<Integer> {
     }
   }
 
-  private void write(UpgradeReport report) {
+  private void writeJsonReport(UpgradeReport report) {
     if (json == null) {
       return;
     }

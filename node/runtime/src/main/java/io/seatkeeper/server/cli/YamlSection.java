@@ -43,14 +43,14 @@ public final class YamlSection {
     }
     if (!(node instanceof MappingNode mapping)) {
       String what = name.isEmpty() ? "the file" : "'" + name + "'";
-      throw fault(node, what + " must hold 'key: value' lines");
+      throw errorAt(node, what + " must hold 'key: value' lines");
     }
     for (NodeTuple entry : mapping.getValue()) {
       if (!(entry.getKeyNode() instanceof ScalarNode key)) {
-        throw fault(entry.getKeyNode(), "keys must be plain words");
+        throw errorAt(entry.getKeyNode(), "keys must be plain words");
       }
       if (entries.putIfAbsent(key.getValue(), entry) != null) {
-        throw fault(key, "'" + qualified(key.getValue()) + "' is set twice. Keep one");
+        throw errorAt(key, "'" + qualifiedKey(key.getValue()) + "' is set twice. Keep one");
       }
     }
   }
@@ -88,7 +88,7 @@ public final class YamlSection {
 
   /** A subsection; an empty one where there is none. */
   YamlSection section(String key) {
-    return new YamlSection(file, qualified(key), value(key));
+    return new YamlSection(file, qualifiedKey(key), value(key));
   }
 
   /** Whether a setting that may be a section is one text instead. */
@@ -96,13 +96,13 @@ public final class YamlSection {
     return value(key) instanceof ScalarNode;
   }
 
-  String text(String key, String otherwise) {
+  String text(String key, String fallback) {
     ScalarNode scalar = scalar(key);
     if (scalar == null) {
-      return otherwise;
+      return fallback;
     }
     if (!scalar.getTag().equals(Tag.STR)) {
-      throw fault(scalar, "'" + qualified(key) + "' must be a string. Put it in quotes");
+      throw errorAt(scalar, "'" + qualifiedKey(key) + "' must be a string. Put it in quotes");
     }
     return scalar.getValue();
   }
@@ -111,66 +111,67 @@ public final class YamlSection {
    * A path, or {@code otherwise}; a relative one counts from the working directory, one that begins
    * with {@code ~/} from the home folder.
    */
-  @Nullable Path path(String key, @Nullable Path otherwise) {
+  @Nullable Path path(String key, @Nullable Path fallback) {
     String text = text(key, "");
     try {
-      return text.isEmpty() ? otherwise : HomeFolder.path(text);
+      return text.isEmpty() ? fallback : HomeFolder.expand(text);
     } catch (InvalidPathException e) {
-      throw wrong(key, "is not a valid path: " + e.getReason());
+      throw invalidSetting(key, "is not a valid path: " + e.getReason());
     }
   }
 
-  String word(String key, String otherwise, String... words) {
-    String text = text(key, otherwise);
+  String oneOf(String key, String fallback, String... words) {
+    String text = text(key, fallback);
     for (String word : words) {
       if (word.equals(text)) {
         return text;
       }
     }
-    throw fault(value(key), "'" + qualified(key) + "' must be one of: " + String.join(", ", words));
+    throw errorAt(
+        value(key), "'" + qualifiedKey(key) + "' must be one of: " + String.join(", ", words));
   }
 
   /** A text that matches a regular expression as a whole, or {@code otherwise}. */
-  String matching(String key, String otherwise, String pattern) {
-    String text = text(key, otherwise);
+  String textMatching(String key, String fallback, String pattern) {
+    String text = text(key, fallback);
     if (!text.matches(pattern)) {
-      throw fault(value(key), "'" + qualified(key) + "' must match " + pattern);
+      throw errorAt(value(key), "'" + qualifiedKey(key) + "' must match " + pattern);
     }
     return text;
   }
 
   /** A whole number within bounds, or {@code otherwise}. */
-  public long number(String key, long otherwise, long least, long most) {
+  public long number(String key, long fallback, long min, long max) {
     ScalarNode scalar = scalar(key);
     if (scalar == null) {
-      return otherwise;
+      return fallback;
     }
-    String bounds = " from " + least + " to " + most;
-    String sentence = "'" + qualified(key) + "' must be a whole number" + bounds;
+    String bounds = " from " + min + " to " + max;
+    String sentence = "'" + qualifiedKey(key) + "' must be a whole number" + bounds;
     if (!scalar.getTag().equals(Tag.INT)) {
-      throw fault(scalar, sentence);
+      throw errorAt(scalar, sentence);
     }
     long number;
     try {
       number = Long.parseLong(scalar.getValue().replace("_", ""));
     } catch (NumberFormatException _) {
-      throw fault(scalar, sentence);
+      throw errorAt(scalar, sentence);
     }
-    if (number < least || number > most) {
-      throw fault(scalar, sentence);
+    if (number < min || number > max) {
+      throw errorAt(scalar, sentence);
     }
     return number;
   }
 
-  public int number(String key, int otherwise, int least, int most) {
-    return (int) number(key, (long) otherwise, least, most);
+  public int number(String key, int fallback, int min, int max) {
+    return (int) number(key, (long) fallback, min, max);
   }
 
   /** A number from 0 to 1, or {@code otherwise}. */
-  double share(String key, double otherwise) {
+  double fraction(String key, double fallback) {
     ScalarNode scalar = scalar(key);
     if (scalar == null) {
-      return otherwise;
+      return fallback;
     }
     double share = -1;
     if (scalar.getTag().equals(Tag.INT) || scalar.getTag().equals(Tag.FLOAT)) {
@@ -183,16 +184,16 @@ public final class YamlSection {
     if (share >= 0 && share <= 1) {
       return share;
     }
-    throw fault(scalar, "'" + qualified(key) + "' must be a number from 0 to 1");
+    throw errorAt(scalar, "'" + qualifiedKey(key) + "' must be a number from 0 to 1");
   }
 
-  boolean yes(String key, boolean otherwise) {
+  boolean bool(String key, boolean fallback) {
     ScalarNode scalar = scalar(key);
     if (scalar == null) {
-      return otherwise;
+      return fallback;
     }
     if (!scalar.getTag().equals(Tag.BOOL)) {
-      throw fault(scalar, "'" + qualified(key) + "' must be true or false");
+      throw errorAt(scalar, "'" + qualifiedKey(key) + "' must be true or false");
     }
     return Boolean.parseBoolean(scalar.getValue());
   }
@@ -207,37 +208,37 @@ public final class YamlSection {
     if (value instanceof SequenceNode sequence) {
       for (Node item : sequence.getValue()) {
         if (!(item instanceof ScalarNode scalar)) {
-          throw fault(item, "'" + qualified(key) + "' must be a list of strings");
+          throw errorAt(item, "'" + qualifiedKey(key) + "' must be a list of strings");
         }
         texts.add(scalar.getValue());
       }
       return texts;
     }
-    throw fault(value, "'" + qualified(key) + "' must be a list of strings");
+    throw errorAt(value, "'" + qualifiedKey(key) + "' must be a list of strings");
   }
 
-  boolean isThere() {
+  boolean isPresent() {
     return !entries.isEmpty();
   }
 
-  CommandException wrong(String key, String sentence) {
-    return fault(value(key), "'" + qualified(key) + "' " + sentence);
+  CommandException invalidSetting(String key, String sentence) {
+    return errorAt(value(key), "'" + qualifiedKey(key) + "' " + sentence);
   }
 
-  void end() {
+  void rejectUnknownKeys() {
     for (Map.Entry<String, NodeTuple> entry : entries.entrySet()) {
       if (!known.contains(entry.getKey())) {
-        throw fault(
+        throw errorAt(
             entry.getValue().getKeyNode(),
             "there is no setting '"
-                + qualified(entry.getKey())
+                + qualifiedKey(entry.getKey())
                 + "'. Valid settings here: "
-                + known());
+                + listKnownKeys());
       }
     }
   }
 
-  private String known() {
+  private String listKnownKeys() {
     return String.join(", ", known);
   }
 
@@ -255,14 +256,14 @@ public final class YamlSection {
     if (value instanceof ScalarNode scalar) {
       return scalar;
     }
-    throw fault(value, "'" + qualified(key) + "' must be a single value");
+    throw errorAt(value, "'" + qualifiedKey(key) + "' must be a single value");
   }
 
-  private String qualified(String key) {
+  private String qualifiedKey(String key) {
     return name.isEmpty() ? key : name + "." + key;
   }
 
-  private CommandException fault(@Nullable Node node, String sentence) {
+  private CommandException errorAt(@Nullable Node node, String sentence) {
     int line =
         Optional.ofNullable(node).flatMap(Node::getStartMark).map(Mark::getLine).orElse(0) + 1;
     return new CommandException(

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 final class AcmeHttpsPorts implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AcmeHttpsPorts.class);
 
-  private static final String PROOFS = "/.well-known/acme-challenge/";
+  private static final String CHALLENGE_PATH = "/.well-known/acme-challenge/";
   private static final long EVERY_MILLIS = 250;
 
   /** A follower learns of a challenge slightly after the leader has asked the CA to validate it. */
@@ -46,12 +46,12 @@ final class AcmeHttpsPorts implements AutoCloseable {
   private final Path folder;
   private final MetricRegistry metricRegistry;
   private final TimeSource time;
-  private final ScheduledTask upkeep;
+  private final ScheduledTask task;
   private volatile String name = "";
   private volatile @Nullable Proof proof;
-  private volatile @Nullable Issued shown;
-  private Listeners.@Nullable Opened proofs;
-  private Listeners.@Nullable Opened https;
+  private volatile @Nullable Issued installed;
+  private Listeners.@Nullable OpenPort challengePort;
+  private Listeners.@Nullable OpenPort https;
   private @Nullable PeerCertificates certificates;
   private String fault = "";
   private boolean metered;
@@ -68,63 +68,64 @@ final class AcmeHttpsPorts implements AutoCloseable {
     this.listeners = listeners;
     this.folder = dataDirectory.resolve("https");
     this.metricRegistry = metricRegistry;
-    this.upkeep = PeriodicTask.every(scheduler, EVERY_MILLIS, "own-https", this::follow);
+    this.task = PeriodicTask.every(scheduler, EVERY_MILLIS, "own-https", this::reconcilePorts);
   }
 
   private double expirySeconds() {
-    Issued issued = shown;
+    Issued issued = installed;
     return issued == null ? Double.NaN : issued.untilMillis() / 1000.0;
   }
 
-  private void follow() {
-    name = renewer.name();
+  private void reconcilePorts() {
+    name = renewer.hostName();
     if (name.isEmpty()) {
       closePorts();
-      renewer.portsSay(null);
+      renewer.setPortError(null);
       return;
     }
-    StoredCertificate kept = renewer.kept();
-    proof = kept.proof();
+    StoredCertificate stored = renewer.storedCertificate();
+    proof = stored.proof();
     String before = fault;
     fault = "";
     try {
-      show(kept.issued());
+      installCertificate(stored.issued());
     } catch (IOException e) {
       fault = String.valueOf(e.getMessage());
     }
     try {
-      proofs =
-          proofs == null
-              ? listeners.openPlain(settings.host(), settings.challengePort(), this::answer)
-              : proofs;
+      challengePort =
+          challengePort == null
+              ? listeners.openPlain(
+                  settings.host(), settings.challengePort(), this::handlePlainRequest)
+              : challengePort;
     } catch (IOException e) {
       fault = String.valueOf(e.getMessage());
     }
     if (!fault.isEmpty() && !fault.equals(before)) {
       LOG.warn("HTTPS for {} is not available yet: {}", name, fault);
     }
-    renewer.portsSay(fault);
+    renewer.setPortError(fault);
   }
 
   /** The port follows the files, as it does for an operator's own certificate. */
-  private void show(@Nullable Issued issued) throws IOException {
+  private void installCertificate(@Nullable Issued issued) throws IOException {
     if (issued == null || issued.untilMillis() < time.millis()) {
       return;
     }
     HttpsSettings files =
         new HttpsSettings(settings.port(), folder.resolve("chain.pem"), folder.resolve("key.pem"));
-    if (!issued.equals(shown)) {
+    if (!issued.equals(installed)) {
       Files.createDirectories(folder);
       PrivateFile.write(files.key(), issued.key());
       PrivateFile.write(files.certificate(), issued.chain());
-      shown = issued;
+      installed = issued;
     }
     if (!metered) {
       // Only nodes with a certificate have this meter.
       metered = true;
-      metricRegistry.gauge(HttpsSettings.EXPIRY, HttpsSettings.EXPIRY_MEANS, this::expirySeconds);
+      metricRegistry.gauge(HttpsSettings.EXPIRY, HttpsSettings.EXPIRY_HELP, this::expirySeconds);
     }
-    certificates = certificates == null ? files.open() : certificates;
+    certificates = certificates == null ? files.loadCertificates() : certificates;
     https =
         https == null
             ? listeners.openTls(new HttpsPort(settings.host(), settings.port(), certificates))
@@ -132,9 +133,9 @@ final class AcmeHttpsPorts implements AutoCloseable {
   }
 
   /** This port is public and unencrypted, so it serves only challenges and redirects. */
-  private void answer(HttpServerRequest request) {
+  private void handlePlainRequest(HttpServerRequest request) {
     String path = Objects.requireNonNullElse(request.path(), "");
-    if (!path.startsWith(PROOFS)) {
+    if (!path.startsWith(CHALLENGE_PATH)) {
       request
           .response()
           .setStatusCode(307)
@@ -143,22 +144,22 @@ final class AcmeHttpsPorts implements AutoCloseable {
               settings.origin(name) + (path.startsWith("/") ? request.uri() : "/"))
           .putHeader(HttpHeaders.CACHE_CONTROL, CacheHeaders.NEVER)
           .end();
-    } else if (!prove(request, path)) {
+    } else if (!tryServeChallenge(request, path)) {
       Vertx.currentContext()
           .owner()
           .setTimer(
               LATE_PROOF_MILLIS,
               _ -> {
-                if (!prove(request, path)) {
+                if (!tryServeChallenge(request, path)) {
                   request.response().setStatusCode(404).end();
                 }
               });
     }
   }
 
-  private boolean prove(HttpServerRequest request, String path) {
+  private boolean tryServeChallenge(HttpServerRequest request, String path) {
     Proof known = proof;
-    if (known == null || !path.equals(PROOFS + known.token())) {
+    if (known == null || !path.equals(CHALLENGE_PATH + known.token())) {
       return false;
     }
     request.response().putHeader(HttpHeaders.CONTENT_TYPE, "text/plain").end(known.answer());
@@ -166,10 +167,10 @@ final class AcmeHttpsPorts implements AutoCloseable {
   }
 
   private void closePorts() {
-    Stream.of(proofs, https).filter(Objects::nonNull).forEach(Listeners.Opened::close);
-    proofs = null;
+    Stream.of(challengePort, https).filter(Objects::nonNull).forEach(Listeners.OpenPort::close);
+    challengePort = null;
     https = null;
-    shown = null;
+    installed = null;
     if (certificates != null) {
       certificates.close();
       certificates = null;
@@ -179,7 +180,7 @@ final class AcmeHttpsPorts implements AutoCloseable {
   /** The ports close with the other listeners, which finish their requests first. */
   @Override
   public void close() {
-    upkeep.close();
+    task.close();
     if (certificates != null) {
       certificates.close();
     }

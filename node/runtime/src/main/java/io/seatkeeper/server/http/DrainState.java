@@ -39,7 +39,7 @@ final class DrainState implements NodeCondition {
   }
 
   @Override
-  public Optional<Stop> stop() {
-    return node.stop();
+  public Optional<Stop> stopReason() {
+    return node.fatalStop();
   }
 }

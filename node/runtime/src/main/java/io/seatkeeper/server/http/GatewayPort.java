@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 record GatewayPort(String host, int port, @Nullable PeerCertificates certificates)
     implements TlsPort {
   @Override
-  public HttpServerOptions secured(HttpServerOptions options) {
+  public HttpServerOptions configureTls(HttpServerOptions options) {
     if (certificates != null) {
       MutualTls.configure(options.setClientAuth(ClientAuth.REQUIRED), certificates);
     }

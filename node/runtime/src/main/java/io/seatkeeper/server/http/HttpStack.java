@@ -73,7 +73,7 @@ final class HttpStack implements AutoCloseable {
     RateLimits limits = config.limits().withGatewaysAt(config.gatewayPort());
     Duration handover = node.cluster().isPresent() ? MAIL_HANDOVER : Duration.ZERO;
     this.api = new Api(context, keys, drain, outside, handover);
-    metricRegistry.findEvents(api::eventNumber);
+    metricRegistry.setEventLookup(api::eventNumber);
     EncodedSeatMapCache cache = new EncodedSeatMapCache(node.router(), liveThreads, time);
     this.feed =
         new LiveFeed(
@@ -83,11 +83,11 @@ final class HttpStack implements AutoCloseable {
             LiveFeedLimits.DEFAULT.withWatchers(config.bounds().watchers()),
             api.announcements(),
             time);
-    ServerMetrics.watch(feed.counters(), metricRegistry);
+    ServerMetrics.register(feed.counters(), metricRegistry);
     List<Route> routes = new ArrayList<>(api.routes());
     routes.addAll(new LiveEndpoints(cache, feed, liveThreads, time).routes());
-    node.router().subscribe(_ -> metricRegistry.rates());
-    node.router().subscribe(_ -> metricRegistry.witness());
+    node.router().subscribe(_ -> metricRegistry.eventRates());
+    node.router().subscribe(_ -> metricRegistry.doubleSaleDetector());
     routes.addAll(
         new EventStatisticsEndpoint(api.events(), metricRegistry, feed::watchers, time).routes());
     this.cluster =
@@ -108,12 +108,12 @@ final class HttpStack implements AutoCloseable {
         new PageHandler(
             config.origins(),
             api::pageKey,
-            api::hasRoom,
+            api::hasWaitingRoom,
             new ShopRedirectPasses(api.events(), keys, time),
-            api.shows(),
-            api.texts().pages(),
+            api.listings(),
+            api.texts().pageTexts(),
             context.pageSale(),
-            context.mail()::sends);
+            context.mail()::isEnabled);
     this.pipeline =
         new RequestPipeline(
             new RouteTable(new OpenApiEndpoints(routes).allRoutes()),
@@ -125,13 +125,13 @@ final class HttpStack implements AutoCloseable {
             config.origins(),
             tracing,
             new TroubledRequests(config.telemetry().slowRequestMillis()),
-            context.mail()::pages,
-            pages(config, page),
+            context.mail()::pagesUrl,
+            pageHandler(config, page),
             time);
     this.ports = TlsPorts.open(config, metricRegistry);
     this.listeners =
         Listeners.open(
-            Listeners.vertx(),
+            Listeners.newVertx(),
             config.host(),
             config.port(),
             pipeline,
@@ -146,7 +146,7 @@ final class HttpStack implements AutoCloseable {
             context.scheduler());
   }
 
-  private static Handler<HttpServerRequest> pages(ServerConfig config, PageHandler page) {
+  private static Handler<HttpServerRequest> pageHandler(ServerConfig config, PageHandler page) {
     HttpsSettings https = config.https();
     return https == null ? page : new HttpsRedirect(https.port(), page);
   }
@@ -159,8 +159,8 @@ final class HttpStack implements AutoCloseable {
     return pipeline.routes();
   }
 
-  void followPages(Path sources) {
-    page.follow(sources);
+  void watchPageSources(Path sources) {
+    page.enableLiveReload(sources);
   }
 
   void refreshTexts() {

@@ -24,8 +24,10 @@ record HttpsRedirect(int port, Handler<HttpServerRequest> pages)
 
   @Override
   public void handle(HttpServerRequest request) {
-    HostAndPort asked = request.authority();
-    if (asked == null || !isPage(request) || OWN_MACHINE.contains(asked.host())) {
+    HostAndPort authority = request.authority();
+    if (authority == null
+        || !isPlainPageRequest(request)
+        || OWN_MACHINE.contains(authority.host())) {
       pages.handle(request);
       return;
     }
@@ -34,12 +36,12 @@ record HttpsRedirect(int port, Handler<HttpServerRequest> pages)
         .setStatusCode(307)
         .putHeader(
             HttpHeaders.LOCATION,
-            "https://" + asked.host() + (port == USUAL_PORT ? "" : ":" + port) + request.uri())
+            "https://" + authority.host() + (port == USUAL_PORT ? "" : ":" + port) + request.uri())
         .putHeader(HttpHeaders.CACHE_CONTROL, CacheHeaders.NEVER)
         .end();
   }
 
-  private static boolean isPage(HttpServerRequest request) {
+  private static boolean isPlainPageRequest(HttpServerRequest request) {
     String accepted = request.getHeader(HttpHeaders.ACCEPT);
     return request.method().equals(HttpMethod.GET)
         && !request.isSSL()

@@ -30,7 +30,7 @@ final class IdempotencySizingTask implements AutoCloseable {
 
   private final Node node;
   private final RetryMemory retries;
-  private @Nullable ScheduledTask upkeep;
+  private @Nullable ScheduledTask task;
 
   /** The leadership in which each shard was last sized. */
   private final Map<String, Long> settled = new HashMap<>();
@@ -43,15 +43,15 @@ final class IdempotencySizingTask implements AutoCloseable {
   /** Sizes the caches once now, and then checks periodically. */
   void start(Scheduler scheduler) {
     try {
-      look();
+      resizeCaches();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    upkeep = PeriodicTask.every(scheduler, EVERY_MILLIS, "retry-upkeep", this::look);
+    task = PeriodicTask.every(scheduler, EVERY_MILLIS, "retry-upkeep", this::resizeCaches);
   }
 
-  private void look() throws InterruptedException {
-    for (ShardReplicationStatus status : node.standings()) {
+  private void resizeCaches() throws InterruptedException {
+    for (ShardReplicationStatus status : node.replicationStatuses()) {
       Shard shard = node.router().named(status.shard());
       Long leadership = status.leaderChanges();
       if (shard == null
@@ -60,7 +60,7 @@ final class IdempotencySizingTask implements AutoCloseable {
         continue;
       }
       try {
-        if (configure(shard)) {
+        if (resizeCache(shard)) {
           settled.put(shard.name(), leadership);
         }
       } catch (ExecutionException e) {
@@ -75,15 +75,15 @@ final class IdempotencySizingTask implements AutoCloseable {
   }
 
   /** Returns whether the size is final: a cache only grows after the shard's behaviour switch. */
-  private boolean configure(Shard shard) throws InterruptedException, ExecutionException {
+  private boolean resizeCache(Shard shard) throws InterruptedException, ExecutionException {
     Bounds bounds = shard.read(Bounds::of);
     boolean mayBeLarge =
-        VersionedFeature.FORGETTING.isIn(bounds.behaviour())
+        VersionedFeature.CACHE_EVICTION.isEnabledAt(bounds.behaviour())
             || retries.outcomes() != RetryMemory.AS_THE_HEAP_ALLOWS;
     int outcomes =
         mayBeLarge
-            ? retries.outcomesOfEach(node.shards().size(), Runtime.getRuntime().maxMemory())
-            : RetryMemory.FEWEST_BY_HEAP;
+            ? retries.capacityPerShard(node.shards().size(), Runtime.getRuntime().maxMemory())
+            : RetryMemory.MIN_BY_HEAP;
     if (bounds.outcomes() == outcomes && bounds.windowMillis() == retries.windowMillis()) {
       return mayBeLarge;
     }
@@ -109,8 +109,8 @@ final class IdempotencySizingTask implements AutoCloseable {
 
   @Override
   public void close() {
-    if (upkeep != null) {
-      upkeep.close();
+    if (task != null) {
+      task.close();
     }
   }
 }

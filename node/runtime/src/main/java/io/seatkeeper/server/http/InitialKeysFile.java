@@ -36,7 +36,7 @@ final class InitialKeysFile {
   }
 
   /** Keeps keys, durably, in a file that only its owner can read. */
-  void keep(WorkspaceKeys keys) throws IOException {
+  void write(WorkspaceKeys keys) throws IOException {
     PrivateFile.write(
         file,
         String.join(
@@ -44,7 +44,7 @@ final class InitialKeysFile {
   }
 
   /** Called once the keys have been shown, or if they belong to no workspace. */
-  void forget() throws IOException {
+  void delete() throws IOException {
     Files.deleteIfExists(file);
   }
 }

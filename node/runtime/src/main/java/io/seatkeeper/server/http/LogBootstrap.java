@@ -32,14 +32,14 @@ final class LogBootstrap {
   /**
    * Writes the missing entries.
    *
-   * @param untold stores the keys until they have been shown
+   * @param keysFile stores the keys until they have been shown
    * @return the first workspace's keys, if this start created them or an earlier one failed to show
    *     them; otherwise null
    */
-  static @Nullable WorkspaceKeys of(ServerConfig config, Node node, InitialKeysFile untold)
+  static @Nullable WorkspaceKeys run(ServerConfig config, Node node, InitialKeysFile keysFile)
       throws IOException {
     List<Shard> shards = node.shards();
-    boolean alone = node.cluster().map(cluster -> cluster.size() == 1).orElse(true);
+    boolean alone = node.cluster().map(cluster -> cluster.memberCount() == 1).orElse(true);
     for (int ordinal = 0; ordinal < shards.size(); ordinal++) {
       Shard shard = shards.get(ordinal);
       if (shard.status().leader()) {
@@ -51,19 +51,19 @@ final class LogBootstrap {
         }
       }
     }
-    return foundWorkspace(config, node.shard(), untold);
+    return ensureFirstWorkspace(config, node.shard(), keysFile);
   }
 
   /** A single node has no peers on older builds, so it can use its newest behaviour. */
   private static void switchBehaviour(Shard shard) {
-    int newest = NodeBuildInfo.own().behaviour();
+    int newest = NodeBuildInfo.current().behaviour();
     if (shard.read(ShardView::behaviourVersion) < newest) {
-      done(shard, new SwitchBehaviour(newest));
+      submitOrThrow(shard, new SwitchBehaviour(newest));
     }
   }
 
   private static void numberEvents(Shard shard, int ordinal) {
-    Outcome outcome = outcome(shard, ShardSetup.eventNumbers(ordinal));
+    Outcome outcome = submitAndWait(shard, ShardSetup.eventNumbers(ordinal));
     boolean numbered =
         outcome instanceof Refused refused && refused.rejection() == Rejection.EVENT_NUMBERS_GIVEN;
     if (outcome instanceof Refused && !numbered) {
@@ -71,15 +71,15 @@ final class LogBootstrap {
     }
   }
 
-  private static @Nullable WorkspaceKeys foundWorkspace(
-      ServerConfig config, Shard shard, InitialKeysFile untold) throws IOException {
-    WorkspaceKeys kept = untold.read();
+  private static @Nullable WorkspaceKeys ensureFirstWorkspace(
+      ServerConfig config, Shard shard, InitialKeysFile keysFile) throws IOException {
+    WorkspaceKeys stored = keysFile.read();
     List<WorkspaceView> known = shard.read(ShardView::workspaces);
     if (!known.isEmpty()) {
-      if (kept == null || known.stream().anyMatch(workspace -> opens(kept, workspace))) {
-        return kept;
+      if (stored == null || known.stream().anyMatch(workspace -> keysMatch(stored, workspace))) {
+        return stored;
       }
-      untold.forget();
+      keysFile.delete();
       return null;
     }
     if (!shard.status().leader()) {
@@ -87,10 +87,10 @@ final class LogBootstrap {
     }
     SecureRandom random = new SecureRandom();
     WorkspaceKeys keys = WorkspaceKeys.random(config.workspace(), config.mode(), random);
-    untold.keep(keys);
+    keysFile.write(keys);
     byte[] tokenSecret = new byte[TOKEN_SECRET_BYTES];
     random.nextBytes(tokenSecret);
-    done(
+    submitOrThrow(
         shard,
         new CreateWorkspace(
             keys.workspace(),
@@ -101,19 +101,19 @@ final class LogBootstrap {
     return keys;
   }
 
-  private static boolean opens(WorkspaceKeys keys, WorkspaceView workspace) {
+  private static boolean keysMatch(WorkspaceKeys keys, WorkspaceView workspace) {
     return workspace.secretKeyHash().equals(WorkspaceKeys.hash(keys.secretKey()));
   }
 
-  private static void done(Shard shard, Command command) {
-    Outcome outcome = outcome(shard, command);
+  private static void submitOrThrow(Shard shard, Command command) {
+    Outcome outcome = submitAndWait(shard, command);
     if (outcome instanceof Refused) {
       throw new IllegalStateException(
           "The shard rejected a " + command.getClass().getSimpleName() + ": " + outcome);
     }
   }
 
-  private static Outcome outcome(Shard shard, Command command) {
+  private static Outcome submitAndWait(Shard shard, Command command) {
     return shard.submit(Request.unkeyed(command)).join().outcome();
   }
 }

@@ -37,7 +37,7 @@ public record OperatorKey(URI url, String secretKey) {
   }
 
   /** Deletes the key's file. A failure does not stop the node's shutdown. */
-  static void forget(Path dataDirectory) {
+  static void delete(Path dataDirectory) {
     try {
       Files.deleteIfExists(dataDirectory.resolve(NAME));
     } catch (IOException e) {

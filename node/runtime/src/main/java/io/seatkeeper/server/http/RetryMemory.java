@@ -22,7 +22,7 @@ public record RetryMemory(int outcomes, long windowMillis) {
       new RetryMemory(AS_THE_HEAP_ALLOWS, 24L * 60 * 60 * 1000);
 
   /** The minimum size when it is derived from the heap, which equals the size in older builds. */
-  static final int FEWEST_BY_HEAP = 2_000_000;
+  static final int MIN_BY_HEAP = 2_000_000;
 
   private static final int MAX_BY_HEAP = 8_000_000;
 
@@ -30,7 +30,7 @@ public record RetryMemory(int outcomes, long windowMillis) {
   private static final int STEP = 500_000;
 
   /** Of one outcome, such as a hold of two seats; IdempotencyCacheBenchmark measures it. */
-  private static final int BYTES = 70;
+  private static final int OUTCOME_BYTES = 70;
 
   private static final int SHARE_OF_HEAP = 8;
 
@@ -45,11 +45,11 @@ public record RetryMemory(int outcomes, long windowMillis) {
    *
    * @param shards the number of shards on the node
    */
-  int outcomesOfEach(int shards, long heapBytes) {
+  int capacityPerShard(int shards, long heapBytes) {
     if (outcomes != AS_THE_HEAP_ALLOWS) {
       return outcomes;
     }
-    long room = heapBytes / SHARE_OF_HEAP / BYTES / shards;
-    return Math.clamp(room / STEP * STEP, FEWEST_BY_HEAP, MAX_BY_HEAP);
+    long room = heapBytes / SHARE_OF_HEAP / OUTCOME_BYTES / shards;
+    return Math.clamp(room / STEP * STEP, MIN_BY_HEAP, MAX_BY_HEAP);
   }
 }

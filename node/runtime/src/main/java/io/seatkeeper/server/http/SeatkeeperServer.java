@@ -44,9 +44,9 @@ public final class SeatkeeperServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SeatkeeperServer.class);
 
   /** Bounds the delay until a key's revocation takes effect. */
-  private static final long KEYS_MILLIS = 200;
+  private static final long KEY_REFRESH_MILLIS = 200;
 
-  private static final long TEXTS_MILLIS = 1000;
+  private static final long TEXT_REFRESH_MILLIS = 1000;
 
   private final Node node;
   private final TimeSource time;
@@ -55,8 +55,8 @@ public final class SeatkeeperServer implements AutoCloseable {
   private final @Nullable WorkspaceKeys freshKeys;
   private final IdempotencySizingTask idempotencySizingTask;
   private final MetricRegistry metricRegistry;
-  private final ScheduledTask keyUpkeep;
-  private final ScheduledTask textUpkeep;
+  private final ScheduledTask keyRefresh;
+  private final ScheduledTask textRefresh;
   private final Path dataDirectory;
   private final PlacementGroupMover mover;
   private final ScheduledTask balancer;
@@ -84,13 +84,13 @@ public final class SeatkeeperServer implements AutoCloseable {
     this.tracing = tracing;
     this.drainMillis = config.bounds().drainMillis();
     this.initialKeysFile = new InitialKeysFile(config.node().dataDirectory());
-    this.freshKeys = LogBootstrap.of(config, node, initialKeysFile);
+    this.freshKeys = LogBootstrap.run(config, node, initialKeysFile);
     boolean delivered = freshKeys != null && deliverKeys.test(freshKeys);
     this.idempotencySizingTask = new IdempotencySizingTask(node, config.retries());
     idempotencySizingTask.start(scheduler);
     this.metricRegistry = new MetricRegistry(config.telemetry().metered(), time);
-    metricRegistry.watch(node, config.node().dataDirectory());
-    ShutdownMetrics.watch(node, metricRegistry);
+    metricRegistry.registerNode(node, config.node().dataDirectory());
+    ShutdownMetrics.register(node, metricRegistry);
     metricRegistry.gauge(
         "draining", "1 while the node is draining", () -> drain.isDraining() ? 1 : 0);
     PageSalePolicy pageSalePolicy =
@@ -99,15 +99,15 @@ public final class SeatkeeperServer implements AutoCloseable {
     ApiKeyCache keys =
         new ApiKeyCache(
             () -> node.shard().read(ShardView::workspaces),
-            () -> node.shard().read(ApiKeyCache::documents),
+            () -> node.shard().read(ApiKeyCache::readAuthDocuments),
             () -> node.shard().status().index(),
             operatorKey,
-            pageSalePolicy::isPossible);
+            pageSalePolicy::maySell);
     keys.refresh();
     ActiveMailServer mail = new ActiveMailServer(config.mail());
     RateLimits limits = config.limits().withGatewaysAt(config.gatewayPort());
     ApiContext context =
-        ApiContext.over(
+        ApiContext.create(
             node,
             config.node().dataDirectory(),
             metricRegistry,
@@ -119,16 +119,17 @@ public final class SeatkeeperServer implements AutoCloseable {
             config.limits().signedBuyers(),
             scheduler);
     this.mover = new PlacementGroupMover(node.router(), steps, movesEveryMillis, time);
-    ServerMetrics.watch(mover, metricRegistry);
+    ServerMetrics.register(mover, metricRegistry);
     this.dataDirectory = config.node().dataDirectory();
     this.http = new HttpStack(config, node, context, keys, outside, drain, () -> backup, tracing);
-    tellOperator(config.host(), operatorKey);
+    writeOperatorKey(config.host(), operatorKey);
     if (delivered) {
       keysTold();
     }
-    this.keyUpkeep = PeriodicTask.every(scheduler, KEYS_MILLIS, "key-upkeep", keys::refresh);
-    this.textUpkeep =
-        PeriodicTask.every(scheduler, TEXTS_MILLIS, "text-upkeep", http::refreshTexts);
+    this.keyRefresh =
+        PeriodicTask.every(scheduler, KEY_REFRESH_MILLIS, "key-upkeep", keys::refresh);
+    this.textRefresh =
+        PeriodicTask.every(scheduler, TEXT_REFRESH_MILLIS, "text-upkeep", http::refreshTexts);
     mover.start(scheduler);
     this.balancer = new GroupBalancer(node, mover, context::allowsRebalancing).start();
   }
@@ -228,15 +229,15 @@ public final class SeatkeeperServer implements AutoCloseable {
    *
    * @param name the node's name
    */
-  public synchronized void backUp(BackupSettings settings, String name) {
+  public synchronized void startBackup(BackupSettings settings, String name) {
     ContinuousBackup follows = ContinuousBackup.start(node, settings, name);
-    BackupMetrics.watch(follows, metricRegistry);
+    BackupMetrics.register(follows, metricRegistry);
     backup = follows;
   }
 
-  /** Shows the pages that a developer edits in a folder: {@link PageHandler#follow}. */
-  public void followPages(Path sources) {
-    http.followPages(sources);
+  /** Shows the pages that a developer edits in a folder: {@link PageHandler#enableLiveReload}. */
+  public void watchPageSources(Path sources) {
+    http.watchPageSources(sources);
   }
 
   public int port() {
@@ -254,14 +255,14 @@ public final class SeatkeeperServer implements AutoCloseable {
   /** Deletes the stored copy of the initial keys, once they have been shown. */
   public void keysTold() {
     try {
-      initialKeysFile.forget();
+      initialKeysFile.delete();
     } catch (IOException e) {
       LOG.warn("The keys will be shown again at the next start", e);
     }
   }
 
   /** A failure does not stop the node from selling. */
-  private void tellOperator(String host, String key) {
+  private void writeOperatorKey(String host, String key) {
     try {
       new OperatorKey(LocalUrl.of(host, port()), key).write(dataDirectory);
     } catch (IOException e) {
@@ -271,7 +272,7 @@ public final class SeatkeeperServer implements AutoCloseable {
 
   /** Returns false while the node is stopping itself. */
   public boolean isLive() {
-    return node.stop().isEmpty();
+    return node.fatalStop().isEmpty();
   }
 
   public String statusLine() {
@@ -321,11 +322,11 @@ public final class SeatkeeperServer implements AutoCloseable {
     }
     closed = true;
     drain.markStopping();
-    serveOn();
-    OperatorKey.forget(dataDirectory);
+    awaitDrainPeriod();
+    OperatorKey.delete(dataDirectory);
     idempotencySizingTask.close();
-    keyUpkeep.close();
-    textUpkeep.close();
+    keyRefresh.close();
+    textRefresh.close();
     balancer.close();
     mover.close();
     http.close();
@@ -340,7 +341,7 @@ public final class SeatkeeperServer implements AutoCloseable {
   }
 
   /** Gives load balancers the time to notice that the node is not ready any more. */
-  private void serveOn() {
+  private void awaitDrainPeriod() {
     if (drainMillis == 0) {
       return;
     }

@@ -8,19 +8,21 @@ import io.seatkeeper.server.rebalance.PlacementGroupMover;
 final class ServerMetrics {
   private ServerMetrics() {}
 
-  static void watch(LiveCounters counters, MetricRegistry metricRegistry) {
+  static void register(LiveCounters counters, MetricRegistry metricRegistry) {
     metricRegistry.gauge("watchers", "Open live feed connections", counters::watchers);
     metricRegistry.counter("watcher.messages", "Live feed messages sent", counters::messages);
     metricRegistry.counter(
         "watcher.resyncs", "Live feed resynchronisations with a full map", counters::resyncs);
     metricRegistry.counter(
         "watcher.resumptions", "Live feed reconnections without a full map", counters::resumptions);
-    metricRegistry.refusals("watchers", counters::refusals);
+    metricRegistry.rejectionCounter("watchers", counters::rejections);
   }
 
-  static void watch(PlacementGroupMover mover, MetricRegistry metricRegistry) {
-    metricRegistry.counter("moves.finished", "Group moves completed by this node", mover::finished);
-    metricRegistry.counter("moves.given.up", "Group moves rejected by a shard", mover::givenUp);
+  static void register(PlacementGroupMover mover, MetricRegistry metricRegistry) {
+    metricRegistry.counter(
+        "moves.finished", "Group moves completed by this node", mover::finishedMoves);
+    metricRegistry.counter(
+        "moves.given.up", "Group moves rejected by a shard", mover::abortedMoves);
     metricRegistry.gauge(
         "move.frozen.millis",
         "Duration of the sales pause during the last group move",

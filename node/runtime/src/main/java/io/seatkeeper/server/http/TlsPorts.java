@@ -24,7 +24,7 @@ record TlsPorts(List<TlsPort> ports, List<PeerCertificates> certificates) implem
     List<PeerCertificates> certificates = new ArrayList<>();
     ClusterConfig cluster = config.node().cluster();
     if (cluster != null && config.gatewayPort() > 0) {
-      PeerCertificates own = gateways(cluster.tls());
+      PeerCertificates own = loadGatewayCertificates(cluster.tls());
       if (own != null) {
         certificates.add(own);
       }
@@ -35,10 +35,10 @@ record TlsPorts(List<TlsPort> ports, List<PeerCertificates> certificates) implem
       return new TlsPorts(ports, certificates);
     }
     try {
-      PeerCertificates shown = settings.open();
+      PeerCertificates shown = settings.loadCertificates();
       certificates.add(shown);
       ports.add(new HttpsPort(config.host(), settings.port(), shown));
-      HttpsSettings.watch(shown, metricRegistry);
+      HttpsSettings.registerExpiryMetric(shown, metricRegistry);
       return new TlsPorts(ports, certificates);
     } catch (IOException e) {
       certificates.forEach(PeerCertificates::close);
@@ -46,7 +46,8 @@ record TlsPorts(List<TlsPort> ports, List<PeerCertificates> certificates) implem
     }
   }
 
-  private static @Nullable PeerCertificates gateways(@Nullable TlsFiles files) throws IOException {
+  private static @Nullable PeerCertificates loadGatewayCertificates(@Nullable TlsFiles files)
+      throws IOException {
     try {
       return files == null ? null : PeerCertificates.open(files);
     } catch (TlsFileException e) {

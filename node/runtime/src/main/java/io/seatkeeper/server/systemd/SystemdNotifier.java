@@ -48,23 +48,27 @@ public final class SystemdNotifier implements AutoCloseable {
   }
 
   /** Reports readiness and starts pinging the watchdog. */
-  public void ready(BooleanSupplier live, Supplier<String> status) {
-    tell("READY=1\n" + status(status.get()));
+  public void notifyReady(BooleanSupplier live, Supplier<String> status) {
+    send("READY=1\n" + statusField(status.get()));
     if (!socket.isEmpty()) {
-      thread = Thread.ofPlatform().name("service manager").daemon().start(() -> run(live, status));
+      thread =
+          Thread.ofPlatform()
+              .name("service manager")
+              .daemon()
+              .start(() -> runWatchdog(live, status));
     }
   }
 
-  public void stopping(String why) {
-    tell("STOPPING=1\n" + status(why));
+  public void notifyStopping(String why) {
+    send("STOPPING=1\n" + statusField(why));
   }
 
-  private void run(BooleanSupplier live, Supplier<String> status) {
+  private void runWatchdog(BooleanSupplier live, Supplier<String> status) {
     long everyNanos = watchdogNanos == 0 ? STATUS_NANOS : Math.max(1, watchdogNanos / 2);
     try {
       while (!closed.await(everyNanos, TimeUnit.NANOSECONDS)) {
         if (live.getAsBoolean()) {
-          tell((watchdogNanos == 0 ? "" : "WATCHDOG=1\n") + status(status.get()));
+          send((watchdogNanos == 0 ? "" : "WATCHDOG=1\n") + statusField(status.get()));
         }
       }
     } catch (InterruptedException e) {
@@ -72,12 +76,12 @@ public final class SystemdNotifier implements AutoCloseable {
     }
   }
 
-  private static String status(String text) {
+  private static String statusField(String text) {
     String line = text.replaceAll("\\p{Cntrl}", " ");
     return "STATUS=" + line.substring(0, Math.min(MAX_STATUS_CHARACTERS, line.length()));
   }
 
-  private void tell(String message) {
+  private void send(String message) {
     if (socket.isEmpty()) {
       return;
     }

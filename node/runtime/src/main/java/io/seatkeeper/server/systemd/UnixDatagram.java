@@ -32,7 +32,7 @@ final class UnixDatagram {
   private static final VarHandle ERRNO_OF =
       CALL_STATE.varHandle(MemoryLayout.PathElement.groupElement("errno"));
   private static final MethodHandle SOCKET =
-      function(
+      nativeFunction(
           "socket",
           FunctionDescriptor.of(
               ValueLayout.JAVA_INT,
@@ -40,7 +40,7 @@ final class UnixDatagram {
               ValueLayout.JAVA_INT,
               ValueLayout.JAVA_INT));
   private static final MethodHandle SENDTO =
-      function(
+      nativeFunction(
           "sendto",
           FunctionDescriptor.of(
               ValueLayout.JAVA_LONG,
@@ -51,13 +51,13 @@ final class UnixDatagram {
               ValueLayout.ADDRESS,
               ValueLayout.JAVA_INT));
   private static final MethodHandle CLOSE =
-      function("close", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
+      nativeFunction("close", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
 
   private UnixDatagram() {}
 
   /** The launcher and the container enable native access. */
   @SuppressWarnings("restricted")
-  private static MethodHandle function(String name, FunctionDescriptor descriptor) {
+  private static MethodHandle nativeFunction(String name, FunctionDescriptor descriptor) {
     return LINKER.downcallHandle(LINKER.defaultLookup().findOrThrow(name), descriptor, ERRNO);
   }
 

@@ -4,16 +4,16 @@ package io.seatkeeper.server.upgrade;
  * A node's own count of its responses since it started.
  *
  * @param startSeconds when its process started, by its wall clock; tells one process from the next
- * @param answered requests
+ * @param total requests
  * @param failed those of them that it failed on: answered with 500 and above
  */
-public record RequestCounts(double startSeconds, long answered, long failed) {
+public record RequestCounts(double startSeconds, long total, long failed) {
   /** Fewer failures are not significant. */
-  private static final long FEW = 5;
+  private static final long MIN_FAILURES = 5;
 
-  private static final double USUAL_TIMES = 2;
+  private static final double BASELINE_FACTOR = 2;
   private static final double TOLERATED_SHARE = 0.01;
-  private static final String ANSWERED = "seatkeeper_http_requests_seconds_count{";
+  private static final String REQUESTS_METRIC = "seatkeeper_http_requests_seconds_count{";
   private static final String STATUS = "status=\"";
   private static final String START = "process_start_time_seconds ";
 
@@ -25,7 +25,7 @@ public record RequestCounts(double startSeconds, long answered, long failed) {
     for (String line : metrics.lines().toList()) {
       if (line.startsWith(START)) {
         start = Double.parseDouble(line.substring(START.length()).strip());
-      } else if (line.startsWith(ANSWERED) && !line.contains("route=\"/health/")) {
+      } else if (line.startsWith(REQUESTS_METRIC) && !line.contains("route=\"/health/")) {
         long count = Math.round(Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)));
         int status = line.indexOf(STATUS) + STATUS.length();
         answered += count;
@@ -38,22 +38,22 @@ public record RequestCounts(double startSeconds, long answered, long failed) {
   /** The increase since an earlier sample, or the full counts if the process has restarted. */
   public RequestCounts since(RequestCounts earlier) {
     return startSeconds == earlier.startSeconds
-        ? new RequestCounts(startSeconds, answered - earlier.answered, failed - earlier.failed)
+        ? new RequestCounts(startSeconds, total - earlier.total, failed - earlier.failed)
         : this;
   }
 
   public RequestCounts plus(RequestCounts other) {
-    return new RequestCounts(startSeconds, answered + other.answered, failed + other.failed);
+    return new RequestCounts(startSeconds, total + other.total, failed + other.failed);
   }
 
   /** Returns 0 if there were no requests. */
-  public double failedShare() {
-    return answered == 0 ? 0 : (double) failed / answered;
+  public double errorRate() {
+    return total == 0 ? 0 : (double) failed / total;
   }
 
   /** Whether the error rate is significantly above both the node's baseline and its peers'. */
   boolean isWorseThan(RequestCounts before, RequestCounts others) {
-    double usual = Math.max(before.failedShare(), others.failedShare());
-    return failed >= FEW && failedShare() > USUAL_TIMES * usual + TOLERATED_SHARE;
+    double usual = Math.max(before.errorRate(), others.errorRate());
+    return failed >= MIN_FAILURES && errorRate() > BASELINE_FACTOR * usual + TOLERATED_SHARE;
   }
 }

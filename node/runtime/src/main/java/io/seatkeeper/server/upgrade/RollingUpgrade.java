@@ -21,14 +21,14 @@ import java.util.function.Consumer;
  */
 public final class RollingUpgrade {
   private static final long HAND_OVER_MILLIS = 30_000;
-  private static final long WELL_MILLIS = 60_000;
-  private static final long LOOK_MILLIS = 200;
+  private static final long HEALTHY_MILLIS = 60_000;
+  private static final long POLL_MILLIS = 200;
   private static final RequestCounts NONE = new RequestCounts(0, 0, 0);
 
   private final UpgradeTarget target;
   private final Options options;
   private final Consumer<String> progress;
-  private final Map<String, String> before = new HashMap<>();
+  private final Map<String, String> previousBuilds = new HashMap<>();
   private final List<String> touched = new ArrayList<>();
   private final List<UpgradeReport.Node> done = new ArrayList<>();
   private final long startMillis;
@@ -63,27 +63,27 @@ public final class RollingUpgrade {
   }
 
   private UpgradeReport run() throws InterruptedException {
-    String wrong = target.whatIsWrong();
-    if (!wrong.isEmpty()) {
-      return report(Result.REFUSED, wrong);
+    String problem = target.findProblem();
+    if (!problem.isEmpty()) {
+      return report(Result.REFUSED, problem);
     }
-    List<String> order = order();
+    List<String> order = upgradeOrder();
     if (order.isEmpty()) {
-      progress.accept("Every node runs " + target.words(options.build()) + " already.");
+      progress.accept("Every node runs " + target.describeBuild(options.build()) + " already.");
       return report(Result.UPGRADED, "");
     }
     progress.accept(
         "Upgrading "
             + String.join(", ", order)
             + ", in this order, to "
-            + target.words(options.build()));
+            + target.describeBuild(options.build()));
     for (String node : target.nodes()) {
-      before.put(node, target.build(node));
+      previousBuilds.put(node, target.assignedBuild(node));
     }
     try {
-      Map<String, RequestCounts> usual = watch(target.nodes());
+      Map<String, RequestCounts> baseline = monitorRequests(target.nodes());
       for (String node : order) {
-        upgrade(node, Objects.requireNonNull(usual.get(node)));
+        upgrade(node, Objects.requireNonNull(baseline.get(node)));
       }
       return report(Result.UPGRADED, "");
     } catch (NodeFailedException e) {
@@ -100,48 +100,48 @@ public final class RollingUpgrade {
     return new UpgradeReport(
         result,
         reason,
-        target.words(options.build()),
+        target.describeBuild(options.build()),
         (target.clockMillis() - startMillis) / 1000.0,
         List.copyOf(done));
   }
 
   /** The nodes that still need the build, leaders last. */
-  private List<String> order() throws InterruptedException {
+  private List<String> upgradeOrder() throws InterruptedException {
     List<String> followers = new ArrayList<>();
     List<String> leaders = new ArrayList<>();
     for (String node : target.nodes()) {
-      if (!target.build(node).equals(options.build())) {
-        (target.leads(node) ? leaders : followers).add(node);
+      if (!target.assignedBuild(node).equals(options.build())) {
+        (target.isLeader(node) ? leaders : followers).add(node);
       }
     }
     followers.addAll(leaders);
     return followers;
   }
 
-  private void upgrade(String node, RequestCounts usual)
+  private void upgrade(String node, RequestCounts baseline)
       throws NodeFailedException, InterruptedException {
-    String wrong = awaitWell();
-    if (!wrong.isEmpty()) {
-      throw new NodeFailedException("The cluster cannot spare " + node + ": " + wrong);
+    String problem = awaitHealthy();
+    if (!problem.isEmpty()) {
+      throw new NodeFailedException("The cluster cannot spare " + node + ": " + problem);
     }
-    handOver(node);
-    long awayMillis = replace(node, options.build());
+    transferLeadership(node);
+    long awayMillis = restartWithBuild(node, options.build());
     progress.accept(
         String.format(
             Locale.ROOT, "%s: ready again after %.1f s, monitoring", node, awayMillis / 1000.0));
-    wrong = awaitWell();
-    if (!wrong.isEmpty()) {
+    problem = awaitHealthy();
+    if (!problem.isEmpty()) {
       throw new NodeFailedException(
-          "The cluster is unhealthy after upgrading " + node + ": " + wrong);
+          "The cluster is unhealthy after upgrading " + node + ": " + problem);
     }
-    Map<String, RequestCounts> watched = watch(target.nodes());
+    Map<String, RequestCounts> watched = monitorRequests(target.nodes());
     RequestCounts own = Objects.requireNonNull(watched.remove(node));
     RequestCounts others = watched.values().stream().reduce(NONE, RequestCounts::plus);
     done.add(
         new UpgradeReport.Node(
             node,
-            target.words(Objects.requireNonNull(before.get(node))),
-            target.words(options.build()),
+            target.describeBuild(Objects.requireNonNull(previousBuilds.get(node))),
+            target.describeBuild(options.build()),
             awayMillis,
             own,
             others));
@@ -152,18 +152,18 @@ public final class RollingUpgrade {
                 + " %,d)",
             node,
             own.failed(),
-            own.answered(),
+            own.total(),
             others.failed(),
-            others.answered(),
-            usual.failed(),
-            usual.answered());
-    if (own.isWorseThan(usual, others)) {
+            others.total(),
+            baseline.failed(),
+            baseline.total());
+    if (own.isWorseThan(baseline, others)) {
       throw new NodeFailedException(words + ": that is too many.");
     }
     progress.accept(words);
   }
 
-  private void handOver(String node) throws NodeFailedException, InterruptedException {
+  private void transferLeadership(String node) throws NodeFailedException, InterruptedException {
     progress.accept(node + ": transferring leadership");
     try {
       target.drain(node, true);
@@ -172,13 +172,13 @@ public final class RollingUpgrade {
       throw new NodeFailedException(node + " cannot be drained: " + e.getMessage());
     }
     long untilMillis = target.clockMillis() + HAND_OVER_MILLIS;
-    while (target.leads(node)) {
+    while (target.isLeader(node)) {
       if (target.clockMillis() > untilMillis) {
         endDrain(node);
         throw new NodeFailedException(
             node + " still led a log after " + HAND_OVER_MILLIS / 1000 + " s.");
       }
-      target.pause(LOOK_MILLIS);
+      target.sleep(POLL_MILLIS);
     }
   }
 
@@ -191,16 +191,22 @@ public final class RollingUpgrade {
   }
 
   /** Installs a build, waits until the node is ready, and returns the elapsed milliseconds. */
-  private long replace(String node, String build) throws NodeFailedException, InterruptedException {
-    double startSeconds = target.figures(node).map(RequestCounts::startSeconds).orElse(0.0);
+  private long restartWithBuild(String node, String build)
+      throws NodeFailedException, InterruptedException {
+    double startSeconds = target.requestCounts(node).map(RequestCounts::startSeconds).orElse(0.0);
     long fromMillis = target.clockMillis();
     touched.add(node);
-    progress.accept(node + ": restarting with " + target.words(build));
+    progress.accept(node + ": restarting with " + target.describeBuild(build));
     try {
       target.install(node, build);
     } catch (IOException e) {
       String reason =
-          node + " cannot be switched to " + target.words(build) + ": " + e.getMessage() + ".";
+          node
+              + " cannot be switched to "
+              + target.describeBuild(build)
+              + ": "
+              + e.getMessage()
+              + ".";
       if (isStillUp(node, startSeconds)) {
         endDrain(node);
         touched.remove(node);
@@ -208,121 +214,122 @@ public final class RollingUpgrade {
       }
       throw new NodeFailedException(reason);
     }
-    while (!isUp(node, startSeconds)) {
+    while (!isRestartedAndReady(node, startSeconds)) {
       if (target.clockMillis() - fromMillis > options.readyMillis()) {
-        String words = target.lastWords(node);
+        String words = target.lastOutput(node);
         throw new NodeFailedException(
             String.format(
                 Locale.ROOT,
                 "%s was not ready within %.0f s with %s.%s",
                 node,
                 options.readyMillis() / 1000.0,
-                target.words(build),
+                target.describeBuild(build),
                 words.isEmpty() ? "" : " Last output: " + words));
       }
-      target.pause(LOOK_MILLIS);
+      target.sleep(POLL_MILLIS);
     }
     return target.clockMillis() - fromMillis;
   }
 
-  private boolean isUp(String node, double startSecondsBefore) throws InterruptedException {
-    Optional<RequestCounts> figures = target.figures(node);
-    return figures.isPresent()
-        && figures.get().startSeconds() != startSecondsBefore
+  private boolean isRestartedAndReady(String node, double startSecondsBefore)
+      throws InterruptedException {
+    Optional<RequestCounts> counts = target.requestCounts(node);
+    return counts.isPresent()
+        && counts.get().startSeconds() != startSecondsBefore
         && target.isReady(node);
   }
 
   private boolean isStillUp(String node, double startSecondsBefore) throws InterruptedException {
-    Optional<RequestCounts> figures = target.figures(node);
-    return figures.isPresent() && figures.get().startSeconds() == startSecondsBefore;
+    Optional<RequestCounts> counts = target.requestCounts(node);
+    return counts.isPresent() && counts.get().startSeconds() == startSecondsBefore;
   }
 
-  private String awaitWell() throws InterruptedException {
-    long untilMillis = target.clockMillis() + WELL_MILLIS;
+  private String awaitHealthy() throws InterruptedException {
+    long untilMillis = target.clockMillis() + HEALTHY_MILLIS;
     while (true) {
-      String wrong = target.whatIsWrong();
-      if (wrong.isEmpty() || target.clockMillis() > untilMillis) {
-        return wrong;
+      String problem = target.findProblem();
+      if (problem.isEmpty() || target.clockMillis() > untilMillis) {
+        return problem;
       }
-      target.pause(LOOK_MILLIS);
+      target.sleep(POLL_MILLIS);
     }
   }
 
   /** Counts each node's responses for the monitoring period; fails if any node restarts. */
-  private Map<String, RequestCounts> watch(List<String> nodes)
+  private Map<String, RequestCounts> monitorRequests(List<String> nodes)
       throws NodeFailedException, InterruptedException {
-    Map<String, RequestCounts> first = look(nodes);
+    Map<String, RequestCounts> first = sampleCounts(nodes);
     long untilMillis = target.clockMillis() + options.watchMillis();
     while (target.clockMillis() < untilMillis) {
-      target.pause(LOOK_MILLIS);
+      target.sleep(POLL_MILLIS);
     }
     Map<String, RequestCounts> watched = new HashMap<>();
-    Map<String, RequestCounts> last = look(nodes);
+    Map<String, RequestCounts> last = sampleCounts(nodes);
     for (String node : nodes) {
       RequestCounts from = Objects.requireNonNull(first.get(node));
       RequestCounts to = Objects.requireNonNull(last.get(node));
       if (from.startSeconds() != to.startSeconds()) {
         throw new NodeFailedException(
-            node + " exited while it was being monitored. Last output: " + target.lastWords(node));
+            node + " exited while it was being monitored. Last output: " + target.lastOutput(node));
       }
       watched.put(node, to.since(from));
     }
     return watched;
   }
 
-  private Map<String, RequestCounts> look(List<String> nodes)
+  private Map<String, RequestCounts> sampleCounts(List<String> nodes)
       throws NodeFailedException, InterruptedException {
-    Map<String, RequestCounts> figures = new HashMap<>();
+    Map<String, RequestCounts> counts = new HashMap<>();
     for (String node : nodes) {
       long untilMillis = target.clockMillis() + HAND_OVER_MILLIS;
-      Optional<RequestCounts> some = target.figures(node);
+      Optional<RequestCounts> some = target.requestCounts(node);
       while (some.isEmpty()) {
         if (target.clockMillis() > untilMillis) {
           throw new NodeFailedException(
-              node + " does not serve its metrics. Last output: " + target.lastWords(node));
+              node + " does not serve its metrics. Last output: " + target.lastOutput(node));
         }
-        target.pause(LOOK_MILLIS);
-        some = target.figures(node);
+        target.sleep(POLL_MILLIS);
+        some = target.requestCounts(node);
       }
-      figures.put(node, some.get());
+      counts.put(node, some.get());
     }
-    return figures;
+    return counts;
   }
 
   /** Rolls the nodes back in reverse order; false if one fails or the cluster stays unhealthy. */
   private boolean rollBack() throws InterruptedException {
     boolean whole = true;
     for (String node : List.copyOf(touched).reversed()) {
-      whole &= giveBack(node, Objects.requireNonNull(before.get(node)));
+      whole &= rollBackNode(node, Objects.requireNonNull(previousBuilds.get(node)));
     }
-    String wrong = awaitWell();
-    if (!wrong.isEmpty()) {
-      progress.accept("The cluster is unhealthy: " + wrong);
+    String problem = awaitHealthy();
+    if (!problem.isEmpty()) {
+      progress.accept("The cluster is unhealthy: " + problem);
     }
-    return whole && wrong.isEmpty();
+    return whole && problem.isEmpty();
   }
 
-  private boolean giveBack(String node, String build) throws InterruptedException {
+  private boolean rollBackNode(String node, String build) throws InterruptedException {
     if (target.isReady(node)) {
-      String wrong = whyNotToSpare(node);
-      if (!wrong.isEmpty()) {
+      String problem = findStopBlocker(node);
+      if (!problem.isEmpty()) {
         progress.accept(
             node
-                + (": stays on " + target.words(options.build()))
-                + (" because it cannot be stopped safely: " + wrong));
+                + (": stays on " + target.describeBuild(options.build()))
+                + (" because it cannot be stopped safely: " + problem));
         return false;
       }
     }
-    progress.accept(node + ": rolling back to " + target.words(build));
+    progress.accept(node + ": rolling back to " + target.describeBuild(build));
     try {
       if (target.isReady(node)) {
-        handOver(node);
+        transferLeadership(node);
       }
     } catch (NodeFailedException e) {
       progress.accept(e.getMessage() + " Stopping it anyway.");
     }
     try {
-      long awayMillis = replace(node, build);
+      long awayMillis = restartWithBuild(node, build);
       progress.accept(
           String.format(Locale.ROOT, "%s: ready again after %.1f s", node, awayMillis / 1000.0));
       return true;
@@ -336,14 +343,14 @@ public final class RollingUpgrade {
    * The reason that a ready node must not be stopped; empty if there is none. If all other nodes
    * are ready, this one may be causing the problem, so its rollback is allowed.
    */
-  private String whyNotToSpare(String node) throws InterruptedException {
-    String wrong = awaitWell();
-    if (wrong.isEmpty()) {
+  private String findStopBlocker(String node) throws InterruptedException {
+    String problem = awaitHealthy();
+    if (problem.isEmpty()) {
       return "";
     }
     for (String other : target.nodes()) {
       if (!other.equals(node) && !target.isReady(other)) {
-        return wrong;
+        return problem;
       }
     }
     return "";

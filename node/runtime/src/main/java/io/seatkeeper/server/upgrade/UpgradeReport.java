@@ -23,21 +23,21 @@ public record UpgradeReport(
     /** The rollback failed too. */
     STUCK("stuck");
 
-    private final String word;
+    private final String label;
 
-    Result(String word) {
-      this.word = word;
+    Result(String label) {
+      this.label = label;
     }
 
-    public String word() {
-      return word;
+    public String label() {
+      return label;
     }
   }
 
   /**
    * One node's upgrade.
    *
-   * @param awayMillis time from the stop request until it was ready; negative if it never was
+   * @param downtimeMillis time from the stop request until it was ready; negative if it never was
    * @param watched its responses during the monitoring period that followed
    * @param others the other nodes' responses during that period
    */
@@ -45,7 +45,7 @@ public record UpgradeReport(
       String node,
       String from,
       String to,
-      long awayMillis,
+      long downtimeMillis,
       RequestCounts watched,
       RequestCounts others) {
     private JsonObject json() {
@@ -53,10 +53,10 @@ public record UpgradeReport(
           .put("node", node)
           .put("from", from)
           .put("to", to)
-          .put("awayMs", awayMillis)
-          .put("answered", watched.answered())
+          .put("awayMs", downtimeMillis)
+          .put("answered", watched.total())
           .put("failed", watched.failed())
-          .put("othersAnswered", others.answered())
+          .put("othersAnswered", others.total())
           .put("othersFailed", others.failed());
     }
   }
@@ -71,7 +71,7 @@ public record UpgradeReport(
     nodes.forEach(node -> list.add(node.json()));
     return new JsonObject()
         .put("ok", result == Result.UPGRADED)
-        .put("result", result.word())
+        .put("result", result.label())
         .put("reason", reason)
         .put("build", build)
         .put("seconds", Math.round(seconds * 10) / 10.0)

@@ -12,9 +12,9 @@ public interface UpgradeTarget {
   List<String> nodes();
 
   /** The build last assigned to a node. */
-  String build(String node);
+  String assignedBuild(String node);
 
-  String words(String build);
+  String describeBuild(String build);
 
   /** Requests a graceful restart with a build, without waiting for it. */
   void install(String node, String build) throws IOException, InterruptedException;
@@ -23,10 +23,10 @@ public interface UpgradeTarget {
    * The reason that no node can be stopped now, with advice. Empty if all nodes are ready and not
    * drained, each log has a leader and at least three live voters, and no group is moving.
    */
-  String whatIsWrong() throws InterruptedException;
+  String findProblem() throws InterruptedException;
 
   /** Whether a node leads a log, as far as is known. */
-  boolean leads(String node) throws InterruptedException;
+  boolean isLeader(String node) throws InterruptedException;
 
   /** Starts or ends a drain, in which a node transfers its leaderships and takes no new work. */
   void drain(String node, boolean draining) throws IOException, InterruptedException;
@@ -35,11 +35,11 @@ public interface UpgradeTarget {
   boolean isReady(String node) throws InterruptedException;
 
   /** Returns empty if the node does not respond. */
-  Optional<RequestCounts> figures(String node) throws InterruptedException;
+  Optional<RequestCounts> requestCounts(String node) throws InterruptedException;
 
-  String lastWords(String node);
+  String lastOutput(String node);
 
-  void pause(long millis) throws InterruptedException;
+  void sleep(long millis) throws InterruptedException;
 
   /** Monotonic time with an arbitrary origin. */
   long clockMillis();

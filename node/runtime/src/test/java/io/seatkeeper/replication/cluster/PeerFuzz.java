@@ -27,9 +27,9 @@ public final class PeerFuzz {
     byte[] message = Arrays.copyOfRange(bytes, 1, bytes.length);
     try {
       switch (bytes[0]) {
-        case 0 -> PeerStatus.of(message).toBytes();
-        case 1 -> ForwardMessage.Ask.of(message).toBytes();
-        case 2 -> ForwardMessage.answers(ForwardMessage.answers(message, ANSWERS));
+        case 0 -> PeerStatus.decode(message).toBytes();
+        case 1 -> ForwardMessage.ForwardRequest.decode(message).toBytes();
+        case 2 -> ForwardMessage.encodeResponses(ForwardMessage.decodeResponses(message, ANSWERS));
         default -> {}
       }
     } catch (PeerRefusedException expected) {
@@ -67,18 +67,19 @@ public final class PeerFuzz {
             new NodeBuildInfo("1.0", 3));
     Reply reply =
         new Reply(9, 10, new Outcome.WorkspaceCreated("w"), false, new CausalToken(1, "s1", 1, 9));
-    List<LeaderForwarder.Answer> answers =
+    List<LeaderForwarder.Response> answers =
         List.of(
-            new LeaderForwarder.Replied(reply),
-            new LeaderForwarder.NotReplied(new ShardOverloadedException("full", 100)),
-            new LeaderForwarder.NotReplied(new ShardUnavailableException("away")));
+            new LeaderForwarder.Success(reply),
+            new LeaderForwarder.Failure(new ShardOverloadedException("full", 100)),
+            new LeaderForwarder.Failure(new ShardUnavailableException("away")));
     return List.of(
         kind(0, status.toBytes()),
         kind(
             1,
-            new ForwardMessage.Ask("s1", List.of("one".getBytes(UTF_8)), List.of("00-1-2-01"))
+            new ForwardMessage.ForwardRequest(
+                    "s1", List.of("one".getBytes(UTF_8)), List.of("00-1-2-01"))
                 .toBytes()),
-        kind(2, ForwardMessage.answers(answers)));
+        kind(2, ForwardMessage.encodeResponses(answers)));
   }
 
   private static byte[] kind(int kind, byte[] message) {

@@ -27,8 +27,8 @@ public final class EntryFuzz {
     SeatEngine engine = Engines.any(bytes[0]);
     try {
       EntryFormat.Reader entry = new EntryFormat.Reader(Arrays.copyOfRange(bytes, 1, bytes.length));
-      for (int command = 0; command < entry.commands(); command++) {
-        entry.next();
+      for (int command = 0; command < entry.commandCount(); command++) {
+        entry.nextCommand();
         Request request = CommandCodec.decode(entry.bytes(), entry.offset(), entry.length());
         Engines.assertNothingFenced(
             engine.apply(

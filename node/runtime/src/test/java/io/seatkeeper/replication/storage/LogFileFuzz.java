@@ -16,7 +16,7 @@ public final class LogFileFuzz {
     byte[] before = file.clone();
     LogEntryScanner scanner = new LogEntryScanner(file);
     long index = 1;
-    while (scanner.next(index)) {
+    while (scanner.nextEntry(index)) {
       index++;
     }
     boolean ended = scanner.isAtEnd() || scanner.isTorn(index);

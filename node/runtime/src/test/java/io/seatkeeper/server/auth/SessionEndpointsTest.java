@@ -251,7 +251,7 @@ class SessionEndpointsTest {
   @Test
   void shouldBoundTheWrongKeysOfAnAddress() {
     try (TestServer node = TestServer.start(directory.resolve("tried"))) {
-      for (int attempt = 0; attempt < FailedAttemptLimiter.MAX_WRONG; attempt++) {
+      for (int attempt = 0; attempt < FailedAttemptLimiter.MAX_FAILURES; attempt++) {
         assertRefused(logIn(node, "sk_test_" + "x".repeat(32), Map.of()), ProblemCode.KEY_UNKNOWN);
       }
 

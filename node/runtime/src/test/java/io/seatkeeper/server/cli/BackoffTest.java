@@ -17,8 +17,8 @@ class BackoffTest {
 
   @Test
   void shouldForgetAfterALongRun() {
-    assertThat(BACKOFF.ranWell(19_999)).isFalse();
-    assertThat(BACKOFF.ranWell(20_000)).isTrue();
+    assertThat(BACKOFF.isStableRun(19_999)).isFalse();
+    assertThat(BACKOFF.isStableRun(20_000)).isTrue();
   }
 
   @Test

@@ -42,7 +42,7 @@ class ClusterStatusTableFormatterTest {
         0,
         List.of(),
         logs,
-        NodeBuildInfo.own());
+        NodeBuildInfo.current());
   }
 
   /** What the others know of a node that they heard last so long ago. */
@@ -110,7 +110,7 @@ class ClusterStatusTableFormatterTest {
             node("n1", "follower", "n3", THREE),
             node("n2", "follower", "n3", THREE));
 
-    assertThat(rows(ClusterStatusTableFormatter.shards(cluster), "n3"))
+    assertThat(rows(ClusterStatusTableFormatter.formatShards(cluster), "n3"))
         .singleElement()
         .asString()
         .matches("main +n3 +leader +4 +80 +00000000000000aa is busy: it answers other nodes only");
@@ -124,11 +124,11 @@ class ClusterStatusTableFormatterTest {
             node("n1", "leader", "n1", THREE),
             node("n2", "follower", "n1", THREE));
 
-    assertThat(rows(ClusterStatusTableFormatter.shards(cluster), "n3"))
+    assertThat(rows(ClusterStatusTableFormatter.formatShards(cluster), "n3"))
         .singleElement()
         .asString()
         .matches("main +n3 +away +4 +80 +00000000000000aa silent for 42 s");
-    assertThat(ClusterStatusTableFormatter.members(cluster))
+    assertThat(ClusterStatusTableFormatter.formatMembers(cluster))
         .anyMatch(line -> line.matches("n3 +local +n3:1 +yes .* n3 silent for 42 s"))
         .endsWith("main: STOPS WITH THE NEXT LOSS: 2 of 3 voters answer.");
   }
@@ -145,7 +145,7 @@ class ClusterStatusTableFormatterTest {
             node("n2", "follower", "n1", members),
             node("n3", "follower", "n1", members));
 
-    List<String> lines = ClusterStatusTableFormatter.members(cluster);
+    List<String> lines = ClusterStatusTableFormatter.formatMembers(cluster);
 
     assertThat(lines).anyMatch(line -> line.matches("n1 +local +n1:1 +yes .*"));
     assertThat(lines).anyMatch(line -> line.matches("n4 +local +n4:1 +no .*"));
@@ -158,7 +158,7 @@ class ClusterStatusTableFormatterTest {
     ObservedCluster cluster =
         seen(null, node("n1", "leader", "n1", two), node("n2", "follower", "n1", two));
 
-    assertThat(ClusterStatusTableFormatter.members(cluster))
+    assertThat(ClusterStatusTableFormatter.formatMembers(cluster))
         .endsWith("main: stops when a voter is lost. Three voters survive that.");
   }
 
@@ -171,7 +171,7 @@ class ClusterStatusTableFormatterTest {
             node("n1", "leader", "n1", THREE),
             node("n3", "follower", "n1", THREE));
 
-    assertThat(ClusterStatusTableFormatter.shards(cluster))
+    assertThat(ClusterStatusTableFormatter.formatShards(cluster))
         .anyMatch(line -> line.matches("main +n1 +leader +5 +88 +0000000000000abc"))
         .anyMatch(line -> line.matches("- +n2 +starting .*"));
   }

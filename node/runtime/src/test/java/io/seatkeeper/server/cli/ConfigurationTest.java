@@ -84,9 +84,9 @@ class ConfigurationTest {
 
   @Test
   void shouldTakeTheNameForACertificateOrItsRefusal() throws IOException {
-    assertThat(Configuration.read(file("https: Tickets.Example\n")).outside().acme().name())
+    assertThat(Configuration.read(file("https: Tickets.Example\n")).integrations().acme().name())
         .isEqualTo("tickets.example");
-    assertThat(Configuration.read(file("https: off\n")).outside().acme())
+    assertThat(Configuration.read(file("https: off\n")).integrations().acme())
         .isEqualTo(AcmeSettings.OFF);
   }
 

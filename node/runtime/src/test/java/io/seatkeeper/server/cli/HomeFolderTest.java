@@ -20,7 +20,7 @@ class HomeFolderTest {
     "~backup/data, ~backup/data"
   })
   void shouldStandForTheHomeFolderAtTheBeginning(String written, String path) {
-    assertThat(HomeFolder.path(written, "/home/ada")).isEqualTo(Path.of(path));
+    assertThat(HomeFolder.expand(written, "/home/ada")).isEqualTo(Path.of(path));
   }
 
   @Test
@@ -28,7 +28,7 @@ class HomeFolderTest {
     Path made = Path.of("~");
     Path data = Files.createDirectories(made.resolve("data-of-an-earlier-build"));
     try {
-      assertThat(HomeFolder.path(data.toString(), home.toString())).isEqualTo(data);
+      assertThat(HomeFolder.expand(data.toString(), home.toString())).isEqualTo(data);
     } finally {
       Files.delete(data);
       Files.delete(made);
@@ -40,7 +40,7 @@ class HomeFolderTest {
     Path file = Files.writeString(folder.resolve("node.yaml"), "data: ~/seats\n");
 
     assertThat(Configuration.read(file).node().dataDirectory())
-        .isEqualTo(HomeFolder.path("~/seats"));
-    assertThat(HomeFolder.path("~/seats")).isAbsolute();
+        .isEqualTo(HomeFolder.expand("~/seats"));
+    assertThat(HomeFolder.expand("~/seats")).isAbsolute();
   }
 }

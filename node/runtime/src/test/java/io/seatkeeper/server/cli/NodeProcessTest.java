@@ -12,14 +12,14 @@ class NodeProcessTest {
   void shouldTellWhyANodeEndsItselfWhateverItSaysAfterThat() {
     List<String> log = List.of("ready", WHY, "503", "503", "503", "503", "503", "503");
 
-    assertThat(NodeProcess.lastWords(log)).isEqualTo(WHY);
+    assertThat(NodeProcess.summariseLog(log)).isEqualTo(WHY);
   }
 
   @Test
   void shouldTellTheLastLinesOfWhoDoesNotSayWhyItEnds() {
     List<String> log = List.of("1", "2", "3", "4", "5", "6");
 
-    assertThat(NodeProcess.lastWords(log)).isEqualTo("2 3 4 5 6");
-    assertThat(NodeProcess.lastWords(List.of())).isEmpty();
+    assertThat(NodeProcess.summariseLog(log)).isEqualTo("2 3 4 5 6");
+    assertThat(NodeProcess.summariseLog(List.of())).isEmpty();
   }
 }

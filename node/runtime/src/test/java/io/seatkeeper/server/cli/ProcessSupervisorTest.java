@@ -30,8 +30,8 @@ class ProcessSupervisorTest {
       awaitRunning(supervisor, 3);
 
       assertThat(supervisor.status().restarts()).isEqualTo(2);
-      assertThat(supervisor.status().ends()).as("ended by itself").isEqualTo(1);
-      assertThat(supervisor.status().lastWords()).isEqualTo("child 2 has ended");
+      assertThat(supervisor.status().failures()).as("ended by itself").isEqualTo(1);
+      assertThat(supervisor.status().lastOutput()).isEqualTo("child 2 has ended");
       assertThat(children.get(1).killed).isTrue();
     }
   }
@@ -51,8 +51,8 @@ class ProcessSupervisorTest {
 
       assertThat(tries).hasValue(5);
       assertThat(supervisor.status().restarts()).isEqualTo(4);
-      assertThat(supervisor.status().ends()).isEqualTo(4);
-      assertThat(supervisor.status().lastWords()).isEqualTo("the port is in use");
+      assertThat(supervisor.status().failures()).isEqualTo(4);
+      assertThat(supervisor.status().lastOutput()).isEqualTo("the port is in use");
     }
   }
 
@@ -157,7 +157,7 @@ class ProcessSupervisorTest {
     assertThat(supervisor.status().state()).isEqualTo(ProcessSupervisor.State.ENDED);
     assertThat(children).hasSize(1);
     assertThat(children.getFirst().killed).isFalse();
-    assertThat(children.getFirst().ended()).isCompleted();
+    assertThat(children.getFirst().onExit()).isCompleted();
   }
 
   @Test
@@ -224,7 +224,7 @@ class ProcessSupervisorTest {
     }
 
     @Override
-    public CompletableFuture<?> ended() {
+    public CompletableFuture<?> onExit() {
       return ended;
     }
 

@@ -26,7 +26,7 @@ class TimestampArgumentTest {
     "20:01, 2026-12-17T19:01:00Z",
   })
   void shouldReadWhatPeopleType(String text, Instant moment) {
-    assertThat(TimestampArgument.read(text, PARIS, NOW)).isEqualTo(moment);
+    assertThat(TimestampArgument.parse(text, PARIS, NOW)).isEqualTo(moment);
   }
 
   @ParameterizedTest
@@ -40,13 +40,13 @@ class TimestampArgumentTest {
   })
   void shouldRefuseWhatIsNoMomentOrTwo(String text, String why) {
     assertThatExceptionOfType(CommandException.class)
-        .isThrownBy(() -> TimestampArgument.read(text, PARIS, NOW))
+        .isThrownBy(() -> TimestampArgument.parse(text, PARIS, NOW))
         .withMessageContaining(why);
   }
 
   @Test
   void shouldShowAMomentInBothZones() {
-    assertThat(TimestampArgument.show(Instant.parse("2026-07-01T10:00:00Z"), PARIS))
+    assertThat(TimestampArgument.format(Instant.parse("2026-07-01T10:00:00Z"), PARIS))
         .isEqualTo("2026-07-01 12:00:00.000 +02:00 (2026-07-01T10:00:00Z)");
   }
 }

@@ -22,7 +22,8 @@ class UpgradeCommandTest {
   @Test
   void shouldSwitchToWhatEveryNodeKnows() {
     assertThat(
-            FeatureVersionCommand.knownToAll(List.of(node("n1", 3), node("n2", 2), node("n3", 4))))
+            FeatureVersionCommand.maxCommonVersion(
+                List.of(node("n1", 3), node("n2", 2), node("n3", 4))))
         .isEqualTo(2);
   }
 
@@ -30,11 +31,11 @@ class UpgradeCommandTest {
   void shouldNotCallAnUpgradeUndoneWhoseSwitchIsRefused() throws IOException {
     try (ClusterSetup operator = unheard()) {
       assertThatExceptionOfType(CommandException.class)
-          .isThrownBy(() -> UpgradeCommand.endWell(operator, true))
+          .isThrownBy(() -> UpgradeCommand.finishUpgrade(operator, true))
           .withMessageStartingWith("Every node runs the build, but ")
           .satisfies(
               refusal -> assertThat(refusal.exitCode()).isEqualTo(UpgradeCommand.NOT_SWITCHED));
-      assertThatNoException().isThrownBy(() -> UpgradeCommand.endWell(operator, false));
+      assertThatNoException().isThrownBy(() -> UpgradeCommand.finishUpgrade(operator, false));
     }
   }
 

@@ -25,8 +25,8 @@ class YamlSectionTest {
     assertThat(root.path("data", null)).isEqualTo(Path.of("some/where"));
     YamlSection log = root.section("log");
     assertThat(log.number("batch", 1L, 1L, 10L)).isEqualTo(7);
-    log.end();
-    root.end();
+    log.rejectUnknownKeys();
+    root.rejectUnknownKeys();
   }
 
   @Test
@@ -37,7 +37,7 @@ class YamlSectionTest {
       assertThat(root.text("host", "here")).isEqualTo("here");
       assertThat(root.path("data", null)).isNull();
       assertThat(root.section("log").number("batch", 3, 1, 10)).isEqualTo(3);
-      root.end();
+      root.rejectUnknownKeys();
     }
   }
 
@@ -120,11 +120,11 @@ class YamlSectionTest {
     YamlSection root = read(yaml);
     root.number("port", 1, 0, 65_535);
     root.text("host", "");
-    root.word("mode", "test", "test", "live");
+    root.oneOf("mode", "test", "test", "live");
     YamlSection log = root.section("log");
     log.number("batch", 1, 1, 10);
-    log.end();
-    root.end();
+    log.rejectUnknownKeys();
+    root.rejectUnknownKeys();
   }
 
   private YamlSection read(String yaml) throws IOException {

@@ -39,7 +39,7 @@ class IdempotencyCacheTest {
   }
 
   private static List<StoredDocument> cached() {
-    return server.shard().read(view -> view.papers("main", "response/"));
+    return server.shard().read(view -> view.documents("main", "response/"));
   }
 
   @Test

@@ -28,12 +28,12 @@ public final class Engines {
 
   /** A new engine, by any number. */
   public static SeatEngine any(int number) {
-    return SeatEngine.fromImage(IMAGES.get(Math.floorMod(number, IMAGES.size())));
+    return SeatEngine.fromSnapshot(IMAGES.get(Math.floorMod(number, IMAGES.size())));
   }
 
   /** A new engine of another shard, which has the charts and none of the groups. */
   static SeatEngine destination() {
-    return SeatEngine.fromImage(DESTINATION);
+    return SeatEngine.fromSnapshot(DESTINATION);
   }
 
   private static ShardStateSnapshot destination(ShardStateSnapshot source) {
@@ -51,7 +51,7 @@ public final class Engines {
                 workspace.publicKeyHash(),
                 workspace.tokenSecret()),
             new Command.StoreChartChunk(
-                workspace.workspace(), chart.chart(), 1, 0, 1, chart.drawing().bytes()));
+                workspace.workspace(), chart.chart(), 1, 0, 1, chart.venue().bytes()));
     for (Command command : setup) {
       ApplyResult applied = engine.apply(engine.view().index() + 1, 1, 1, Request.unkeyed(command));
       if (!(applied.outcome() instanceof Outcome.Done)) {

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.charts.DraftDrawingReader;
 import io.seatkeeper.server.charts.DrawingImporter;
-import io.seatkeeper.server.charts.ImportResult.Imported;
+import io.seatkeeper.server.charts.ImportResult.Success;
 import io.seatkeeper.server.charts.NativeDrawingWriter;
 import java.io.ByteArrayInputStream;
 import java.util.List;
@@ -16,9 +16,9 @@ public final class SeatkeeperFuzz {
   public static void fuzzerTestOneInput(byte[] drawing) {
     SeatsioFuzz.fuzzerTestOneInput(drawing);
     DraftDrawingReader.read(() -> new ByteArrayInputStream(drawing));
-    if (DrawingImporter.read(drawing) instanceof Imported house) {
+    if (DrawingImporter.read(drawing) instanceof Success house) {
       byte[] written = NativeDrawingWriter.write(house.venue());
-      if (!(DrawingImporter.read(written) instanceof Imported again)
+      if (!(DrawingImporter.read(written) instanceof Success again)
           || again.venue().seatCount() != house.venue().seatCount()) {
         throw new AssertionError(
             "what was written is another house: " + new String(written, UTF_8));

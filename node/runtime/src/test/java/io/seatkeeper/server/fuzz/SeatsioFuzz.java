@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.seatkeeper.core.codec.VenueCodec;
 import io.seatkeeper.server.charts.DrawingImporter;
 import io.seatkeeper.server.charts.ImportResult;
-import io.seatkeeper.server.charts.ImportResult.Imported;
-import io.seatkeeper.server.charts.ImportResult.Refused;
+import io.seatkeeper.server.charts.ImportResult.Failure;
+import io.seatkeeper.server.charts.ImportResult.Success;
 import io.seatkeeper.server.charts.VenueJson;
 import java.util.List;
 
@@ -22,11 +22,11 @@ public final class SeatsioFuzz {
   public static void fuzzerTestOneInput(byte[] drawing) {
     ImportResult result = DrawingImporter.read(drawing);
     switch (result) {
-      case Imported(var venue, _, _, _, _) -> {
+      case Success(var venue, _, _, _, _) -> {
         VenueCodec.decode(VenueCodec.encode(venue));
         VenueJson.write(venue);
       }
-      case Refused(var faults, _) -> {
+      case Failure(var faults, _) -> {
         if (faults.isEmpty() || faults.stream().anyMatch(fault -> fault.message().isBlank())) {
           throw new AssertionError("refused without a word: " + faults);
         }

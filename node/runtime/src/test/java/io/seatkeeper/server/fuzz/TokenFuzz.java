@@ -25,7 +25,7 @@ public final class TokenFuzz {
     } catch (ProblemException expected) {
       readCausalToken(text);
     }
-    OrderKeys.reference(text);
+    OrderKeys.normaliseReference(text);
     try {
       TrustedProxies.of(List.of(text));
     } catch (IllegalArgumentException expected) {
@@ -56,7 +56,7 @@ public final class TokenFuzz {
   static List<byte[]> seeds() {
     SecureRandom random = new SecureRandom();
     return List.of(
-        TOKENS.make(random, 5, 60_000, "buyer").text().getBytes(UTF_8),
+        TOKENS.issue(random, 5, 60_000, "buyer").text().getBytes(UTF_8),
         new CausalToken(-7, "s1", 3, 99).toString().getBytes(UTF_8),
         "10.0.0.0/8".getBytes(UTF_8),
         "fe80::1/64".getBytes(UTF_8),

@@ -63,20 +63,20 @@ class GatewayPortTest {
     }
 
     @Override
-    public Handler<HttpServerRequest> on(EventLoopMailbox loop) {
+    public Handler<HttpServerRequest> handlerFor(EventLoopMailbox loop) {
       return request -> request.response().end("from " + String.valueOf(proxies.client(request)));
     }
 
     @Override
-    public void sweep(EventLoopMailbox loop) {}
+    public void timeOutRequests(EventLoopMailbox loop) {}
 
     @Override
-    public @Nullable AdmissionQueue doorway(EventLoopMailbox loop) {
+    public @Nullable AdmissionQueue newAdmissionQueue(EventLoopMailbox loop) {
       return null;
     }
 
     @Override
-    public void malformed(HttpServerRequest request) {
+    public void rejectMalformed(HttpServerRequest request) {
       request.connection().close();
     }
   }
@@ -87,7 +87,7 @@ class GatewayPortTest {
     certificates = PeerCertificates.open(files("ca", "node"));
     node =
         Listeners.open(
-            Listeners.vertx(),
+            Listeners.newVertx(),
             "127.0.0.1",
             0,
             new Naming(TrustedProxies.NONE.andGatewaysAt(port)),
@@ -148,7 +148,7 @@ class GatewayPortTest {
             0,
             List.of("localhost:" + port),
             files,
-            GatewayConfig.ANSWER_MILLIS,
+            GatewayConfig.DEFAULT_TIMEOUT_MILLIS,
             10,
             HttpBounds.DEFAULT,
             RateLimits.DEFAULT.admission(),

@@ -202,7 +202,7 @@ public final class MovingNode implements AutoCloseable {
 
   /** The shards of the two that sell the group's events. */
   public List<String> selling(String event) {
-    return server.server().router().ofEvents().stream()
+    return server.server().router().eventShards().stream()
         .filter(
             shard ->
                 shard.read(
@@ -215,7 +215,7 @@ public final class MovingNode implements AutoCloseable {
 
   /** The shards that have anything of an event. */
   public List<String> having(String event) {
-    return server.server().router().ofEvents().stream()
+    return server.server().router().eventShards().stream()
         .filter(shard -> shard.read(view -> view.eventByKey(event) != null))
         .map(Shard::name)
         .toList();

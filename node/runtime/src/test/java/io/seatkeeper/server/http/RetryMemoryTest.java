@@ -82,13 +82,13 @@ class RetryMemoryTest {
       String mine = server.token();
       Map<String, String> once = Map.of("Idempotency-Key", "mine");
       assertThat(hold(server, mine, 1, once).status()).isEqualTo(201);
-      int remembered = server.shard().read(ShardView::firmRequestCount);
+      int remembered = server.shard().read(ShardView::pinnedRequestCount);
       for (int left = 18 - remembered; left > 0; left--) {
         String change = "{\"objects\":[\"T1\"],\"status\":\"kept-" + left + "\"}";
         assertThat(server.post("/v1/events/show/status-changes", change).status()).isEqualTo(200);
       }
 
-      assertThat(server.shard().<Integer>read(ShardView::firmRequestCount)).isEqualTo(18);
+      assertThat(server.shard().<Integer>read(ShardView::pinnedRequestCount)).isEqualTo(18);
       assertThat(server.get("/metrics").body())
           .contains("seatkeeper_requests_firm{shard=\"main\"} 18.0");
 
@@ -163,11 +163,11 @@ class RetryMemoryTest {
     long gibibyte = 1L << 30;
     RetryMemory unsaid = RetryMemory.DEFAULT;
 
-    assertThat(unsaid.outcomesOfEach(1, gibibyte)).isEqualTo(2_000_000);
-    assertThat(unsaid.outcomesOfEach(1, 2 * gibibyte)).isEqualTo(3_500_000);
-    assertThat(unsaid.outcomesOfEach(2, 4 * gibibyte)).isEqualTo(3_500_000);
-    assertThat(unsaid.outcomesOfEach(1, 64 * gibibyte)).isEqualTo(8_000_000);
-    assertThat(new RetryMemory(5, 3_600_000).outcomesOfEach(1, gibibyte)).isEqualTo(5);
+    assertThat(unsaid.capacityPerShard(1, gibibyte)).isEqualTo(2_000_000);
+    assertThat(unsaid.capacityPerShard(1, 2 * gibibyte)).isEqualTo(3_500_000);
+    assertThat(unsaid.capacityPerShard(2, 4 * gibibyte)).isEqualTo(3_500_000);
+    assertThat(unsaid.capacityPerShard(1, 64 * gibibyte)).isEqualTo(8_000_000);
+    assertThat(new RetryMemory(5, 3_600_000).capacityPerShard(1, gibibyte)).isEqualTo(5);
   }
 
   @Test

@@ -26,13 +26,13 @@ public final class TestArchives {
 
   /** Archives an event's group, unless the engine finds it in use; true if it did. */
   public static boolean group(TestServer server, String event) {
-    Shard shard = server.router().having(event);
+    Shard shard = server.router().shardWithEvent(event);
     return shard != null && archive(shard, new ArchiveGroup(EventDirectory.groupOf(event), 0));
   }
 
   /** Archives the documents under an event's key and number. */
   public static void documents(TestServer server, String event) {
-    Shard shard = server.router().having(event);
+    Shard shard = server.router().shardWithEvent(event);
     List<ArchiveDocuments> commands =
         shard == null ? List.of() : shard.read(view -> documentsOf(view.eventByKey(event)));
     commands.forEach(command -> archive(server.shard(), command));
@@ -52,7 +52,7 @@ public final class TestArchives {
         "the pictures are archived",
         () -> {
           List<StoredDocument> resident =
-              DocumentMirror.list(server.shard(), PictureStore.KIND.prefix());
+              DocumentMirror.listResident(server.shard(), PictureStore.KIND.prefix());
           for (StoredDocument picture : resident) {
             String subject = ArchiveDocuments.subjectOf(picture.name());
             archive(
@@ -71,7 +71,7 @@ public final class TestArchives {
   }
 
   public static boolean isArchived(TestServer server, String event) {
-    Shard shard = Objects.requireNonNull(server.router().having(event));
+    Shard shard = Objects.requireNonNull(server.router().shardWithEvent(event));
     return shard.read(view -> Objects.requireNonNull(view.eventByKey(event)).archived());
   }
 

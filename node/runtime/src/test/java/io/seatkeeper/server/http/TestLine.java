@@ -90,7 +90,7 @@ public record TestLine(TestServer server, String event) {
   }
 
   public Kept join(String secret, String more) {
-    byte[] slip = new QueueDrawHasher().slip(event, Base64.getUrlDecoder().decode(secret));
+    byte[] slip = new QueueDrawHasher().entryHash(event, Base64.getUrlDecoder().decode(secret));
     return new Kept(secret, ask("/line", "{'slip':'" + Base64Url.of(slip) + "'" + more + "}"));
   }
 

@@ -57,7 +57,9 @@ public final class TestServer implements AutoCloseable {
   /** Whatever a test's owner connects, nothing leaves this machine. */
   private static final IntegrationFileSettings NOTHING_OUTSIDE =
       new IntegrationFileSettings(
-          "http://127.0.0.1:9", AcmeSettings.OFF, WebhookUrlPolicy.and(List.of("127.0.0.1")));
+          "http://127.0.0.1:9",
+          AcmeSettings.OFF,
+          WebhookUrlPolicy.allowingHosts(List.of("127.0.0.1")));
 
   private final ServerConfig config;
   private final SeatkeeperServer server;
@@ -276,12 +278,12 @@ public final class TestServer implements AutoCloseable {
   /** The log of personal data, once it is open. */
   public PersonalDataLog people() {
     awaitPeople();
-    return server.node().people();
+    return server.node().personalData();
   }
 
   /** Keeps voters and leaders where they are, as during a rush. */
   public void pinPlacement() {
-    server.node().placement().orElseThrow().restDuring(_ -> true);
+    server.node().placement().orElseThrow().pauseDuringRush(_ -> true);
   }
 
   /** Runs an admin command against the node's cluster. */
@@ -303,7 +305,7 @@ public final class TestServer implements AutoCloseable {
 
   /** The name of the shard that sells an event. */
   public String shardOf(String event) {
-    return Objects.requireNonNull(router().having(event)).name();
+    return Objects.requireNonNull(router().shardWithEvent(event)).name();
   }
 
   /** The folder of the node's read model. */
@@ -318,12 +320,14 @@ public final class TestServer implements AutoCloseable {
 
   /** Waits for the log of personal data, which opens later than the API. */
   public void awaitPeople() {
-    Until.holds("the log of personal data is open", () -> server.node().people().isOpen());
+    Until.holds("the log of personal data is open", () -> server.node().personalData().isOpen());
   }
 
   /** The routes of the API's own description. */
   public List<Route> routes() {
-    return allRoutes().stream().filter(route -> !SeatsioWire.has(route.template())).toList();
+    return allRoutes().stream()
+        .filter(route -> !SeatsioWire.isSeatsioPath(route.template()))
+        .toList();
   }
 
   /** The same with those for clients of Seats.io. */
@@ -346,7 +350,7 @@ public final class TestServer implements AutoCloseable {
   /** Makes a full backup, as {@code admin backup} does of a standalone node. */
   public void backUpTo(Path target) throws IOException, InterruptedException {
     NodeIdentity own = server.node().identity();
-    Map<String, SnapshotId> snapshots = ClusterBackup.snapshots(server.node().logs());
+    Map<String, SnapshotId> snapshots = ClusterBackup.takeSnapshots(server.node().logs());
     ClusterBackup.copyDirectory(
         config.node().dataDirectory(),
         new BackupManifest(

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 @Tag("integration")
 final class ConnectionLimitsTest {
-  private static final int MANY = Http2ResetLimit.MOST + 50;
+  private static final int MANY = Http2ResetLimit.MAX_RESETS + 50;
   private static final int SHORT_MILLIS = 300;
   private static final int LONG_MILLIS = 600_000;
 
@@ -54,7 +54,7 @@ final class ConnectionLimitsTest {
   /** Answers GETs, with the beginning of an answer that does not end, and nothing else. */
   private static final class Answers implements RequestListener {
     @Override
-    public Handler<HttpServerRequest> on(EventLoopMailbox loop) {
+    public Handler<HttpServerRequest> handlerFor(EventLoopMailbox loop) {
       return request -> {
         if (request.method().equals(HttpMethod.GET)) {
           var _ = request.response().setChunked(true).write("begun");
@@ -63,15 +63,15 @@ final class ConnectionLimitsTest {
     }
 
     @Override
-    public void sweep(EventLoopMailbox loop) {}
+    public void timeOutRequests(EventLoopMailbox loop) {}
 
     @Override
-    public @Nullable AdmissionQueue doorway(EventLoopMailbox loop) {
+    public @Nullable AdmissionQueue newAdmissionQueue(EventLoopMailbox loop) {
       return null;
     }
 
     @Override
-    public void malformed(HttpServerRequest request) {
+    public void rejectMalformed(HttpServerRequest request) {
       request.connection().close();
     }
   }
@@ -110,7 +110,7 @@ final class ConnectionLimitsTest {
   void shouldCloseOnAStrangerWhoTakesManyRequestsBack() throws Exception {
     listen(trusting("10.0.0.1"), HttpBounds.DEFAULT);
     try (SharedConnection connection = SharedConnection.secured(vertx, port)) {
-      takeBack(connection, Http2ResetLimit.MOST);
+      takeBack(connection, Http2ResetLimit.MAX_RESETS);
       assertThat(connection.unread("/", Map.of()).statusCode()).isEqualTo(200);
 
       takeBack(connection, 1);
@@ -154,7 +154,7 @@ final class ConnectionLimitsTest {
                 .connectionHandler(
                     connection -> {
                       try {
-                        limits.came(connection);
+                        limits.onConnection(connection);
                         taken.complete();
                       } catch (RuntimeException e) {
                         taken.fail(e);
@@ -201,7 +201,7 @@ final class ConnectionLimitsTest {
   private int listen(TrustedProxies proxies, HttpBounds bounds) throws Exception {
     Listeners opened =
         Listeners.open(
-            Listeners.vertx(),
+            Listeners.newVertx(),
             "127.0.0.1",
             0,
             new Answers(),

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 final class SharedConnectionTest {
   private static final String MAP = "/v1/events/gala/changes";
-  private static final int MANY = Http2ResetLimit.MOST + 50;
+  private static final int MANY = Http2ResetLimit.MAX_RESETS + 50;
 
   @TempDir private static Path folder;
   private static final Vertx VERTX = Vertx.vertx();

@@ -64,7 +64,9 @@ class MonitoringDocumentTest {
                   .withNode(second)
                   .withHttps(new HttpsSettings(FreePort.any(), tls.certificate(), tls.key())))) {
         Path copies = Files.createDirectory(folder.resolve("copies"));
-        leader.server().backUp(new BackupSettings(copies, 100, BackupSettings.KEEP_MILLIS), "n1");
+        leader
+            .server()
+            .startBackup(new BackupSettings(copies, 100, BackupSettings.KEEP_MILLIS), "n1");
         leader.createEvent("show");
         turnRoomOn(leader);
         try (ClusterSetup setup = new ClusterSetup(second)) {

@@ -54,7 +54,7 @@ final class Door {
                       "from",
                       0,
                       "scans",
-                      List.of(scan.text()),
+                      List.of(scan.toBase64()),
                       "heard",
                       List.of()));
               held.ticket().scanned = true;

@@ -230,7 +230,7 @@ final class ModelNode implements AutoCloseable {
       long year = Duration.ofDays(365).toMillis();
       server
           .server()
-          .backUp(new BackupSettings(folder, BACKUP_INTERVAL.toMillis(), 100 * year), "n1");
+          .startBackup(new BackupSettings(folder, BACKUP_INTERVAL.toMillis(), 100 * year), "n1");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

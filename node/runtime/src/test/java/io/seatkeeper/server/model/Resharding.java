@@ -18,7 +18,7 @@ final class Resharding {
 
   static void addShard(Run run) {
     TestServer server = run.node.server();
-    if (server.router().ofEvents().size() < MAX_SHARDS) {
+    if (server.router().eventShards().size() < MAX_SHARDS) {
       String added = server.addShards(1).getFirst();
       // The scenario makes the moves, so that its restore points stay clear of them.
       new ClusterDocuments(server.shard()).store("log/balanced", added);
@@ -27,7 +27,7 @@ final class Resharding {
   }
 
   static void moveGroup(Run run) {
-    move(run, run.pick(run.node.server().router().ofEvents()).name());
+    move(run, run.pick(run.node.server().router().eventShards()).name());
   }
 
   private static void move(Run run, String shard) {

@@ -233,7 +233,7 @@ final class Run {
       Until.holds(
           "no group is frozen",
           () ->
-              node.server().router().ofEvents().stream()
+              node.server().router().eventShards().stream()
                   .allMatch(shard -> node.server().router().groupsThatLeft(shard).isEmpty()));
       response = node.server().send(method, path, key, body, headers);
     }

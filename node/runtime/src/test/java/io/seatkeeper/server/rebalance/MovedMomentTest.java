@@ -43,7 +43,7 @@ class MovedMomentTest {
     Map<Long, List<String>> soldUntil = new TreeMap<>();
     try (MovingNode node = new MovingNode(directory.resolve("n1"))) {
       TestServer server = node.server();
-      server.server().backUp(new BackupSettings(folder, 50, BackupSettings.KEEP_MILLIS), "n1");
+      server.server().startBackup(new BackupSettings(folder, 50, BackupSettings.KEEP_MILLIS), "n1");
       server.createEvent("opera");
       List<String> sold = new ArrayList<>();
       for (PlacementGroupMoveStep step :
@@ -71,7 +71,7 @@ class MovedMomentTest {
       PointInTimeRestore.restore(RestorePoint.find(folder, moment.getKey()), restored);
       try (Node node = Node.open(NodeConfig.in(restored), (_, _) -> {})) {
         List<Shard> having =
-            node.router().ofEvents().stream()
+            node.router().eventShards().stream()
                 .filter(shard -> shard.read(MovedMomentTest::sells))
                 .toList();
         assertThat(having).as("shards at %s", moment).hasSize(1);

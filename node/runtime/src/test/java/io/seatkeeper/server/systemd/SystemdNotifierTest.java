@@ -68,8 +68,8 @@ class SystemdNotifierTest {
     String path = folder.resolve("notify").toString();
     try (Socket socket = new Socket(path);
         SystemdNotifier services = SystemdNotifier.of(Map.of("NOTIFY_SOCKET", path), 1)) {
-      services.ready(() -> true, () -> "leading\n1 log");
-      services.stopping("stops in order");
+      services.notifyReady(() -> true, () -> "leading\n1 log");
+      services.notifyStopping("stops in order");
 
       assertThat(socket.next()).isEqualTo("READY=1|STATUS=leading 1 log");
       assertThat(socket.next()).isEqualTo("STOPPING=1|STATUS=stops in order");
@@ -85,7 +85,7 @@ class SystemdNotifierTest {
     AtomicInteger looks = new AtomicInteger();
     try (Socket socket = new Socket(name);
         SystemdNotifier services = SystemdNotifier.of(environment, 7)) {
-      services.ready(
+      services.notifyReady(
           () -> {
             looks.incrementAndGet();
             return live.get();
@@ -100,7 +100,7 @@ class SystemdNotifierTest {
       while (looks.get() < before + 2) {
         Thread.onSpinWait();
       }
-      services.stopping("from here on");
+      services.notifyStopping("from here on");
       while (!socket.next().equals("STOPPING=1|STATUS=from here on")) {
         // What it said while it was live.
       }
@@ -108,7 +108,7 @@ class SystemdNotifierTest {
       while (looks.get() < after + 2) {
         Thread.onSpinWait();
       }
-      services.stopping("ends itself");
+      services.notifyStopping("ends itself");
       assertThat(socket.next()).isEqualTo("STOPPING=1|STATUS=ends itself");
     }
   }
@@ -120,8 +120,8 @@ class SystemdNotifierTest {
         Map.of("NOTIFY_SOCKET", path, "WATCHDOG_USEC", "2000", "WATCHDOG_PID", "8");
     try (Socket socket = new Socket(path);
         SystemdNotifier services = SystemdNotifier.of(environment, 7)) {
-      services.ready(() -> true, () -> "well");
-      services.stopping("bye");
+      services.notifyReady(() -> true, () -> "well");
+      services.notifyStopping("bye");
 
       assertThat(socket.next()).startsWith("READY=1");
       assertThat(socket.next()).startsWith("STOPPING=1");
@@ -133,10 +133,10 @@ class SystemdNotifierTest {
     String path = folder.resolve("nobody").toString();
 
     try (SystemdNotifier services = SystemdNotifier.of(Map.of("NOTIFY_SOCKET", path), 1)) {
-      services.ready(() -> true, () -> "well");
+      services.notifyReady(() -> true, () -> "well");
     }
     try (SystemdNotifier services = SystemdNotifier.of(Map.of(), 1)) {
-      services.ready(() -> true, () -> "well");
+      services.notifyReady(() -> true, () -> "well");
     }
 
     assertThatIOException().isThrownBy(() -> UnixDatagram.send(path, "READY=1"));

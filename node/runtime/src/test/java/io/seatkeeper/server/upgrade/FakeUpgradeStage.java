@@ -48,12 +48,12 @@ final class FakeUpgradeStage implements UpgradeTarget {
   }
 
   @Override
-  public String build(String node) {
+  public String assignedBuild(String node) {
     return Objects.requireNonNull(builds.get(node));
   }
 
   @Override
-  public String words(String build) {
+  public String describeBuild(String build) {
     return build;
   }
 
@@ -68,12 +68,12 @@ final class FakeUpgradeStage implements UpgradeTarget {
   }
 
   @Override
-  public String whatIsWrong() {
+  public String findProblem() {
     for (String node : nodes()) {
       if (!isReady(node)) {
         return node + " is not ready";
       }
-      if ((node + " " + build(node)).equals(ailing)) {
+      if ((node + " " + assignedBuild(node)).equals(ailing)) {
         return node + " is not heard";
       }
     }
@@ -81,7 +81,7 @@ final class FakeUpgradeStage implements UpgradeTarget {
   }
 
   @Override
-  public boolean leads(String node) {
+  public boolean isLeader(String node) {
     return leader.equals(node);
   }
 
@@ -97,27 +97,27 @@ final class FakeUpgradeStage implements UpgradeTarget {
   public boolean isReady(String node) {
     long started = Objects.requireNonNull(startedMillis.get(node));
     return millis - started >= AWAY_MILLIS
-        && !(started >= 0 && (node + " " + build(node)).startsWith(neverReady));
+        && !(started >= 0 && (node + " " + assignedBuild(node)).startsWith(neverReady));
   }
 
   @Override
-  public Optional<RequestCounts> figures(String node) {
+  public Optional<RequestCounts> requestCounts(String node) {
     long started = Objects.requireNonNull(startedMillis.get(node));
     if (millis - started < AWAY_MILLIS) {
       return Optional.empty();
     }
     long answered = (millis - started) / 10;
-    boolean fails = (node + " " + build(node)).equals(failing);
+    boolean fails = (node + " " + assignedBuild(node)).equals(failing);
     return Optional.of(new RequestCounts(started, answered, fails ? answered / 10 : 0));
   }
 
   @Override
-  public String lastWords(String node) {
+  public String lastOutput(String node) {
     return "words of " + node;
   }
 
   @Override
-  public void pause(long more) {
+  public void sleep(long more) {
     millis += more;
   }
 

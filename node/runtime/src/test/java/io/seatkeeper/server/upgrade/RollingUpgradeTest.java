@@ -99,7 +99,7 @@ class RollingUpgradeTest {
   @Test
   void shouldLeaveAloneWhoRunsTheBuildAlready() throws Exception {
     stage.install("n2", "new");
-    stage.pause(10_000);
+    stage.sleep(10_000);
     stage.done.clear();
 
     assertThat(upgrade().result()).isEqualTo(Result.UPGRADED);

@@ -172,29 +172,29 @@ final class BodyMutations {
     switch (shape) {
       case JsonShape.Text text -> {
         values.addAll(List.of("0", "true", "[]", "{}", "[\"x\"]"));
-        values.add(JsonTree.quoted("x".repeat(text.most() + 1)));
-        if (text.least() > 0 || !text.words().isEmpty()) {
+        values.add(JsonTree.quoted("x".repeat(text.max() + 1)));
+        if (text.min() > 0 || !text.allowed().isEmpty()) {
           values.add("\"\"");
         }
       }
-      case JsonShape.Whole whole -> {
+      case JsonShape.WholeNumber whole -> {
         values.addAll(List.of("\"1\"", "true", "[]", "{}", "1e3", "01", "+1", "1.0"));
         values.addAll(List.of("9".repeat(30), "-" + "9".repeat(30), "1".repeat(5000)));
-        values.add(Long.toString(whole.least() - 1));
-        if (whole.most() < Long.MAX_VALUE) {
-          values.add(Long.toString(whole.most() + 1));
+        values.add(Long.toString(whole.min() - 1));
+        if (whole.max() < Long.MAX_VALUE) {
+          values.add(Long.toString(whole.max() + 1));
         }
       }
       case JsonShape.Flag _ ->
           values.addAll(List.of("\"true\"", "0", "[]", "{}", "True", "truefalse"));
       case JsonShape.Items items -> {
         values.addAll(List.of("{}", "\"x\"", "0", "false", "[null]", "[,]", "[[1]]"));
-        values.add("[" + "\"x\",".repeat(items.most()) + "\"x\"]");
+        values.add("[" + "\"x\",".repeat(items.max()) + "\"x\"]");
       }
       case JsonShape.Pairs pairs -> {
         values.addAll(
             List.of("[]", "\"x\"", "{\"x\":1}", "{\"\":\"x\"}", "{\"x\":\"\",\"x\":\"\"}"));
-        values.add("{\"x\":" + JsonTree.quoted("x".repeat(pairs.value().most() + 1)) + "}");
+        values.add("{\"x\":" + JsonTree.quoted("x".repeat(pairs.value().max() + 1)) + "}");
       }
       case JsonShape.Fields _ -> values.addAll(List.of("[]", "\"x\"", "0", "false", "{\"x\":{}}"));
       case JsonShape.TextOrFields _ ->

@@ -27,7 +27,7 @@ final class DoorSkeletons {
         "/v1/door/places",
         "{" + shown() + ",\"event\":\"show\",\"chartVersion\":0,\"versions\":[\"e3b0c44298fc\"]}");
     String scan =
-        new Scan(7, 0, 645_416_595_842L, 1_797_889_601, Scan.Step.IN, false, false).text();
+        new Scan(7, 0, 645_416_595_842L, 1_797_889_601, Scan.Step.IN, false, false).toBase64();
     change.add(
         "POST",
         "/v1/door/scans",

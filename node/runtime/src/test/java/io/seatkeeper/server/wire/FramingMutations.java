@@ -90,7 +90,7 @@ final class FramingMutations {
   }
 
   private static void announceTooMuch(Draft draft, Skeleton skeleton, RandomGenerator random) {
-    long most = skeleton.route().bodyBytes();
+    long most = skeleton.route().maxBodyBytes();
     draft.header("Content-Length", Long.toString(most + 1 + random.nextLong(1L << 40)));
     draft.answer = Draft.Answer.REFUSAL_OR_END;
   }

@@ -189,7 +189,7 @@ final class OrderSkeletons {
     String reference = order.path.substring(order.path.lastIndexOf('/') + 1);
     return server.shard().read(ShardView::workspaces).stream()
         .map(workspace -> new OrderKeys(workspace.tokenSecret().toArray()))
-        .filter(keys -> keys.isKey("shop", reference, order.key))
+        .filter(keys -> keys.isOrderKey("shop", reference, order.key))
         .map(keys -> keys.mailCode("shop", reference, "ada@example.org"))
         .findFirst()
         .orElseThrow();

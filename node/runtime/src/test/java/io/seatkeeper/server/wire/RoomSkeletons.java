@@ -24,7 +24,7 @@ final class RoomSkeletons {
     server.createEvent("queue");
     put(server, "waiting-room", "{\"on\":true,\"puzzleBits\":0}");
     byte[] secret = "0123456789abcdef".getBytes(UTF_8);
-    slip = TEXT.encodeToString(new QueueDrawHasher().slip("queue", secret));
+    slip = TEXT.encodeToString(new QueueDrawHasher().entryHash("queue", secret));
     String join = "{\"slip\":\"" + slip + "\"}";
     Response place = server.send("POST", "/v1/events/queue/line", null, join, Map.of());
     int event =

@@ -31,28 +31,28 @@ final class ShapeCheck {
     switch (shape) {
       case JsonShape.Text text -> {
         type(place, schema, "string", nullable);
-        if (text.words().isEmpty()) {
-          bound(place, schema, "minLength", text.least(), 0);
-          bound(place, schema, "maxLength", text.most(), Long.MAX_VALUE);
+        if (text.allowed().isEmpty()) {
+          bound(place, schema, "minLength", text.min(), 0);
+          bound(place, schema, "maxLength", text.max(), Long.MAX_VALUE);
         } else {
-          same(place, "enum", schema.get("enum"), text.words());
+          same(place, "enum", schema.get("enum"), text.allowed());
         }
       }
-      case JsonShape.Whole whole -> {
+      case JsonShape.WholeNumber whole -> {
         type(place, schema, "integer", nullable);
-        bound(place, schema, "minimum", whole.least(), Long.MIN_VALUE);
-        bound(place, schema, "maximum", whole.most(), Long.MAX_VALUE);
+        bound(place, schema, "minimum", whole.min(), Long.MIN_VALUE);
+        bound(place, schema, "maximum", whole.max(), Long.MAX_VALUE);
       }
       case JsonShape.Pairs pairs -> {
         type(place, schema, "object", nullable);
-        bound(place, schema, "maxProperties", pairs.most(), Long.MAX_VALUE);
+        bound(place, schema, "maxProperties", pairs.max(), Long.MAX_VALUE);
         compare(place + "{}", map(schema, "additionalProperties"), pairs.value(), false);
       }
       case JsonShape.Flag _ -> type(place, schema, "boolean", nullable);
       case JsonShape.Items items -> {
         type(place, schema, "array", nullable);
-        bound(place, schema, "minItems", items.least(), 0);
-        bound(place, schema, "maxItems", items.most(), Long.MAX_VALUE);
+        bound(place, schema, "minItems", items.min(), 0);
+        bound(place, schema, "maxItems", items.max(), Long.MAX_VALUE);
         compare(place + "[]", map(schema, "items"), items.item(), false);
       }
       case JsonShape.Fields fields -> {

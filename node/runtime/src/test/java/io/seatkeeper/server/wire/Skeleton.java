@@ -49,7 +49,7 @@ record Skeleton(
 
   String contentType() {
     boolean isTable = route.body().compressed() && route.template().startsWith("/v1/events/");
-    return route.picture() ? "image/webp" : isTable ? "text/csv" : "application/json";
+    return route.acceptsPicture() ? "image/webp" : isTable ? "text/csv" : "application/json";
   }
 
   boolean hasNoBody() {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class ActiveMailServer {
   private final @Nullable MailSettings configured;
   private volatile @Nullable MailSettings chosen;
-  private volatile String chosenPages = "";
+  private volatile String chosenPagesUrl = "";
   private volatile Predicate<String> permitted = _ -> true;
 
   /**
@@ -30,7 +30,7 @@ public final class ActiveMailServer {
    */
   public void choose(@Nullable MailSettings settings, String pages) {
     chosen = settings;
-    chosenPages = pages;
+    chosenPagesUrl = pages;
   }
 
   /** Sets the rule for which workspaces may use the mail server. */
@@ -39,7 +39,7 @@ public final class ActiveMailServer {
   }
 
   /** Whether a workspace may use the mail server and see its settings. Not for event loops. */
-  public boolean serves(String workspace) {
+  public boolean isAllowedFor(String workspace) {
     return permitted.test(workspace);
   }
 
@@ -53,12 +53,12 @@ public final class ActiveMailServer {
     return configured == null ? chosen : configured;
   }
 
-  public boolean sends() {
+  public boolean isEnabled() {
     return settings() != null;
   }
 
   /** The pages' public URL; empty to use each request's own origin. */
-  public String pages() {
-    return configured == null ? chosenPages : configured.pages();
+  public String pagesUrl() {
+    return configured == null ? chosenPagesUrl : configured.pages();
   }
 }

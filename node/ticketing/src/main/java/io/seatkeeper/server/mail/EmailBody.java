@@ -22,22 +22,22 @@ public final class EmailBody {
   private final StringBuilder html = new StringBuilder();
   private final StringBuilder plainFooter = new StringBuilder();
   private final List<String> htmlFooter = new ArrayList<>();
-  private Letterhead house = Letterhead.NONE;
+  private Letterhead letterhead = Letterhead.NONE;
 
   /** Sets the organiser's name and logo. */
-  public EmailBody from(Letterhead its) {
-    house = its;
+  public EmailBody withLetterhead(Letterhead its) {
+    letterhead = its;
     return this;
   }
 
-  Letterhead house() {
-    return house;
+  Letterhead letterhead() {
+    return letterhead;
   }
 
   public EmailBody title(String text) {
     plain.append(text).append("\n\n");
     html.append("<h1 style=\"font-size:24px;line-height:1.25;margin:0 0 16px\">")
-        .append(escaped(text))
+        .append(escapeHtml(text))
         .append("</h1>\n");
     return this;
   }
@@ -46,7 +46,7 @@ public final class EmailBody {
   public EmailBody paragraph(String text) {
     if (!text.isBlank()) {
       plain.append(text.strip()).append("\n\n");
-      html.append("<p>").append(lines(text)).append("</p>\n");
+      html.append("<p>").append(escapeLines(text)).append("</p>\n");
     }
     return this;
   }
@@ -56,9 +56,9 @@ public final class EmailBody {
     String[] parts = text.strip().split("\n", 2);
     plain.append(text.strip()).append("\n\n");
     html.append("<p style=\"padding:14px 16px;border-radius:8px;background:#f1f2f6\"><strong>")
-        .append(escaped(parts[0]))
+        .append(escapeHtml(parts[0]))
         .append("</strong>")
-        .append(parts.length == 1 ? "" : "<br>\n" + lines(parts[1]))
+        .append(parts.length == 1 ? "" : "<br>\n" + escapeLines(parts[1]))
         .append("</p>\n");
     return this;
   }
@@ -82,7 +82,7 @@ public final class EmailBody {
   public EmailBody footer(@Nullable String text) {
     if (text != null && !text.isBlank()) {
       plainFooter.append(text).append('\n');
-      htmlFooter.add(escaped(text));
+      htmlFooter.add(escapeHtml(text));
     }
     return this;
   }
@@ -96,8 +96,8 @@ public final class EmailBody {
     return this;
   }
 
-  public String plain() {
-    return plain + (house.name().isEmpty() ? "" : house.name() + "\n") + plainFooter;
+  public String plainText() {
+    return plain + (letterhead.name().isEmpty() ? "" : letterhead.name() + "\n") + plainFooter;
   }
 
   public String html(String language) {
@@ -111,36 +111,42 @@ public final class EmailBody {
     <tr><td style="padding:16px 24px;font-size:13px;color:#55596a">%s</td></tr>
     </table></body></html>
     """
-        .formatted(escaped(language), head(), html, String.join(" · ", htmlFooter));
+        .formatted(escapeHtml(language), letterheadHtml(), html, String.join(" · ", htmlFooter));
   }
 
-  private String head() {
+  private String letterheadHtml() {
     String logo =
-        house.picture() == null
+        letterhead.picture() == null
             ? ""
             : "<img src=\"cid:"
                 + LOGO
                 + "\" alt=\"\" height=\"40\" style=\"vertical-align:middle;margin-right:8px\"> ";
-    return logo.isEmpty() && house.name().isEmpty()
+    return logo.isEmpty() && letterhead.name().isEmpty()
         ? ""
         : "<p style=\"margin:0 0 20px;padding-bottom:16px;border-bottom:1px solid"
             + " #dfe1e8;font-weight:bold\">"
             + logo
             + "<span style=\"display:inline-block\">"
-            + escaped(house.name())
+            + escapeHtml(letterhead.name())
             + "</span>"
             + "</p>\n";
   }
 
-  private static String lines(String text) {
-    return escaped(text.strip()).replace("\n", "<br>\n");
+  private static String escapeLines(String text) {
+    return escapeHtml(text.strip()).replace("\n", "<br>\n");
   }
 
   private static String anchor(String text, String url, String style) {
-    return "<a style=\"" + style + "\" href=\"" + escaped(url) + "\">" + escaped(text) + "</a>";
+    return "<a style=\""
+        + style
+        + "\" href=\""
+        + escapeHtml(url)
+        + "\">"
+        + escapeHtml(text)
+        + "</a>";
   }
 
-  private static String escaped(String text) {
+  private static String escapeHtml(String text) {
     return text.replace("&", "&amp;")
         .replace("<", "&lt;")
         .replace(">", "&gt;")

@@ -10,21 +10,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id its Message-ID without brackets; the same on every retry
  * @param language a two-letter code
- * @param paper the attached PDF; null for none
- * @param told the order state that it reports; null if it reports nothing new
- * @param counts the hourly limits that it counts against
+ * @param pdf the attached PDF; null for none
+ * @param notifiedState the order state that it reports; null if it reports nothing new
+ * @param limitKeys the hourly limits that it counts against
  */
 public record EmailMessage(
     String id,
     String to,
     String subject,
-    EmailBody text,
+    EmailBody body,
     String language,
-    @Nullable Buffer paper,
-    String paperName,
-    @Nullable NotifiedState told,
-    List<String> counts) {
+    @Nullable Buffer pdf,
+    String pdfName,
+    @Nullable NotifiedState notifiedState,
+    List<String> limitKeys) {
   public EmailMessage {
-    counts = List.copyOf(counts);
+    limitKeys = List.copyOf(limitKeys);
   }
 }

@@ -25,15 +25,15 @@ public final class GreetingName {
   private static final int MAX_IDEOGRAPHS = 16;
 
   /** More lowercase words suggest a sentence, unless the name is short. */
-  private static final int MAX_PLAIN_WORDS = 2;
+  private static final int MAX_LOWERCASE_WORDS = 2;
 
-  private static final int MAX_WORDS_IN_HASTE = 3;
+  private static final int MAX_SHORT_NAME_WORDS = 3;
 
   /** They belong to names in the scripts of Persian, Hindi and others. */
   private static final Pattern JOINERS = Pattern.compile("[\\x{200C}\\x{200D}]");
 
   /** Characters that occur in links and messages, but never in names. */
-  private static final Pattern FOREIGN =
+  private static final Pattern FORBIDDEN =
       Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}@:<>\\[\\]{}|\\\\=#%*?!;_~^。\\p{Sc}]|www\\.|//");
 
   /** As in {@code A/S} and {@code c/o}; others are parts of links. */
@@ -46,14 +46,14 @@ public final class GreetingName {
   private static final Pattern SENTENCE_END = Pattern.compile("[\\p{L}\\p{M}]{6,}\\.\\s+\\S");
 
   /** Abbreviated titles, often followed by a dot without a space. */
-  private static final Set<String> SHORTENED =
+  private static final Set<String> TITLES =
       Set.of(
           "co", "dipl", "dott", "dr", "dra", "fr", "frl", "hr", "ing", "jr", "mag", "me", "med",
           "mlle", "mme", "mr", "mrs", "ms", "phil", "prof", "sig", "sr", "sra", "srta", "st", "sta",
           "ste", "univ");
 
   /** Name particles, which do not count as words. */
-  private static final Set<String> BETWEEN =
+  private static final Set<String> PARTICLES =
       Set.of(
           "a", "af", "al", "am", "and", "av", "aux", "ben", "bin", "bint", "da", "das", "de", "del",
           "dem", "den", "der", "des", "di", "do", "dos", "du", "e", "el", "et", "für", "i", "ibn",
@@ -63,15 +63,17 @@ public final class GreetingName {
   private GreetingName() {}
 
   /** Returns the name as an email may show it; empty if it must be omitted. */
-  public static String of(String typed) {
+  public static String sanitise(String typed) {
     String name = Normalizer.normalize(typed, Normalizer.Form.NFKC).strip();
     boolean foreign =
-        FOREIGN.matcher(JOINERS.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("")).find()
+        FORBIDDEN.matcher(JOINERS.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("")).find()
             || SLASH.matcher(name).replaceAll("").contains("/");
-    return foreign || isLong(name) || isSentence(name) || hasDomain(name) ? "" : spaced(name);
+    return foreign || isTooLong(name) || isSentence(name) || hasDomain(name)
+        ? ""
+        : addSpaceAfterDots(name);
   }
 
-  private static boolean isLong(String name) {
+  private static boolean isTooLong(String name) {
     return name.codePointCount(0, name.length()) > MAX_LETTERS
         || name.codePoints().filter(Character::isDigit).count() > MAX_DIGITS
         || name.codePoints().filter(GreetingName::isIdeograph).count() > MAX_IDEOGRAPHS;
@@ -86,14 +88,14 @@ public final class GreetingName {
 
   private static boolean isSentence(String name) {
     List<String> words =
-        Stream.of(name.split("\\s+")).filter(word -> !BETWEEN.contains(word)).toList();
-    long plain = words.stream().filter(GreetingName::isPlain).count();
+        Stream.of(name.split("\\s+")).filter(word -> !PARTICLES.contains(word)).toList();
+    long plain = words.stream().filter(GreetingName::startsLowercase).count();
     return words.size() > MAX_WORDS
-        || (plain > MAX_PLAIN_WORDS && words.size() > MAX_WORDS_IN_HASTE)
+        || (plain > MAX_LOWERCASE_WORDS && words.size() > MAX_SHORT_NAME_WORDS)
         || SENTENCE_END.matcher(name).find();
   }
 
-  private static boolean isPlain(String word) {
+  private static boolean startsLowercase(String word) {
     return !word.isEmpty() && Character.isLowerCase(word.codePointAt(0));
   }
 
@@ -106,7 +108,7 @@ public final class GreetingName {
       boolean letters = Character.isLetter(after.codePointAt(0));
       boolean initials = after.length() == 1;
       boolean title =
-          (before.length() == 1 || SHORTENED.contains(before.toLowerCase(Locale.ROOT)))
+          (before.length() == 1 || TITLES.contains(before.toLowerCase(Locale.ROOT)))
               && !Character.isLowerCase(after.codePointAt(0));
       if (!letters || (!initials && !title)) {
         return true;
@@ -116,7 +118,7 @@ public final class GreetingName {
   }
 
   /** Adds a space to names such as {@code J.Smith}, which could be read as a domain. */
-  private static String spaced(String name) {
+  private static String addSpaceAfterDots(String name) {
     return JOINED
         .matcher(name)
         .replaceAll(

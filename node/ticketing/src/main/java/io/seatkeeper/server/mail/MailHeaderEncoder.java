@@ -24,21 +24,21 @@ final class MailHeaderEncoder {
 
   private MailHeaderEncoder() {}
 
-  static String subject(String text) {
-    String line = line(text);
-    return isPlain(line) ? line : encoded(line);
+  static String encodeSubject(String text) {
+    String line = toSingleLine(text);
+    return isPlain(line) ? line : encodeWords(line);
   }
 
   /** Formats an address with its display name, which may be empty. */
-  static String sender(String name, String address) {
-    String line = line(name);
+  static String encodeSender(String name, String address) {
+    String line = toSingleLine(name);
     if (line.isEmpty()) {
       return address;
     }
-    return (isPlain(line) ? quoted(line) : encoded(line)) + " <" + address + ">";
+    return (isPlain(line) ? quoteIfNeeded(line) : encodeWords(line)) + " <" + address + ">";
   }
 
-  private static String line(String text) {
+  private static String toSingleLine(String text) {
     return BREAKS.matcher(text).replaceAll(" ").strip();
   }
 
@@ -47,14 +47,14 @@ final class MailHeaderEncoder {
     return PLAIN.matcher(line).matches() && !line.contains("=?");
   }
 
-  private static String quoted(String name) {
+  private static String quoteIfNeeded(String name) {
     return ATOMS.matcher(name).matches()
         ? name
         : "\"" + name.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
   }
 
   /** Splits a text into encoded words, between code points. Readers join them without spaces. */
-  private static String encoded(String line) {
+  private static String encodeWords(String line) {
     List<String> words = new ArrayList<>();
     StringBuilder part = new StringBuilder();
     int bytes = 0;

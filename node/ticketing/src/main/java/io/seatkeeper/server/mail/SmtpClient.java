@@ -39,7 +39,7 @@ public final class SmtpClient implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SmtpClient.class);
 
   /** Concurrent connections to the server. Exchange Online rejects a fourth. */
-  public static final int AT_ONCE = 3;
+  public static final int MAX_CONNECTIONS = 3;
 
   /** Ways to log in with a password; others would fail first, and servers count failures. */
   private static final String PASSWORD_METHODS =
@@ -50,7 +50,7 @@ public final class SmtpClient implements AutoCloseable {
   private static final int CONNECT_MILLIS = 10_000;
 
   /** Servers may scan an email for this long before they accept it. */
-  private static final long ANSWER_SECONDS = 600;
+  private static final long REPLY_SECONDS = 600;
 
   /** Short: a pooled connection to an address that has gone silent stalls the next email. */
   public static final int KEEP_ALIVE_SECONDS = 5;
@@ -77,22 +77,22 @@ public final class SmtpClient implements AutoCloseable {
             .build();
     // The client fails in a callback when a server leaves in the middle; its answer says so, too.
     vertx.exceptionHandler(e -> LOG.debug("The SMTP client failed", e));
-    this.pool = client(AT_ONCE);
+    this.pool = newClient(MAX_CONNECTIONS);
   }
 
-  private MailClient client(int connections) {
+  private MailClient newClient(int connections) {
     MailClientBuilder builder =
-        MailClient.builder(vertx).with(config(settings).setMaxPoolSize(connections));
+        MailClient.builder(vertx).with(toMailConfig(settings).setMaxPoolSize(connections));
     Path tokenFile = settings.tokenFile();
     if (tokenFile != null) {
       builder.withCredentialsSupplier(
-          () -> vertx.executeBlocking(() -> token(settings.user(), tokenFile)));
+          () -> vertx.executeBlocking(() -> readToken(settings.user(), tokenFile)));
     }
     return builder.build();
   }
 
   /** The settings that two nodes must share to send the same emails. Contains no secret. */
-  public String account() {
+  public String accountIdentity() {
     return String.join(
         "\n",
         settings.host() + ":" + settings.port(),
@@ -104,7 +104,7 @@ public final class SmtpClient implements AutoCloseable {
   }
 
   /** Tokens expire after about an hour, so each login reads the file again. */
-  private static UsernamePasswordCredentials token(String user, Path file) throws IOException {
+  private static UsernamePasswordCredentials readToken(String user, Path file) throws IOException {
     return new UsernamePasswordCredentials(user, Files.readString(file, UTF_8).strip());
   }
 
@@ -112,7 +112,7 @@ public final class SmtpClient implements AutoCloseable {
    * Leaves hostname verification unset: the client verifies by default, and stops doing so if the
    * option is set.
    */
-  private static MailConfig config(MailSettings settings) {
+  private static MailConfig toMailConfig(MailSettings settings) {
     MailConfig config =
         new MailConfig()
             .setHostname(settings.host())
@@ -128,7 +128,7 @@ public final class SmtpClient implements AutoCloseable {
             .setKeepAliveTimeout(KEEP_ALIVE_SECONDS)
             .setUserAgent("Seatkeeper");
     config.setConnectTimeout(CONNECT_MILLIS);
-    config.setIdleTimeout((int) ANSWER_SECONDS);
+    config.setIdleTimeout((int) REPLY_SECONDS);
     return settings.user().isEmpty() || settings.tokenFile() != null
         ? config
         : config.setUsername(settings.user()).setPassword(settings.password());
@@ -149,7 +149,7 @@ public final class SmtpClient implements AutoCloseable {
    *
    * @param reason the server's reply or the error; empty if the email was sent
    */
-  public record Answer(Delivery delivery, String reason) {
+  public record SendResult(Delivery delivery, String reason) {
     /** Whether the account has reached a sending limit. */
     public boolean isThrottled() {
       return SmtpRejection.isSendingLimit(reason);
@@ -157,9 +157,9 @@ public final class SmtpClient implements AutoCloseable {
   }
 
   /** Sends an email on a numbered connection, which is opened if needed, and awaits the reply. */
-  public Answer sendOn(int connection, EmailMessage email) throws InterruptedException {
-    MailClient client = numbered.computeIfAbsent(connection, _ -> client(1));
-    return send(client, email, Duration.ofSeconds(ANSWER_SECONDS));
+  public SendResult sendOn(int connection, EmailMessage email) throws InterruptedException {
+    MailClient client = numbered.computeIfAbsent(connection, _ -> newClient(1));
+    return send(client, email, Duration.ofSeconds(REPLY_SECONDS));
   }
 
   /** Closes a numbered connection that is idle, so that another node may open one. */
@@ -179,74 +179,75 @@ public final class SmtpClient implements AutoCloseable {
   }
 
   /** Sends an email on a pooled connection, for a caller who waits. */
-  public Answer send(EmailMessage email, Duration patience) throws InterruptedException {
-    return send(pool, email, patience);
+  public SendResult send(EmailMessage email, Duration timeout) throws InterruptedException {
+    return send(pool, email, timeout);
   }
 
-  private Answer send(MailClient client, EmailMessage email, Duration patience)
+  private SendResult send(MailClient client, EmailMessage email, Duration timeout)
       throws InterruptedException {
-    String to = address(email.to());
+    String to = toAsciiAddress(email.to());
     if (to == null) {
-      return new Answer(Delivery.REFUSED, "This is no mail address.");
+      return new SendResult(Delivery.REFUSED, "This is no mail address.");
     }
     try {
       client
-          .sendMail(message(email, to))
+          .sendMail(toMailMessage(email, to))
           .toCompletionStage()
           .toCompletableFuture()
-          .get(patience.toSeconds(), TimeUnit.SECONDS);
-      return new Answer(Delivery.SENT, "");
+          .get(timeout.toSeconds(), TimeUnit.SECONDS);
+      return new SendResult(Delivery.SENT, "");
     } catch (TimeoutException e) {
-      return new Answer(Delivery.AWAY, "no answer in " + patience.toSeconds() + " seconds");
+      return new SendResult(Delivery.AWAY, "no answer in " + timeout.toSeconds() + " seconds");
     } catch (ExecutionException e) {
-      return e.getCause() instanceof SMTPException said
-          ? new Answer(SmtpRejection.of(said), shortened(SmtpRejection.words(said)))
-          : unsent(e.getCause());
+      return e.getCause() instanceof SMTPException rejection
+          ? new SendResult(
+              SmtpRejection.classify(rejection), truncateReason(SmtpRejection.replyText(rejection)))
+          : failureResult(e.getCause());
     }
   }
 
-  private static Answer unsent(@Nullable Throwable failure) {
+  private static SendResult failureResult(@Nullable Throwable failure) {
     String reason = String.valueOf(failure == null ? null : failure.getMessage());
     return reason.startsWith(TOO_LARGE)
-        ? new Answer(Delivery.LATER, reason)
-        : new Answer(Delivery.AWAY, shortened(String.valueOf(failure)));
+        ? new SendResult(Delivery.LATER, reason)
+        : new SendResult(Delivery.AWAY, truncateReason(String.valueOf(failure)));
   }
 
-  private static String shortened(String reason) {
+  private static String truncateReason(String reason) {
     return reason.length() > MAX_REASON ? reason.substring(0, MAX_REASON) + "…" : reason;
   }
 
   /**
    * Encodes the sender and subject itself, because the client would split multi-byte characters.
    */
-  private MailMessage message(EmailMessage email, String to) {
+  private MailMessage toMailMessage(EmailMessage email, String to) {
     MailMessage message =
         new MailMessage()
             .setFrom(settings.from())
             .setTo(to)
-            .addHeader("From", MailHeaderEncoder.sender(senderName(email), settings.from()))
-            .addHeader("Subject", MailHeaderEncoder.subject(email.subject()))
+            .addHeader("From", MailHeaderEncoder.encodeSender(senderName(email), settings.from()))
+            .addHeader("Subject", MailHeaderEncoder.encodeSubject(email.subject()))
             .addHeader("Message-ID", "<" + email.id() + ">")
             .addHeader("Auto-Submitted", "auto-generated")
-            .setText(email.text().plain())
-            .setHtml(email.text().html(email.language()));
+            .setText(email.body().plainText())
+            .setHtml(email.body().html(email.language()));
     if (!settings.replyTo().isEmpty()) {
       message.addHeader("Reply-To", settings.replyTo());
     }
-    Letterhead house = email.text().house();
-    Bytes logo = house.picture();
+    Letterhead letterhead = email.body().letterhead();
+    Bytes logo = letterhead.picture();
     if (logo != null) {
       message.setInlineAttachment(
           AttachmentStream.attachmentOf(Buffer.buffer(logo.toArray()))
-              .setContentType(house.pictureType())
+              .setContentType(letterhead.pictureType())
               .setContentId("<" + EmailBody.LOGO + ">")
               .setDisposition("inline"));
     }
-    return email.paper() == null
+    return email.pdf() == null
         ? message
         : message.setAttachment(
-            AttachmentStream.attachmentOf(email.paper())
-                .setName(email.paperName())
+            AttachmentStream.attachmentOf(email.pdf())
+                .setName(email.pdfName())
                 .setContentType("application/pdf")
                 .setDisposition("attachment"));
   }
@@ -254,12 +255,12 @@ public final class SmtpClient implements AutoCloseable {
   /** The configured name, or else the organiser's without what a header cannot have. */
   private String senderName(EmailMessage email) {
     return settings.fromName().isEmpty()
-        ? email.text().house().name().replaceAll("[\\p{C}<>\"()@]", "").strip()
+        ? email.body().letterhead().name().replaceAll("[\\p{C}<>\"()@]", "").strip()
         : settings.fromName();
   }
 
   /** Converts an internationalised domain to ASCII; null if the address is invalid. */
-  private static @Nullable String address(String typed) {
+  private static @Nullable String toAsciiAddress(String typed) {
     int at = typed.lastIndexOf('@');
     try {
       String domain = IDN.toASCII(typed.substring(at + 1), IDN.ALLOW_UNASSIGNED);

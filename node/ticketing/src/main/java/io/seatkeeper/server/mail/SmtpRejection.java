@@ -10,11 +10,11 @@ import java.util.regex.Pattern;
  */
 final class SmtpRejection {
   /** The prefixes of the client's error messages, by SMTP step. */
-  private static final String OF_SENDER = "sender address not accepted";
+  private static final String SENDER_STEP = "sender address not accepted";
 
-  private static final String OF_RECIPIENT = "recipient address not accepted";
-  private static final String OF_DATA = "DATA command not accepted";
-  private static final String OF_LETTER = "sending data failed";
+  private static final String RECIPIENT_STEP = "recipient address not accepted";
+  private static final String DATA_STEP = "DATA command not accepted";
+  private static final String BODY_STEP = "sending data failed";
 
   /** Excludes 5.1.7 and 5.1.8, which are about the sender, and vendors' own codes. */
   private static final Pattern NO_SUCH_ADDRESS = Pattern.compile("\\b5\\.1\\.(?:[0-6]|10)\\b");
@@ -50,24 +50,24 @@ final class SmtpRejection {
 
   private SmtpRejection() {}
 
-  static Delivery of(SMTPException said) {
-    String step = String.valueOf(said.getMessage());
-    String words = ADDRESS.matcher(words(said)).replaceAll("");
-    boolean ofRecipient = step.startsWith(OF_RECIPIENT);
-    if (step.startsWith(OF_SENDER)) {
+  static Delivery classify(SMTPException rejection) {
+    String step = String.valueOf(rejection.getMessage());
+    String words = ADDRESS.matcher(replyText(rejection)).replaceAll("");
+    boolean ofRecipient = step.startsWith(RECIPIENT_STEP);
+    if (step.startsWith(SENDER_STEP)) {
       // Servers hear there how large a letter is.
       return TOO_LARGE.matcher(words).find() ? Delivery.LATER : Delivery.AWAY;
     }
-    if (!ofRecipient && !step.startsWith(OF_DATA) && !step.startsWith(OF_LETTER)) {
+    if (!ofRecipient && !step.startsWith(DATA_STEP) && !step.startsWith(BODY_STEP)) {
       return Delivery.AWAY;
     }
-    boolean forGood =
-        said.isPermanent()
+    boolean permanent =
+        rejection.isPermanent()
             && !isSendingLimit(words)
             && !OUR_FAULT.matcher(words).find()
             && (NO_SUCH_ADDRESS.matcher(words).find()
                 || (ofRecipient && !NOT_THE_ADDRESS.matcher(words).find()));
-    return forGood ? Delivery.REFUSED : Delivery.LATER;
+    return permanent ? Delivery.REFUSED : Delivery.LATER;
   }
 
   /** Whether a reply is about the sender's quota or rate, and so holds for every email. */
@@ -77,7 +77,7 @@ final class SmtpRejection {
   }
 
   /** The server's full reply, with its status codes. */
-  static String words(SMTPException said) {
-    return String.join(" ", said.getReplyMessages());
+  static String replyText(SMTPException rejection) {
+    return String.join(" ", rejection.getReplyMessages());
   }
 }

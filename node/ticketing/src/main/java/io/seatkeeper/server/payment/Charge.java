@@ -21,7 +21,7 @@ public record Charge(
     long amount,
     String payment,
     long remainingMillis) {
-  static Charge of(OrderName name, PaymentOrderAccess.Ordered ordered) {
+  static Charge of(OrderName name, PaymentOrderAccess.OrderContext ordered) {
     return new Charge(
         name,
         ordered.mode(),

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 final class InFlightPayments {
   private static final Logger LOG = LoggerFactory.getLogger(InFlightPayments.class);
 
-  private final Map<OrderName, CompletableFuture<Standing>> underWay = new ConcurrentHashMap<>();
+  private final Map<OrderName, CompletableFuture<Standing>> inFlight = new ConcurrentHashMap<>();
   private final PaymentScheduler scheduler;
 
   @FunctionalInterface
@@ -36,37 +36,38 @@ final class InFlightPayments {
   }
 
   int count() {
-    return underWay.size();
+    return inFlight.size();
   }
 
   /** Returns the order's payment in progress; null for none. */
-  @Nullable CompletableFuture<Standing> of(OrderName name) {
-    return underWay.get(name);
+  @Nullable CompletableFuture<Standing> find(OrderName name) {
+    return inFlight.get(name);
   }
 
-  CompletableFuture<Standing> begin(
+  CompletableFuture<Standing> startOrJoin(
       OrderName name, @Nullable Card card, String approval, Driver driver) {
     CompletableFuture<Standing> flight = new CompletableFuture<>();
-    CompletableFuture<Standing> joined = underWay.putIfAbsent(name, flight);
+    CompletableFuture<Standing> joined = inFlight.putIfAbsent(name, flight);
     if (joined != null) {
       return joined;
     }
     PaymentScheduler.Turn turn;
     try {
-      turn = scheduler.take(name, card, approval);
-    } catch (ProblemException refusal) {
-      underWay.remove(name, flight);
-      flight.completeExceptionally(refusal);
-      throw refusal;
+      turn = scheduler.acquireTurn(name, card, approval);
+    } catch (ProblemException rejection) {
+      inFlight.remove(name, flight);
+      flight.completeExceptionally(rejection);
+      throw rejection;
     }
     CommandTrace trace = CurrentTrace.get();
     String key = CurrentApiKey.name();
-    Runnable flying = () -> CurrentTrace.run(trace, () -> fly(name, driver, turn, flight));
-    Thread.ofVirtual().name("payment").start(() -> CurrentApiKey.run(key, flying));
+    Runnable flying =
+        () -> CurrentTrace.runWith(trace, () -> runPayment(name, driver, turn, flight));
+    Thread.ofVirtual().name("payment").start(() -> CurrentApiKey.runAs(key, flying));
     return flight;
   }
 
-  private void fly(
+  private void runPayment(
       OrderName name,
       Driver driver,
       PaymentScheduler.Turn turn,
@@ -81,7 +82,7 @@ final class InFlightPayments {
       LOG.info("The payment of {} has stalled for now: {}", name, e.toString());
       failure = e;
     } finally {
-      underWay.remove(name, flight);
+      inFlight.remove(name, flight);
     }
     if (failure == null) {
       flight.complete(standing);

@@ -17,7 +17,7 @@ abstract class LeaderOrderTracker implements ChangeListener, AutoCloseable {
 
   private final Shard.Subscription subscription;
   private volatile boolean leading;
-  private volatile boolean unread;
+  private volatile boolean reloadNeeded;
 
   LeaderOrderTracker(Shard shard) {
     this.shard = shard;
@@ -26,13 +26,13 @@ abstract class LeaderOrderTracker implements ChangeListener, AutoCloseable {
   }
 
   /** Called on the log's thread when an order that is not free has changed. */
-  abstract void heard(OrderChanged order);
+  abstract void onOrderChanged(OrderChanged order);
 
   /** Loads all orders to track. */
-  abstract void readAll();
+  abstract void loadOrders();
 
   /** Drops all orders, because another node leads the shard. */
-  abstract void forgetAll();
+  abstract void clear();
 
   @Override
   public final void onEntry(long index, long logMillis, long wallMillis, List<Change> changes) {
@@ -41,40 +41,40 @@ abstract class LeaderOrderTracker implements ChangeListener, AutoCloseable {
     }
     for (Change change : changes) {
       if (change instanceof OrderChanged order && order.total() > 0) {
-        heard(order);
-      } else if (change instanceof EventChanged event && bringsOrders(event.fact())) {
-        unread = true;
+        onOrderChanged(order);
+      } else if (change instanceof EventChanged event && requiresReload(event.fact())) {
+        reloadNeeded = true;
       }
     }
   }
 
   /** A deleted event may have been the one under which an order of several events was tracked. */
-  private static boolean bringsOrders(EventFact fact) {
+  private static boolean requiresReload(EventFact fact) {
     return fact == EventFact.MOVED_HERE || fact == EventFact.DELETED || fact == EventFact.FORGOTTEN;
   }
 
   @Override
   public final void onReplaced(long index) {
-    unread = true;
+    reloadNeeded = true;
   }
 
   /** Loads the orders when this node becomes leader, and drops them when it steps down. */
   void refresh() {
     if (!shard.status().leader()) {
       leading = false;
-      forgetAll();
+      clear();
       return;
     }
     if (!leading) {
       leading = true;
-      unread = true;
+      reloadNeeded = true;
     }
-    if (unread) {
-      unread = false;
+    if (reloadNeeded) {
+      reloadNeeded = false;
       try {
-        readAll();
+        loadOrders();
       } catch (RuntimeException e) {
-        unread = true;
+        reloadNeeded = true;
         throw e;
       }
     }

@@ -7,7 +7,7 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.server.payment.PaymentOrderAccess.Ordered;
+import io.seatkeeper.server.payment.PaymentOrderAccess.OrderContext;
 import io.seatkeeper.server.payment.PaymentOrderAccess.Step;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,7 @@ public final class LostDisputes {
   }
 
   /** The amount of an order that banks have charged back, in minor units. */
-  public static long returned(OrderView order) {
+  public static long chargedBackAmount(OrderView order) {
     return order.refunds().stream()
         .filter(refund -> refund.refund().startsWith(PREFIX))
         .mapToLong(Refund::amount)
@@ -41,14 +41,14 @@ public final class LostDisputes {
   }
 
   /** Applies only the missing steps, because the dispute may have been reported before. */
-  void settle(OrderName name, Dispute dispute) throws InterruptedException {
+  void recordLoss(OrderName name, Dispute dispute) throws InterruptedException {
     for (int steps = 0; steps < MAX_STEPS; steps++) {
-      Ordered ordered = orders.findLatest(name);
-      Step step = ordered == null ? null : next(ordered.order(), dispute);
+      OrderContext ordered = orders.findLatest(name);
+      Step step = ordered == null ? null : nextStep(ordered.order(), dispute);
       if (step == null) {
         return;
       }
-      if (orders.take(name, step) instanceof Refused refused
+      if (orders.submit(name, step) instanceof Refused refused
           && refused.rejection() != Rejection.ORDER_CORRECTED) {
         LOG.warn(
             "Could not record on order {} that dispute {} was lost: {}",
@@ -60,7 +60,7 @@ public final class LostDisputes {
     }
   }
 
-  private static @Nullable Step next(OrderView order, Dispute dispute) {
+  private static @Nullable Step nextStep(OrderView order, Dispute dispute) {
     String refund = PREFIX + dispute.id();
     long left = dispute.amount();
     for (Refund known : order.refunds()) {
@@ -69,11 +69,11 @@ public final class LostDisputes {
     String payment = dispute.payment();
     boolean second = order.ledger().secondPayments().contains(payment);
     List<String> due =
-        order.paymentsDue().stream()
+        order.paymentsToRefund().stream()
             .filter(each -> second == order.ledger().secondPayments().contains(each))
             .filter(each -> !second || each.equals(payment))
             .toList();
-    long missing = left - due.stream().mapToLong(order::dueOf).sum();
+    long missing = left - due.stream().mapToLong(order::refundDueOf).sum();
     if (missing > 0 && !second && order.state() == OrderState.CAPTURED) {
       for (int event : order.events()) {
         long amount = Math.min(missing, order.amountIn(event));
@@ -88,7 +88,7 @@ public final class LostDisputes {
       return null;
     }
     String of = due.contains(payment) ? payment : due.getFirst();
-    long amount = Math.min(left, order.dueOf(of));
+    long amount = Math.min(left, order.refundDueOf(of));
     return (event, reference) -> new RecordRefund(event, reference, refund, of, amount);
   }
 }

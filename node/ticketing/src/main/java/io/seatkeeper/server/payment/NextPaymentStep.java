@@ -40,23 +40,24 @@ final class NextPaymentStep {
   }
 
   /** The next step for an order that is not free. */
-  static Step next(OrderView order, Standing standing) {
+  static Step decide(OrderView order, Standing standing) {
     return switch (standing) {
       case Unknown _, Pending _ -> Step.NOTHING;
-      case AwaitsBuyer _ -> awaited(order);
-      case Declined _ -> declined(order);
-      case Authorised authorised -> authorised(order, isIts(order, authorised.payment()));
-      case Taken taken -> taken(order, taken.payment());
-      case GivenUp over -> over(order, isIts(order, over.payment()));
-      case Returned back -> returned(order, back.refund(), isIts(order, back.payment()));
+      case AwaitsBuyer _ -> whenAwaitingBuyer(order);
+      case Declined _ -> whenDeclined(order);
+      case Authorised authorised ->
+          whenAuthorised(order, isOwnPayment(order, authorised.payment()));
+      case Taken taken -> whenCaptured(order, taken.payment());
+      case GivenUp over -> whenVoided(order, isOwnPayment(order, over.payment()));
+      case Returned back -> whenRefunded(order, back.refund(), isOwnPayment(order, back.payment()));
     };
   }
 
-  private static boolean isIts(OrderView order, String payment) {
+  private static boolean isOwnPayment(OrderView order, String payment) {
     return order.payment().isEmpty() || order.payment().equals(payment);
   }
 
-  private static Step awaited(OrderView order) {
+  private static Step whenAwaitingBuyer(OrderView order) {
     return switch (order.state()) {
       case OPEN -> Step.NOTHING;
       case CONFIRMED, CAPTURED, FAILED, EXPIRED, CANCELLED, VOIDED, REFUND_DUE, REFUNDED ->
@@ -64,7 +65,7 @@ final class NextPaymentStep {
     };
   }
 
-  private static Step declined(OrderView order) {
+  private static Step whenDeclined(OrderView order) {
     return switch (order.state()) {
       case OPEN -> Step.FAIL;
       // A confirmed one has another payment: its own was reserved, and would be given up.
@@ -73,43 +74,43 @@ final class NextPaymentStep {
     };
   }
 
-  private static Step authorised(OrderView order, boolean its) {
+  private static Step whenAuthorised(OrderView order, boolean own) {
     return switch (order.state()) {
       case OPEN -> Step.CONFIRM;
-      case CONFIRMED -> its ? Step.CAPTURE : Step.GIVE_UP;
-      case CAPTURED, REFUND_DUE, REFUNDED -> its ? Step.NOTHING : Step.GIVE_UP;
+      case CONFIRMED -> own ? Step.CAPTURE : Step.GIVE_UP;
+      case CAPTURED, REFUND_DUE, REFUNDED -> own ? Step.NOTHING : Step.GIVE_UP;
       case FAILED, EXPIRED, CANCELLED, VOIDED -> Step.GIVE_UP;
     };
   }
 
-  private static Step taken(OrderView order, String payment) {
-    boolean its = isIts(order, payment);
+  private static Step whenCaptured(OrderView order, String payment) {
+    boolean own = isOwnPayment(order, payment);
     if (order.ledger().secondPayments().contains(payment)) {
       // A person returns it.
       return Step.NOTHING;
     }
     return switch (order.state()) {
       case OPEN -> Step.CONFIRM;
-      case CONFIRMED, FAILED, EXPIRED, CANCELLED, VOIDED -> its ? Step.RECORD_PAYMENT : Step.REFUND;
-      case CAPTURED, REFUND_DUE, REFUNDED -> its ? Step.NOTHING : Step.REFUND;
+      case CONFIRMED, FAILED, EXPIRED, CANCELLED, VOIDED -> own ? Step.RECORD_PAYMENT : Step.REFUND;
+      case CAPTURED, REFUND_DUE, REFUNDED -> own ? Step.NOTHING : Step.REFUND;
     };
   }
 
-  private static Step over(OrderView order, boolean its) {
+  private static Step whenVoided(OrderView order, boolean own) {
     return switch (order.state()) {
       case OPEN -> Step.FAIL;
-      case CONFIRMED -> its ? Step.VOID : Step.NOTHING;
+      case CONFIRMED -> own ? Step.VOID : Step.NOTHING;
       case CAPTURED, FAILED, EXPIRED, CANCELLED, VOIDED, REFUND_DUE, REFUNDED -> Step.NOTHING;
     };
   }
 
-  private static Step returned(OrderView order, String refund, boolean its) {
+  private static Step whenRefunded(OrderView order, String refund, boolean own) {
     return switch (order.state()) {
       case OPEN -> Step.FAIL;
-      case CONFIRMED -> its ? Step.VOID : Step.NOTHING;
+      case CONFIRMED -> own ? Step.VOID : Step.NOTHING;
       // It may be one that came back: that money is due.
       case REFUND_DUE ->
-          its && !order.marks().failedRefunds().contains(refund)
+          own && !order.annotations().failedRefunds().contains(refund)
               ? Step.RECORD_REFUND
               : Step.NOTHING;
       case CAPTURED, FAILED, EXPIRED, CANCELLED, VOIDED, REFUNDED -> Step.NOTHING;

@@ -9,12 +9,12 @@ public final class NotDoneException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final ProblemCode code;
-  private final String why;
+  private final String reason;
 
-  private NotDoneException(ProblemCode code, String why) {
-    super(why);
+  private NotDoneException(ProblemCode code, String reason) {
+    super(reason);
     this.code = code;
-    this.why = why;
+    this.reason = reason;
   }
 
   /** The order has too little time left for a payment to be likely to finish. */
@@ -51,7 +51,7 @@ public final class NotDoneException extends RuntimeException {
   }
 
   /** The error response for the caller. */
-  ProblemException refusal() {
-    return Problem.of(code, why).thrown();
+  ProblemException toProblem() {
+    return Problem.of(code, reason).toException();
   }
 }

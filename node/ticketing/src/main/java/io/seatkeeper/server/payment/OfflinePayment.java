@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
  * A payment that the organiser collects without a provider. Its reference in the order holds all
  * its state: the payment method, the deadline or the till, and the order.
  *
- * @param about for {@link Way#TRANSFER} and {@link Way#COUNTER} the payment deadline in epoch
- *     seconds, otherwise the till
+ * @param deadlineOrTill for {@link Way#TRANSFER} and {@link Way#COUNTER} the payment deadline in
+ *     epoch seconds, otherwise the till
  * @param order the order's reference
  */
-public record OfflinePayment(Way way, String about, String order) {
+public record OfflinePayment(Way way, String deadlineOrTill, String order) {
   private static final Pattern FORM = Pattern.compile("([a-z]+)/([a-z0-9]{8,12})/(.+)");
   private static final Pattern SECONDS = Pattern.compile("\\d{9,12}");
 
@@ -29,19 +29,19 @@ public record OfflinePayment(Way way, String about, String order) {
     TERMINAL;
 
     /** The method's name in references and in the API. */
-    public String word() {
+    public String apiName() {
       return name().toLowerCase(Locale.ROOT);
     }
 
     /** Whether the seats are booked before the payment arrives. */
-    public boolean isLater() {
+    public boolean isDeferred() {
       return this == TRANSFER || this == COUNTER;
     }
 
     /** The method with the given name; null for none. */
-    public static @Nullable Way named(String word) {
+    public static @Nullable Way fromApiName(String word) {
       for (Way way : values()) {
-        if (way.word().equals(word)) {
+        if (way.apiName().equals(word)) {
           return way;
         }
       }
@@ -50,7 +50,7 @@ public record OfflinePayment(Way way, String about, String order) {
   }
 
   /** A payment that is due by a deadline. */
-  public static OfflinePayment until(Way way, long wallMillis, String order) {
+  public static OfflinePayment dueBy(Way way, long wallMillis, String order) {
     return new OfflinePayment(way, Long.toString(wallMillis / 1000), order);
   }
 
@@ -63,39 +63,39 @@ public record OfflinePayment(Way way, String about, String order) {
   }
 
   /** An order's payment, if it is or was to be paid later; otherwise null. */
-  public static @Nullable OfflinePayment later(OrderView order) {
+  public static @Nullable OfflinePayment deferredOf(OrderView order) {
     OfflinePayment payment = of(order);
-    return payment != null && payment.way().isLater() ? payment : null;
+    return payment != null && payment.way().isDeferred() ? payment : null;
   }
 
   /** Parses the reference of any of an order's payments; null unless it is an offline payment. */
   static @Nullable OfflinePayment of(String payment, String order) {
     Matcher parts = FORM.matcher(payment);
-    Way way = parts.matches() ? Way.named(parts.group(1)) : null;
+    Way way = parts.matches() ? Way.fromApiName(parts.group(1)) : null;
     if (way == null || !parts.group(3).equals(order)) {
       return null;
     }
     String about = parts.group(2);
-    return way.isLater() && !SECONDS.matcher(about).matches()
+    return way.isDeferred() && !SECONDS.matcher(about).matches()
         ? null
         : new OfflinePayment(way, about, order);
   }
 
   /** The payment deadline of this payment's order, with its extensions, in wall-clock time. */
   public long deadlineMillis(OrderView reserved) {
-    return Math.max(originalDeadlineMillis(), reserved.marks().extendedUntilWallMillis());
+    return Math.max(originalDeadlineMillis(), reserved.annotations().extendedUntilWallMillis());
   }
 
   /** The payment deadline when the order was reserved, in wall-clock time. */
   public long originalDeadlineMillis() {
-    if (!way.isLater()) {
+    if (!way.isDeferred()) {
       throw new IllegalStateException(this + " has been paid");
     }
-    return Long.parseLong(about) * 1000;
+    return Long.parseLong(deadlineOrTill) * 1000;
   }
 
   /** The reference stored in the order. */
   public String reference() {
-    return way.word() + "/" + about + "/" + order;
+    return way.apiName() + "/" + deadlineOrTill + "/" + order;
   }
 }

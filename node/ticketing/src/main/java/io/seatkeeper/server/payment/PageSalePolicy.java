@@ -18,7 +18,7 @@ public record PageSalePolicy(Providers providers, boolean signedBuyers) implemen
   }
 
   /** Whether the page may sell in a mode, if only with offline payments, which need no provider. */
-  public boolean isPossible(Mode mode) {
+  public boolean maySell(Mode mode) {
     return mode == Mode.TEST || !signedBuyers;
   }
 

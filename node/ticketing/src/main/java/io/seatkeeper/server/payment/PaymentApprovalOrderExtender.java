@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
-import io.seatkeeper.server.payment.PaymentOrderAccess.Ordered;
+import io.seatkeeper.server.payment.PaymentOrderAccess.OrderContext;
 import io.seatkeeper.server.payment.Standing.AwaitsBuyer;
 import io.seatkeeper.server.problem.ProblemException;
 import org.slf4j.Logger;
@@ -23,20 +23,20 @@ final class PaymentApprovalOrderExtender {
   private PaymentApprovalOrderExtender() {}
 
   static void extendIfNeeded(
-      PaymentOrderAccess orders, OrderName name, Ordered ordered, Standing standing)
+      PaymentOrderAccess orders, OrderName name, OrderContext ordered, Standing standing)
       throws InterruptedException {
     if (isNeeded(ordered, standing)) {
-      give(orders, name, ordered, wantedMillis(ordered));
+      extend(orders, name, ordered, extensionMillis(ordered));
     }
   }
 
   /** Moves an order's deadline to the given time from now. On failure, the old deadline stays. */
-  static void give(PaymentOrderAccess orders, OrderName name, Ordered ordered, long millis)
+  static void extend(PaymentOrderAccess orders, OrderName name, OrderContext ordered, long millis)
       throws InterruptedException {
     long payBy = ordered.order().payByLogMillis() - ordered.remainingMillis() + millis;
     try {
       Outcome outcome =
-          orders.take(name, (event, reference) -> new ProlongOrder(event, reference, payBy));
+          orders.submit(name, (event, reference) -> new ProlongOrder(event, reference, payBy));
       if (outcome instanceof Refused refused) {
         LOG.debug("Could not extend order {}: {}", name, refused);
       }
@@ -45,16 +45,16 @@ final class PaymentApprovalOrderExtender {
     }
   }
 
-  private static long wantedMillis(Ordered ordered) {
-    return Math.min(MAX_MILLIS, ordered.longestHoldMillis());
+  private static long extensionMillis(OrderContext ordered) {
+    return Math.min(MAX_MILLIS, ordered.maxHoldMillis());
   }
 
   /** Whether the buyer is approving the payment, and has little time left. */
-  private static boolean isNeeded(Ordered ordered, Standing standing) {
+  private static boolean isNeeded(OrderContext ordered, Standing standing) {
     return standing instanceof AwaitsBuyer
         && ordered.order().state() == OrderState.OPEN
-        && !ordered.order().marks().prolonged()
+        && !ordered.order().annotations().prolonged()
         && ordered.remainingMillis() > 0
-        && ordered.remainingMillis() <= wantedMillis(ordered) / 2;
+        && ordered.remainingMillis() <= extensionMillis(ordered) / 2;
   }
 }

@@ -16,14 +16,14 @@ public interface PaymentOrderAccess {
    * An order as this node sees it, with the data that its payment depends on.
    *
    * @param remainingMillis the time until it expires; 0 unless it is open
-   * @param longestHoldMillis the longest hold that its event allows, from any moment
+   * @param maxHoldMillis the longest hold that its event allows, from any moment
    */
-  record Ordered(OrderView order, Mode mode, long remainingMillis, long longestHoldMillis) {}
+  record OrderContext(OrderView order, Mode mode, long remainingMillis, long maxHoldMillis) {}
 
   /** Builds a step's command for the order's event. */
   @FunctionalInterface
   interface Step {
-    OrderCommand of(int event, String reference);
+    OrderCommand toCommand(int event, String reference);
 
     /** The step's key in the idempotency cache; null for none. */
     default @Nullable RequestKey key() {
@@ -34,18 +34,18 @@ public interface PaymentOrderAccess {
   /** A step that tells later retries of a request that it has already taken effect. */
   record KeyedStep(Step step, @Nullable RequestKey key) implements Step {
     @Override
-    public OrderCommand of(int event, String reference) {
-      return step.of(event, reference);
+    public OrderCommand toCommand(int event, String reference) {
+      return step.toCommand(event, reference);
     }
   }
 
   /** The order; null if it does not exist or was deleted. */
-  @Nullable Ordered find(OrderName order);
+  @Nullable OrderContext find(OrderName order);
 
   /**
    * Like {@link #find}, but reflects every change that was acknowledged to anyone before this call.
    */
-  @Nullable Ordered findLatest(OrderName order);
+  @Nullable OrderContext findLatest(OrderName order);
 
   /**
    * Whether nothing may happen to an order automatically: after a restore, it may be known to have
@@ -61,5 +61,5 @@ public interface PaymentOrderAccess {
    *
    * @throws io.seatkeeper.server.problem.ProblemException if the log does not respond
    */
-  Outcome take(OrderName order, Step step) throws InterruptedException;
+  Outcome submit(OrderName order, Step step) throws InterruptedException;
 }

@@ -11,7 +11,7 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.PaymentOrderAccess.KeyedStep;
-import io.seatkeeper.server.payment.PaymentOrderAccess.Ordered;
+import io.seatkeeper.server.payment.PaymentOrderAccess.OrderContext;
 import io.seatkeeper.server.payment.Standing.Authorised;
 import io.seatkeeper.server.payment.Standing.Declined;
 import io.seatkeeper.server.payment.Standing.GivenUp;
@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
 public final class PaymentProcessor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PaymentProcessor.class);
   private static final int MAX_STEPS = 8;
-  private static final int TRIES = 5;
+  private static final int MAX_ATTEMPTS = 5;
   private static final long PAUSE_MILLIS = 200;
 
   /** The states in which a payment taken at a till is not yet recorded in the log. */
@@ -54,23 +54,23 @@ public final class PaymentProcessor implements AutoCloseable {
   private final ProviderCalls calls;
   private final PriceDifferencePayments differences;
   private final Refunds refunds;
-  private final RefundCheck returned;
+  private final RefundCheck refundCheck;
   private final PaymentScheduler scheduler;
-  private final PendingPaymentChecks notices = new PendingPaymentChecks(this::isKnown);
+  private final PendingPaymentChecks pendingChecks = new PendingPaymentChecks(this::tryReconcile);
   private final InFlightPayments payments;
   private final List<PaymentProvider.Listening> listening = new ArrayList<>();
   private final AtomicLong unanswered = new AtomicLong();
-  private final AtomicLong twice = new AtomicLong();
+  private final AtomicLong duplicateRefunds = new AtomicLong();
   private volatile boolean closed;
 
   /** The result of reconciling a payment. */
-  public enum Answer {
+  public enum ReconcileResult {
     /** No provider could know of the payment, now or later. */
-    NOBODY,
+    NO_PAYMENT,
     /** No result: the provider did not respond, or the payment is already being processed. */
-    SILENCE,
+    UNKNOWN,
     /** The provider reported the status, and the resulting steps were taken. */
-    HEARD
+    RECONCILED
   }
 
   public PaymentProcessor(PaymentOrderAccess orders, PaymentSettings settings, TimeSource time) {
@@ -83,21 +83,21 @@ public final class PaymentProcessor implements AutoCloseable {
     this.orders = orders;
     this.providers = settings.providers();
     this.calls = new ProviderCalls(settings);
-    this.differences = new PriceDifferencePayments(orders, calls, this::take);
-    this.refunds = new Refunds(orders, providers, calls, this::take);
-    this.returned = new RefundCheck(orders, settings);
+    this.differences = new PriceDifferencePayments(orders, calls, this::submitWithRetry);
+    this.refunds = new Refunds(orders, providers, calls, this::submitWithRetry);
+    this.refundCheck = new RefundCheck(orders, settings);
     this.scheduler = new PaymentScheduler(orders, providers, settings.mostUnderWay(), clock);
     this.payments = new InFlightPayments(scheduler);
-    listening.addAll(providers.listen(each -> each.listen(this::lookAfter)));
+    listening.addAll(providers.listen(each -> each.listen(this::reconcileLater)));
   }
 
   /** The number of payments that callers are currently waiting for. */
-  public int underWay() {
+  public int inFlightCount() {
     return payments.count();
   }
 
-  public int waiting() {
-    return scheduler.waiting();
+  public int queuedCount() {
+    return scheduler.queuedCount();
   }
 
   /** The estimated queueing time for a payment that starts now. */
@@ -105,28 +105,28 @@ public final class PaymentProcessor implements AutoCloseable {
     return scheduler.waitMillis();
   }
 
-  public boolean isWaiting(OrderName name) {
-    return scheduler.isWaiting(name);
+  public boolean isQueued(OrderName name) {
+    return scheduler.isQueued(name);
   }
 
   /** The queue ahead of an order's payment; null if it is negligible. */
-  public @Nullable PaymentQueuePosition ahead(OrderName name) {
-    return scheduler.ahead(name);
+  public @Nullable PaymentQueuePosition queuePosition(OrderName name) {
+    return scheduler.queuePosition(name);
   }
 
   /** The number of provider calls that got no response in time. */
-  public long unanswered() {
+  public long unansweredCalls() {
     return unanswered.get();
   }
 
   /** The number of provider calls rejected because the shop's keys or prices are wrong. */
-  public long refused() {
+  public long rejectedCalls() {
     return providers.all().stream().mapToLong(PaymentProvider::refused).sum();
   }
 
   /** The number of payments refunded immediately because their order already had one. */
-  public long returnedAtOnce() {
-    return twice.get();
+  public long duplicateRefunds() {
+    return duplicateRefunds.get();
   }
 
   /** Pays an order whose buyer has not approved a payment yet. */
@@ -149,20 +149,22 @@ public final class PaymentProcessor implements AutoCloseable {
    */
   public CompletableFuture<Standing> pay(
       OrderName name, @Nullable Card card, String approval, @Nullable RequestKey key) {
-    return payments.begin(name, card, approval, () -> buy(name, new Attempt(card, key)));
+    return payments.startOrJoin(
+        name, card, approval, () -> attemptPayment(name, new Attempt(card, key)));
   }
 
   /** A buyer's request to pay. */
   private record Attempt(@Nullable Card card, @Nullable RequestKey key) {}
 
-  private @Nullable Standing buy(OrderName name, Attempt attempt) throws InterruptedException {
+  private @Nullable Standing attemptPayment(OrderName name, Attempt attempt)
+      throws InterruptedException {
     try {
-      return drive(name, attempt);
+      return advancePayment(name, attempt);
     } catch (UnansweredException e) {
-      left(name, e);
+      recordUnanswered(name, e);
       return null;
     } catch (NotDoneException e) {
-      throw e.refusal();
+      throw e.toProblem();
     }
   }
 
@@ -171,37 +173,39 @@ public final class PaymentProcessor implements AutoCloseable {
    *
    * @throws ProblemException if the log does not respond
    */
-  public Answer settle(OrderName name) throws InterruptedException {
+  public ReconcileResult reconcile(OrderName name) throws InterruptedException {
     if (orders.isOnHold(name)) {
-      return Answer.SILENCE;
+      return ReconcileResult.UNKNOWN;
     }
-    Ordered ordered = orders.find(name);
+    OrderContext ordered = orders.find(name);
     OfflinePayment own = ordered == null ? null : OfflinePayment.of(ordered.order());
     if (ordered == null || own == null) {
-      return askProvider(name);
+      return reconcileWithProvider(name);
     }
-    if (!own.way().isLater() && AWAITS_RECORD.contains(ordered.order().state())) {
-      take(name, (event, order) -> new RecordPayment(event, order, own.reference()));
+    if (!own.way().isDeferred() && AWAITS_RECORD.contains(ordered.order().state())) {
+      submitWithRetry(name, (event, order) -> new RecordPayment(event, order, own.reference()));
     }
-    return Answer.NOBODY;
+    return ReconcileResult.NO_PAYMENT;
   }
 
   /**
    * Reconciles a payment of which only the provider can know: the buyer may have started paying by
    * card.
    */
-  Answer askProvider(OrderName name) throws InterruptedException {
-    if ((payments.of(name) != null && !scheduler.isWaiting(name)) || orders.isOnHold(name)) {
-      return Answer.SILENCE;
+  ReconcileResult reconcileWithProvider(OrderName name) throws InterruptedException {
+    if ((payments.find(name) != null && !scheduler.isQueued(name)) || orders.isOnHold(name)) {
+      return ReconcileResult.UNKNOWN;
     }
     try {
-      return drive(name, null) == null ? Answer.NOBODY : Answer.HEARD;
+      return advancePayment(name, null) == null
+          ? ReconcileResult.NO_PAYMENT
+          : ReconcileResult.RECONCILED;
     } catch (UnansweredException e) {
-      left(name, e);
-      return Answer.SILENCE;
+      recordUnanswered(name, e);
+      return ReconcileResult.UNKNOWN;
     } catch (NotDoneException e) {
       LOG.info("The payment of {} has stalled: {}", name, e.getMessage());
-      return Answer.SILENCE;
+      return ReconcileResult.UNKNOWN;
     }
   }
 
@@ -215,14 +219,14 @@ public final class PaymentProcessor implements AutoCloseable {
     try {
       refunds.refund(name);
     } catch (NotDoneException e) {
-      throw e.refusal();
+      throw e.toProblem();
     } catch (UnansweredException e) {
-      left(name, e);
+      recordUnanswered(name, e);
       throw Problem.of(
               ProblemCode.PROVIDER_SILENT,
               "The provider has not confirmed the refund. Retry: the payment will be refunded only"
                   + " once.")
-          .thrown();
+          .toException();
     }
   }
 
@@ -231,18 +235,19 @@ public final class PaymentProcessor implements AutoCloseable {
    *
    * @param attempt null if no buyer is waiting
    */
-  private @Nullable Standing drive(OrderName name, @Nullable Attempt attempt)
+  private @Nullable Standing advancePayment(OrderName name, @Nullable Attempt attempt)
       throws InterruptedException {
     Card card = attempt == null ? null : attempt.card;
     RequestKey key = attempt == null ? null : attempt.key;
-    Ordered ordered = orders.find(name);
+    OrderContext ordered = orders.find(name);
     if (ordered == null) {
       return null;
     }
     OrderState state = ordered.order().state();
     if (ordered.order().isFree()) {
       if (attempt != null && state == OrderState.OPEN) {
-        take(name, new KeyedStep((event, order) -> new ConfirmOrder(event, order, ""), key));
+        submitWithRetry(
+            name, new KeyedStep((event, order) -> new ConfirmOrder(event, order, ""), key));
       }
       return null;
     }
@@ -252,10 +257,10 @@ public final class PaymentProcessor implements AutoCloseable {
     }
     if (state == OrderState.REFUND_DUE && !ordered.order().payment().isEmpty()) {
       // The money may be back, and the answer that said so lost: nobody is to return it twice.
-      returned.check(name, ordered.order().payment());
+      refundCheck.check(name, ordered.order().payment());
     }
     if (!name.difference().isEmpty()) {
-      return differences.goOn(name, ordered, provider);
+      return differences.resume(name, ordered, provider);
     }
     if (card != null && ordered.order().owed() > 0) {
       return differences.pay(name, ordered, provider, card, key);
@@ -263,38 +268,38 @@ public final class PaymentProcessor implements AutoCloseable {
     Charge charge = Charge.of(name, ordered);
     Standing standing =
         card != null && state == OrderState.OPEN
-            ? calls.ask(() -> provider.authorise(charge, card))
-            : calls.ask(() -> provider.find(charge));
-    return follow(name, ordered, provider, standing, key);
+            ? calls.call(() -> provider.authorise(charge, card))
+            : calls.call(() -> provider.find(charge));
+    return runSteps(name, ordered, provider, standing, key);
   }
 
   /** Takes steps until the log and the provider agree. */
-  private Standing follow(
+  private Standing runSteps(
       OrderName name,
-      Ordered first,
+      OrderContext first,
       PaymentProvider provider,
       Standing firstStanding,
       @Nullable RequestKey key)
       throws InterruptedException {
-    Ordered ordered = first;
+    OrderContext ordered = first;
     Standing standing = firstStanding;
     for (int steps = 0; steps < MAX_STEPS; steps++) {
-      NextPaymentStep.Step step = NextPaymentStep.next(ordered.order(), standing);
+      NextPaymentStep.Step step = NextPaymentStep.decide(ordered.order(), standing);
       if (step == NextPaymentStep.Step.NOTHING) {
         PaymentApprovalOrderExtender.extendIfNeeded(orders, name, ordered, standing);
         return standing;
       }
-      PaymentOrderAccess.Step logged = logged(step, standing, key);
+      PaymentOrderAccess.Step logged = toLogStep(step, standing, key);
       if (logged == null) {
-        Standing next = provided(step, provider, Charge.of(name, ordered));
+        Standing next = runProviderStep(step, provider, Charge.of(name, ordered));
         if (next.equals(standing)) {
           return standing;
         }
         standing = next;
         continue;
       }
-      Outcome outcome = take(name, logged);
-      Ordered then = orders.find(name);
+      Outcome outcome = submitWithRetry(name, logged);
+      OrderContext then = orders.find(name);
       boolean still = then != null && then.order().state() == ordered.order().state();
       if (then == null || (still && outcome instanceof Refused)) {
         LOG.warn("The payment of {} has stalled at {}: {}", name, step, outcome);
@@ -306,21 +311,23 @@ public final class PaymentProcessor implements AutoCloseable {
   }
 
   /** The command for a step in the log; null for a step at the provider. */
-  private static PaymentOrderAccess.@Nullable Step logged(
+  private static PaymentOrderAccess.@Nullable Step toLogStep(
       NextPaymentStep.Step step, Standing standing, @Nullable RequestKey key) {
     return switch (step) {
       case CONFIRM ->
-          new KeyedStep((event, order) -> new ConfirmOrder(event, order, payment(standing)), key);
+          new KeyedStep(
+              (event, order) -> new ConfirmOrder(event, order, paymentReference(standing)), key);
       case FAIL -> FailOrder::new;
       case VOID -> VoidOrder::new;
-      case RECORD_PAYMENT -> (event, order) -> new RecordPayment(event, order, payment(standing));
+      case RECORD_PAYMENT ->
+          (event, order) -> new RecordPayment(event, order, paymentReference(standing));
       case RECORD_REFUND ->
           (event, order) -> new RecordRefund(event, order, ((Returned) standing).refund());
       case CAPTURE, GIVE_UP, REFUND, NOTHING -> null;
     };
   }
 
-  private static String payment(Standing standing) {
+  private static String paymentReference(Standing standing) {
     return switch (standing) {
       case Authorised(String payment) -> payment;
       case Taken(String payment) -> payment;
@@ -328,31 +335,33 @@ public final class PaymentProcessor implements AutoCloseable {
     };
   }
 
-  private Standing provided(NextPaymentStep.Step step, PaymentProvider provider, Charge charge)
+  private Standing runProviderStep(
+      NextPaymentStep.Step step, PaymentProvider provider, Charge charge)
       throws InterruptedException {
     return switch (step) {
       case CAPTURE -> {
-        Standing captured = calls.ask(() -> provider.capture(charge));
+        Standing captured = calls.call(() -> provider.capture(charge));
         yield captured instanceof Declined ? new GivenUp(charge.payment()) : captured;
       }
-      case GIVE_UP -> calls.ask(() -> provider.giveUp(charge));
+      case GIVE_UP -> calls.call(() -> provider.giveUp(charge));
       case REFUND -> {
         LOG.warn(
             "{} was paid twice; refunding the second payment through the provider", charge.name());
-        twice.incrementAndGet();
-        yield calls.ask(() -> provider.refund(charge));
+        duplicateRefunds.incrementAndGet();
+        yield calls.call(() -> provider.refund(charge));
       }
       default -> throw new IllegalStateException(step + " is a step for the log, not the provider");
     };
   }
 
   /** Submits a step, retrying while the log is unavailable; steps are idempotent. */
-  private Outcome take(OrderName name, PaymentOrderAccess.Step step) throws InterruptedException {
+  private Outcome submitWithRetry(OrderName name, PaymentOrderAccess.Step step)
+      throws InterruptedException {
     for (int tried = 1; true; tried++) {
       try {
-        return orders.take(name, step);
+        return orders.submit(name, step);
       } catch (ProblemException e) {
-        if (tried == TRIES || closed || e.problem().status() < 500) {
+        if (tried == MAX_ATTEMPTS || closed || e.problem().status() < 500) {
           throw e;
         }
         time.sleep(Duration.ofMillis(PAUSE_MILLIS * tried));
@@ -364,16 +373,16 @@ public final class PaymentProcessor implements AutoCloseable {
    * Reconciles a payment in the background, retrying until its status is known. Any provider
    * notification is a hint to do so; processing that is already in progress finishes first.
    */
-  public void lookAfter(OrderName name) {
-    CompletableFuture<Standing> flight = payments.of(name);
-    if (flight == null || scheduler.isWaiting(name)) {
-      notices.take(name);
+  public void reconcileLater(OrderName name) {
+    CompletableFuture<Standing> flight = payments.find(name);
+    if (flight == null || scheduler.isQueued(name)) {
+      pendingChecks.add(name);
     } else {
-      var _ = flight.whenComplete((_, _) -> notices.take(name));
+      var _ = flight.whenComplete((_, _) -> pendingChecks.add(name));
     }
   }
 
-  private boolean isKnown(OrderName name) throws InterruptedException {
+  private boolean tryReconcile(OrderName name) throws InterruptedException {
     if (orders.find(name) == null) {
       LOG.warn(
           "The provider reported order {}, which does not exist or was deleted; check with the"
@@ -381,10 +390,10 @@ public final class PaymentProcessor implements AutoCloseable {
           name);
       return true;
     }
-    return askProvider(name) != Answer.SILENCE;
+    return reconcileWithProvider(name) != ReconcileResult.UNKNOWN;
   }
 
-  private void left(OrderName name, UnansweredException e) {
+  private void recordUnanswered(OrderName name, UnansweredException e) {
     unanswered.incrementAndGet();
     LOG.debug("The payment status of {} is unknown for now: {}", name, e.getMessage());
   }
@@ -395,11 +404,11 @@ public final class PaymentProcessor implements AutoCloseable {
     closed = true;
     scheduler.close();
     listening.forEach(PaymentProvider.Listening::close);
-    notices.close();
+    pendingChecks.close();
   }
 
   /** The refunds of an order's payment at its provider; none if that cannot tell now. */
-  public List<MadeRefund> refundsMade(OrderName name) throws InterruptedException {
-    return refunds.made(name);
+  public List<MadeRefund> listRefunds(OrderName name) throws InterruptedException {
+    return refunds.listAtProvider(name);
   }
 }

@@ -15,26 +15,26 @@ import org.jspecify.annotations.Nullable;
  */
 final class PaymentQueue {
   /** The number of dequeued payments in one sample of the queue's speed. */
-  private static final int ENOUGH = 25;
+  private static final int SAMPLE_SIZE = 25;
 
   /** The weight of the latest sample in the moving average. */
   private static final double WEIGHT = 0.3;
 
   /** The interval at which orders that were paid elsewhere are dropped. */
-  private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(5);
+  private static final long PRUNE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   /** A payment that starts less than this late does not delay those behind it. */
-  private static final long LITTLE_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long SLACK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final LongSupplier paceNanos;
   private final Predicate<OrderName> open;
   private final PaymentClock clock;
-  private final Deque<Place> places = new ArrayDeque<>();
-  private double everyNanos;
-  private boolean moving;
-  private int called;
-  private int left;
-  private long leftSinceNanos;
+  private final Deque<Entry> entries = new ArrayDeque<>();
+  private double intervalNanos;
+  private boolean draining;
+  private int released;
+  private int sampleCount;
+  private long sampleStartNanos;
   private volatile boolean closed;
 
   /** The start time of the last payment; written only by the queue's thread. */
@@ -50,18 +50,18 @@ final class PaymentQueue {
     this.paceNanos = paceNanos;
     this.open = open;
     this.clock = clock;
-    this.everyNanos = paceNanos.getAsLong();
-    this.begunNanos = clock.nanos() - (long) everyNanos;
+    this.intervalNanos = paceNanos.getAsLong();
+    this.begunNanos = clock.nanos() - (long) intervalNanos;
   }
 
-  static final class Place {
+  static final class Entry {
     private final OrderName order;
     private final CountDownLatch turn = new CountDownLatch(1);
 
     /** The number of entries ahead, including those released since the last renumbering. */
     private int rank;
 
-    private Place(OrderName order) {
+    private Entry(OrderName order) {
       this.order = order;
     }
 
@@ -70,51 +70,51 @@ final class PaymentQueue {
       return turn.await(nanos, TimeUnit.NANOSECONDS);
     }
 
-    boolean isCalled() {
+    boolean isReleased() {
       return turn.getCount() == 0;
     }
   }
 
-  synchronized Place join(OrderName order) {
-    Place place = new Place(order);
-    place.rank = places.size() + called;
-    places.add(place);
-    if (!moving) {
-      moving = true;
-      left = 0;
-      leftSinceNanos = clock.nanos();
-      Thread.ofVirtual().name("payment-line").start(this::move);
+  synchronized Entry join(OrderName order) {
+    Entry entry = new Entry(order);
+    entry.rank = entries.size() + released;
+    entries.add(entry);
+    if (!draining) {
+      draining = true;
+      sampleCount = 0;
+      sampleStartNanos = clock.nanos();
+      Thread.ofVirtual().name("payment-line").start(this::drain);
     }
-    return place;
+    return entry;
   }
 
   synchronized int length() {
-    return places.size();
+    return entries.size();
   }
 
   /** The number of entries ahead of the given one, or of a new one for null. */
-  synchronized int ahead(@Nullable Place place) {
-    return place == null ? places.size() : Math.max(0, place.rank - called);
+  synchronized int countAhead(@Nullable Entry entry) {
+    return entry == null ? entries.size() : Math.max(0, entry.rank - released);
   }
 
   /** The estimated wait with the given number of entries ahead. */
   synchronized long waitMillis(int ahead) {
-    long firstNanos = Math.max(0, begunNanos + (long) everyNanos - clock.nanos());
-    return TimeUnit.NANOSECONDS.toMillis(firstNanos + (long) (ahead * everyNanos));
+    long firstNanos = Math.max(0, begunNanos + (long) intervalNanos - clock.nanos());
+    return TimeUnit.NANOSECONDS.toMillis(firstNanos + (long) (ahead * intervalNanos));
   }
 
-  private void move() {
-    long lookedNanos = clock.nanos();
+  private void drain() {
+    long prunedNanos = clock.nanos();
     try {
-      for (Place next = first(); next != null; next = first()) {
-        long beginNanos = isOpen(next.order) ? awaitBegin() : 0;
-        if (isOpen(next.order)) {
+      for (Entry next = peekFirst(); next != null; next = peekFirst()) {
+        long beginNanos = isOrderOpen(next.order) ? awaitNextStart() : 0;
+        if (isOrderOpen(next.order)) {
           begunNanos = beginNanos;
         }
-        call(next);
-        if (clock.nanos() - lookedNanos > LOOK_NANOS) {
-          drop(waiting().stream().filter(place -> !isOpen(place.order)).toList());
-          lookedNanos = clock.nanos();
+        release(next);
+        if (clock.nanos() - prunedNanos > PRUNE_NANOS) {
+          dropEntries(copyEntries().stream().filter(entry -> !isOrderOpen(entry.order)).toList());
+          prunedNanos = clock.nanos();
         }
       }
     } catch (InterruptedException e) {
@@ -123,46 +123,46 @@ final class PaymentQueue {
   }
 
   /** Returns the first entry without removing it; null if none is left, which ends the thread. */
-  private synchronized @Nullable Place first() {
-    moving = !places.isEmpty();
-    return places.peek();
+  private synchronized @Nullable Entry peekFirst() {
+    draining = !entries.isEmpty();
+    return entries.peek();
   }
 
-  private synchronized List<Place> waiting() {
-    return List.copyOf(places);
+  private synchronized List<Entry> copyEntries() {
+    return List.copyOf(entries);
   }
 
-  private synchronized void call(Place first) {
-    places.remove();
-    called++;
+  private synchronized void release(Entry first) {
+    entries.remove();
+    released++;
     first.turn.countDown();
-    learn(1);
+    updateSpeedEstimate(1);
   }
 
   /** Releases and removes entries whose orders no longer need payment. */
-  private synchronized void drop(List<Place> over) {
-    over.forEach(place -> place.turn.countDown());
-    places.removeIf(Place::isCalled);
-    called = 0;
+  private synchronized void dropEntries(List<Entry> over) {
+    over.forEach(entry -> entry.turn.countDown());
+    entries.removeIf(Entry::isReleased);
+    released = 0;
     int rank = 0;
-    for (Place place : places) {
-      place.rank = rank++;
+    for (Entry entry : entries) {
+      entry.rank = rank++;
     }
-    learn(over.size());
+    updateSpeedEstimate(over.size());
   }
 
-  private void learn(int count) {
-    left += count;
-    if (left >= ENOUGH) {
+  private void updateSpeedEstimate(int count) {
+    sampleCount += count;
+    if (sampleCount >= SAMPLE_SIZE) {
       long now = clock.nanos();
-      everyNanos += WEIGHT * ((double) (now - leftSinceNanos) / left - everyNanos);
-      left = 0;
-      leftSinceNanos = now;
+      intervalNanos += WEIGHT * ((double) (now - sampleStartNanos) / sampleCount - intervalNanos);
+      sampleCount = 0;
+      sampleStartNanos = now;
     }
   }
 
   /** An order whose lookup fails keeps its turn, at which its buyer gets the error. */
-  private boolean isOpen(OrderName order) {
+  private boolean isOrderOpen(OrderName order) {
     try {
       return !closed && open.test(order);
     } catch (RuntimeException _) {
@@ -171,15 +171,15 @@ final class PaymentQueue {
   }
 
   /** Waits until the next payment may start, and returns the time from which it could. */
-  private long awaitBegin() throws InterruptedException {
+  private long awaitNextStart() throws InterruptedException {
     long atNanos = begunNanos + paceNanos.getAsLong();
     long leftNanos = atNanos - clock.nanos();
     while (leftNanos > 0 && !closed) {
-      clock.pause(Math.min(leftNanos, LITTLE_NANOS));
+      clock.pause(Math.min(leftNanos, SLACK_NANOS));
       atNanos = begunNanos + paceNanos.getAsLong();
       leftNanos = atNanos - clock.nanos();
     }
-    return leftNanos > -LITTLE_NANOS ? atNanos : clock.nanos();
+    return leftNanos > -SLACK_NANOS ? atNanos : clock.nanos();
   }
 
   /** Releases all entries without further pacing. */

@@ -5,7 +5,7 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.payment.PaymentProcessor.Answer;
+import io.seatkeeper.server.payment.PaymentProcessor.ReconcileResult;
 import io.seatkeeper.server.payment.ReconciliationSchedule.Urgency;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.scheduling.PeriodicTask;
@@ -26,23 +26,23 @@ public final class PaymentReconciler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PaymentReconciler.class);
 
   private static final String NAME = "payment-settler";
-  private static final int MAX_AT_ONCE = 64;
+  private static final int MAX_CONCURRENT = 64;
 
   /** One in this many orders is taken from those that would otherwise wait while others are due. */
-  private static final int PATIENT_EVERY = 8;
+  private static final int LOW_PRIORITY_EVERY = 8;
 
-  private static final long MAX_EVERY_MILLIS = 1_000;
+  private static final long MAX_INTERVAL_MILLIS = 1_000;
 
   private static final List<Urgency> URGENT_FIRST = List.of(Urgency.values());
-  private static final List<Urgency> PATIENT_FIRST = URGENT_FIRST.reversed();
+  private static final List<Urgency> URGENT_LAST = URGENT_FIRST.reversed();
 
   private final TimeSource time;
   private final PaymentProcessor payments;
-  private final ShardRouter.PerShard<ReconciliationSchedule> watches;
-  private final long everyMillis;
-  private final AtomicLong asked = new AtomicLong();
-  private final Semaphore slots = new Semaphore(MAX_AT_ONCE);
-  private @Nullable ScheduledTask upkeep;
+  private final ShardRouter.PerShard<ReconciliationSchedule> schedules;
+  private final long intervalMillis;
+  private final AtomicLong queries = new AtomicLong();
+  private final Semaphore slots = new Semaphore(MAX_CONCURRENT);
+  private @Nullable ScheduledTask task;
 
   /** The number of orders started; only the reconciler's thread counts them. */
   private long begun;
@@ -56,42 +56,42 @@ public final class PaymentReconciler implements AutoCloseable {
       ShardRouter shards, PaymentProcessor payments, Duration settleAfter, TimeSource time) {
     this.time = time;
     this.payments = payments;
-    this.watches =
+    this.schedules =
         shards.attach(
             shard -> new ReconciliationSchedule(shard, settleAfter, time),
             ReconciliationSchedule::close);
-    this.everyMillis = Math.clamp(settleAfter.toMillis() / 2, 1, MAX_EVERY_MILLIS);
+    this.intervalMillis = Math.clamp(settleAfter.toMillis() / 2, 1, MAX_INTERVAL_MILLIS);
   }
 
   public void start(Scheduler scheduler) {
-    upkeep = PeriodicTask.every(scheduler, 0, NAME, this::look);
+    task = PeriodicTask.every(scheduler, 0, NAME, this::reconcileDue);
   }
 
   /**
    * The number of orders whose payment may still need reconciling, in the shards that this node
    * leads.
    */
-  public int waiting() {
-    return watches.all().stream().mapToInt(ReconciliationSchedule::waiting).sum();
+  public int pendingCount() {
+    return schedules.all().stream().mapToInt(ReconciliationSchedule::pendingCount).sum();
   }
 
   /** The number of times that this node has queried a provider on its own initiative. */
-  public long asked() {
-    return asked.get();
+  public long queryCount() {
+    return queries.get();
   }
 
-  private void look() throws InterruptedException {
-    for (ReconciliationSchedule schedule : watches.all()) {
-      PeriodicTask.attempt(NAME, schedule::refresh);
+  private void reconcileDue() throws InterruptedException {
+    for (ReconciliationSchedule schedule : schedules.all()) {
+      PeriodicTask.runLoggingFailure(NAME, schedule::refresh);
     }
-    fillSlots(time.nanos() + TimeUnit.MILLISECONDS.toNanos(everyMillis));
+    fillSlots(time.nanos() + TimeUnit.MILLISECONDS.toNanos(intervalMillis));
   }
 
   /** Starts another order whenever a slot is free, until the deadline. */
   private void fillSlots(long untilNanos) throws InterruptedException {
     long leftNanos = untilNanos - time.nanos();
     while (leftNanos > 0) {
-      if (slots.tryAcquire(leftNanos, TimeUnit.NANOSECONDS) && !beginNext()) {
+      if (slots.tryAcquire(leftNanos, TimeUnit.NANOSECONDS) && !startNextDue()) {
         slots.release();
         time.sleepUntil(untilNanos);
       }
@@ -100,16 +100,17 @@ public final class PaymentReconciler implements AutoCloseable {
   }
 
   /** Starts the most urgent order that is due; false if there is none. */
-  private boolean beginNext() {
-    List<Urgency> order = begun % PATIENT_EVERY == PATIENT_EVERY - 1 ? PATIENT_FIRST : URGENT_FIRST;
+  private boolean startNextDue() {
+    List<Urgency> order =
+        begun % LOW_PRIORITY_EVERY == LOW_PRIORITY_EVERY - 1 ? URGENT_LAST : URGENT_FIRST;
     for (Urgency urgency : order) {
-      for (int shard = 0; shard < watches.all().size(); shard++) {
+      for (int shard = 0; shard < schedules.all().size(); shard++) {
         ReconciliationSchedule schedule =
-            watches.all().get((int) ((begun + shard) % watches.all().size()));
-        ReconciliationSchedule.Due due = schedule.next(urgency);
+            schedules.all().get((int) ((begun + shard) % schedules.all().size()));
+        ReconciliationSchedule.DueCheck due = schedule.pollDue(urgency);
         if (due != null) {
           begun++;
-          Thread.ofVirtual().name("payment-settling").start(() -> settle(schedule, due));
+          Thread.ofVirtual().name("payment-settling").start(() -> reconcile(schedule, due));
           return true;
         }
       }
@@ -117,15 +118,15 @@ public final class PaymentReconciler implements AutoCloseable {
     return false;
   }
 
-  private void settle(ReconciliationSchedule schedule, ReconciliationSchedule.Due due) {
-    Answer answer = Answer.SILENCE;
+  private void reconcile(ReconciliationSchedule schedule, ReconciliationSchedule.DueCheck due) {
+    ReconcileResult result = ReconcileResult.UNKNOWN;
     try {
-      OrderName name = schedule.nameOf(due);
+      OrderName name = schedule.orderNameOf(due);
       if (name == null) {
-        answer = Answer.NOBODY;
+        result = ReconcileResult.NO_PAYMENT;
       } else {
-        asked.incrementAndGet();
-        answer = payments.settle(name);
+        queries.incrementAndGet();
+        result = payments.reconcile(name);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -134,16 +135,16 @@ public final class PaymentReconciler implements AutoCloseable {
     } catch (RuntimeException e) {
       LOG.warn("Payment reconciliation failed; will retry", e);
     } finally {
-      schedule.heard(due, answer);
+      schedule.reschedule(due, result);
       slots.release();
     }
   }
 
   @Override
   public void close() {
-    watches.close();
-    if (upkeep != null) {
-      upkeep.close();
+    schedules.close();
+    if (task != null) {
+      task.close();
     }
   }
 }

@@ -2,8 +2,8 @@ package io.seatkeeper.server.payment;
 
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.outcome.OrderState;
-import io.seatkeeper.server.payment.PaymentOrderAccess.Ordered;
-import io.seatkeeper.server.payment.PaymentQueue.Place;
+import io.seatkeeper.server.payment.PaymentOrderAccess.OrderContext;
+import io.seatkeeper.server.payment.PaymentQueue.Entry;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
@@ -23,13 +23,13 @@ final class PaymentScheduler implements AutoCloseable {
   private static final long APPROVAL_MILLIS = 120_000;
 
   /** The single extension that an order gets, if its events allow it. */
-  private static final long MORE_MILLIS = 600_000;
+  private static final long EXTENSION_MILLIS = 600_000;
 
   /** An order is extended when at most this much time is left, before its buyer is warned. */
-  private static final long SHORT_MILLIS = 90_000;
+  private static final long THRESHOLD_MILLIS = 90_000;
 
   /** The same threshold, as a divisor of the extension. */
-  private static final int SHORT_PART = 6;
+  private static final int THRESHOLD_DIVISOR = 6;
 
   /** Shorter waits are not shown to the buyer. */
   private static final long SOON_MILLIS = 2_000;
@@ -38,16 +38,16 @@ final class PaymentScheduler implements AutoCloseable {
   private final Providers providers;
   private final PaymentClock clock;
   private final Semaphore slots;
-  private final Map<Mode, PaymentQueue> lines = new ConcurrentHashMap<>();
-  private final Map<OrderName, Place> places = new ConcurrentHashMap<>();
+  private final Map<Mode, PaymentQueue> queues = new ConcurrentHashMap<>();
+  private final Map<OrderName, Entry> entries = new ConcurrentHashMap<>();
   private volatile boolean closed;
 
   PaymentScheduler(
-      PaymentOrderAccess orders, Providers providers, int mostUnderWay, PaymentClock clock) {
+      PaymentOrderAccess orders, Providers providers, int maxInFlight, PaymentClock clock) {
     this.orders = orders;
     this.providers = providers;
     this.clock = clock;
-    this.slots = new Semaphore(mostUnderWay);
+    this.slots = new Semaphore(maxInFlight);
   }
 
   private long paceNanos(Mode mode) {
@@ -56,7 +56,7 @@ final class PaymentScheduler implements AutoCloseable {
   }
 
   /** Whether any provider paces payments. The owner may choose such a provider at any time. */
-  private boolean hasLines() {
+  private boolean isPaced() {
     return paceNanos(Mode.TEST) > 0 || paceNanos(Mode.LIVE) > 0;
   }
 
@@ -64,7 +64,7 @@ final class PaymentScheduler implements AutoCloseable {
   final class Turn implements AutoCloseable {
     private final OrderName name;
     private final String approval;
-    private @Nullable Place place;
+    private @Nullable Entry place;
     private boolean taken;
 
     private Turn(OrderName name, String approval) {
@@ -83,16 +83,16 @@ final class PaymentScheduler implements AutoCloseable {
         return true;
       }
       if (!approval.isEmpty()) {
-        hear(name, approval);
-        join(this);
+        reportApproval(name, approval);
+        enqueue(this);
       }
-      if (place != null && !standInLine(name, place)) {
+      if (place != null && !waitInQueue(name, place)) {
         return false;
       }
       slots.acquire();
       taken = true;
       if (closed) {
-        throw Problems.overloaded(2).thrown();
+        throw Problems.overloaded(2).toException();
       }
       return true;
     }
@@ -100,7 +100,7 @@ final class PaymentScheduler implements AutoCloseable {
     @Override
     public void close() {
       if (place != null) {
-        places.remove(name, place);
+        entries.remove(name, place);
       }
       if (taken) {
         slots.release();
@@ -108,8 +108,8 @@ final class PaymentScheduler implements AutoCloseable {
     }
   }
 
-  private boolean isOpen(OrderName name) {
-    Ordered ordered = orders.find(name);
+  private boolean isOrderOpen(OrderName name) {
+    OrderContext ordered = orders.find(name);
     return ordered != null && ordered.order().state() == OrderState.OPEN;
   }
 
@@ -119,37 +119,38 @@ final class PaymentScheduler implements AutoCloseable {
    * @param approval the secret of a payment that the buyer has approved; empty for none
    * @throws ProblemException if too many payments are in progress, or the order would expire first
    */
-  Turn take(OrderName name, @Nullable Card card, String approval) {
+  Turn acquireTurn(OrderName name, @Nullable Card card, String approval) {
     Turn turn = new Turn(name, approval);
-    if (!closed && card != null && hasLines()) {
-      Ordered ordered = orders.find(name);
-      if (ordered != null && lineOf(ordered) != null) {
+    if (!closed && card != null && isPaced()) {
+      OrderContext ordered = orders.find(name);
+      if (ordered != null && queueFor(ordered) != null) {
         if (approval.isEmpty()) {
-          join(turn);
+          enqueue(turn);
         }
         return turn;
       }
     }
     if (closed || !slots.tryAcquire()) {
-      throw Problems.overloaded(2).thrown();
+      throw Problems.overloaded(2).toException();
     }
     turn.taken = true;
     return turn;
   }
 
   /** Returns null if payments are not paced, or there is nothing to pay. */
-  private @Nullable PaymentQueue lineOf(Ordered ordered) {
+  private @Nullable PaymentQueue queueFor(OrderContext ordered) {
     boolean payable = ordered.order().state() == OrderState.OPEN && !ordered.order().isFree();
     return payable && !closed && paceNanos(ordered.mode()) > 0
-        ? lines.computeIfAbsent(
-            ordered.mode(), mode -> new PaymentQueue(() -> paceNanos(mode), this::isOpen, clock))
+        ? queues.computeIfAbsent(
+            ordered.mode(),
+            mode -> new PaymentQueue(() -> paceNanos(mode), this::isOrderOpen, clock))
         : null;
   }
 
   /** Queues a turn, unless its payment has already started. */
-  private void join(Turn turn) {
-    Ordered ordered = orders.find(turn.name);
-    PaymentQueue queue = ordered == null ? null : lineOf(ordered);
+  private void enqueue(Turn turn) {
+    OrderContext ordered = orders.find(turn.name);
+    PaymentQueue queue = ordered == null ? null : queueFor(ordered);
     if (ordered == null || queue == null || isBegun(turn.name, ordered)) {
       return;
     }
@@ -158,40 +159,40 @@ final class PaymentScheduler implements AutoCloseable {
               ProblemCode.PAYMENT_LINE_TOO_LONG,
               "So many people are paying that this order would expire before its turn. This request"
                   + " charged nothing. Try again in a moment: the queue may be shorter.")
-          .thrown();
+          .toException();
     }
     turn.place = queue.join(turn.name);
-    places.put(turn.name, turn.place);
+    entries.put(turn.name, turn.place);
   }
 
-  private boolean isBegun(OrderName name, Ordered ordered) {
+  private boolean isBegun(OrderName name, OrderContext ordered) {
     PaymentProvider provider = providers.of(ordered.mode());
     return provider != null && provider.isBegun(Charge.of(name, ordered));
   }
 
-  private void hear(OrderName name, String approval) throws InterruptedException {
-    Ordered ordered = orders.find(name);
+  private void reportApproval(OrderName name, String approval) throws InterruptedException {
+    OrderContext ordered = orders.find(name);
     PaymentProvider provider = ordered == null ? null : providers.of(ordered.mode());
     if (ordered != null && provider != null) {
       provider.hearOfApproval(Charge.of(name, ordered), approval);
     }
   }
 
-  private static boolean isInTime(Ordered ordered, long waitMillis) {
-    long spareMillis = spareMillis(ordered) - shortMillis(ordered);
+  private static boolean isInTime(OrderContext ordered, long waitMillis) {
+    long spareMillis = extensionMillis(ordered) - extendThresholdMillis(ordered);
     long neededMillis = waitMillis + Math.min(waitMillis, APPROVAL_MILLIS);
     return waitMillis < SOON_MILLIS || neededMillis <= ordered.remainingMillis() + spareMillis;
   }
 
-  private static long shortMillis(Ordered ordered) {
-    return Math.min(SHORT_MILLIS, spareMillis(ordered) / SHORT_PART);
+  private static long extendThresholdMillis(OrderContext ordered) {
+    return Math.min(THRESHOLD_MILLIS, extensionMillis(ordered) / THRESHOLD_DIVISOR);
   }
 
   /** The extension that an order can get, from any moment; 0 if it was already extended. */
-  private static long spareMillis(Ordered ordered) {
-    return ordered.order().marks().prolonged()
+  private static long extensionMillis(OrderContext ordered) {
+    return ordered.order().annotations().prolonged()
         ? 0
-        : Math.min(MORE_MILLIS, ordered.longestHoldMillis());
+        : Math.min(EXTENSION_MILLIS, ordered.maxHoldMillis());
   }
 
   /**
@@ -199,23 +200,25 @@ final class PaymentScheduler implements AutoCloseable {
    *
    * @return whether the order is still open
    */
-  private boolean standInLine(OrderName name, Place place) throws InterruptedException {
+  private boolean waitInQueue(OrderName name, Entry place) throws InterruptedException {
     boolean prolonged = false;
-    Ordered ordered = orders.find(name);
+    OrderContext ordered = orders.find(name);
     while (ordered != null && ordered.remainingMillis() > 0) {
-      boolean more = !prolonged && spareMillis(ordered) > 0;
+      boolean more = !prolonged && extensionMillis(ordered) > 0;
       long leftMillis = ordered.remainingMillis();
       long millis =
           more
-              ? Math.max(leftMillis - shortMillis(ordered), Math.min(leftMillis / 2, SOON_MILLIS))
+              ? Math.max(
+                  leftMillis - extendThresholdMillis(ordered),
+                  Math.min(leftMillis / 2, SOON_MILLIS))
               : leftMillis + 1;
       if (place.await(clock.realNanos(TimeUnit.MILLISECONDS.toNanos(millis)))) {
-        return isOpen(name);
+        return isOrderOpen(name);
       }
       ordered = orders.find(name);
       if (more && ordered != null && ordered.remainingMillis() > 0) {
         prolonged = true;
-        PaymentApprovalOrderExtender.give(orders, name, ordered, spareMillis(ordered));
+        PaymentApprovalOrderExtender.extend(orders, name, ordered, extensionMillis(ordered));
         ordered = orders.find(name);
       }
     }
@@ -223,32 +226,32 @@ final class PaymentScheduler implements AutoCloseable {
   }
 
   /** Whether an order's payment is queued. It may be reconciled in the meantime. */
-  boolean isWaiting(OrderName name) {
-    Place place = places.get(name);
-    return place != null && !place.isCalled();
+  boolean isQueued(OrderName name) {
+    Entry place = entries.get(name);
+    return place != null && !place.isReleased();
   }
 
-  int waiting() {
-    return lines.values().stream().mapToInt(PaymentQueue::length).sum();
+  int queuedCount() {
+    return queues.values().stream().mapToInt(PaymentQueue::length).sum();
   }
 
   /** The estimated wait for a payment that is queued now. */
   long waitMillis() {
-    return lines.values().stream()
+    return queues.values().stream()
         .mapToLong(queue -> queue.waitMillis(queue.length()))
         .max()
         .orElse(0);
   }
 
   /** Returns null if the wait is negligible. */
-  @Nullable PaymentQueuePosition ahead(OrderName name) {
-    Ordered ordered = hasLines() ? orders.find(name) : null;
-    PaymentQueue queue = ordered == null ? null : lineOf(ordered);
-    Place place = places.get(name);
+  @Nullable PaymentQueuePosition queuePosition(OrderName name) {
+    OrderContext ordered = isPaced() ? orders.find(name) : null;
+    PaymentQueue queue = ordered == null ? null : queueFor(ordered);
+    Entry place = entries.get(name);
     if (ordered == null || queue == null || (place == null && isBegun(name, ordered))) {
       return null;
     }
-    int ahead = queue.ahead(place);
+    int ahead = queue.countAhead(place);
     long waitMillis = queue.waitMillis(ahead);
     return waitMillis < SOON_MILLIS
         ? null
@@ -259,6 +262,6 @@ final class PaymentScheduler implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    lines.values().forEach(PaymentQueue::close);
+    queues.values().forEach(PaymentQueue::close);
   }
 }

@@ -14,37 +14,37 @@ import org.slf4j.LoggerFactory;
  */
 final class PendingPaymentChecks implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PendingPaymentChecks.class);
-  private static final int MOST = 10_000;
-  private static final int MAX_AT_ONCE = 64;
+  private static final int MAX_PENDING = 10_000;
+  private static final int MAX_CONCURRENT = 64;
   private static final long PAUSE_MILLIS = 1_000;
 
   /** Caps the backoff at about nine minutes. */
   private static final int MAX_DOUBLINGS = 9;
 
   /** About a day, with this backoff. */
-  private static final int MAX_SILENCES = 180;
+  private static final int MAX_FAILURES = 180;
 
-  private final Look look;
+  private final Checker checker;
 
   /** One permit for each notification since the order was last checked. */
   private final Map<OrderName, Semaphore> hints = new ConcurrentHashMap<>();
 
-  private final Semaphore looking = new Semaphore(MAX_AT_ONCE, true);
+  private final Semaphore slots = new Semaphore(MAX_CONCURRENT, true);
   private volatile boolean closed;
 
   @FunctionalInterface
-  interface Look {
+  interface Checker {
     /** Checks a payment, and returns whether its status is known. An exception counts as false. */
-    boolean after(OrderName order) throws InterruptedException;
+    boolean check(OrderName order) throws InterruptedException;
   }
 
-  PendingPaymentChecks(Look look) {
-    this.look = look;
+  PendingPaymentChecks(Checker checker) {
+    this.checker = checker;
   }
 
   /** Keeps an order until its payment has been checked. Returns immediately. */
-  void take(OrderName order) {
-    if (!closed && hints.compute(order, this::hinted) == null) {
+  void add(OrderName order) {
+    if (!closed && hints.compute(order, this::signalOrStart) == null) {
       LOG.warn(
           "Too many payment checks are pending to add {}; check with the provider whether a refund"
               + " is due",
@@ -52,32 +52,32 @@ final class PendingPaymentChecks implements AutoCloseable {
     }
   }
 
-  private @Nullable Semaphore hinted(OrderName order, @Nullable Semaphore known) {
+  private @Nullable Semaphore signalOrStart(OrderName order, @Nullable Semaphore known) {
     if (known != null) {
       known.release();
       return known;
     }
-    if (hints.size() >= MOST) {
+    if (hints.size() >= MAX_PENDING) {
       return null;
     }
     Semaphore first = new Semaphore(1);
-    Thread.ofVirtual().name("payment-notice").start(() -> keep(order, first));
+    Thread.ofVirtual().name("payment-notice").start(() -> checkUntilKnown(order, first));
     return first;
   }
 
-  private void keep(OrderName order, Semaphore hint) {
+  private void checkUntilKnown(OrderName order, Semaphore hint) {
     try {
-      int silences = 0;
-      while (silences < MAX_SILENCES) {
-        long pauseMillis = PAUSE_MILLIS << Math.min(silences, MAX_DOUBLINGS);
+      int failures = 0;
+      while (failures < MAX_FAILURES) {
+        long pauseMillis = PAUSE_MILLIS << Math.min(failures, MAX_DOUBLINGS);
         boolean hinted = hint.tryAcquire(pauseMillis, TimeUnit.MILLISECONDS);
         if (closed) {
           return;
         }
         hint.drainPermits();
-        if (!isHeard(order)) {
-          silences = hinted ? 1 : silences + 1;
-        } else if (hints.computeIfPresent(order, (_, own) -> unlessSilent(own)) == null) {
+        if (!tryCheck(order)) {
+          failures = hinted ? 1 : failures + 1;
+        } else if (hints.computeIfPresent(order, (_, own) -> keepIfSignalled(own)) == null) {
           return;
         }
       }
@@ -92,19 +92,19 @@ final class PendingPaymentChecks implements AutoCloseable {
   }
 
   /** Keeps the order for another check if a notification arrived during the last one. */
-  private static @Nullable Semaphore unlessSilent(Semaphore hint) {
+  private static @Nullable Semaphore keepIfSignalled(Semaphore hint) {
     return hint.availablePermits() > 0 ? hint : null;
   }
 
-  private boolean isHeard(OrderName order) throws InterruptedException {
-    looking.acquire();
+  private boolean tryCheck(OrderName order) throws InterruptedException {
+    slots.acquire();
     try {
-      return look.after(order);
+      return checker.check(order);
     } catch (RuntimeException e) {
       LOG.debug("Could not check the payment of {}; will retry: {}", order, e.toString());
       return false;
     } finally {
-      looking.release();
+      slots.release();
     }
   }
 

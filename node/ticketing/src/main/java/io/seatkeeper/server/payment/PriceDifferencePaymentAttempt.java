@@ -10,9 +10,10 @@ import org.jspecify.annotations.Nullable;
  * @param corrections the order's number of corrections
  * @param payments the order's number of payments besides the main one
  * @param amount in minor units
- * @param tried the number of earlier attempts that were declined
+ * @param declinedAttempts the number of earlier attempts that were declined
  */
-record PriceDifferencePaymentAttempt(int corrections, int payments, long amount, int tried) {
+record PriceDifferencePaymentAttempt(
+    int corrections, int payments, long amount, int declinedAttempts) {
   private static final int PARTS = 4;
 
   static PriceDifferencePaymentAttempt of(OrderView order, int tried) {
@@ -21,7 +22,7 @@ record PriceDifferencePaymentAttempt(int corrections, int payments, long amount,
   }
 
   /** Returns null if the text is malformed. */
-  static @Nullable PriceDifferencePaymentAttempt read(String text) {
+  static @Nullable PriceDifferencePaymentAttempt parse(String text) {
     String[] parts = text.split("\\.", -1);
     if (parts.length != PARTS) {
       return null;
@@ -37,7 +38,7 @@ record PriceDifferencePaymentAttempt(int corrections, int payments, long amount,
     }
   }
 
-  String text() {
-    return corrections + "." + payments + "." + amount + "." + tried;
+  String encode() {
+    return corrections + "." + payments + "." + amount + "." + declinedAttempts;
   }
 }

@@ -6,7 +6,7 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.payment.PaymentOrderAccess.KeyedStep;
-import io.seatkeeper.server.payment.PaymentOrderAccess.Ordered;
+import io.seatkeeper.server.payment.PaymentOrderAccess.OrderContext;
 import io.seatkeeper.server.payment.PaymentOrderAccess.Step;
 import io.seatkeeper.server.payment.Standing.Authorised;
 import io.seatkeeper.server.payment.Standing.AwaitsBuyer;
@@ -47,7 +47,7 @@ final class PriceDifferencePayments {
   /** Pays the amount that an order owes, or resumes a payment in progress. */
   Standing pay(
       OrderName order,
-      Ordered ordered,
+      OrderContext ordered,
       PaymentProvider provider,
       Card card,
       @Nullable RequestKey key)
@@ -55,16 +55,16 @@ final class PriceDifferencePayments {
     for (int tried = 0; tried < MAX_TRIES; tried++) {
       PriceDifferencePaymentAttempt attempt =
           PriceDifferencePaymentAttempt.of(ordered.order(), tried);
-      Charge charge = charge(order, ordered, attempt);
-      Standing known = calls.ask(() -> provider.find(charge));
+      Charge charge = chargeFor(order, ordered, attempt);
+      Standing known = calls.call(() -> provider.find(charge));
       if (known instanceof Declined || known instanceof GivenUp || known instanceof Returned) {
         continue;
       }
       boolean taken = known instanceof Authorised || known instanceof Taken;
-      Standing now = taken ? known : calls.ask(() -> provider.authorise(charge, card));
+      Standing now = taken ? known : calls.call(() -> provider.authorise(charge, card));
       // Another node knows that this try was declined, and its provider gave it up.
       if (!(now instanceof GivenUp)) {
-        return follow(charge, attempt, provider, now, key);
+        return runSteps(charge, attempt, provider, now, key);
       }
     }
     LOG.warn(
@@ -74,20 +74,20 @@ final class PriceDifferencePayments {
   }
 
   /** Resumes a payment that was interrupted, or that its provider reported. */
-  Standing goOn(OrderName name, Ordered ordered, PaymentProvider provider)
+  Standing resume(OrderName name, OrderContext ordered, PaymentProvider provider)
       throws InterruptedException {
-    PriceDifferencePaymentAttempt attempt = PriceDifferencePaymentAttempt.read(name.difference());
+    PriceDifferencePaymentAttempt attempt = PriceDifferencePaymentAttempt.parse(name.difference());
     if (attempt == null) {
       LOG.warn("The provider reported payment {}, which was never started", name);
       return new Unknown();
     }
-    Charge charge = charge(name, ordered, attempt);
-    return follow(charge, attempt, provider, calls.ask(() -> provider.find(charge)), null);
+    Charge charge = chargeFor(name, ordered, attempt);
+    return runSteps(charge, attempt, provider, calls.call(() -> provider.find(charge)), null);
   }
 
-  private static Charge charge(
-      OrderName order, Ordered ordered, PriceDifferencePaymentAttempt attempt) {
-    String text = attempt.text();
+  private static Charge chargeFor(
+      OrderName order, OrderContext ordered, PriceDifferencePaymentAttempt attempt) {
+    String text = attempt.encode();
     return new Charge(
         order.withDifference(text),
         ordered.mode(),
@@ -98,7 +98,7 @@ final class PriceDifferencePayments {
         0);
   }
 
-  private Standing follow(
+  private Standing runSteps(
       Charge charge,
       PriceDifferencePaymentAttempt attempt,
       PaymentProvider provider,
@@ -109,14 +109,14 @@ final class PriceDifferencePayments {
     for (int steps = 0; steps < MAX_STEPS; steps++) {
       Standing next =
           switch (standing) {
-            case Authorised(String payment) when owes(charge.name(), attempt) ->
-                calls.ask(() -> provider.capture(charge.reserved(payment)));
+            case Authorised(String payment) when isStillOwed(charge.name(), attempt) ->
+                calls.call(() -> provider.capture(charge.reserved(payment)));
             case Authorised(String payment) ->
-                calls.ask(() -> provider.giveUp(charge.reserved(payment)));
-            case AwaitsBuyer _ when !owes(charge.name(), attempt) ->
-                calls.ask(() -> provider.giveUp(charge));
+                calls.call(() -> provider.giveUp(charge.reserved(payment)));
+            case AwaitsBuyer _ when !isStillOwed(charge.name(), attempt) ->
+                calls.call(() -> provider.giveUp(charge));
             case Taken(String payment) -> {
-              record(charge.name(), payment, attempt.amount(), key);
+              recordPayment(charge.name(), payment, attempt.amount(), key);
               yield standing;
             }
             case AwaitsBuyer _, Unknown _, Pending _, Declined _, GivenUp _, Returned _ -> standing;
@@ -130,24 +130,24 @@ final class PriceDifferencePayments {
   }
 
   /** Somebody may have changed the order again, or taken the money at the counter. */
-  private boolean owes(OrderName name, PriceDifferencePaymentAttempt attempt) {
-    Ordered ordered = orders.findLatest(name);
+  private boolean isStillOwed(OrderName name, PriceDifferencePaymentAttempt attempt) {
+    OrderContext ordered = orders.findLatest(name);
     return ordered != null && ordered.order().owed() == attempt.amount();
   }
 
   /** Any amount that the order no longer owes becomes due for refund. */
-  private void record(OrderName name, String payment, long amount, @Nullable RequestKey key)
+  private void recordPayment(OrderName name, String payment, long amount, @Nullable RequestKey key)
       throws InterruptedException {
-    Ordered ordered = orders.find(name);
+    OrderContext ordered = orders.find(name);
     OrderView order = ordered == null ? null : ordered.order();
-    if (order == null || order.taken(payment) > 0) {
+    if (order == null || order.extraPaymentAmount(payment) > 0) {
       return;
     }
     Step step = (event, reference) -> new RecordPayment(event, reference, payment, true, amount);
-    Outcome outcome = log.take(name, new KeyedStep(step, key));
+    Outcome outcome = log.submit(name, new KeyedStep(step, key));
     if (key != null) {
       // A concurrent retry may have used the key for another payment. No money stays unrecorded.
-      record(name, payment, amount, null);
+      recordPayment(name, payment, amount, null);
     } else if (outcome instanceof Refused) {
       LOG.error("Payment {} of {} was captured but cannot be recorded: {}", payment, name, outcome);
     }

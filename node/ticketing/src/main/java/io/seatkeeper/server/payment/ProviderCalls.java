@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs provider calls with a timeout. A call that times out or fails counts as unanswered. */
 record ProviderCalls(PaymentSettings settings) {
-  <T extends @Nullable Object> T ask(Callable<T> call) throws InterruptedException {
-    Duration bound = settings.providers().answer(settings.answer());
+  <T extends @Nullable Object> T call(Callable<T> call) throws InterruptedException {
+    Duration bound = settings.providers().callTimeout(settings.answer());
     FutureTask<T> task = new FutureTask<>(call);
     Thread.ofVirtual().name("payment-provider").start(task);
     try {

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 public final class ProviderChoice {
   private final List<Listener> listeners = new ArrayList<>();
   private Lookout lookout = Lookout.ALWAYS;
-  private volatile @Nullable Chosen chosen;
+  private volatile @Nullable Selection selection;
 
   /**
    * A chosen provider.
    *
-   * @param answer the timeout of its calls
+   * @param timeout the timeout of its calls
    */
-  public record Chosen(PaymentProvider provider, Duration answer) {}
+  public record Selection(PaymentProvider provider, Duration timeout) {}
 
   /** A listener that follows whichever provider is chosen. */
   private static final class Listener {
@@ -31,7 +31,7 @@ public final class ProviderChoice {
       this.begin = begin;
     }
 
-    void turnTo(@Nullable Chosen other) {
+    void switchTo(@Nullable Selection other) {
       listening.close();
       listening = other == null ? () -> {} : begin.apply(other.provider);
     }
@@ -40,21 +40,21 @@ public final class ProviderChoice {
   /**
    * Switches provider. Payments in progress continue with the new one, as they do after a restart.
    */
-  public synchronized void choose(@Nullable Chosen other) {
+  public synchronized void choose(@Nullable Selection other) {
     if (other != null) {
       other.provider.follow(lookout);
     }
-    listeners.forEach(listener -> listener.turnTo(other));
-    chosen = other;
+    listeners.forEach(listener -> listener.switchTo(other));
+    selection = other;
   }
 
-  @Nullable Chosen chosen() {
-    return chosen;
+  @Nullable Selection selection() {
+    return selection;
   }
 
-  synchronized void follow(Lookout other) {
+  synchronized void setLookout(Lookout other) {
     lookout = other;
-    Chosen now = chosen;
+    Selection now = selection;
     if (now != null) {
       now.provider.follow(other);
     }
@@ -63,13 +63,13 @@ public final class ProviderChoice {
   synchronized PaymentProvider.Listening listen(
       Function<PaymentProvider, PaymentProvider.Listening> begin) {
     Listener listener = new Listener(begin);
-    listener.turnTo(chosen);
+    listener.switchTo(selection);
     listeners.add(listener);
-    return () -> end(listener);
+    return () -> removeListener(listener);
   }
 
-  private synchronized void end(Listener listener) {
-    listener.turnTo(null);
+  private synchronized void removeListener(Listener listener) {
+    listener.switchTo(null);
     listeners.remove(listener);
   }
 }

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.payment;
 
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.payment.PaymentOrderAccess.Ordered;
+import io.seatkeeper.server.payment.PaymentOrderAccess.OrderContext;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.util.ArrayList;
@@ -18,44 +18,44 @@ public final class ProviderEventHandler implements PaymentNews, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ProviderEventHandler.class);
 
   /** The time by which a healthy payment may lag behind the provider's notification. */
-  private static final long PATIENCE_MILLIS = 2_000;
+  private static final long GRACE_MILLIS = 2_000;
 
   private final TimeSource time;
   private final PaymentOrderAccess orders;
-  private final Consumer<OrderName> lookAfter;
-  private final DisputeDesk disputes;
+  private final Consumer<OrderName> reconcileLater;
+  private final DisputeSink disputes;
   private final RefundCheck refunds;
-  private final LostDisputes lost;
+  private final LostDisputes lostDisputes;
   private final List<PaymentProvider.Listening> listening = new ArrayList<>();
 
   /** Stores disputes for the organiser. */
   @FunctionalInterface
-  public interface DisputeDesk {
+  public interface DisputeSink {
     /**
      * Stores a dispute's current state; a final status stays final.
      *
      * @throws ProblemException if that is not possible at the moment
      */
-    void keep(OrderName order, Dispute dispute) throws InterruptedException;
+    void saveDispute(OrderName order, Dispute dispute) throws InterruptedException;
   }
 
   /**
    * Starts listening.
    *
-   * @param lookAfter reconciles a payment in the background
+   * @param reconcileLater reconciles a payment in the background
    */
   public ProviderEventHandler(
       PaymentOrderAccess orders,
       PaymentSettings settings,
-      Consumer<OrderName> lookAfter,
-      DisputeDesk disputes,
+      Consumer<OrderName> reconcileLater,
+      DisputeSink disputes,
       TimeSource time) {
     this.time = time;
     this.orders = orders;
-    this.lookAfter = lookAfter;
+    this.reconcileLater = reconcileLater;
     this.disputes = disputes;
     this.refunds = new RefundCheck(orders, settings);
-    this.lost = new LostDisputes(orders);
+    this.lostDisputes = new LostDisputes(orders);
     listening.addAll(settings.providers().listen(each -> each.listen(this)));
   }
 
@@ -63,17 +63,17 @@ public final class ProviderEventHandler implements PaymentNews, AutoCloseable {
   public void payment(OrderName order, Standing seen) {
     PeriodicTask.after(
         time,
-        PATIENCE_MILLIS,
+        GRACE_MILLIS,
         () -> {
           try {
-            Ordered ordered = orders.find(order);
+            OrderContext ordered = orders.find(order);
             if (ordered == null
-                || NextPaymentStep.next(ordered.order(), seen) != NextPaymentStep.Step.NOTHING) {
-              lookAfter.accept(order);
+                || NextPaymentStep.decide(ordered.order(), seen) != NextPaymentStep.Step.NOTHING) {
+              reconcileLater.accept(order);
             }
           } catch (ProblemException e) {
             LOG.debug("Could not check the payment of {}; will retry: {}", order, e.getMessage());
-            lookAfter.accept(order);
+            reconcileLater.accept(order);
           }
         });
   }
@@ -86,9 +86,9 @@ public final class ProviderEventHandler implements PaymentNews, AutoCloseable {
   @Override
   public void dispute(OrderName order, Dispute dispute) throws InterruptedException {
     if (dispute.state() == Dispute.State.LOST) {
-      lost.settle(order, dispute);
+      lostDisputes.recordLoss(order, dispute);
     }
-    disputes.keep(order, dispute);
+    disputes.saveDispute(order, dispute);
   }
 
   @Override

@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  */
 public final class ProviderPollTrigger implements Lookout, AutoCloseable {
   /** An interrupted payment is found within this time. */
-  static final Duration LATELY = Duration.ofMinutes(15);
+  static final Duration BUSY_WINDOW = Duration.ofMinutes(15);
 
   private final BooleanSupplier onDuty;
   private final LongSupplier clockNanos;
@@ -37,10 +37,10 @@ public final class ProviderPollTrigger implements Lookout, AutoCloseable {
     this.clockNanos = clockNanos;
     // The node that led before may have left something.
     this.changedNanos = clockNanos.getAsLong();
-    this.subscription = shards.subscribe(_ -> (_, _, _, changes) -> hear(changes));
+    this.subscription = shards.subscribe(_ -> (_, _, _, changes) -> onChanges(changes));
   }
 
-  private void hear(List<Change> changes) {
+  private void onChanges(List<Change> changes) {
     for (Change change : changes) {
       if (change instanceof OrderChanged order && order.total() > 0) {
         changedNanos = clockNanos.getAsLong();
@@ -56,7 +56,7 @@ public final class ProviderPollTrigger implements Lookout, AutoCloseable {
 
   @Override
   public boolean isBusy() {
-    return clockNanos.getAsLong() - changedNanos < LATELY.toNanos();
+    return clockNanos.getAsLong() - changedNanos < BUSY_WINDOW.toNanos();
   }
 
   @Override

@@ -50,7 +50,7 @@ public final class Providers {
   }
 
   /** The error for a workspace that has no provider. */
-  public static Problem none() {
+  public static Problem noProviderProblem() {
     return Problem.of(
         ProblemCode.NO_PAYMENT_PROVIDER,
         "No payment provider is built in for live workspaces. The shop must collect the payment"
@@ -74,8 +74,8 @@ public final class Providers {
 
   /** The provider for a mode; null when there is none. */
   public @Nullable PaymentProvider of(Mode mode) {
-    ProviderChoice.Chosen chosen = choice(mode).chosen();
-    return chosen == null || isFixed(mode) ? given(mode) : chosen.provider();
+    ProviderChoice.Selection chosen = choice(mode).selection();
+    return chosen == null || isFixed(mode) ? configuredProvider(mode) : chosen.provider();
   }
 
   /**
@@ -93,32 +93,33 @@ public final class Providers {
 
   /** Tells all current and future providers when to poll their services. */
   public void follow(Lookout lookout) {
-    given().forEach(provider -> provider.follow(lookout));
-    testChoice.follow(lookout);
-    liveChoice.follow(lookout);
+    configuredProviders().forEach(provider -> provider.follow(lookout));
+    testChoice.setLookout(lookout);
+    liveChoice.setLookout(lookout);
   }
 
   /** Listens to all current and future providers. */
   List<PaymentProvider.Listening> listen(
       Function<PaymentProvider, PaymentProvider.Listening> begin) {
     return Stream.concat(
-            given().map(begin), Stream.of(testChoice.listen(begin), liveChoice.listen(begin)))
+            configuredProviders().map(begin),
+            Stream.of(testChoice.listen(begin), liveChoice.listen(begin)))
         .toList();
   }
 
   /** The timeout of a call: a chosen provider may need longer than the node's own. */
-  Duration answer(Duration usual) {
-    return Stream.of(testChoice.chosen(), liveChoice.chosen())
+  Duration callTimeout(Duration usual) {
+    return Stream.of(testChoice.selection(), liveChoice.selection())
         .filter(Objects::nonNull)
-        .map(ProviderChoice.Chosen::answer)
+        .map(ProviderChoice.Selection::timeout)
         .reduce(usual, BinaryOperator.maxBy(Comparator.naturalOrder()));
   }
 
-  private @Nullable PaymentProvider given(Mode mode) {
+  private @Nullable PaymentProvider configuredProvider(Mode mode) {
     return mode == Mode.TEST ? test : live;
   }
 
-  private Stream<PaymentProvider> given() {
+  private Stream<PaymentProvider> configuredProviders() {
     return Stream.of(test, live).filter(Objects::nonNull);
   }
 }

@@ -27,20 +27,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReconciliationSchedule extends LeaderOrderTracker {
   /** About a day, with a delay that doubles each time. */
-  private static final int MAX_ASKS = 14;
+  private static final int MAX_CHECKS = 14;
 
   /** Caps the backoff at eleven minutes, with the default first delay of five seconds. */
   private static final int MAX_DOUBLINGS = 7;
 
   /** About one more day, with this backoff. */
-  private static final int MAX_SILENCES = 135;
+  private static final int MAX_FAILURES = 135;
 
-  private static final long LOOKED_BACK_MILLIS = Duration.ofDays(1).toMillis();
+  private static final long LOOKBACK_MILLIS = Duration.ofDays(1).toMillis();
 
   private final TimeSource time;
   private final long waitNanos;
-  private final Map<Ref, Due> current = new ConcurrentHashMap<>();
-  private final Map<Urgency, PriorityBlockingQueue<Due>> queues = new EnumMap<>(Urgency.class);
+  private final Map<Ref, DueCheck> current = new ConcurrentHashMap<>();
+  private final Map<Urgency, PriorityBlockingQueue<DueCheck>> queues = new EnumMap<>(Urgency.class);
 
   ReconciliationSchedule(Shard shard, Duration wait, TimeSource time) {
     this.time = time;
@@ -74,14 +74,15 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
   /**
    * A scheduled check of an order.
    *
-   * @param asks the number of checks that got a response
-   * @param silences the number of checks since then that got none
+   * @param checks the number of checks that got a response
+   * @param failures the number of checks since then that got none
    * @param nanos the due time, on this process's monotonic clock
    */
-  record Due(int event, String reference, OrderState state, int asks, int silences, long nanos)
-      implements Comparable<Due> {
+  record DueCheck(
+      int event, String reference, OrderState state, int checks, int failures, long nanos)
+      implements Comparable<DueCheck> {
     @Override
-    public int compareTo(Due other) {
+    public int compareTo(DueCheck other) {
       return Long.signum(nanos - other.nanos);
     }
 
@@ -91,26 +92,26 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
   }
 
   @Override
-  void heard(OrderChanged order) {
-    watch(new Ref(order.event(), order.order()), order.state(), 0, 0);
+  void onOrderChanged(OrderChanged order) {
+    scheduleCheck(new Ref(order.event(), order.order()), order.state(), 0, 0);
   }
 
   @Override
-  void forgetAll() {
+  void clear() {
     queues.values().forEach(PriorityBlockingQueue::clear);
     // Last: what a change puts here meanwhile must not seem to be in a queue.
     current.clear();
   }
 
-  int waiting() {
+  int pendingCount() {
     return current.size();
   }
 
   /** Removes and returns the most overdue check; null if none is due. */
-  @Nullable Due next(Urgency urgency) {
-    PriorityBlockingQueue<Due> queue = Objects.requireNonNull(queues.get(urgency));
+  @Nullable DueCheck pollDue(Urgency urgency) {
+    PriorityBlockingQueue<DueCheck> queue = Objects.requireNonNull(queues.get(urgency));
     long now = time.nanos();
-    Due first = queue.poll();
+    DueCheck first = queue.poll();
     while (first != null && first.nanos - now <= 0) {
       if (first.equals(current.get(first.ref()))) {
         return first;
@@ -124,7 +125,7 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
   }
 
   /** Returns null if the order no longer needs reconciling. */
-  @Nullable OrderName nameOf(Due due) {
+  @Nullable OrderName orderNameOf(DueCheck due) {
     return shard.read(
         view -> {
           EventView event = view.event(due.event);
@@ -136,47 +137,48 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
   }
 
   /** Schedules an order's next check, unless the order has changed in the meantime. */
-  void heard(Due due, PaymentProcessor.Answer answer) {
+  void reschedule(DueCheck due, PaymentProcessor.ReconcileResult result) {
     if (!due.equals(current.get(due.ref()))) {
       return;
     }
-    switch (answer) {
-      case NOBODY -> current.remove(due.ref(), due);
-      case SILENCE -> watch(due.ref(), due.state, due.asks, due.silences + 1);
-      case HEARD -> watch(due.ref(), due.state, due.asks + 1, 0);
+    switch (result) {
+      case NO_PAYMENT -> current.remove(due.ref(), due);
+      case UNKNOWN -> scheduleCheck(due.ref(), due.state, due.checks, due.failures + 1);
+      case RECONCILED -> scheduleCheck(due.ref(), due.state, due.checks + 1, 0);
     }
   }
 
-  private void watch(Ref ref, OrderState state, int asks, int silences) {
-    long wait = waitNanos(state, asks, silences);
+  private void scheduleCheck(Ref ref, OrderState state, int checks, int failures) {
+    long wait = waitNanos(state, checks, failures);
     if (wait < 0) {
       current.remove(ref);
       return;
     }
-    Due due = new Due(ref.event, ref.reference, state, asks, silences, time.nanos() + wait);
+    DueCheck due =
+        new DueCheck(ref.event, ref.reference, state, checks, failures, time.nanos() + wait);
     current.put(ref, due);
     Objects.requireNonNull(queues.get(Urgency.of(state))).add(due);
   }
 
-  private long waitNanos(OrderState state, int asks, int silences) {
+  private long waitNanos(OrderState state, int checks, int failures) {
     return switch (state) {
       // It may be one that the shop was paid for itself, of which the provider never hears.
-      case CONFIRMED -> waitNanos << Math.min(asks + silences, MAX_DOUBLINGS);
-      case OPEN -> (3 * waitNanos) << Math.min(asks + silences, 2);
-      case EXPIRED, CANCELLED, VOIDED, FAILED, REFUND_DUE -> waitAfterEndNanos(asks, silences);
+      case CONFIRMED -> waitNanos << Math.min(checks + failures, MAX_DOUBLINGS);
+      case OPEN -> (3 * waitNanos) << Math.min(checks + failures, 2);
+      case EXPIRED, CANCELLED, VOIDED, FAILED, REFUND_DUE -> waitAfterEndNanos(checks, failures);
       case CAPTURED, REFUNDED -> -1;
     };
   }
 
-  private long waitAfterEndNanos(int asks, int silences) {
-    if (asks >= MAX_ASKS || silences > MAX_SILENCES) {
+  private long waitAfterEndNanos(int checks, int failures) {
+    if (checks >= MAX_CHECKS || failures > MAX_FAILURES) {
       return -1;
     }
-    return waitNanos << (silences == 0 ? asks : Math.min(silences, MAX_DOUBLINGS));
+    return waitNanos << (failures == 0 ? checks : Math.min(failures, MAX_DOUBLINGS));
   }
 
   @Override
-  void readAll() {
+  void loadOrders() {
     List<Integer> events =
         shard.read(
             view -> {
@@ -186,29 +188,29 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
               return all;
             });
     for (int event : events) {
-      for (OrderView order : shard.read(view -> unsettled(view, event))) {
+      for (OrderView order : shard.read(view -> unsettledOrders(view, event))) {
         Ref ref = new Ref(event, order.reference());
-        Due known = current.get(ref);
+        DueCheck known = current.get(ref);
         // Whoever waits already is not put off: groups may move in one after the other.
         if (known == null || known.state != order.state()) {
-          watch(ref, order.state(), asksBefore(order), 0);
+          scheduleCheck(ref, order.state(), estimatePriorChecks(order), 0);
         }
       }
     }
   }
 
   /** Estimates the number of checks that previous leaders made of an ended order. */
-  private int asksBefore(OrderView order) {
+  private int estimatePriorChecks(OrderView order) {
     if (Urgency.of(order.state()) != Urgency.ENDED) {
       return 0;
     }
     long sinceMillis = Math.max(0, shard.read(ShardView::wallMillis) - order.changedWallMillis());
     long waits = TimeUnit.MILLISECONDS.toNanos(sinceMillis) / waitNanos;
-    return Math.min(MAX_ASKS - 1, Long.SIZE - 1 - Long.numberOfLeadingZeros(waits + 1));
+    return Math.min(MAX_CHECKS - 1, Long.SIZE - 1 - Long.numberOfLeadingZeros(waits + 1));
   }
 
-  private static List<OrderView> unsettled(ShardView view, int event) {
-    long since = view.wallMillis() - LOOKED_BACK_MILLIS;
+  private static List<OrderView> unsettledOrders(ShardView view, int event) {
+    long since = view.wallMillis() - LOOKBACK_MILLIS;
     return view.orders(event).stream()
         .filter(order -> !order.isFree() && event == eventOf(view, order))
         .filter(order -> order.isUnsettled() || order.changedWallMillis() > since)

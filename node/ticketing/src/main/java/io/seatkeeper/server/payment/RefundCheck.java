@@ -5,7 +5,7 @@ import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.server.payment.PaymentOrderAccess.Ordered;
+import io.seatkeeper.server.payment.PaymentOrderAccess.OrderContext;
 import io.seatkeeper.server.payment.PaymentOrderAccess.Step;
 import io.seatkeeper.server.problem.Problem;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,7 @@ final class RefundCheck {
 
   /** Compares a payment's refunds with those that its order knows. */
   void check(OrderName name, String payment) throws InterruptedException {
-    Ordered ordered = orders.findLatest(name);
+    OrderContext ordered = orders.findLatest(name);
     if (ordered == null) {
       LOG.warn(
           "The provider refunded payment {}, but its order {} does not exist or was deleted; check"
@@ -46,49 +46,49 @@ final class RefundCheck {
       return;
     }
     Charge charge = Charge.of(name, ordered);
-    for (MadeRefund made : calls.ask(() -> provider.refunds(charge, payment))) {
-      Ordered now = orders.find(name);
-      Step step = now == null ? null : step(now.order(), payment, made);
-      if (step != null && orders.take(name, step) instanceof Refused refused) {
-        throw Problem.of(refused).thrown();
+    for (MadeRefund made : calls.call(() -> provider.refunds(charge, payment))) {
+      OrderContext now = orders.find(name);
+      Step step = now == null ? null : stepFor(now.order(), payment, made);
+      if (step != null && orders.submit(name, step) instanceof Refused refused) {
+        throw Problem.of(refused).toException();
       }
     }
   }
 
   /** The step that records a refund's status on the order; null if none is needed. */
-  private static @Nullable Step step(OrderView order, String payment, MadeRefund made) {
+  private static @Nullable Step stepFor(OrderView order, String payment, MadeRefund made) {
     boolean counted =
         order.refunds().stream().anyMatch(refund -> refund.refund().equals(made.refund()));
     return switch (made.state()) {
       case UNDER_WAY -> null;
-      case FAILED -> counted ? failed(order, made) : second(order, payment);
-      case RETURNED -> counted ? null : returned(order, payment, made);
+      case FAILED -> counted ? failureStep(order, made) : duplicatePaymentStep(order, payment);
+      case RETURNED -> counted ? null : refundStep(order, payment, made);
     };
   }
 
-  private static Step failed(OrderView order, MadeRefund made) {
+  private static Step failureStep(OrderView order, MadeRefund made) {
     LOG.warn(
         "Refund {} of order {} failed; the money is owed again", made.refund(), order.reference());
     return (event, reference) -> new RecordRefundFailure(event, reference, made.refund());
   }
 
   /** Records a duplicate payment whose immediate refund failed, so that it becomes due. */
-  private static @Nullable Step second(OrderView order, String payment) {
+  private static @Nullable Step duplicatePaymentStep(OrderView order, String payment) {
     boolean unknown =
         !order.payment().isEmpty()
             && !order.payment().equals(payment)
             && !order.ledger().secondPayments().contains(payment)
-            && order.taken(payment) == 0;
+            && order.extraPaymentAmount(payment) == 0;
     return unknown
         ? (event, reference) -> new RecordPayment(event, reference, payment, true)
         : null;
   }
 
   /** Records a refund that was pending, or was made directly at the provider. */
-  private static @Nullable Step returned(OrderView order, String payment, MadeRefund made) {
-    long due = order.dueOf(payment);
+  private static @Nullable Step refundStep(OrderView order, String payment, MadeRefund made) {
+    long due = order.refundDueOf(payment);
     if (due == 0) {
-      boolean known = payment.equals(order.payment()) || order.taken(payment) > 0;
+      boolean known = payment.equals(order.payment()) || order.extraPaymentAmount(payment) > 0;
       if (known && order.state().isBooked()) {
         LOG.warn(
             "The provider made refund {} for order {}, where none is due; the order keeps its"

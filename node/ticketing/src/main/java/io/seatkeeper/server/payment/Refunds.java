@@ -7,7 +7,7 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.server.payment.PaymentOrderAccess.Ordered;
+import io.seatkeeper.server.payment.PaymentOrderAccess.OrderContext;
 import io.seatkeeper.server.payment.Standing.Authorised;
 import io.seatkeeper.server.payment.Standing.AwaitsBuyer;
 import io.seatkeeper.server.payment.Standing.Declined;
@@ -53,27 +53,27 @@ final class Refunds {
    */
   void refund(OrderName name) throws InterruptedException {
     // Somebody may have recorded a refund of which this node has not heard yet.
-    Ordered ordered = orders.findLatest(name);
+    OrderContext ordered = orders.findLatest(name);
     if (ordered == null) {
-      throw Problem.of(Rejection.ORDER_UNKNOWN, name.reference()).thrown();
+      throw Problem.of(Rejection.ORDER_UNKNOWN, name.reference()).toException();
     }
     if (ordered.order().refundDue() == 0) {
       if (ordered.order().state() == OrderState.REFUNDED) {
         return;
       }
-      throw Problem.of(Rejection.REFUND_NOT_DUE, name.reference()).thrown();
+      throw Problem.of(Rejection.REFUND_NOT_DUE, name.reference()).toException();
     }
     OrderView order = ordered.order();
-    String payment = returnable(order);
-    if (payment.isEmpty() && order.dueOf(order.payment()) == 0) {
-      throw returnedElsewhere();
+    String payment = refundablePayment(order);
+    if (payment.isEmpty() && order.refundDueOf(order.payment()) == 0) {
+      throw manualRefundProblem();
     }
     if (payment.isEmpty()) {
       throw Problem.of(
               ProblemCode.PAYMENT_ELSEWHERE,
               "The organiser collected this payment directly. Return the money the same way, and"
                   + " record that as a refund.")
-          .thrown();
+          .toException();
     }
     PaymentProvider provider = providers.of(ordered.mode());
     if (provider == null) {
@@ -81,9 +81,9 @@ final class Refunds {
               ProblemCode.NO_PAYMENT_PROVIDER,
               "No payment provider is set up here. Return the money where it was taken, and record"
                   + " that as a refund.")
-          .thrown();
+          .toException();
     }
-    if (order.dueOf(payment) == order.charged() && !order.isCorrected()) {
+    if (order.refundDueOf(payment) == order.charged() && !order.isCorrected()) {
       refundWhole(Charge.of(name, ordered), provider);
     } else {
       refundParts(name, ordered, provider);
@@ -91,8 +91,8 @@ final class Refunds {
   }
 
   /** The refunds of an order's own payment at its provider; none if that cannot tell now. */
-  List<MadeRefund> made(OrderName name) throws InterruptedException {
-    Ordered ordered = orders.find(name);
+  List<MadeRefund> listAtProvider(OrderName name) throws InterruptedException {
+    OrderContext ordered = orders.find(name);
     PaymentProvider provider = ordered == null ? null : providers.of(ordered.mode());
     if (ordered == null
         || provider == null
@@ -101,69 +101,71 @@ final class Refunds {
       return List.of();
     }
     try {
-      return calls.ask(() -> provider.refunds(Charge.of(name, ordered), ordered.order().payment()));
+      return calls.call(
+          () -> provider.refunds(Charge.of(name, ordered), ordered.order().payment()));
     } catch (NotDoneException | UnansweredException _) {
       return List.of();
     }
   }
 
   /** The first payment that the provider should refund; empty for none. */
-  private static String returnable(OrderView order) {
+  private static String refundablePayment(OrderView order) {
     return Stream.concat(
             Stream.of(order.payment()),
             order.corrections().payments().stream().map(FurtherPayment::payment))
-        .filter(payment -> order.dueOf(payment) > 0)
+        .filter(payment -> order.refundDueOf(payment) > 0)
         .filter(payment -> OfflinePayment.of(payment, order.reference()) == null)
         .findFirst()
         .orElse("");
   }
 
-  private static ProblemException returnedElsewhere() {
+  private static ProblemException manualRefundProblem() {
     return Problem.of(
             ProblemCode.PAYMENT_ELSEWHERE,
             "The provider cannot make this partial refund. Return the amount due where it was paid,"
                 + " and record that as a refund.")
-        .thrown();
+        .toException();
   }
 
   private void refundWhole(Charge charge, PaymentProvider provider) throws InterruptedException {
-    String refund = refundOf(charge, calls.ask(() -> provider.refund(charge)));
-    record(charge.name(), (event, order) -> new RecordRefund(event, order, refund));
+    String refund = refundReference(charge, calls.call(() -> provider.refund(charge)));
+    recordRefund(charge.name(), (event, order) -> new RecordRefund(event, order, refund));
   }
 
   /** First records any refund whose record was lost, then refunds the rest. */
-  private void refundParts(OrderName name, Ordered first, PaymentProvider provider)
+  private void refundParts(OrderName name, OrderContext first, PaymentProvider provider)
       throws InterruptedException {
-    Ordered ordered = first;
+    OrderContext ordered = first;
     for (int parts = 0; parts < MAX_PARTS && ordered != null; parts++) {
-      String payment = returnable(ordered.order());
+      String payment = refundablePayment(ordered.order());
       if (payment.isEmpty()) {
         return;
       }
-      long due = ordered.order().dueOf(payment);
+      long due = ordered.order().refundDueOf(payment);
       Set<String> known =
           ordered.order().refunds().stream()
               .filter(refund -> refund.payment().equals(payment))
               .map(OrderLedger.Refund::refund)
               .collect(Collectors.toUnmodifiableSet());
       Charge charge = Charge.of(name, ordered).withPayment(payment);
-      PartRefund part = calls.ask(() -> provider.refundPart(charge, due, known));
+      PartRefund part = calls.call(() -> provider.refundPart(charge, due, known));
       if (part == null) {
-        throw returnedElsewhere();
+        throw manualRefundProblem();
       }
       if (!part.finished()) {
-        throw refundUnderWay();
+        throw refundPendingProblem();
       }
       long amount = Math.min(part.amount(), due);
-      record(
+      recordRefund(
           name, (event, order) -> new RecordRefund(event, order, part.refund(), payment, amount));
       ordered = orders.findLatest(name);
     }
   }
 
-  private void record(OrderName name, PaymentOrderAccess.Step step) throws InterruptedException {
-    if (log.take(name, step) instanceof Refused refused) {
-      throw Problem.of(refused).thrown();
+  private void recordRefund(OrderName name, PaymentOrderAccess.Step step)
+      throws InterruptedException {
+    if (log.submit(name, step) instanceof Refused refused) {
+      throw Problem.of(refused).toException();
     }
   }
 
@@ -171,28 +173,28 @@ final class Refunds {
    * Returns the provider's reference for the refund. The provider may hold a different payment of
    * the order than the one that is due.
    */
-  private static String refundOf(Charge charge, Standing standing) {
+  private static String refundReference(Charge charge, Standing standing) {
     String due = charge.payment();
     return switch (standing) {
       case Returned(String its, String refund) when its.equals(due) -> refund;
-      case Taken(String its) when its.equals(due) -> throw refundUnderWay();
-      case Authorised(String its) when its.equals(due) -> throw refundUnderWay();
-      case Pending _ -> throw refundUnderWay();
+      case Taken(String its) when its.equals(due) -> throw refundPendingProblem();
+      case Authorised(String its) when its.equals(due) -> throw refundPendingProblem();
+      case Pending _ -> throw refundPendingProblem();
       case Returned _, Taken _, Authorised _, GivenUp _, Declined _, AwaitsBuyer _, Unknown _ ->
           throw Problem.of(
                   ProblemCode.PAYMENT_ELSEWHERE,
                   "The provider has no such payment. Return the money where it was taken, and"
                       + " record that as a refund.")
-              .thrown();
+              .toException();
     };
   }
 
-  private static ProblemException refundUnderWay() {
+  private static ProblemException refundPendingProblem() {
     return Problem.of(
             ProblemCode.REFUND_UNDER_WAY,
             "The provider has not completed the refund yet. Do not refund by other means: retry"
                 + " later, and the payment will be refunded only once. If it stays pending,"
                 + " top up your balance with the provider.")
-        .thrown();
+        .toException();
   }
 }

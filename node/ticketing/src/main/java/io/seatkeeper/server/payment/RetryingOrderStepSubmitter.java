@@ -7,5 +7,5 @@ import io.seatkeeper.core.outcome.Outcome;
  */
 @FunctionalInterface
 interface RetryingOrderStepSubmitter {
-  Outcome take(OrderName order, PaymentOrderAccess.Step step) throws InterruptedException;
+  Outcome submit(OrderName order, PaymentOrderAccess.Step step) throws InterruptedException;
 }

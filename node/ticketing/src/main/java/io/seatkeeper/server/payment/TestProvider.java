@@ -101,21 +101,21 @@ public final class TestProvider implements PaymentProvider {
 
   private static final class Account {
     private final CompletableFuture<Standing> decision;
-    private final boolean saysTwice;
+    private final boolean notifiesTwice;
     private @Nullable Standing changed;
 
-    Account(CompletableFuture<Standing> decision, boolean saysTwice) {
+    Account(CompletableFuture<Standing> decision, boolean notifiesTwice) {
       this.decision = decision;
-      this.saysTwice = saysTwice;
+      this.notifiesTwice = notifiesTwice;
     }
 
-    synchronized Standing standing() {
+    synchronized Standing status() {
       return changed == null ? decision.getNow(new Pending()) : changed;
     }
 
     /** Applies a status change; false if the status stays the same. */
-    synchronized boolean turn(UnaryOperator<Standing> change) {
-      Standing before = standing();
+    synchronized boolean transition(UnaryOperator<Standing> change) {
+      Standing before = status();
       Standing after = change.apply(before);
       changed = after;
       return !after.equals(before);
@@ -131,34 +131,34 @@ public final class TestProvider implements PaymentProvider {
 
   @Override
   public Standing authorise(Charge charge, Card card) throws InterruptedException {
-    permit(charge);
-    Account account = begun(charge, card);
+    requireTestMode(charge);
+    Account account = findOrStartPayment(charge, card);
     try {
       account.decision.get();
     } catch (ExecutionException e) {
       throw new UnansweredException("The test provider failed.", e);
     }
-    repeat(charge, account);
-    return account.standing();
+    notifyAgain(charge, account);
+    return account.status();
   }
 
-  private Account begun(Charge charge, Card card) {
+  private Account findOrStartPayment(Charge charge, Card card) {
     TestCard kind = TestCard.of(card);
     if (kind == null) {
       throw new IllegalArgumentException("not a test card");
     }
     synchronized (accounts) {
-      Account known = recalled(charge);
+      Account known = findAccount(charge);
       if (known != null) {
         return known;
       }
-      Account account = new Account(decision(charge, kind), kind == TestCard.TWICE);
+      Account account = new Account(scheduleOutcome(charge, kind), kind == TestCard.TWICE);
       accounts.put(charge.idempotencyId(), account);
       return account;
     }
   }
 
-  private CompletableFuture<Standing> decision(Charge charge, TestCard kind) {
+  private CompletableFuture<Standing> scheduleOutcome(Charge charge, TestCard kind) {
     String payment = PAYMENT + charge.idempotencyId();
     CompletableFuture<Standing> decision = new CompletableFuture<>();
     return switch (kind) {
@@ -171,7 +171,7 @@ public final class TestProvider implements PaymentProvider {
       case LATE -> {
         long millis = charge.remainingMillis() + LATE_MILLIS;
         PeriodicTask.after(time, millis, () -> decision.complete(new Taken(payment)));
-        var _ = decision.thenRunAsync(() -> tell(charge), Thread::startVirtualThread);
+        var _ = decision.thenRunAsync(() -> notifyListeners(charge), Thread::startVirtualThread);
         yield decision;
       }
     };
@@ -179,14 +179,14 @@ public final class TestProvider implements PaymentProvider {
 
   @Override
   public Standing capture(Charge charge) {
-    return turn(
+    return updateStatus(
         charge,
         standing -> standing instanceof Authorised(String payment) ? new Taken(payment) : standing);
   }
 
   @Override
   public Standing giveUp(Charge charge) {
-    return turn(
+    return updateStatus(
         charge,
         standing ->
             standing instanceof Authorised(String payment) ? new GivenUp(payment) : standing);
@@ -195,7 +195,7 @@ public final class TestProvider implements PaymentProvider {
   @Override
   public Standing refund(Charge charge) {
     String refund = REFUND + charge.idempotencyId();
-    return turn(
+    return updateStatus(
         charge,
         standing ->
             switch (standing) {
@@ -221,7 +221,7 @@ public final class TestProvider implements PaymentProvider {
 
   @Override
   public Standing find(Charge charge) {
-    return turn(charge, UnaryOperator.identity());
+    return updateStatus(charge, UnaryOperator.identity());
   }
 
   @Override
@@ -230,35 +230,36 @@ public final class TestProvider implements PaymentProvider {
     return () -> listeners.remove(listener);
   }
 
-  private Standing turn(Charge charge, UnaryOperator<Standing> change) {
-    permit(charge);
+  private Standing updateStatus(Charge charge, UnaryOperator<Standing> change) {
+    requireTestMode(charge);
     Account account;
     synchronized (accounts) {
-      account = recalled(charge);
+      account = findAccount(charge);
     }
     if (account == null) {
       return UNKNOWN;
     }
     if (!account.decision.isDone()) {
-      return account.standing();
+      return account.status();
     }
-    if (account.turn(change)) {
-      repeat(charge, account);
+    if (account.transition(change)) {
+      notifyAgain(charge, account);
     }
-    return account.standing();
+    return account.status();
   }
 
   /** A charge's payment: from memory, or rebuilt from its reference. */
-  private @Nullable Account recalled(Charge charge) {
+  private @Nullable Account findAccount(Charge charge) {
     String id = idOf(charge);
     String payment = PAYMENT + id;
     Account known = accounts.get(id);
     if (known != null || !charge.payment().equals(payment)) {
       return known;
     }
-    Account told = new Account(CompletableFuture.completedFuture(new Authorised(payment)), false);
-    accounts.put(id, told);
-    return told;
+    Account rebuilt =
+        new Account(CompletableFuture.completedFuture(new Authorised(payment)), false);
+    accounts.put(id, rebuilt);
+    return rebuilt;
   }
 
   /** The id under which a payment was made, taken from its reference. */
@@ -268,17 +269,17 @@ public final class TestProvider implements PaymentProvider {
   }
 
   /** Repeats the notification of a change that just happened; never of a mere query. */
-  private void repeat(Charge charge, Account account) {
-    if (account.saysTwice) {
-      Thread.startVirtualThread(() -> tell(charge));
+  private void notifyAgain(Charge charge, Account account) {
+    if (account.notifiesTwice) {
+      Thread.startVirtualThread(() -> notifyListeners(charge));
     }
   }
 
-  private void tell(Charge charge) {
+  private void notifyListeners(Charge charge) {
     listeners.forEach(listener -> listener.accept(charge.name()));
   }
 
-  private static void permit(Charge charge) {
+  private static void requireTestMode(Charge charge) {
     if (charge.mode() != Mode.TEST) {
       throw new IllegalArgumentException("the test provider cannot handle " + charge.name());
     }

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class UnpaidOrderDeadlines extends LeaderOrderTracker {
   private final Queue<Ref> changed = new ConcurrentLinkedQueue<>();
-  private final TreeSet<Unpaid> waiting =
+  private final TreeSet<UnpaidOrder> waiting =
       new TreeSet<>(
-          Comparator.comparingLong(Unpaid::untilMillis)
+          Comparator.comparingLong(UnpaidOrder::untilMillis)
               .thenComparing(unpaid -> unpaid.name().toString()));
 
   UnpaidOrderDeadlines(Shard shard) {
@@ -32,23 +32,23 @@ final class UnpaidOrderDeadlines extends LeaderOrderTracker {
   private record Ref(int event, String order) {}
 
   /** An order that ends at a time unless it is paid before. */
-  record Unpaid(OrderName name, long untilMillis) {}
+  record UnpaidOrder(OrderName name, long untilMillis) {}
 
   @Override
-  void heard(OrderChanged order) {
+  void onOrderChanged(OrderChanged order) {
     if (order.state() == OrderState.CONFIRMED) {
       changed.add(new Ref(order.event(), order.order()));
     }
   }
 
   @Override
-  void readAll() {
+  void loadOrders() {
     waiting.clear();
-    waiting.addAll(shard.read(UnpaidOrderDeadlines::all));
+    waiting.addAll(shard.read(UnpaidOrderDeadlines::findAllUnpaid));
   }
 
   @Override
-  void forgetAll() {
+  void clear() {
     changed.clear();
     waiting.clear();
   }
@@ -61,47 +61,48 @@ final class UnpaidOrderDeadlines extends LeaderOrderTracker {
       news.add(ref);
     }
     if (!news.isEmpty()) {
-      waiting.addAll(shard.read(view -> those(view, news)));
+      waiting.addAll(shard.read(view -> findUnpaidAmong(view, news)));
     }
   }
 
-  private static List<Unpaid> all(ShardView view) {
-    List<Unpaid> found = new ArrayList<>();
+  private static List<UnpaidOrder> findAllUnpaid(ShardView view) {
+    List<UnpaidOrder> found = new ArrayList<>();
     for (EventView event : view.residentEvents()) {
       for (OrderView order : view.orders(event.event())) {
-        add(found, event, order);
+        addIfUnpaid(found, event, order);
       }
     }
     return found;
   }
 
-  private static List<Unpaid> those(ShardView view, List<Ref> refs) {
-    List<Unpaid> found = new ArrayList<>();
+  private static List<UnpaidOrder> findUnpaidAmong(ShardView view, List<Ref> refs) {
+    List<UnpaidOrder> found = new ArrayList<>();
     for (Ref ref : refs) {
       EventView event = view.event(ref.event);
       OrderView order = view.order(ref.event, ref.order);
       if (event != null && order != null) {
-        add(found, event, order);
+        addIfUnpaid(found, event, order);
       }
     }
     return found;
   }
 
-  private static void add(List<Unpaid> found, EventView event, OrderView order) {
+  private static void addIfUnpaid(List<UnpaidOrder> found, EventView event, OrderView order) {
     OfflinePayment payment =
         order.state() == OrderState.CONFIRMED ? OfflinePayment.of(order) : null;
-    if (payment != null && payment.way().isLater()) {
+    if (payment != null && payment.way().isDeferred()) {
       found.add(
-          new Unpaid(new OrderName(event.key(), order.reference()), payment.deadlineMillis(order)));
+          new UnpaidOrder(
+              new OrderName(event.key(), order.reference()), payment.deadlineMillis(order)));
     }
   }
 
   /** The order with the earliest deadline; null for none. */
-  @Nullable Unpaid first() {
+  @Nullable UnpaidOrder earliest() {
     return waiting.isEmpty() ? null : waiting.first();
   }
 
-  void forget(Unpaid unpaid) {
+  void remove(UnpaidOrder unpaid) {
     waiting.remove(unpaid);
   }
 }

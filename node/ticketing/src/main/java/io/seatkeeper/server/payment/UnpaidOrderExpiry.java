@@ -8,7 +8,7 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.payment.UnpaidOrderDeadlines.Unpaid;
+import io.seatkeeper.server.payment.UnpaidOrderDeadlines.UnpaidOrder;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.time.Duration;
@@ -33,76 +33,77 @@ public final class UnpaidOrderExpiry implements AutoCloseable {
   private static final String NAME = "unpaid-ender";
 
   /** The interval at which an idle log's time is advanced while an order awaits payment. */
-  private static final long ASK_TIME_NANOS = Duration.ofMinutes(1).toNanos();
+  private static final long TICK_NANOS = Duration.ofMinutes(1).toNanos();
 
   private final TimeSource time;
-  private final ShardRouter.PerShard<UnpaidOrderDeadlines> watches;
+  private final ShardRouter.PerShard<UnpaidOrderDeadlines> shardDeadlines;
   private final PaymentOrderAccess orders;
-  private final Duration every;
-  private final Set<Unpaid> onHold = new LinkedHashSet<>();
-  private long askedNanos;
-  private @Nullable ScheduledTask upkeep;
+  private final Duration interval;
+  private final Set<UnpaidOrder> onHold = new LinkedHashSet<>();
+  private long tickedNanos;
+  private @Nullable ScheduledTask task;
 
   /**
    * Creates the task for the shards that hold events.
    *
-   * @param every the interval between checks
+   * @param interval the interval between checks
    */
   public UnpaidOrderExpiry(
-      ShardRouter shards, PaymentOrderAccess orders, Duration every, TimeSource time) {
+      ShardRouter shards, PaymentOrderAccess orders, Duration interval, TimeSource time) {
     this.time = time;
-    this.askedNanos = time.nanos();
-    this.watches = shards.attach(UnpaidOrderDeadlines::new, UnpaidOrderDeadlines::close);
+    this.tickedNanos = time.nanos();
+    this.shardDeadlines = shards.attach(UnpaidOrderDeadlines::new, UnpaidOrderDeadlines::close);
     this.orders = orders;
-    this.every = every;
+    this.interval = interval;
   }
 
   public void start(Scheduler scheduler) {
-    upkeep = PeriodicTask.every(scheduler, every.toMillis(), NAME, this::look);
+    task = PeriodicTask.every(scheduler, interval.toMillis(), NAME, this::checkDeadlines);
   }
 
-  private void look() throws InterruptedException {
-    boolean asks = time.nanos() - askedNanos > ASK_TIME_NANOS;
-    askedNanos = asks ? time.nanos() : askedNanos;
-    for (Unpaid unpaid : List.copyOf(onHold)) {
+  private void checkDeadlines() throws InterruptedException {
+    boolean tickDue = time.nanos() - tickedNanos > TICK_NANOS;
+    tickedNanos = tickDue ? time.nanos() : tickedNanos;
+    for (UnpaidOrder unpaid : List.copyOf(onHold)) {
       if (!orders.isOnHold(unpaid.name())) {
-        end(unpaid);
+        expireOrder(unpaid);
         onHold.remove(unpaid);
       }
     }
-    for (UnpaidOrderDeadlines deadlines : watches.all()) {
-      PeriodicTask.attempt(
+    for (UnpaidOrderDeadlines deadlines : shardDeadlines.all()) {
+      PeriodicTask.runLoggingFailure(
           NAME,
           () -> {
             deadlines.refresh();
-            end(deadlines, asks);
+            expireOverdue(deadlines, tickDue);
           });
     }
   }
 
-  private void end(UnpaidOrderDeadlines deadlines, boolean asks) throws InterruptedException {
-    Unpaid first = deadlines.first();
+  private void expireOverdue(UnpaidOrderDeadlines deadlines, boolean tickDue)
+      throws InterruptedException {
+    UnpaidOrder first = deadlines.earliest();
     long logged = first == null ? 0 : deadlines.shard.read(ShardView::wallMillis);
     while (first != null && first.untilMillis() <= logged) {
       if (orders.isOnHold(first.name())) {
         onHold.add(first);
       } else {
-        end(first);
+        expireOrder(first);
       }
-      deadlines.forget(first);
-      first = deadlines.first();
+      deadlines.remove(first);
+      first = deadlines.earliest();
     }
     // The time of an idle log stands still.
-    if (first != null && (asks || first.untilMillis() <= time.millis())) {
+    if (first != null && (tickDue || first.untilMillis() <= time.millis())) {
       var _ = deadlines.shard.submit(Request.unkeyed(new Tick()));
     }
   }
 
   /** A rejection means that the order was paid or has otherwise ended. */
-  private void end(Unpaid unpaid) throws InterruptedException {
+  private void expireOrder(UnpaidOrder unpaid) throws InterruptedException {
     try {
       if (!isExtended(unpaid)) {
-        LOG.debug("{}: {}", unpaid.name(), orders.take(unpaid.name(), VoidOrder::new));
+        LOG.debug("{}: {}", unpaid.name(), orders.submit(unpaid.name(), VoidOrder::new));
       }
     } catch (ProblemException e) {
       if (e.problem().status() >= 500) {
@@ -113,17 +114,17 @@ public final class UnpaidOrderExpiry implements AutoCloseable {
   }
 
   /** The log accepts no extension after the deadline, so none can follow this check. */
-  private boolean isExtended(Unpaid unpaid) {
-    PaymentOrderAccess.Ordered ordered = orders.find(unpaid.name());
+  private boolean isExtended(UnpaidOrder unpaid) {
+    PaymentOrderAccess.OrderContext ordered = orders.find(unpaid.name());
     return ordered != null
-        && ordered.order().marks().extendedUntilWallMillis() > unpaid.untilMillis();
+        && ordered.order().annotations().extendedUntilWallMillis() > unpaid.untilMillis();
   }
 
   @Override
   public void close() {
-    watches.close();
-    if (upkeep != null) {
-      upkeep.close();
+    shardDeadlines.close();
+    if (task != null) {
+      task.close();
     }
   }
 }

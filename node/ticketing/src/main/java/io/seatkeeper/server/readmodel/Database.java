@@ -98,7 +98,7 @@ public final class Database {
   }
 
   /** Adds tables. Call it before the first query. */
-  public void add(Mirror mirror) {
+  public void addMirror(Mirror mirror) {
     mirrors.add(mirror);
   }
 
@@ -108,21 +108,23 @@ public final class Database {
    * @throws ProblemException with status 503 while the database is rebuilt or cannot be written
    */
   public <T> T query(Query<T> query) {
-    FutureTask<T> result = new FutureTask<>(() -> run(query, false, () -> {}));
+    FutureTask<T> result = new FutureTask<>(() -> runWithRecovery(query, false, () -> {}));
     queries.incrementAndGet();
     try {
       thread.execute(result);
       return result.get(QUERY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
-      throw e.getCause() instanceof CancellationException ? stopping() : Problems.of(e).thrown();
+      throw e.getCause() instanceof CancellationException
+          ? stoppingProblem()
+          : Problems.of(e).toException();
     } catch (TimeoutException _) {
       result.cancel(false);
-      throw unavailable("The node is building its search index. Sales are not affected.");
+      throw unavailableProblem("The node is building its search index. Sales are not affected.");
     } catch (RejectedExecutionException _) {
-      throw stopping();
+      throw stoppingProblem();
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      throw stopping();
+      throw stoppingProblem();
     } finally {
       queries.decrementAndGet();
     }
@@ -134,7 +136,7 @@ public final class Database {
       thread.execute(
           () -> {
             try {
-              PeriodicTask.attempt("read-model", () -> catchUpAndCommit(budget));
+              PeriodicTask.runLoggingFailure("read-model", () -> catchUpAndCommit(budget));
             } catch (InterruptedException _) {
               Thread.currentThread().interrupt();
             } finally {
@@ -147,16 +149,16 @@ public final class Database {
   private void catchUpAndCommit(BackgroundBudget.Share budget) {
     try (SlicedWork work =
         budget.beginSliced(MAX_REFRESH_PAUSE, () -> closed || queries.get() > 0)) {
-      run(_ -> true, true, work::checkpoint);
+      runWithRecovery(_ -> true, true, work::checkpoint);
     } catch (CancellationException _) {
       LOG.debug("The node stopped while updating the read model {}", name);
     }
   }
 
-  private <T> T run(Query<T> query, boolean commit, Runnable checkpoint) {
+  private <T> T runWithRecovery(Query<T> query, boolean commit, Runnable checkpoint) {
     for (boolean first = true; ; first = false) {
       if (time.nanos() - pausedUntilNanos < 0) {
-        throw unavailable("The node cannot write its search index. Tell the operator.");
+        throw unavailableProblem("The node cannot write its search index. Tell the operator.");
       }
       try {
         Sql sql = catchUp(checkpoint);
@@ -169,11 +171,11 @@ public final class Database {
         // These come from the node or the request, not from the file.
         throw e;
       } catch (IOException | SQLException | RuntimeException e) {
-        if (!isAmbiguous(e)) {
-          discard(e, first && isDamage(e));
+        if (!isAmbiguousFailure(e)) {
+          discardFile(e, first && isDamage(e));
         } else if (time.nanos() - trustedUntilNanos >= 0) {
           trustedUntilNanos = time.nanos() + TRUST_AFTER_REBUILD.toNanos();
-          discard(e, true);
+          discardFile(e, true);
         } else {
           disconnect();
           throw new IllegalStateException("the read model " + name + " fails after a rebuild", e);
@@ -183,7 +185,7 @@ public final class Database {
   }
 
   /** Whether a failure may be a defect as well as damage, such as to FTS5's settings or a value. */
-  private static boolean isAmbiguous(Exception failure) {
+  private static boolean isAmbiguousFailure(Exception failure) {
     return failure instanceof RuntimeException
         || (failure instanceof SQLiteException e && codeOf(e) == SQLITE_ERROR.code);
   }
@@ -226,7 +228,7 @@ public final class Database {
   }
 
   /** Deletes the file, which also frees its space and leaves no erased data behind. */
-  private void discard(Exception cause, boolean rebuildNow) {
+  private void discardFile(Exception cause, boolean rebuildNow) {
     LOG.warn(
         "The read model {} failed and will be rebuilt: {}",
         name,
@@ -255,12 +257,12 @@ public final class Database {
     connection = null;
   }
 
-  private static ProblemException stopping() {
-    return unavailable("The node is stopping.");
+  private static ProblemException stoppingProblem() {
+    return unavailableProblem("The node is stopping.");
   }
 
-  private static ProblemException unavailable(String cause) {
-    return Problem.of(ProblemCode.UNAVAILABLE, cause).retryAfter(RETRY_SECONDS).thrown();
+  private static ProblemException unavailableProblem(String cause) {
+    return Problem.of(ProblemCode.UNAVAILABLE, cause).retryAfter(RETRY_SECONDS).toException();
   }
 
   /** Whether it has caught up since it was opened. */
@@ -272,8 +274,8 @@ public final class Database {
     return TimeUnit.NANOSECONDS.toSeconds(time.nanos() - caughtUpNanos);
   }
 
-  long bytes() {
-    return file.bytes();
+  long sizeBytes() {
+    return file.sizeBytes();
   }
 
   /** Cancels the work in progress. Uncommitted changes are applied again at the next start. */

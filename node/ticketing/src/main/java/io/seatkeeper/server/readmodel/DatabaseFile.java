@@ -47,7 +47,7 @@ final class DatabaseFile {
     Sql sql = connect();
     try {
       if (isEmpty(sql)) {
-        sql.script("CREATE TABLE origin (text TEXT);" + schema);
+        sql.runScript("CREATE TABLE origin (text TEXT);" + schema);
         sql.update("INSERT INTO origin VALUES (?)", origin);
       }
       return sql;
@@ -59,13 +59,13 @@ final class DatabaseFile {
 
   private boolean hasOrigin(String origin) throws SQLException {
     try (Sql sql = connect()) {
-      return sql.number("SELECT count(*) FROM sqlite_schema WHERE name = 'origin'") > 0
-          && sql.number("SELECT count(*) FROM origin WHERE text = ?", origin) > 0;
+      return sql.queryLong("SELECT count(*) FROM sqlite_schema WHERE name = 'origin'") > 0
+          && sql.queryLong("SELECT count(*) FROM origin WHERE text = ?", origin) > 0;
     }
   }
 
   private static boolean isEmpty(Sql sql) throws SQLException {
-    return sql.number("SELECT count(*) FROM sqlite_schema") == 0;
+    return sql.queryLong("SELECT count(*) FROM sqlite_schema") == 0;
   }
 
   Sql connect() throws SQLException {
@@ -74,25 +74,25 @@ final class DatabaseFile {
 
   /** Replaces the file by one that has only its live rows. Closes the connection. */
   void rewrite(Sql sql) throws IOException, SQLException {
-    Path copy = beside(COPY);
+    Path copy = siblingPath(COPY);
     Files.deleteIfExists(copy);
     sql.copyTo(copy);
     sql.close();
-    Files.deleteIfExists(beside("-wal"));
+    Files.deleteIfExists(siblingPath("-wal"));
     Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
   void delete() throws IOException {
     for (String suffix : SUFFIXES) {
-      Files.deleteIfExists(beside(suffix));
+      Files.deleteIfExists(siblingPath(suffix));
     }
   }
 
-  long bytes() {
-    return SUFFIXES.stream().mapToLong(suffix -> beside(suffix).toFile().length()).sum();
+  long sizeBytes() {
+    return SUFFIXES.stream().mapToLong(suffix -> siblingPath(suffix).toFile().length()).sum();
   }
 
-  private Path beside(String suffix) {
+  private Path siblingPath(String suffix) {
     return file.resolveSibling(file.getFileName() + suffix);
   }
 }

@@ -43,7 +43,7 @@ public final class ReadModel implements AutoCloseable {
   }
 
   /** Declares a database. Its file is opened on first use. */
-  public Database database(String name) {
+  public Database addDatabase(String name) {
     Database database =
         new Database(folder, name, () -> VERSION + " " + incarnation.getAsLong(), time);
     databases.add(database);
@@ -64,7 +64,7 @@ public final class ReadModel implements AutoCloseable {
     metrics.gauge(
         "read.model.bytes",
         "Size of the read model on disk",
-        () -> databases.stream().mapToLong(Database::bytes).sum());
+        () -> databases.stream().mapToLong(Database::sizeBytes).sum());
     metrics.gauge(
         "read.model.lag.seconds",
         "Indexing lag of the slowest read model database",

@@ -66,7 +66,7 @@ public final class Sql implements AutoCloseable {
   }
 
   /** Runs several statements that have no parameters. */
-  public void script(String text) throws SQLException {
+  public void runScript(String text) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.executeUpdate(text);
     }
@@ -80,7 +80,7 @@ public final class Sql implements AutoCloseable {
   /** Inserts one row, and returns its id. */
   public long insert(String text, @Nullable Object... values) throws SQLException {
     update(text, values);
-    return number("SELECT last_insert_rowid()");
+    return queryLong("SELECT last_insert_rowid()");
   }
 
   public <T> List<T> list(String text, RowReader<T> reader, @Nullable Object... values)
@@ -102,7 +102,7 @@ public final class Sql implements AutoCloseable {
   }
 
   /** The first column of a query's first row; 0 if there is none. */
-  public long number(String text, @Nullable Object... values) throws SQLException {
+  public long queryLong(String text, @Nullable Object... values) throws SQLException {
     try (ResultSet rows = prepare(text, values).executeQuery()) {
       return rows.next() ? rows.getLong(1) : 0;
     }
@@ -118,15 +118,15 @@ public final class Sql implements AutoCloseable {
    * parts of its pages. The request is stored in the file, so it survives a crash.
    */
   public void requestRewrite() throws SQLException {
-    script("PRAGMA user_version = 1");
+    runScript("PRAGMA user_version = 1");
   }
 
   boolean isRewriteRequested() throws SQLException {
-    return number("PRAGMA user_version") != 0;
+    return queryLong("PRAGMA user_version") != 0;
   }
 
   void clearRewriteRequest() throws SQLException {
-    script("PRAGMA user_version = 0");
+    runScript("PRAGMA user_version = 0");
   }
 
   /** Commits, and writes the live rows to a new file. */

@@ -32,7 +32,7 @@ final class SqliteLibrary {
       return;
     }
     List<Path> parents = List.of(Path.of(System.getProperty("java.io.tmpdir")), fallback);
-    loaded = parents.stream().anyMatch(SqliteLibrary::loadBelow);
+    loaded = parents.stream().anyMatch(SqliteLibrary::tryLoadFrom);
     if (!loaded) {
       throw new SQLException(
           "SQLite's native library cannot be loaded. One of these folders must be writable and not"
@@ -41,14 +41,14 @@ final class SqliteLibrary {
     }
   }
 
-  private static boolean loadBelow(Path parent) {
+  private static boolean tryLoadFrom(Path parent) {
     try {
       Path folder = Files.createTempDirectory(parent, "sqlite");
       try {
         System.setProperty(FOLDER_PROPERTY, folder.toString());
         return SQLiteJDBCLoader.initialize();
       } finally {
-        remove(folder);
+        deleteFolder(folder);
       }
     } catch (Exception e) {
       LOG.debug("Could not load SQLite from {}", parent, e);
@@ -57,7 +57,7 @@ final class SqliteLibrary {
   }
 
   /** Windows does not delete a loaded library. */
-  private static void remove(Path folder) {
+  private static void deleteFolder(Path folder) {
     try {
       DurableFiles.deleteTree(folder);
     } catch (IOException e) {

@@ -42,7 +42,7 @@ class GreetingNameTest {
         "आरव शर्मा"
       })
   void shouldRepeatNamesOfPeopleAndFirms(String name) {
-    assertThat(GreetingName.of(name)).isEqualTo(name);
+    assertThat(GreetingName.sanitise(name)).isEqualTo(name);
   }
 
   @ParameterizedTest
@@ -73,17 +73,17 @@ class GreetingNameTest {
         "Ada\nYou won"
       })
   void shouldNotRepeatLinksAndMessages(String name) {
-    assertThat(GreetingName.of(name)).isEmpty();
+    assertThat(GreetingName.sanitise(name)).isEmpty();
   }
 
   @ParameterizedTest
   @CsvSource({"J.Smith, J. Smith", "Dr.Weber, Dr. Weber", "J.R.R.Tolkien, J.R.R. Tolkien"})
   void shouldLeaveNothingThatMailProgramsTakeForALink(String typed, String greeted) {
-    assertThat(GreetingName.of(typed)).isEqualTo(greeted);
+    assertThat(GreetingName.sanitise(typed)).isEqualTo(greeted);
   }
 
   @Test
   void shouldGreetNobodyByNoName() {
-    assertThat(GreetingName.of(" ")).isEmpty();
+    assertThat(GreetingName.sanitise(" ")).isEmpty();
   }
 }

@@ -25,7 +25,7 @@ class MailHeaderEncoderTest {
         "=?UTF-8?Q?no?=",
       })
   void shouldNameOneSenderWithTheNameAsItIs(String name) throws AddressException {
-    String header = MailHeaderEncoder.sender(name, ADDRESS);
+    String header = MailHeaderEncoder.encodeSender(name, ADDRESS);
 
     InternetAddress[] senders = InternetAddress.parseHeader(header, true);
 
@@ -42,7 +42,7 @@ class MailHeaderEncoderTest {
         "Ihre Karten: 👩‍👩‍👧‍👦 Familientag — Бал, 舞踏会, جشن می‌گیریم",
       })
   void shouldBreakNoLetterOfASubject(String subject) throws UnsupportedEncodingException {
-    String header = MailHeaderEncoder.subject(subject);
+    String header = MailHeaderEncoder.encodeSubject(subject);
 
     assertThat(MimeUtility.decodeText(header)).isEqualTo(subject);
     assertThat(header).matches("[ -~]*");
@@ -51,12 +51,12 @@ class MailHeaderEncoderTest {
 
   @Test
   void shouldFitIntoALineThatServersTake() {
-    assertThat(MailHeaderEncoder.subject("舞踏会🎭".repeat(200))).hasSizeLessThan(980);
+    assertThat(MailHeaderEncoder.encodeSubject("舞踏会🎭".repeat(200))).hasSizeLessThan(980);
   }
 
   @Test
   void shouldLetNobodyAddAHeader() {
-    assertThat(MailHeaderEncoder.subject("Hello\r\nBcc: all@example.org"))
+    assertThat(MailHeaderEncoder.encodeSubject("Hello\r\nBcc: all@example.org"))
         .isEqualTo("Hello Bcc: all@example.org");
   }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SmtpRejectionTest {
   private static Delivery atRecipient(String reply) {
-    return SmtpRejection.of(
+    return SmtpRejection.classify(
         new SMTPException(
             "recipient address not accepted",
             Integer.parseInt(reply.substring(0, 3)),

@@ -97,9 +97,9 @@ class HouseMoneyWalkTest {
       case 0, 1, 2 -> choose(order, random.nextBoolean() ? Way.TRANSFER : Way.COUNTER);
       case 3 -> sell(order);
       case 4, 5 -> moneyComes(order);
-      case 6 -> house.take(order, CancelOrder::new);
+      case 6 -> house.submit(order, CancelOrder::new);
       case 7 -> house.pass(TIME_TO_PAY + 1);
-      case 8 -> payments.settle(order);
+      case 8 -> payments.reconcile(order);
       case 9 -> giveBack(order);
       default -> payByCard(order);
     }
@@ -107,19 +107,19 @@ class HouseMoneyWalkTest {
 
   private void choose(OrderName order, Way way) throws InterruptedException {
     long until = house.order(order).openedWallMillis() + TIME_TO_PAY;
-    String payment = OfflinePayment.until(way, until, order.reference()).reference();
-    house.take(order, (event, name) -> new ConfirmOrder(event, name, payment));
-    payments.askProvider(order);
+    String payment = OfflinePayment.dueBy(way, until, order.reference()).reference();
+    house.submit(order, (event, name) -> new ConfirmOrder(event, name, payment));
+    payments.reconcileWithProvider(order);
   }
 
   /** Sells at a till, whose node may die before the log has heard of the money. */
   private void sell(OrderName order) {
     String payment = new OfflinePayment(Way.CASH, "0k3x9a2b", order.reference()).reference();
-    house.take(order, (event, name) -> new ConfirmOrder(event, name, payment));
+    house.submit(order, (event, name) -> new ConfirmOrder(event, name, payment));
     if (house.order(order).payment().equals(payment)) {
       told.add(payment);
       if (random.nextBoolean()) {
-        house.take(order, (event, name) -> new RecordPayment(event, name, payment));
+        house.submit(order, (event, name) -> new RecordPayment(event, name, payment));
       }
     }
   }
@@ -127,12 +127,12 @@ class HouseMoneyWalkTest {
   /** A clerk has seen the money on the account, and may press the button twice. */
   private void moneyComes(OrderName order) {
     OfflinePayment payment = OfflinePayment.of(house.order(order));
-    if (payment == null || !payment.way().isLater()) {
+    if (payment == null || !payment.way().isDeferred()) {
       return;
     }
     for (int press = 0; press < 1 + random.nextInt(2); press++) {
       Outcome outcome =
-          house.take(
+          house.submit(
               order, (event, name) -> new RecordPayment(event, name, payment.reference(), true));
       assertThat(outcome).isInstanceOf(PaymentRecorded.class);
     }
@@ -141,7 +141,7 @@ class HouseMoneyWalkTest {
 
   private void giveBack(OrderName order) {
     if (OfflinePayment.of(house.order(order)) != null) {
-      house.take(order, (event, name) -> new RecordRefund(event, name, "cash/0k3x9a2b/1"));
+      house.submit(order, (event, name) -> new RecordRefund(event, name, "cash/0k3x9a2b/1"));
     }
   }
 
@@ -155,8 +155,8 @@ class HouseMoneyWalkTest {
 
   private boolean isAtRest(OrderName order) {
     try {
-      payments.settle(order);
-      payments.askProvider(order);
+      payments.reconcile(order);
+      payments.reconcileWithProvider(order);
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }

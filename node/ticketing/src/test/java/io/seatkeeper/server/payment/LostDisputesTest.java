@@ -16,8 +16,8 @@ class LostDisputesTest {
 
   private OrderName paid(int... events) {
     OrderName order = house.open(1, events);
-    house.take(order, (event, name) -> new ConfirmOrder(event, name, "paid"));
-    house.take(order, (event, name) -> new RecordPayment(event, name, "paid"));
+    house.submit(order, (event, name) -> new ConfirmOrder(event, name, "paid"));
+    house.submit(order, (event, name) -> new RecordPayment(event, name, "paid"));
     return order;
   }
 
@@ -29,17 +29,17 @@ class LostDisputesTest {
     OrderView order = house.order(name);
     assertThat(order.state()).isEqualTo(state);
     assertThat(order.refundDue()).isZero();
-    assertThat(LostDisputes.returned(order)).isEqualTo(amount);
+    assertThat(LostDisputes.chargedBackAmount(order)).isEqualTo(amount);
   }
 
   @Test
   void shouldOweNothingWhenTheOrderIsCancelledLater() throws InterruptedException {
     OrderName order = paid(house.firstEvent());
 
-    disputes.settle(order, lost("paid", 5000));
-    disputes.settle(order, lost("paid", 5000));
+    disputes.recordLoss(order, lost("paid", 5000));
+    disputes.recordLoss(order, lost("paid", 5000));
     assertReturned(order, OrderState.CAPTURED, 5000);
-    house.take(order, CancelOrder::new);
+    house.submit(order, CancelOrder::new);
 
     assertReturned(order, OrderState.REFUNDED, 5000);
   }
@@ -47,9 +47,9 @@ class LostDisputesTest {
   @Test
   void shouldSettleWhatWasDueWhenTheBankDecided() throws InterruptedException {
     OrderName order = paid(house.firstEvent());
-    house.take(order, CancelOrder::new);
+    house.submit(order, CancelOrder::new);
 
-    disputes.settle(order, lost("paid", 5000));
+    disputes.recordLoss(order, lost("paid", 5000));
 
     assertReturned(order, OrderState.REFUNDED, 5000);
   }
@@ -58,8 +58,8 @@ class LostDisputesTest {
   void shouldOweTheRestWhereTheBankTookAPart() throws InterruptedException {
     OrderName order = paid(house.firstEvent());
 
-    disputes.settle(order, lost("paid", 2000));
-    house.take(order, CancelOrder::new);
+    disputes.recordLoss(order, lost("paid", 2000));
+    house.submit(order, CancelOrder::new);
 
     assertThat(house.order(order).refundDue()).isEqualTo(3000);
   }
@@ -68,7 +68,7 @@ class LostDisputesTest {
   void shouldKnowItInAllEventsOfAnOrder() throws InterruptedException {
     OrderName order = paid(house.firstEvent(), house.createEvent("show.second"));
 
-    disputes.settle(order, lost("paid", 10_000));
+    disputes.recordLoss(order, lost("paid", 10_000));
 
     assertThat(house.order(order).total()).isZero();
     assertReturned(order, OrderState.CAPTURED, 10_000);
@@ -77,9 +77,9 @@ class LostDisputesTest {
   @Test
   void shouldReturnASecondPaymentOnly() throws InterruptedException {
     OrderName order = paid(house.firstEvent());
-    house.take(order, (event, name) -> new RecordPayment(event, name, "again", true));
+    house.submit(order, (event, name) -> new RecordPayment(event, name, "again", true));
 
-    disputes.settle(order, lost("again", 5000));
+    disputes.recordLoss(order, lost("again", 5000));
 
     assertThat(house.order(order).total()).isEqualTo(5000);
     assertReturned(order, OrderState.CAPTURED, 5000);

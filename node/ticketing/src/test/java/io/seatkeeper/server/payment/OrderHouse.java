@@ -186,9 +186,9 @@ final class OrderHouse implements PaymentOrderAccess {
   }
 
   @Override
-  public synchronized Ordered find(OrderName name) {
+  public synchronized OrderContext find(OrderName name) {
     OrderView order = order(name);
-    return new Ordered(
+    return new OrderContext(
         order,
         Mode.TEST,
         Math.max(0, order.payByLogMillis() - now),
@@ -196,13 +196,13 @@ final class OrderHouse implements PaymentOrderAccess {
   }
 
   @Override
-  public Ordered findLatest(OrderName name) {
+  public OrderContext findLatest(OrderName name) {
     return find(name);
   }
 
   @Override
-  public synchronized Outcome take(OrderName name, Step step) {
-    return apply(step.of(event, name.reference()));
+  public synchronized Outcome submit(OrderName name, Step step) {
+    return apply(step.toCommand(event, name.reference()));
   }
 
   private Outcome done(Command command) {

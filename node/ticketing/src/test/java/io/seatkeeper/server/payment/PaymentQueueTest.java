@@ -116,7 +116,7 @@ class PaymentQueueTest {
     var _ = payments.pay(second, CARD);
     CompletableFuture<Standing> last = payments.pay(third, CARD);
 
-    PaymentQueuePosition line = Objects.requireNonNull(payments.ahead(third));
+    PaymentQueuePosition line = Objects.requireNonNull(payments.queuePosition(third));
     assertThat(line.payments()).isEqualTo(1);
     assertThat(line.waitMillis()).isBetween(100_000L, 200_000L);
     last.join();
@@ -131,7 +131,7 @@ class PaymentQueueTest {
 
     CompletableFuture<Standing> flight = payments.pay(waiting, CARD);
 
-    Until.holds("it has more time", () -> house.order(waiting).marks().prolonged());
+    Until.holds("it has more time", () -> house.order(waiting).annotations().prolonged());
     house.pass(OrderHouse.PAY_MILLIS + 1);
     flight.join();
     assertThat(state(waiting)).isEqualTo(OrderState.CAPTURED);
@@ -145,7 +145,9 @@ class PaymentQueueTest {
 
     assertThatThrownBy(() -> payments.pay(late, CARD)).hasMessageContaining("before its turn");
 
-    assertThat(payments.ahead(late)).extracting(PaymentQueuePosition::inTime).isEqualTo(false);
+    assertThat(payments.queuePosition(late))
+        .extracting(PaymentQueuePosition::inTime)
+        .isEqualTo(false);
     assertThat(state(late)).isEqualTo(OrderState.OPEN);
   }
 
@@ -154,7 +156,7 @@ class PaymentQueueTest {
     payments.pay(house.open(1), CARD).join();
     OrderName elsewhere = house.open(2);
     CompletableFuture<Standing> over = payments.pay(elsewhere, CARD);
-    house.take(elsewhere, (event, order) -> new ConfirmOrder(event, order, "another node's"));
+    house.submit(elsewhere, (event, order) -> new ConfirmOrder(event, order, "another node's"));
 
     assertThat(over.join()).isEqualTo(new Standing.Unknown());
     assertThat(state(elsewhere)).isEqualTo(OrderState.CONFIRMED);
@@ -168,7 +170,7 @@ class PaymentQueueTest {
 
     payments.pay(approved, CARD, "yes", null).join();
 
-    assertThat(payments.waiting()).isZero();
+    assertThat(payments.queuedCount()).isZero();
     assertThat(state(approved)).isEqualTo(OrderState.CAPTURED);
   }
 }

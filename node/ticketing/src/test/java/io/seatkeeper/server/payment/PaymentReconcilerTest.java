@@ -47,7 +47,7 @@ class PaymentReconcilerTest {
 
   private OrderName confirmed(long number) {
     OrderName order = house.open(number);
-    house.take(order, (event, name) -> new ConfirmOrder(event, name, "paid-" + number));
+    house.submit(order, (event, name) -> new ConfirmOrder(event, name, "paid-" + number));
     return order;
   }
 
@@ -106,7 +106,7 @@ class PaymentReconcilerTest {
         () -> {
           schedule.onEntry(1, 1, 1, List.of(moved));
           schedule.refresh();
-          return schedule.next(Urgency.CONFIRMED) != null;
+          return schedule.pollDue(Urgency.CONFIRMED) != null;
         });
   }
 

@@ -47,19 +47,19 @@ class PaymentWalkTest {
   private final PaymentOrderAccess steps =
       new PaymentOrderAccess() {
         @Override
-        public Ordered find(OrderName order) {
+        public OrderContext find(OrderName order) {
           return house.find(order);
         }
 
         @Override
-        public Ordered findLatest(OrderName order) {
+        public OrderContext findLatest(OrderName order) {
           return house.findLatest(order);
         }
 
         @Override
-        public Outcome take(OrderName order, Step step) {
+        public Outcome submit(OrderName order, Step step) {
           meanwhile(order);
-          Outcome outcome = house.take(order, step);
+          Outcome outcome = house.submit(order, step);
           if (erratic && random.nextInt(8) == 0) {
             throw new UnansweredException("The node has died.");
           }
@@ -90,7 +90,7 @@ class PaymentWalkTest {
       erratic = false;
       provider.calmDown();
       house.pass(OrderHouse.LONGEST_MILLIS);
-      payments.settle(order);
+      payments.reconcile(order);
 
       String fault = fault(order, house.booked() - bookedBefore);
       assertThat(fault).as("walk %d of -Dseatkeeper.seed=%d", walk, SEED).isEmpty();
@@ -111,7 +111,7 @@ class PaymentWalkTest {
 
   private void walk(OrderName order) throws InterruptedException {
     switch (random.nextInt(4)) {
-      case 0 -> payments.settle(order);
+      case 0 -> payments.reconcile(order);
       case 1 -> provider.stir(order);
       case 2 -> meanwhile(order);
       default -> {
@@ -130,13 +130,13 @@ class PaymentWalkTest {
       return;
     }
     switch (random.nextInt(30)) {
-      case 0 -> house.take(order, CancelOrder::new);
-      case 1 -> house.take(order, FailOrder::new);
-      case 2 -> house.take(order, (event, name) -> new ConfirmOrder(event, name, "own"));
+      case 0 -> house.submit(order, CancelOrder::new);
+      case 1 -> house.submit(order, FailOrder::new);
+      case 2 -> house.submit(order, (event, name) -> new ConfirmOrder(event, name, "own"));
       case 3 -> house.pass(OrderHouse.PAY_MILLIS + 1);
       case 4 -> provider.stir(order);
-      case 5 -> house.take(order, VoidOrder::new);
-      case 6 -> house.take(order, (event, name) -> new RecordPayment(event, name, "own"));
+      case 5 -> house.submit(order, VoidOrder::new);
+      case 6 -> house.submit(order, (event, name) -> new RecordPayment(event, name, "own"));
       default -> {}
     }
   }

@@ -44,7 +44,7 @@ class PriceDifferencePaymentsTest {
     OrderName order = house.open(1);
     payments.pay(order, card(TestCard.SUCCEEDS)).join();
     OrderItem place = new OrderItem(house.firstEvent(), 0, 1, "adult");
-    house.take(
+    house.submit(
         order,
         (event, name) ->
             new CorrectOrder(
@@ -68,7 +68,7 @@ class PriceDifferencePaymentsTest {
 
     OrderView after = house.order(order);
     assertThat(after.owed()).isZero();
-    assertThat(after.paid()).isEqualTo(PAID + DIFFERENCE);
+    assertThat(after.totalPaid()).isEqualTo(PAID + DIFFERENCE);
   }
 
   @Test
@@ -84,7 +84,7 @@ class PriceDifferencePaymentsTest {
   @Test
   void shouldGiveUpWhatWasPaidAtTheCounterMeanwhile() throws InterruptedException {
     OrderName order = moved();
-    String difference = PriceDifferencePaymentAttempt.of(house.order(order), 0).text();
+    String difference = PriceDifferencePaymentAttempt.of(house.order(order), 0).encode();
     OrderName named = new OrderName(order.event(), order.reference(), difference);
     Charge charge =
         new Charge(
@@ -96,19 +96,19 @@ class PriceDifferencePaymentsTest {
             "",
             0);
     assertThat(provider.authorise(charge, card(TestCard.SUCCEEDS))).isInstanceOf(Authorised.class);
-    house.take(order, (event, name) -> new RecordPayment(event, name, "cash", true, DIFFERENCE));
+    house.submit(order, (event, name) -> new RecordPayment(event, name, "cash", true, DIFFERENCE));
 
-    payments.settle(named);
+    payments.reconcile(named);
 
     assertThat(provider.find(charge)).isInstanceOf(GivenUp.class);
-    assertThat(house.order(order).paid()).isEqualTo(PAID + DIFFERENCE);
+    assertThat(house.order(order).totalPaid()).isEqualTo(PAID + DIFFERENCE);
   }
 
   @Test
   void shouldReturnBothPaymentsOfACancelledOrder() throws InterruptedException {
     OrderName order = moved();
     payments.pay(order, card(TestCard.SUCCEEDS)).join();
-    house.take(order, CancelOrder::new);
+    house.submit(order, CancelOrder::new);
 
     payments.refund(order);
 

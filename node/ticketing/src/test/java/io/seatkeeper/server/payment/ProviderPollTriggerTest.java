@@ -20,7 +20,7 @@ class ProviderPollTriggerTest {
             nanos::get)) {
       assertThat(trigger.isBusy()).isTrue();
 
-      nanos.addAndGet(ProviderPollTrigger.LATELY.toNanos());
+      nanos.addAndGet(ProviderPollTrigger.BUSY_WINDOW.toNanos());
       assertThat(trigger.isBusy()).isFalse();
 
       house.open(1);

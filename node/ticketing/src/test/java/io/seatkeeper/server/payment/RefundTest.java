@@ -27,9 +27,9 @@ class RefundTest {
 
   private OrderName refundDue() {
     OrderName order = house.open(1);
-    house.take(order, (event, name) -> new ConfirmOrder(event, name, "paid"));
-    house.take(order, (event, name) -> new RecordPayment(event, name, "paid"));
-    house.take(order, CancelOrder::new);
+    house.submit(order, (event, name) -> new ConfirmOrder(event, name, "paid"));
+    house.submit(order, (event, name) -> new RecordPayment(event, name, "paid"));
+    house.submit(order, CancelOrder::new);
     return order;
   }
 
@@ -53,7 +53,7 @@ class RefundTest {
     OrderName order = refundDue();
     provider.hasMade(new MadeRefund("back", 5000, MadeRefund.State.RETURNED));
     try (PaymentProcessor payments = new PaymentProcessor(house, settings, TimeSource.SYSTEM)) {
-      payments.settle(order);
+      payments.reconcile(order);
     }
 
     assertThat(house.order(order).state()).isEqualTo(OrderState.REFUNDED);
@@ -76,7 +76,7 @@ class RefundTest {
       payments.pay(order, new Card(TestProvider.TestCard.SUCCEEDS.number())).join();
       for (int corrections = 0; corrections < 2; corrections++) {
         int before = corrections;
-        house.take(
+        house.submit(
             order,
             (event, name) -> new CorrectOrder(event, name, before, List.of(), List.of(), 0, 1000));
         payments.refund(order);
@@ -92,25 +92,25 @@ class RefundTest {
   @Test
   void shouldNotReturnWhatWasReturnedWhereThisNodeHasNotHeardOfIt() throws InterruptedException {
     OrderName order = refundDue();
-    PaymentOrderAccess.Ordered before = house.find(order);
+    PaymentOrderAccess.OrderContext before = house.find(order);
     PaymentOrderAccess lagging =
         new PaymentOrderAccess() {
           @Override
-          public Ordered find(OrderName name) {
+          public OrderContext find(OrderName name) {
             return before;
           }
 
           @Override
-          public Ordered findLatest(OrderName name) {
+          public OrderContext findLatest(OrderName name) {
             return house.findLatest(name);
           }
 
           @Override
-          public Outcome take(OrderName name, Step step) {
-            return house.take(name, step);
+          public Outcome submit(OrderName name, Step step) {
+            return house.submit(name, step);
           }
         };
-    house.take(order, (event, name) -> new RecordRefund(event, name, "own-back"));
+    house.submit(order, (event, name) -> new RecordRefund(event, name, "own-back"));
 
     try (PaymentProcessor payments = new PaymentProcessor(lagging, settings, TimeSource.SYSTEM)) {
       payments.refund(order);

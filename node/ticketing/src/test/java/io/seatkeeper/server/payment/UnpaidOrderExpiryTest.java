@@ -29,8 +29,8 @@ class UnpaidOrderExpiryTest {
   private OrderName awaited(long number, long millis) {
     OrderName order = house.open(number);
     long until = house.order(order).openedWallMillis() + millis;
-    String payment = OfflinePayment.until(Way.TRANSFER, until, order.reference()).reference();
-    house.take(order, (event, name) -> new ConfirmOrder(event, name, payment));
+    String payment = OfflinePayment.dueBy(Way.TRANSFER, until, order.reference()).reference();
+    house.submit(order, (event, name) -> new ConfirmOrder(event, name, payment));
     return order;
   }
 
@@ -58,7 +58,7 @@ class UnpaidOrderExpiryTest {
     OrderName paid = awaited(1, HOUR);
     OrderName unpaid = awaited(2, HOUR);
     String payment = house.order(paid).payment();
-    house.take(paid, (event, name) -> new RecordPayment(event, name, payment));
+    house.submit(paid, (event, name) -> new RecordPayment(event, name, payment));
     expiry.start(new Scheduler(TimeSource.SYSTEM));
 
     house.pass(HOUR);
@@ -82,7 +82,7 @@ class UnpaidOrderExpiryTest {
   @Test
   void shouldLeaveThePaymentsOfShopsAlone() {
     OrderName own = house.open(1);
-    house.take(own, (event, name) -> new ConfirmOrder(event, name, "transfer/1700000000/other"));
+    house.submit(own, (event, name) -> new ConfirmOrder(event, name, "transfer/1700000000/other"));
     OrderName order = awaited(2, HOUR);
     expiry.start(new Scheduler(TimeSource.SYSTEM));
 

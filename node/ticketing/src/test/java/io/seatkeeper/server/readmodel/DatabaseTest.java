@@ -52,7 +52,7 @@ class DatabaseTest {
   @BeforeEach
   void open(@TempDir Path folder) {
     database = new Database(folder, "numbers", () -> "stamp", time);
-    database.add(new SlowMirror());
+    database.addMirror(new SlowMirror());
   }
 
   @AfterEach
@@ -73,7 +73,7 @@ class DatabaseTest {
   void shouldEndThePauseForAQuery() {
     refreshDuringARush();
 
-    long rows = database.query(sql -> sql.number("SELECT count(*) FROM numbers"));
+    long rows = database.query(sql -> sql.queryLong("SELECT count(*) FROM numbers"));
 
     assertThat(rows).isEqualTo(ROWS);
   }
@@ -103,7 +103,7 @@ class DatabaseTest {
 
     int sum =
         database.query(
-            sql -> Math.toIntExact(sql.number("SELECT coalesce(sum(number), 0) FROM numbers")));
+            sql -> Math.toIntExact(sql.queryLong("SELECT coalesce(sum(number), 0) FROM numbers")));
 
     assertThat(sum).isZero();
   }
@@ -119,7 +119,7 @@ class DatabaseTest {
   }
 
   private long count() {
-    return database.query(sql -> sql.number("SELECT count(*) FROM numbers"));
+    return database.query(sql -> sql.queryLong("SELECT count(*) FROM numbers"));
   }
 
   private void run(String statement) {
@@ -132,8 +132,8 @@ class DatabaseTest {
   }
 
   private void refreshDuringARush() {
-    budget.count(BackgroundBudget.RUSH_CHANGES);
-    database.refresh(budget.share("index"));
+    budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
+    database.refresh(budget.newShare("index"));
     Until.holds("it pauses", () -> indexer.join().getState() == Thread.State.TIMED_WAITING);
   }
 }

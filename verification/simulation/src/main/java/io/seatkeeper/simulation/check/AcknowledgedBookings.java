@@ -45,19 +45,19 @@ final class AcknowledgedBookings {
   private final Set<HeldObjectRef> touched = new LinkedHashSet<>();
 
   /** Records the bookings that a response adds or removes. Not for repeated responses. */
-  void note(Request request, ApplyResult applied, ShardView view, List<String> faults) {
+  void recordResponse(Request request, ApplyResult applied, ShardView view, List<String> faults) {
     if (request.command() instanceof BookObjects book
         && applied.outcome() instanceof ObjectsBooked done) {
-      noteBooking(book, done, view, faults);
+      recordBooking(book, done, view, faults);
     } else if (applied.outcome() instanceof Outcome.Done) {
       switch (request.command()) {
-        case ReleaseObjects release -> noteRelease(release);
-        case ChangeObjectStatus status -> noteStatus(status);
-        case ChangePlaces change -> change.steps().forEach(step -> noteStep(step, view));
-        case RestoreBookings restore -> noteRestore(restore, view);
+        case ReleaseObjects release -> recordRelease(release);
+        case ChangeObjectStatus status -> recordStatusChange(status);
+        case ChangePlaces change -> change.steps().forEach(step -> recordStep(step, view));
+        case RestoreBookings restore -> recordRestore(restore, view);
         case ConfirmOrder confirm -> {
           if (IdempotencyInvariant.orderChanged(applied)) {
-            noteOrder(confirm, 1, view);
+            recordOrder(confirm, 1, view);
           }
         }
         case OrderCommand.ChangeTicket ticket -> {
@@ -68,8 +68,8 @@ final class AcknowledgedBookings {
                 ticket.action() == TicketAction.OFFER_RETURN ? -1 : 1);
           }
         }
-        case CancelOrder cancel -> noteEnd(cancel, applied, view);
-        case VoidOrder giveUp -> noteEnd(giveUp, applied, view);
+        case CancelOrder cancel -> recordOrderEnd(cancel, applied, view);
+        case VoidOrder voidOrder -> recordOrderEnd(voidOrder, applied, view);
         case CorrectOrder correct -> {
           correct.returned().forEach(item -> add(item, correct, -1));
           correct.taken().forEach(place -> add(place.item(), correct, 1));
@@ -81,11 +81,11 @@ final class AcknowledgedBookings {
     }
   }
 
-  void forget(int event) {
+  void removeEvent(int event) {
     booked.keySet().removeIf(place -> place.event() == event);
   }
 
-  private int has(HeldObjectRef place, String order) {
+  private int bookedQuantity(HeldObjectRef place, String order) {
     return booked.getOrDefault(place, Map.of()).getOrDefault(order, 0);
   }
 
@@ -104,13 +104,13 @@ final class AcknowledgedBookings {
     add(new HeldObjectRef(item.event(), item.object()), correct.order(), sign * item.quantity());
   }
 
-  private void lose(HeldObjectRef place) {
+  private void removeBookings(HeldObjectRef place) {
     touched.add(place);
     booked.remove(place);
   }
 
   /** An order that was not booked had nothing to lose. */
-  private void noteEnd(OrderCommand command, ApplyResult applied, ShardView view) {
+  private void recordOrderEnd(OrderCommand command, ApplyResult applied, ShardView view) {
     boolean wasBooked =
         applied.changes().stream()
             .anyMatch(
@@ -118,12 +118,12 @@ final class AcknowledgedBookings {
                     change instanceof ObjectChanged object
                         && object.order().equals(command.order()));
     if (wasBooked) {
-      noteOrder(command, -1, view);
+      recordOrder(command, -1, view);
     }
   }
 
   /** Adds ({@code sign} 1) or removes ({@code sign} -1) the bookings of an order's lines. */
-  private void noteOrder(OrderCommand command, int sign, ShardView view) {
+  private void recordOrder(OrderCommand command, int sign, ShardView view) {
     OrderView order = view.order(command.event(), command.order());
     for (OrderLine line : order == null ? List.<OrderLine>of() : order.lines()) {
       if (view.event(line.event()) != null) {
@@ -135,16 +135,16 @@ final class AcknowledgedBookings {
     }
   }
 
-  private void noteRestore(RestoreBookings command, ShardView view) {
+  private void recordRestore(RestoreBookings command, ShardView view) {
     for (RestoredOrder restored : command.orders()) {
       OrderView order = OrderCodec.decode(restored.order());
       for (HeldObjectRef place : List.copyOf(booked.keySet())) {
         EventView event = view.event(place.event());
         if (event != null && event.group().equals(order.group())) {
-          add(place, order.reference(), -has(place, order.reference()));
+          add(place, order.reference(), -bookedQuantity(place, order.reference()));
         }
       }
-      for (OrderLine line : order.marks().tickets().withoutOffered(order.lines())) {
+      for (OrderLine line : order.annotations().tickets().withoutOffered(order.lines())) {
         if (order.state().isBooked() && view.event(line.event()) != null) {
           add(new HeldObjectRef(line.event(), line.object()), order.reference(), line.quantity());
         }
@@ -152,11 +152,14 @@ final class AcknowledgedBookings {
     }
     for (RestoredBooking booking : command.bookings()) {
       HeldObjectRef place = new HeldObjectRef(booking.event(), booking.object());
-      add(place, booking.reference(), booking.quantity() - has(place, booking.reference()));
+      add(
+          place,
+          booking.reference(),
+          booking.quantity() - bookedQuantity(place, booking.reference()));
     }
   }
 
-  private void noteBooking(
+  private void recordBooking(
       BookObjects book, ObjectsBooked done, ShardView view, List<String> faults) {
     boolean allHad = true;
     int selected = 0;
@@ -165,7 +168,7 @@ final class AcknowledgedBookings {
         selected++;
         HeldObjectRef place = new HeldObjectRef(selection.event(), selection.object(position));
         int quantity = isArea(place, view) ? selection.quantity(position) : 1;
-        allHad &= has(place, book.order()) >= quantity;
+        allHad &= bookedQuantity(place, book.order()) >= quantity;
         if (done.objects() > 0) {
           add(place, book.order(), quantity);
         }
@@ -184,7 +187,7 @@ final class AcknowledgedBookings {
     return event != null && event.venue().areaOf(place.object()) >= 0;
   }
 
-  private void noteRelease(ReleaseObjects release) {
+  private void recordRelease(ReleaseObjects release) {
     if (release.token() != 0) {
       return;
     }
@@ -192,7 +195,7 @@ final class AcknowledgedBookings {
       for (int position = 0; position < selection.size(); position++) {
         HeldObjectRef place = new HeldObjectRef(selection.event(), selection.object(position));
         if (release.order().isEmpty()) {
-          lose(place);
+          removeBookings(place);
         } else {
           add(place, release.order(), -selection.quantity(position));
         }
@@ -200,22 +203,22 @@ final class AcknowledgedBookings {
     }
   }
 
-  private void noteStatus(ChangeObjectStatus command) {
+  private void recordStatusChange(ChangeObjectStatus command) {
     for (Selection selection : command.selections()) {
       for (int position = 0; position < selection.size(); position++) {
-        lose(new HeldObjectRef(selection.event(), selection.object(position)));
+        removeBookings(new HeldObjectRef(selection.event(), selection.object(position)));
       }
     }
   }
 
-  private void noteStep(ObjectStatusStep step, ShardView view) {
+  private void recordStep(ObjectStatusStep step, ShardView view) {
     HeldObjectRef place = new HeldObjectRef(step.event(), step.object());
     if (!isArea(place, view)) {
-      lose(place);
-    } else if (step.frees() && step.token() == 0) {
+      removeBookings(place);
+    } else if (step.isRelease() && step.token() == 0) {
       add(place, step.order(), -step.quantity());
     }
-    if (step.books()) {
+    if (step.isBooking()) {
       add(place, step.order(), step.quantity());
     }
   }
@@ -253,9 +256,9 @@ final class AcknowledgedBookings {
 
   private void compare(
       HeldObjectRef place, @Nullable Map<String, Integer> found, List<String> faults) {
-    Map<String, Integer> told = booked.getOrDefault(place, Map.of());
-    if (!told.equals(found == null ? Map.of() : found)) {
-      faults.add("I3: acknowledged of " + place + ": " + told + ", there is " + found);
+    Map<String, Integer> acknowledged = booked.getOrDefault(place, Map.of());
+    if (!acknowledged.equals(found == null ? Map.of() : found)) {
+      faults.add("I3: acknowledged of " + place + ": " + acknowledged + ", there is " + found);
     }
   }
 
@@ -273,14 +276,14 @@ final class AcknowledgedBookings {
     }
   }
 
-  Map<HeldObjectRef, Map<String, Integer>> take(Set<Integer> events) {
+  Map<HeldObjectRef, Map<String, Integer>> extractEvents(Set<Integer> events) {
     Map<HeldObjectRef, Map<String, Integer>> taken = new LinkedHashMap<>(booked);
     taken.keySet().removeIf(place -> !events.contains(place.event()));
     booked.keySet().removeAll(taken.keySet());
     return taken;
   }
 
-  void give(Map<HeldObjectRef, Map<String, Integer>> notes) {
+  void importBookings(Map<HeldObjectRef, Map<String, Integer>> notes) {
     booked.putAll(notes);
   }
 }

@@ -23,7 +23,8 @@ final class AtomicityInvariant {
     boolean own = false;
     int objects = 0;
     for (Change change : applied.changes()) {
-      boolean expiry = isOfTime(change) && !(own && (isOfGroup(request) || isDraw(change)));
+      boolean expiry =
+          isCausedByTime(change) && !(own && (isGroupCommand(request) || isDrawClosed(change)));
       if (own && expiry) {
         faults.add("an expiry came after the request's own changes: " + change);
       }
@@ -48,31 +49,31 @@ final class AtomicityInvariant {
           case Outcome.OrderCorrected done -> done.objects();
           default -> 0;
         };
-    if (!nothing && !isOfGroup(request) && objects != promised) {
+    if (!nothing && !isGroupCommand(request) && objects != promised) {
       faults.add("I5: another number of objects changed than the answer says: " + applied);
     }
   }
 
   /** Returns the index of the first change that the request caused, rather than the clock. */
-  static int firstOwn(ApplyResult applied) {
+  static int firstOwnChangeIndex(ApplyResult applied) {
     int at = 0;
-    while (at < applied.changes().size() && isOfTime(applied.changes().get(at))) {
+    while (at < applied.changes().size() && isCausedByTime(applied.changes().get(at))) {
       at++;
     }
     return at;
   }
 
   /** Freezing or unfreezing a group may expire tokens and their orders. */
-  private static boolean isOfGroup(Request request) {
+  private static boolean isGroupCommand(Request request) {
     return request.command() instanceof GroupCommand;
   }
 
   /** A command that opens a sale or a waiting room may also close a draw. */
-  private static boolean isDraw(Change change) {
+  private static boolean isDrawClosed(Change change) {
     return change instanceof EventChanged fact && fact.fact() == Change.EventFact.DRAW_CLOSED;
   }
 
-  private static boolean isOfTime(Change change) {
+  private static boolean isCausedByTime(Change change) {
     return switch (change) {
       case ObjectChanged changed -> changed.reason() == Reason.EXPIRED;
       case EventChanged fact ->

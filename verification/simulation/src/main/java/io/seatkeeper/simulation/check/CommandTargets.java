@@ -20,44 +20,46 @@ import org.jspecify.annotations.Nullable;
 record CommandTargets(Map<Integer, ShadowEventState> events) {
   /** Returns the command's group: empty if it has none, null if that cannot be determined. */
   @Nullable String groupOf(Command command, ShardView view) {
-    if (!VersionedFeature.MOVING.isIn(view.behaviourVersion())) {
+    if (!VersionedFeature.MOVING.isEnabledAt(view.behaviourVersion())) {
       return "";
     }
-    String ofToken = VersionedFeature.TOKEN_RETRIES.isIn(view.behaviourVersion()) ? "" : null;
+    String ofToken =
+        VersionedFeature.TOKEN_RETRIES.isEnabledAt(view.behaviourVersion()) ? "" : null;
     return switch (command) {
       case Command.CreateEvent create -> EventOrigin.groupOf(create.key());
       case EndToken end -> ofToken;
       case Command.ExtendToken _, Command.SetTokenDeadline _ -> ofToken;
-      case HoldObjects hold -> ofFirst(hold.selections());
-      case BookObjects book -> ofFirst(book.selections());
-      case Command.ReleaseObjects release -> ofFirst(release.selections());
-      case Command.ChangeObjectStatus change -> ofFirst(change.selections());
+      case HoldObjects hold -> groupOfFirstEvent(hold.selections());
+      case BookObjects book -> groupOfFirstEvent(book.selections());
+      case Command.ReleaseObjects release -> groupOfFirstEvent(release.selections());
+      case Command.ChangeObjectStatus change -> groupOfFirstEvent(change.selections());
       case Command.ChangePlaces change ->
-          ofFirst(change.steps().stream().map(step -> Selection.of(step.event())).toList());
-      case Command.RestoreBookings restore -> ofEvent(restore.event());
-      case HoldBestAvailable best -> ofEvent(best.event());
-      case Command.UpdateEvent update -> ofEvent(update.event());
-      case Command.SetPrices prices -> ofEvent(prices.event());
-      case Command.ScheduleSale schedule -> ofEvent(schedule.event());
-      case Command.SetSaleState state -> ofEvent(state.event());
-      case Command.StopSale stop -> ofEvent(stop.event());
-      case Command.DeleteEvent delete -> ofEvent(delete.event());
-      case Command.BringEventBack back -> ofEvent(back.event());
-      case Command.ForgetEvent forget -> ofEvent(forget.event());
-      case Command.UpdateObjects update -> ofEvent(update.event());
-      case Command.ChangeChart change -> ofEvent(change.event());
-      case OrderCommand order -> ofEvent(order.event());
-      case RoomCommand room -> ofEvent(room.event());
-      case WaitingListCommand list -> ofEvent(list.event());
+          groupOfFirstEvent(
+              change.steps().stream().map(step -> Selection.of(step.event())).toList());
+      case Command.RestoreBookings restore -> groupOfEvent(restore.event());
+      case HoldBestAvailable best -> groupOfEvent(best.event());
+      case Command.UpdateEvent update -> groupOfEvent(update.event());
+      case Command.SetPrices prices -> groupOfEvent(prices.event());
+      case Command.ScheduleSale schedule -> groupOfEvent(schedule.event());
+      case Command.SetSaleState state -> groupOfEvent(state.event());
+      case Command.StopSale stop -> groupOfEvent(stop.event());
+      case Command.DeleteEvent delete -> groupOfEvent(delete.event());
+      case Command.BringEventBack back -> groupOfEvent(back.event());
+      case Command.ForgetEvent forget -> groupOfEvent(forget.event());
+      case Command.UpdateObjects update -> groupOfEvent(update.event());
+      case Command.ChangeChart change -> groupOfEvent(change.event());
+      case OrderCommand order -> groupOfEvent(order.event());
+      case RoomCommand room -> groupOfEvent(room.event());
+      case WaitingListCommand list -> groupOfEvent(list.event());
       default -> "";
     };
   }
 
-  private String ofFirst(List<Selection> selections) {
-    return selections.isEmpty() ? "" : ofEvent(selections.getFirst().event());
+  private String groupOfFirstEvent(List<Selection> selections) {
+    return selections.isEmpty() ? "" : groupOfEvent(selections.getFirst().event());
   }
 
-  private String ofEvent(int number) {
+  private String groupOfEvent(int number) {
     ShadowEventState shadowEventState = events.get(number);
     return shadowEventState == null ? "" : shadowEventState.group;
   }

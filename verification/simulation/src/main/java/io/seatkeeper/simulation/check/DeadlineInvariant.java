@@ -41,7 +41,7 @@ final class DeadlineInvariant {
   private static final long AFTER_ORDER_MILLIS = 60_000;
 
   private final Map<Long, Long> tokens = new LinkedHashMap<>();
-  private final Map<PayBy, Long> orders = new LinkedHashMap<>();
+  private final Map<OpenOrderKey, Long> orders = new LinkedHashMap<>();
 
   /** The tokens that are tombstones now. */
   private final Set<Long> ended = new LinkedHashSet<>();
@@ -50,9 +50,9 @@ final class DeadlineInvariant {
   private final Map<Long, Long> expiredTombstones = new LinkedHashMap<>();
 
   /** No deadline is before this time. */
-  private long first = Long.MAX_VALUE;
+  private long earliestDeadline = Long.MAX_VALUE;
 
-  record PayBy(long token, String group, String order) {}
+  record OpenOrderKey(long token, String group, String order) {}
 
   /**
    * Bounds on the time that a moving tombstone has left. An export can be taken at any time after
@@ -60,24 +60,24 @@ final class DeadlineInvariant {
    */
   record Tombstone(long token, long least, long most) {}
 
-  private static boolean isNew(ApplyResult applied) {
+  private static boolean hasOpenedOrder(ApplyResult applied) {
     return applied.changes().stream()
         .anyMatch(
             change -> change instanceof OrderChanged order && order.state() == OrderState.OPEN);
   }
 
-  private static boolean isOfEntry(Change change) {
+  private static boolean isWaitingListEntryChange(Change change) {
     return change instanceof Change.EventChanged event
         && event.fact() == Change.EventFact.WAITING_LIST_ENTRY;
   }
 
   /** Checks that a hold did not expire before its deadline. */
   void checkExpiry(ObjectChanged change, long logMillis, List<String> faults) {
-    if (change.reason() != Reason.EXPIRED || first == Long.MAX_VALUE) {
+    if (change.reason() != Reason.EXPIRED || earliestDeadline == Long.MAX_VALUE) {
       return;
     }
     long deadline = tokens.getOrDefault(change.token(), Long.MAX_VALUE);
-    for (Map.Entry<PayBy, Long> order : orders.entrySet()) {
+    for (Map.Entry<OpenOrderKey, Long> order : orders.entrySet()) {
       if (order.getKey().token() == change.token()) {
         deadline = Math.min(deadline, order.getValue());
       }
@@ -96,18 +96,18 @@ final class DeadlineInvariant {
   }
 
   /** Removes the deadlines that have passed, and returns the expired tokens. */
-  Set<Long> pass(long logMillis) {
-    if (first > logMillis) {
+  Set<Long> expireDeadlines(long logMillis) {
+    if (earliestDeadline > logMillis) {
       return Set.of();
     }
     Set<Long> passed = new LinkedHashSet<>();
-    first = Long.MAX_VALUE;
+    earliestDeadline = Long.MAX_VALUE;
     tokens.forEach(
         (token, deadline) -> {
           if (deadline <= logMillis) {
             passed.add(token);
           } else {
-            first = Math.min(first, deadline);
+            earliestDeadline = Math.min(earliestDeadline, deadline);
           }
         });
     for (long token : passed) {
@@ -117,7 +117,7 @@ final class DeadlineInvariant {
       }
     }
     orders.values().removeIf(deadline -> deadline <= logMillis);
-    orders.values().forEach(deadline -> first = Math.min(first, deadline));
+    orders.values().forEach(deadline -> earliestDeadline = Math.min(earliestDeadline, deadline));
     return passed;
   }
 
@@ -125,7 +125,7 @@ final class DeadlineInvariant {
    * Records a response's deadlines and checks them against earlier ones. Not for repeated
    * responses.
    */
-  void note(
+  void recordResponse(
       Request request,
       ApplyResult applied,
       String groupOfOrder,
@@ -134,29 +134,30 @@ final class DeadlineInvariant {
     if (request.command() instanceof SetTokenDeadline(TokenLease lease)
         && applied.outcome() instanceof TokenExtended) {
       tokens.put(lease.token(), lease.deadlineLogMillis());
-      first = Math.min(first, lease.deadlineLogMillis());
+      earliestDeadline = Math.min(earliestDeadline, lease.deadlineLogMillis());
     } else if (request.command()
             instanceof WaitingListCommand.StartOffer(_, _, long token, long deadline)
-        && applied.changes().stream().anyMatch(DeadlineInvariant::isOfEntry)) {
+        && applied.changes().stream().anyMatch(DeadlineInvariant::isWaitingListEntryChange)) {
       tokens.put(token, deadline);
-      first = Math.min(first, deadline);
+      earliestDeadline = Math.min(earliestDeadline, deadline);
     } else if (applied.outcome() instanceof TokenExtended extended) {
-      postpone(extended.token(), extended.deadlineLogMillis());
+      extendTokenDeadline(extended.token(), extended.deadlineLogMillis());
     }
     if (applied.outcome() instanceof OrderOpened opened
         && request.command() instanceof OpenOrder open
-        && isNew(applied)
+        && hasOpenedOrder(applied)
         && opened.payByLogMillis() > logMillis) {
-      put(new PayBy(open.token(), groupOfOrder, opened.order()), opened.payByLogMillis());
-      postpone(open.token(), opened.payByLogMillis() + AFTER_ORDER_MILLIS);
+      setOrderDeadline(
+          new OpenOrderKey(open.token(), groupOfOrder, opened.order()), opened.payByLogMillis());
+      extendTokenDeadline(open.token(), opened.payByLogMillis() + AFTER_ORDER_MILLIS);
     }
     if (applied.outcome() instanceof OrderOpened opened
         && request.command() instanceof ProlongOrder
-        && isNew(applied)) {
-      prolong(groupOfOrder, opened);
+        && hasOpenedOrder(applied)) {
+      extendOrderDeadline(groupOfOrder, opened);
     }
     if (applied.outcome() instanceof ObjectsHeld held) {
-      noteHold(request, held, logMillis, faults);
+      recordHold(request, held, logMillis, faults);
     }
     if (request.command() instanceof BookObjects book
         && book.token() != 0
@@ -170,33 +171,33 @@ final class DeadlineInvariant {
   /**
    * Registers a token that the shard knows without a hold request, such as an admitted visitor's.
    */
-  void learn(TokenView token) {
+  void registerToken(TokenView token) {
     tokens.putIfAbsent(token.token(), token.deadlineLogMillis());
-    first = Math.min(first, token.deadlineLogMillis());
+    earliestDeadline = Math.min(earliestDeadline, token.deadlineLogMillis());
   }
 
   /** A token was ended, which leaves its deadline as it is. */
-  void end(TokenView token, List<String> faults) {
+  void recordTokenEnd(TokenView token, List<String> faults) {
     Long known = tokens.get(token.token());
     if (known != null && known != token.deadlineLogMillis()) {
       faults.add("I4: ending a token moved its deadline from " + known + ": " + token);
     }
-    learn(token);
+    registerToken(token);
     ended.add(token.token());
   }
 
   /** A waiting room may add at most the requested time, and none to an ended token. */
-  void addTime(TokenView token, long millis, List<String> faults) {
+  void recordAddedTime(TokenView token, long millis, List<String> faults) {
     Long known = tokens.get(token.token());
     long deadline = token.deadlineLogMillis();
     long allowed = ended.contains(token.token()) ? 0 : millis;
     if (known != null && (deadline < known || deadline - known > allowed)) {
       faults.add("I4: " + millis + " more moved a deadline from " + known + " to " + deadline);
     }
-    postpone(token.token(), deadline);
+    extendTokenDeadline(token.token(), deadline);
   }
 
-  private void noteHold(Request request, ObjectsHeld held, long logMillis, List<String> faults) {
+  private void recordHold(Request request, ObjectsHeld held, long logMillis, List<String> faults) {
     long leased =
         switch (request.command()) {
           case HoldObjects hold -> hold.lease().deadlineLogMillis();
@@ -210,38 +211,38 @@ final class DeadlineInvariant {
       faults.add("I4: held for a token that has ended: " + held);
     }
     Long known = tokens.putIfAbsent(held.token(), held.deadlineLogMillis());
-    first = Math.min(first, held.deadlineLogMillis());
+    earliestDeadline = Math.min(earliestDeadline, held.deadlineLogMillis());
     if (known != null && known != held.deadlineLogMillis()) {
       faults.add("I4: a deadline moved from " + known + " to " + held.deadlineLogMillis());
     }
   }
 
-  private void prolong(String group, OrderOpened prolonged) {
-    for (PayBy order : List.copyOf(orders.keySet())) {
+  private void extendOrderDeadline(String group, OrderOpened prolonged) {
+    for (OpenOrderKey order : List.copyOf(orders.keySet())) {
       if (order.group().equals(group) && order.order().equals(prolonged.order())) {
-        put(order, prolonged.payByLogMillis());
-        postpone(order.token(), prolonged.payByLogMillis() + AFTER_ORDER_MILLIS);
+        setOrderDeadline(order, prolonged.payByLogMillis());
+        extendTokenDeadline(order.token(), prolonged.payByLogMillis() + AFTER_ORDER_MILLIS);
       }
     }
   }
 
-  private void postpone(long token, long deadline) {
+  private void extendTokenDeadline(long token, long deadline) {
     tokens.computeIfPresent(token, (known, before) -> Math.max(before, deadline));
   }
 
-  private void put(PayBy order, long deadline) {
+  private void setOrderDeadline(OpenOrderKey order, long deadline) {
     orders.put(order, deadline);
-    first = Math.min(first, deadline);
+    earliestDeadline = Math.min(earliestDeadline, deadline);
   }
 
   /** Returns 0 for an expired or unknown token. */
-  long remaining(long token, long logMillis) {
+  long remainingMillis(long token, long logMillis) {
     return Math.max(0, tokens.getOrDefault(token, 0L) - logMillis);
   }
 
   /** Removes a group's open orders, and returns each with its remaining time. */
-  Map<PayBy, Long> takeOrders(String group, long logMillis) {
-    Map<PayBy, Long> taken = new LinkedHashMap<>();
+  Map<OpenOrderKey, Long> extractOrders(String group, long logMillis) {
+    Map<OpenOrderKey, Long> taken = new LinkedHashMap<>();
     orders.forEach(
         (order, deadline) -> {
           if (order.group().equals(group)) {
@@ -253,9 +254,9 @@ final class DeadlineInvariant {
   }
 
   /** Moves a token's deadline to at least {@code remaining} milliseconds from now. */
-  void giveToken(long token, long remaining, long logMillis) {
+  void resumeToken(long token, long remaining, long logMillis) {
     tokens.merge(token, logMillis + remaining, Math::max);
-    first = Math.min(first, logMillis + remaining);
+    earliestDeadline = Math.min(earliestDeadline, logMillis + remaining);
   }
 
   /** The deadline of every tombstone. */
@@ -292,7 +293,8 @@ final class DeadlineInvariant {
    *
    * @param token as the shard shows it after the activation
    */
-  void arrive(Tombstone tombstone, @Nullable TokenView token, long logMillis, List<String> faults) {
+  void importTombstone(
+      Tombstone tombstone, @Nullable TokenView token, long logMillis, List<String> faults) {
     if (token == null || !token.ended()) {
       if (tombstone.least() > 0) {
         faults.add("I4: a move forgot that token " + tombstone.token() + " was ended");
@@ -308,12 +310,12 @@ final class DeadlineInvariant {
           "I4: a move left an ended token's deadline outside %d to %d: %s"
               .formatted(earliest, latest, token));
     }
-    giveToken(token.token(), deadline - logMillis, logMillis);
+    resumeToken(token.token(), deadline - logMillis, logMillis);
     ended.add(token.token());
   }
 
   /** Resumes open orders with their remaining time. */
-  void giveOrders(Map<PayBy, Long> given, long logMillis) {
-    given.forEach((order, remaining) -> put(order, logMillis + remaining));
+  void resumeOrders(Map<OpenOrderKey, Long> given, long logMillis) {
+    given.forEach((order, remaining) -> setOrderDeadline(order, logMillis + remaining));
   }
 }

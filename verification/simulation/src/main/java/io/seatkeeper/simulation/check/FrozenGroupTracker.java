@@ -10,8 +10,8 @@ import io.seatkeeper.core.outcome.Outcome.GroupFrozen;
 import io.seatkeeper.core.outcome.Outcome.GroupUnfrozen;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.simulation.check.DeadlineInvariant.Tombstone;
-import io.seatkeeper.simulation.check.MovedGroupCheckerState.Parked;
-import io.seatkeeper.simulation.check.MovedGroupCheckerState.Stopped;
+import io.seatkeeper.simulation.check.MovedGroupCheckerState.FrozenGroup;
+import io.seatkeeper.simulation.check.MovedGroupCheckerState.SuspendedToken;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,101 +26,105 @@ import org.jspecify.annotations.Nullable;
  */
 final class FrozenGroupTracker {
   private final DeadlineInvariant deadlineInvariant;
-  private final TokenHoldingsInvariant invariant;
+  private final TokenHoldingsInvariant holdingsInvariant;
   private final PurchaseLimitInvariant limitInvariant;
-  private final Map<String, Stopped> stopped = new LinkedHashMap<>();
+  private final Map<String, FrozenGroup> frozenGroups = new LinkedHashMap<>();
 
   /** Groups that are active on another shard and still frozen here. */
-  private final Set<String> left = new HashSet<>();
+  private final Set<String> movedGroups = new HashSet<>();
 
   private @Nullable MovedGroupCheckerState arriving;
 
   FrozenGroupTracker(
       DeadlineInvariant deadlineInvariant,
-      TokenHoldingsInvariant invariant,
+      TokenHoldingsInvariant holdingsInvariant,
       PurchaseLimitInvariant limitInvariant) {
     this.deadlineInvariant = deadlineInvariant;
-    this.invariant = invariant;
+    this.holdingsInvariant = holdingsInvariant;
     this.limitInvariant = limitInvariant;
   }
 
   Set<String> groups() {
-    return stopped.keySet();
+    return frozenGroups.keySet();
   }
 
   /** Announces that the next step activates a group from another shard. */
-  void expect(MovedGroupCheckerState checkerState) {
+  void expectArrival(MovedGroupCheckerState checkerState) {
     arriving = checkerState;
   }
 
   /** Called after expiries and before the request's own changes. */
-  void before(ApplyResult applied, ShardView view, List<String> faults) {
+  void resumeIfActivated(ApplyResult applied, ShardView view, List<String> faults) {
     long logMillis = view.logMillis();
     if (applied.outcome() instanceof GroupUnfrozen unfrozen) {
-      if (left.contains(unfrozen.group())) {
+      if (movedGroups.contains(unfrozen.group())) {
         faults.add("I1: a stale copy of a group that has left was unfrozen: " + unfrozen);
       }
-      Stopped here = stopped.remove(unfrozen.group());
+      FrozenGroup here = frozenGroups.remove(unfrozen.group());
       if (here != null) {
-        goOn(here, logMillis);
+        resumeGroup(here, logMillis);
       }
     } else if (applied.outcome() instanceof GroupActivated && arriving != null) {
-      goOn(arriving.stopped, logMillis);
+      resumeGroup(arriving.frozen, logMillis);
       for (Tombstone tombstone : arriving.tombstones) {
-        deadlineInvariant.arrive(tombstone, view.token(tombstone.token()), logMillis, faults);
+        deadlineInvariant.importTombstone(
+            tombstone, view.token(tombstone.token()), logMillis, faults);
       }
       arriving = null;
     }
   }
 
   /** Called after the request's own changes. */
-  void after(Request request, ApplyResult applied, Set<Integer> eventsOfGroup, long logMillis) {
+  void suspendIfFrozen(
+      Request request, ApplyResult applied, Set<Integer> eventsOfGroup, long logMillis) {
     if (applied.outcome() instanceof GroupFrozen frozen
         && request.command() instanceof FreezeGroup
-        && !stopped.containsKey(frozen.group())
-        && !left.contains(frozen.group())) {
-      stopped.put(frozen.group(), stop(frozen.group(), eventsOfGroup, logMillis));
+        && !frozenGroups.containsKey(frozen.group())
+        && !movedGroups.contains(frozen.group())) {
+      frozenGroups.put(frozen.group(), suspendGroup(frozen.group(), eventsOfGroup, logMillis));
     } else if (applied.outcome() instanceof GroupForgotten forgotten) {
-      left.remove(forgotten.group());
+      movedGroups.remove(forgotten.group());
     }
   }
 
-  Stopped take(String group) {
-    Stopped taken = stopped.remove(group);
+  FrozenGroup extractGroup(String group) {
+    FrozenGroup taken = frozenGroups.remove(group);
     if (taken == null) {
       throw new IllegalStateException("a group left that was not stopped: " + group);
     }
-    left.add(group);
+    movedGroups.add(group);
     return taken;
   }
 
-  private Stopped stop(String group, Set<Integer> events, long logMillis) {
-    List<Parked> parked = new ArrayList<>();
-    for (long token : List.copyOf(invariant.tokens())) {
-      Map<HeldObjectRef, Integer> taken = invariant.take(token, events);
+  private FrozenGroup suspendGroup(String group, Set<Integer> events, long logMillis) {
+    List<SuspendedToken> parked = new ArrayList<>();
+    for (long token : List.copyOf(holdingsInvariant.tokens())) {
+      Map<HeldObjectRef, Integer> taken = holdingsInvariant.extractHoldings(token, events);
       if (!taken.isEmpty()) {
         parked.add(
-            new Parked(
+            new SuspendedToken(
                 token,
                 limitInvariant.buyerOf(token),
-                deadlineInvariant.remaining(token, logMillis),
+                deadlineInvariant.remainingMillis(token, logMillis),
                 taken));
       }
     }
-    return new Stopped(
+    return new FrozenGroup(
         logMillis,
         parked,
-        deadlineInvariant.takeOrders(group, logMillis),
+        deadlineInvariant.extractOrders(group, logMillis),
         deadlineInvariant.tombstones());
   }
 
-  private void goOn(Stopped group, long logMillis) {
-    for (Parked token : group.parked()) {
-      token.holdings().forEach((place, quantity) -> invariant.add(token.token(), place, quantity));
-      deadlineInvariant.giveToken(token.token(), token.remaining(), logMillis);
-      limitInvariant.learn(token.token(), token.buyer());
+  private void resumeGroup(FrozenGroup group, long logMillis) {
+    for (SuspendedToken token : group.parked()) {
+      token
+          .holdings()
+          .forEach((place, quantity) -> holdingsInvariant.add(token.token(), place, quantity));
+      deadlineInvariant.resumeToken(token.token(), token.remaining(), logMillis);
+      limitInvariant.registerToken(token.token(), token.buyer());
     }
-    deadlineInvariant.giveOrders(group.orders(), logMillis);
+    deadlineInvariant.resumeOrders(group.orders(), logMillis);
   }
 
   /** Returns the group that a request freezes or unfreezes; null for any other request. */

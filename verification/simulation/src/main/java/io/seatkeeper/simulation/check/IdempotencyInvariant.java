@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class IdempotencyInvariant {
   /** Oldest first. */
-  private final Map<Identity, Answer> answers = new LinkedHashMap<>();
+  private final Map<Identity, Response> responses = new LinkedHashMap<>();
 
   /**
    * Responses that may or may not be cached here since a move: their group, or whether a full cache
    * evicted them, is unknown. They may leave with the next group.
    */
-  private final Map<Identity, Answer> unsure = new LinkedHashMap<>();
+  private final Map<Identity, Response> uncertain = new LinkedHashMap<>();
 
   private final Predicate<String> isFrozen;
   private boolean movedEver;
@@ -54,10 +54,10 @@ final class IdempotencyInvariant {
    * An acknowledged response.
    *
    * @param group empty for none, null if unknown
-   * @param light whether a full cache may evict it early
+   * @param evictable whether a full cache may evict it early
    */
-  record Answer(
-      RequestKey key, Outcome outcome, long logMillis, @Nullable String group, boolean light) {}
+  record Response(
+      RequestKey key, Outcome outcome, long logMillis, @Nullable String group, boolean evictable) {}
 
   /**
    * @param isFrozen whether a group is frozen for a move
@@ -67,47 +67,48 @@ final class IdempotencyInvariant {
   }
 
   /** Records a response and checks it against earlier ones. */
-  void note(
+  void recordResponse(
       Request request,
       ApplyResult applied,
       @Nullable String group,
       ShardView view,
       List<String> faults) {
-    Iterator<Answer> oldest = answers.values().iterator();
+    Iterator<Response> oldest = responses.values().iterator();
     while (oldest.hasNext()) {
-      Answer answer = oldest.next();
-      if (answer.logMillis() + windowMillis > view.logMillis()) {
+      Response response = oldest.next();
+      if (response.logMillis() + windowMillis > view.logMillis()) {
         break;
       }
       oldest.remove();
-      if (mayBeExported(answer)) {
-        markUnsure(answer);
+      if (mayBeExported(response)) {
+        markUncertain(response);
       }
     }
     windowMillis = view.requestWindowMillis();
-    keepsOwn = VersionedFeature.TOKEN_RETRIES.isIn(view.behaviourVersion());
+    keepsOwn = VersionedFeature.TOKEN_RETRIES.isEnabledAt(view.behaviourVersion());
     RequestKey key = request.key();
     if (key != null) {
       boolean light =
           view.behaviourVersion() >= CacheEvictionRules.BEHAVIOUR
-              && CacheEvictionRules.isLight(request.command());
-      note(
-          new Answer(key, applied.outcome(), view.logMillis(), group, light),
+              && CacheEvictionRules.isEvictable(request.command());
+      recordResponse(
+          new Response(key, applied.outcome(), view.logMillis(), group, light),
           applied,
           view,
           faults);
     }
-    if (!movedEver && view.requestCount() != answers.size()) {
+    if (!movedEver && view.requestCount() != responses.size()) {
       faults.add(
           "I3: %d answers were acknowledged, %d are remembered"
-              .formatted(answers.size(), view.requestCount()));
+              .formatted(responses.size(), view.requestCount()));
     }
   }
 
-  private void note(Answer answer, ApplyResult applied, ShardView view, List<String> faults) {
-    RequestKey key = answer.key();
+  private void recordResponse(
+      Response response, ApplyResult applied, ShardView view, List<String> faults) {
+    RequestKey key = response.key();
     Identity identity = Identity.of(key);
-    Answer earlier = answers.get(identity);
+    Response earlier = responses.get(identity);
     if (earlier == null) {
       if (applied.repeated()) {
         // A moved answer may be remembered for longer than was promised, not for shorter.
@@ -115,10 +116,10 @@ final class IdempotencyInvariant {
           faults.add("I3: answered from memory, though nothing was acknowledged under this key");
         }
       } else if (changedSomething(key, applied, view)) {
-        unsure.remove(identity);
-        makeRoom(view);
-        earlier = answer;
-        answers.put(identity, earlier);
+        uncertain.remove(identity);
+        evictIfFull(view);
+        earlier = response;
+        responses.put(identity, earlier);
       }
     } else if (earlier.key().equals(key)) {
       if (!applied.repeated() || !applied.outcome().equals(earlier.outcome())) {
@@ -128,7 +129,7 @@ final class IdempotencyInvariant {
       faults.add("I3: a key was accepted with another body");
     }
     if (earlier != null) {
-      compare(earlier, view, faults);
+      checkStillCached(earlier, view, faults);
     }
   }
 
@@ -136,44 +137,45 @@ final class IdempotencyInvariant {
    * Evicts the oldest evictable responses, as a full cache does. After a move the cache's size is
    * unknown, so any evictable response may be gone.
    */
-  private void makeRoom(ShardView view) {
+  private void evictIfFull(ShardView view) {
     boolean mayBeFull = movedEver && view.requestCount() >= view.requestCapacity();
-    int left = mayBeFull ? answers.size() : CacheEvictionRules.AT_ONCE;
-    Iterator<Answer> oldest = answers.values().iterator();
+    int left = mayBeFull ? responses.size() : CacheEvictionRules.MAX_EVICTIONS;
+    Iterator<Response> oldest = responses.values().iterator();
     while (oldest.hasNext()
         && left > 0
-        && (mayBeFull || answers.size() >= view.requestCapacity())) {
-      Answer answer = oldest.next();
-      if (answer.light()) {
+        && (mayBeFull || responses.size() >= view.requestCapacity())) {
+      Response response = oldest.next();
+      if (response.evictable()) {
         oldest.remove();
         left--;
-        if (mayBeFull || mayBeExported(answer)) {
-          markUnsure(answer);
+        if (mayBeFull || mayBeExported(response)) {
+          markUncertain(response);
         }
       }
     }
   }
 
   /** A frozen group's export keeps the responses that its shard evicts afterwards. */
-  private boolean mayBeExported(Answer answer) {
-    return answer.group() != null && isFrozen.test(answer.group());
+  private boolean mayBeExported(Response response) {
+    return response.group() != null && isFrozen.test(response.group());
   }
 
   /** The response may still leave with a group, and be repeated on another shard. */
-  private void markUnsure(Answer answer) {
-    unsure.put(
-        Identity.of(answer.key()),
-        new Answer(answer.key(), answer.outcome(), answer.logMillis(), null, answer.light()));
+  private void markUncertain(Response response) {
+    uncertain.put(
+        Identity.of(response.key()),
+        new Response(
+            response.key(), response.outcome(), response.logMillis(), null, response.evictable()));
   }
 
-  private static void compare(Answer answer, ShardView view, List<String> faults) {
-    if (!answer.outcome().equals(view.outcomeOf(answer.key()))) {
-      faults.add("I3: the answer under an acknowledged key was forgotten: " + answer.outcome());
+  private static void checkStillCached(Response response, ShardView view, List<String> faults) {
+    if (!response.outcome().equals(view.outcomeOf(response.key()))) {
+      faults.add("I3: the answer under an acknowledged key was forgotten: " + response.outcome());
     }
   }
 
-  void compare(ShardView view, List<String> faults) {
-    answers.values().forEach(answer -> compare(answer, view, faults));
+  void checkStillCached(ShardView view, List<String> faults) {
+    responses.values().forEach(response -> checkStillCached(response, view, faults));
   }
 
   /** Only responses that changed something must be cached. */
@@ -232,29 +234,29 @@ final class IdempotencyInvariant {
    * Removes a group's responses and returns them, with copies of those that belong to no group.
    * Their times are relative to the freeze.
    */
-  List<Answer> take(String group, long sinceLogMillis) {
+  List<Response> extractGroup(String group, long sinceLogMillis) {
     movedEver = true;
-    List<Answer> taken = new ArrayList<>(unsure.values());
-    answers
+    List<Response> taken = new ArrayList<>(uncertain.values());
+    responses
         .entrySet()
         .removeIf(
             entry -> {
-              Answer answer = entry.getValue();
-              boolean leaves = answer.group() == null || answer.group().equals(group);
-              if (leaves || "".equals(answer.group())) {
+              Response response = entry.getValue();
+              boolean leaves = response.group() == null || response.group().equals(group);
+              if (leaves || "".equals(response.group())) {
                 taken.add(
-                    new Answer(
-                        answer.key(),
-                        TimeShift.later(answer.outcome(), -sinceLogMillis),
-                        sinceLogMillis - answer.logMillis(),
-                        answer.group(),
-                        answer.light()));
+                    new Response(
+                        response.key(),
+                        TimeShift.shift(response.outcome(), -sinceLogMillis),
+                        sinceLogMillis - response.logMillis(),
+                        response.group(),
+                        response.evictable()));
               }
               return leaves;
             });
     taken.stream()
-        .filter(answer -> answer.group() == null)
-        .forEach(answer -> unsure.put(Identity.of(answer.key()), answer));
+        .filter(response -> response.group() == null)
+        .forEach(response -> uncertain.put(Identity.of(response.key()), response));
     return taken;
   }
 
@@ -262,36 +264,36 @@ final class IdempotencyInvariant {
    * Adds another shard's responses. Of two with one identity the later stays, but from behaviour
    * version 15 on, one that belongs to no group replaces nothing.
    */
-  void give(List<Answer> given, long logMillis) {
+  void importResponses(List<Response> given, long logMillis) {
     movedEver = true;
-    for (Answer answer : given) {
-      Identity identity = Identity.of(answer.key());
-      if (keepsOwn && "".equals(answer.group())) {
+    for (Response response : given) {
+      Identity identity = Identity.of(response.key());
+      if (keepsOwn && "".equals(response.group())) {
         continue;
       }
-      if (answer.group() == null || answer.group().isEmpty()) {
-        answers.remove(identity);
-        if (answer.group() == null) {
-          unsure.put(identity, answer);
+      if (response.group() == null || response.group().isEmpty()) {
+        responses.remove(identity);
+        if (response.group() == null) {
+          uncertain.put(identity, response);
         }
         continue;
       }
-      long at = logMillis - Math.max(0, answer.logMillis());
-      Answer known = answers.get(identity);
+      long at = logMillis - Math.max(0, response.logMillis());
+      Response known = responses.get(identity);
       if (known == null || known.logMillis() < at) {
-        answers.put(
+        responses.put(
             identity,
-            new Answer(
-                answer.key(),
-                TimeShift.later(answer.outcome(), logMillis),
+            new Response(
+                response.key(),
+                TimeShift.shift(response.outcome(), logMillis),
                 at,
-                answer.group(),
-                answer.light()));
+                response.group(),
+                response.evictable()));
       }
     }
-    List<Map.Entry<Identity, Answer>> all = new ArrayList<>(answers.entrySet());
+    List<Map.Entry<Identity, Response>> all = new ArrayList<>(responses.entrySet());
     all.sort(Comparator.comparingLong(entry -> entry.getValue().logMillis()));
-    answers.clear();
-    all.forEach(entry -> answers.put(entry.getKey(), entry.getValue()));
+    responses.clear();
+    all.forEach(entry -> responses.put(entry.getKey(), entry.getValue()));
   }
 }

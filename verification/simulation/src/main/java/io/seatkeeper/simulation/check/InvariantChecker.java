@@ -37,14 +37,14 @@ public final class InvariantChecker {
   /** Events that are active on another shard and not yet purged here. */
   private final Map<Integer, ShadowEventState> leaving = new TreeMap<>();
 
-  private final TokenHoldingsInvariant invariant = new TokenHoldingsInvariant();
+  private final TokenHoldingsInvariant holdings = new TokenHoldingsInvariant();
   private final DeadlineInvariant deadlineInvariant = new DeadlineInvariant();
   private final AcknowledgedBookings acknowledgedBookings = new AcknowledgedBookings();
   private final PurchaseLimitInvariant purchases = new PurchaseLimitInvariant();
-  private final PaymentInvariant money = new PaymentInvariant();
+  private final PaymentInvariant payments = new PaymentInvariant();
   private final FrozenGroupTracker frozenGroupTracker =
-      new FrozenGroupTracker(deadlineInvariant, invariant, purchases);
-  private final IdempotencyInvariant answers =
+      new FrozenGroupTracker(deadlineInvariant, holdings, purchases);
+  private final IdempotencyInvariant idempotency =
       new IdempotencyInvariant(group -> frozenGroupTracker.groups().contains(group));
   private List<String> faults = new ArrayList<>();
   private long position;
@@ -66,42 +66,43 @@ public final class InvariantChecker {
     tokens.add(CommandTargets.tokenOf(request.command()));
     // First of all: an event that the request forgets is in a group until it is followed.
     String group = new CommandTargets(events).groupOf(request.command(), view);
-    int own = AtomicityInvariant.firstOwn(all);
-    followTime(all.changes().subList(0, own), view, areas, tokens);
+    int own = AtomicityInvariant.firstOwnChangeIndex(all);
+    trackExpiries(all.changes().subList(0, own), view, areas, tokens);
     int next = own;
     while (next < all.changes().size() && all.followUps().contains(all.changes().get(next))) {
-      followUp(all.changes().get(next++), view, areas, tokens);
+      trackFollowUp(all.changes().get(next++), view, areas, tokens);
     }
     if (!applied.repeated()) {
-      frozenGroupTracker.before(applied, view, faults);
+      frozenGroupTracker.resumeIfActivated(applied, view, faults);
     }
-    purchases.before(request, applied);
+    purchases.recordRequestBuyer(request, applied);
     for (Change change : all.changes().subList(next, all.changes().size())) {
       if (all.followUps().contains(change)) {
-        followUp(change, view, areas, tokens);
+        trackFollowUp(change, view, areas, tokens);
       } else {
-        follow(change, view, areas, tokens);
+        trackChange(change, view, areas, tokens);
       }
     }
     if (!applied.repeated()) {
-      deadlineInvariant.note(request, applied, group == null ? "" : group, logMillis, faults);
-      followRoom(request, applied, view);
-      followEnd(request, applied, view);
+      deadlineInvariant.recordResponse(
+          request, applied, group == null ? "" : group, logMillis, faults);
+      trackWaitingRoom(request, applied, view);
+      trackTokenEnd(request, applied, view);
       String stopped = FrozenGroupTracker.groupOf(request);
-      frozenGroupTracker.after(
+      frozenGroupTracker.suspendIfFrozen(
           request, applied, stopped == null ? Set.of() : eventsOf(stopped), logMillis);
-      acknowledgedBookings.note(request, applied, view, faults);
+      acknowledgedBookings.recordResponse(request, applied, view, faults);
     }
     compareEvents(view, areas);
     for (long token : tokens) {
       if (token != 0) {
-        invariant.check(token, view.token(token), logMillis, faults);
+        holdings.check(token, view.token(token), logMillis, faults);
       }
     }
     acknowledgedBookings.compareTouched(view, faults);
-    answers.note(request, applied, group, view, faults);
+    idempotency.recordResponse(request, applied, group, view, faults);
     purchases.check(request, applied, view, faults);
-    money.check(request, all, view, faults);
+    payments.check(request, all, view, faults);
     ResaleInvariant.check(all, view, faults);
     return faults;
   }
@@ -135,34 +136,34 @@ public final class InvariantChecker {
         }
       }
     }
-    for (long token : invariant.tokens()) {
-      invariant.check(token, view.token(token), logMillis, faults);
+    for (long token : holdings.tokens()) {
+      holdings.check(token, view.token(token), logMillis, faults);
     }
     acknowledgedBookings.compare(here, faults);
-    answers.compare(view, faults);
+    idempotency.checkStillCached(view, faults);
     purchases.checkAll(view, faults);
     Set<String> stopped = new LinkedHashSet<>(frozenGroupTracker.groups());
     leaving.values().forEach(shadowEventState -> stopped.add(shadowEventState.group));
-    money.checkAll(view, stopped, faults);
+    payments.checkAll(view, stopped, faults);
     return faults;
   }
 
   /** Removes and returns the state of a group that was activated on another shard. */
-  public MovedGroupCheckerState leave(String group) {
+  public MovedGroupCheckerState extractGroup(String group) {
     Set<Integer> numbers = eventsOf(group);
     Map<Integer, ShadowEventState> shadows = new TreeMap<>(events);
     shadows.keySet().retainAll(numbers);
     events.keySet().removeAll(numbers);
     leaving.putAll(shadows);
-    MovedGroupCheckerState.Stopped stopped = frozenGroupTracker.take(group);
+    MovedGroupCheckerState.FrozenGroup stopped = frozenGroupTracker.extractGroup(group);
     return new MovedGroupCheckerState(
         stopped,
         deadlineInvariant.leavingTombstones(stopped.tombstones(), stopped.since(), logMillis),
         shadows,
-        acknowledgedBookings.take(numbers),
-        answers.take(group, stopped.since()),
-        purchases.take(numbers),
-        money.take(numbers));
+        acknowledgedBookings.extractEvents(numbers),
+        idempotency.extractGroup(group, stopped.since()),
+        purchases.extractEvents(numbers),
+        payments.extractEvents(numbers));
   }
 
   /**
@@ -170,14 +171,14 @@ public final class InvariantChecker {
    *
    * @param logMillis the log time of that step
    */
-  public void arrive(MovedGroupCheckerState checkerState, long logMillis) {
+  public void importGroup(MovedGroupCheckerState checkerState, long logMillis) {
     checkerState.events.forEach(
         (number, shadowEventState) -> events.put(number, shadowEventState.copy()));
-    frozenGroupTracker.expect(checkerState);
-    acknowledgedBookings.give(checkerState.bookings);
-    answers.give(checkerState.answers, logMillis);
-    purchases.give(checkerState.purchases);
-    money.give(checkerState.money);
+    frozenGroupTracker.expectArrival(checkerState);
+    acknowledgedBookings.importBookings(checkerState.bookings);
+    idempotency.importResponses(checkerState.responses, logMillis);
+    purchases.importState(checkerState.purchases);
+    payments.importEntries(checkerState.payments);
   }
 
   private static ApplyResult withoutFollowUps(ApplyResult all) {
@@ -190,41 +191,42 @@ public final class InvariantChecker {
   }
 
   /** A waiting list issues its own tokens, so no response has announced them. */
-  private void followUp(Change change, ShardView view, Set<HeldObjectRef> areas, Set<Long> tokens) {
+  private void trackFollowUp(
+      Change change, ShardView view, Set<HeldObjectRef> areas, Set<Long> tokens) {
     if (change instanceof ObjectChanged held && held.reason() == Reason.HELD) {
       TokenView token = Objects.requireNonNull(view.token(held.token()));
-      deadlineInvariant.learn(token);
-      purchases.learn(token.token(), token.buyer());
+      deadlineInvariant.registerToken(token);
+      purchases.registerToken(token.token(), token.buyer());
     }
-    follow(change, view, areas, tokens);
+    trackChange(change, view, areas, tokens);
   }
 
-  private void followRoom(Request request, ApplyResult applied, ShardView view) {
+  private void trackWaitingRoom(Request request, ApplyResult applied, ShardView view) {
     TokenView entered =
         applied.outcome() instanceof Outcome.Entered in ? view.token(in.token()) : null;
     if (entered != null && !entered.ended()) {
-      deadlineInvariant.learn(entered);
-      purchases.learn(entered.token(), entered.buyer());
+      deadlineInvariant.registerToken(entered);
+      purchases.registerToken(entered.token(), entered.buyer());
     }
     if (request.command() instanceof RoomCommand.AddTime(int number, long millis)
         && applied.outcome() instanceof Outcome.Done) {
       WaitingRoomView room =
           Objects.requireNonNull(Objects.requireNonNull(view.event(number)).room());
-      for (int entry = 0; entry < room.entries(); entry++) {
-        TokenView token = view.token(room.entry(entry).token());
+      for (int entry = 0; entry < room.admissionCount(); entry++) {
+        TokenView token = view.token(room.admission(entry).token());
         if (token != null) {
-          deadlineInvariant.addTime(token, millis, faults);
+          deadlineInvariant.recordAddedTime(token, millis, faults);
         }
       }
     }
   }
 
-  private void followEnd(Request request, ApplyResult applied, ShardView view) {
+  private void trackTokenEnd(Request request, ApplyResult applied, ShardView view) {
     if (request.command() instanceof EndToken end && applied.outcome() instanceof Outcome.Done) {
       TokenView token = view.token(end.lease().token());
       if (token != null) {
         expect(token.ended(), "I4: a token lives on after it was ended: ", token);
-        deadlineInvariant.end(token, faults);
+        deadlineInvariant.recordTokenEnd(token, faults);
       }
     }
   }
@@ -245,26 +247,26 @@ public final class InvariantChecker {
     return numbers;
   }
 
-  private void followTime(
+  private void trackExpiries(
       List<Change> changes, ShardView view, Set<HeldObjectRef> areas, Set<Long> tokens) {
     for (Change change : changes) {
-      follow(change, view, areas, tokens);
+      trackChange(change, view, areas, tokens);
       if (change instanceof OrderChanged order) {
         deadlineInvariant.checkExpiry(order, logMillis, faults);
       }
     }
-    Set<Long> passed = deadlineInvariant.pass(logMillis);
+    Set<Long> passed = deadlineInvariant.expireDeadlines(logMillis);
     for (long token : passed) {
       expect(
-          invariant.of(token).isEmpty(),
+          holdings.holdingsOf(token).isEmpty(),
           "I4: its deadline has passed, and it holds: token ",
           token);
     }
-    purchases.forget(passed);
+    purchases.stopTracking(passed);
   }
 
   private void compareEvents(ShardView view, Set<HeldObjectRef> areas) {
-    int count = view.eventCount() + view.archived().events();
+    int count = view.eventCount() + view.archiveTotals().events();
     expect(
         count == events.size() + leaving.size(), "events that nobody spoke of: there are ", count);
     for (ShadowEventState shadowEventState : events.values()) {
@@ -285,7 +287,8 @@ public final class InvariantChecker {
     }
   }
 
-  private void follow(Change change, ShardView view, Set<HeldObjectRef> areas, Set<Long> tokens) {
+  private void trackChange(
+      Change change, ShardView view, Set<HeldObjectRef> areas, Set<Long> tokens) {
     ShadowEventState shadowEventState =
         events.getOrDefault(change.event(), leaving.get(change.event()));
     if (shadowEventState == null) {
@@ -309,9 +312,9 @@ public final class InvariantChecker {
     switch (change) {
       case ObjectChanged changed -> {
         boolean area = shadowEventState.isArea(changed.object());
-        shadowEventState.follow(changed, faults);
-        invariant.follow(changed, area);
-        purchases.follow(changed, shadowEventState.venue);
+        shadowEventState.applyChange(changed, faults);
+        holdings.trackChange(changed, area);
+        purchases.trackChange(changed, shadowEventState.venue);
         deadlineInvariant.checkExpiry(changed, logMillis, faults);
         tokens.add(changed.token());
         if (area) {
@@ -323,23 +326,24 @@ public final class InvariantChecker {
       }
       case EventChanged fact -> {
         if (fact.fact() == Change.EventFact.CHART_CHANGED) {
-          shadowEventState.renew(Objects.requireNonNull(view.event(fact.event())).venue(), faults);
+          shadowEventState.changeVenue(
+              Objects.requireNonNull(view.event(fact.event())).venue(), faults);
         }
-        follow(fact, view.event(fact.event()) == null);
+        trackChange(fact, view.event(fact.event()) == null);
       }
     }
   }
 
-  private void follow(EventChanged fact, boolean gone) {
+  private void trackChange(EventChanged fact, boolean gone) {
     switch (fact.fact()) {
       case FENCED -> faults.add("an event was fenced: " + fact.detail());
       case DELETED, FORGOTTEN -> {
         // Who deletes an event can bring it back for some time.
         if (gone) {
           events.remove(fact.event());
-          invariant.forget(fact.event());
-          purchases.forget(fact.event());
-          acknowledgedBookings.forget(fact.event());
+          holdings.removeEvent(fact.event());
+          purchases.stopTracking(fact.event());
+          acknowledgedBookings.removeEvent(fact.event());
         }
       }
       case MOVED_AWAY ->

@@ -1,36 +1,36 @@
 package io.seatkeeper.simulation.check;
 
-import io.seatkeeper.simulation.check.DeadlineInvariant.PayBy;
+import io.seatkeeper.simulation.check.DeadlineInvariant.OpenOrderKey;
 import io.seatkeeper.simulation.check.DeadlineInvariant.Tombstone;
-import io.seatkeeper.simulation.check.IdempotencyInvariant.Answer;
+import io.seatkeeper.simulation.check.IdempotencyInvariant.Response;
 import java.util.List;
 import java.util.Map;
 
 /** A checker's state for one placement group, handed to the target shard's checker in a move. */
 public final class MovedGroupCheckerState {
-  final Stopped stopped;
+  final FrozenGroup frozen;
   final List<Tombstone> tombstones;
   final Map<Integer, ShadowEventState> events;
   final Map<HeldObjectRef, Map<String, Integer>> bookings;
-  final List<Answer> answers;
-  final PurchaseLimitInvariant.Part purchases;
-  final Map<PaymentInvariant.Reference, PaymentInvariant.Entry> money;
+  final List<Response> responses;
+  final PurchaseLimitInvariant.MovedState purchases;
+  final Map<PaymentInvariant.Reference, PaymentInvariant.Entry> payments;
 
   MovedGroupCheckerState(
-      Stopped stopped,
+      FrozenGroup frozen,
       List<Tombstone> tombstones,
       Map<Integer, ShadowEventState> events,
       Map<HeldObjectRef, Map<String, Integer>> bookings,
-      List<Answer> answers,
-      PurchaseLimitInvariant.Part purchases,
-      Map<PaymentInvariant.Reference, PaymentInvariant.Entry> money) {
-    this.stopped = stopped;
+      List<Response> responses,
+      PurchaseLimitInvariant.MovedState purchases,
+      Map<PaymentInvariant.Reference, PaymentInvariant.Entry> payments) {
+    this.frozen = frozen;
     this.tombstones = tombstones;
     this.events = events;
     this.bookings = bookings;
-    this.answers = answers;
+    this.responses = responses;
     this.purchases = purchases;
-    this.money = money;
+    this.payments = payments;
   }
 
   /**
@@ -39,9 +39,13 @@ public final class MovedGroupCheckerState {
    * @param since the log time of the freeze
    * @param tombstones the deadlines of the tokens that were ended by then
    */
-  record Stopped(
-      long since, List<Parked> parked, Map<PayBy, Long> orders, Map<Long, Long> tombstones) {}
+  record FrozenGroup(
+      long since,
+      List<SuspendedToken> parked,
+      Map<OpenOrderKey, Long> orders,
+      Map<Long, Long> tombstones) {}
 
   /** A token's holds in a frozen group, and its remaining milliseconds. */
-  record Parked(long token, String buyer, long remaining, Map<HeldObjectRef, Integer> holdings) {}
+  record SuspendedToken(
+      long token, String buyer, long remaining, Map<HeldObjectRef, Integer> holdings) {}
 }

@@ -62,10 +62,10 @@ final class PaymentInvariant {
                       change instanceof OrderChanged order
                           && order.state() != OrderState.EXPIRED
                           && order.action() == TicketAction.NONE);
-      note(command, done, changed);
+      recordResponse(command, done, changed);
       OrderView order = view.order(command.event(), command.order());
       if (order != null && changed) {
-        noteNewPrice(command, done, order);
+        recordNewPrice(command, done, order);
       }
       Reference reference = new Reference(command.event(), command.order());
       checkEntry(reference, entries.getOrDefault(reference, Entry.NOTHING), view, faults);
@@ -83,21 +83,21 @@ final class PaymentInvariant {
       if (change instanceof OrderChanged changed) {
         latest.put(new Reference(changed.event(), changed.order()), changed);
       } else if (change instanceof EventChanged fact
-          && isEnd(fact)
+          && isEventRemoval(fact)
           && view.event(fact.event()) == null) {
         entries.keySet().removeIf(reference -> reference.event() == fact.event());
         latest.keySet().removeIf(reference -> reference.event() == fact.event());
       }
     }
-    latest.values().forEach(changed -> checkChanged(changed, view, faults));
+    latest.values().forEach(changed -> checkOrderChange(changed, view, faults));
   }
 
   /** A deleted event can be restored for some time, with its orders. */
-  private static boolean isEnd(EventChanged fact) {
+  private static boolean isEventRemoval(EventChanged fact) {
     return fact.fact() == Change.EventFact.DELETED || fact.fact() == Change.EventFact.FORGOTTEN;
   }
 
-  private static void checkChanged(OrderChanged changed, ShardView view, List<String> faults) {
+  private static void checkOrderChange(OrderChanged changed, ShardView view, List<String> faults) {
     OrderView order = view.order(changed.event(), changed.order());
     EventView event = view.event(changed.event());
     if (order == null || event == null || order.state() != changed.state()) {
@@ -138,7 +138,7 @@ final class PaymentInvariant {
     entries.forEach((reference, entry) -> checkEntry(reference, entry, view, faults));
   }
 
-  private void note(OrderCommand command, Outcome.Done done, boolean changed) {
+  private void recordResponse(OrderCommand command, Outcome.Done done, boolean changed) {
     Reference reference = new Reference(command.event(), command.order());
     Entry before = entries.getOrDefault(reference, Entry.NOTHING);
     switch (done) {
@@ -150,13 +150,13 @@ final class PaymentInvariant {
       }
       case Outcome.PaymentRecorded recorded -> {
         if (command instanceof RecordPayment payment) {
-          Set<String> payments = with(before.payments(), payment.payment());
+          Set<String> payments = withReference(before.payments(), payment.payment());
           entries.put(reference, new Entry(before.total(), payments, before.refunds()));
         }
       }
       case Outcome.RefundRecorded recorded -> {
         if (command instanceof RecordRefund refund) {
-          Set<String> refunds = with(before.refunds(), refund.refund());
+          Set<String> refunds = withReference(before.refunds(), refund.refund());
           entries.put(reference, new Entry(before.total(), before.payments(), refunds));
         }
       }
@@ -167,7 +167,7 @@ final class PaymentInvariant {
   }
 
   /** Only a correction before the payment changes an order's price, and then the payment itself. */
-  private void noteNewPrice(OrderCommand command, Outcome.Done done, OrderView order) {
+  private void recordNewPrice(OrderCommand command, Outcome.Done done, OrderView order) {
     long price;
     if (done instanceof Outcome.OrderCorrected corrected
         && corrected.state() == OrderState.CONFIRMED) {
@@ -199,19 +199,19 @@ final class PaymentInvariant {
     }
     for (String payment : entry.payments()) {
       boolean own = payment.equals(order.payment()) && MONEY_TAKEN.contains(order.state());
-      if (!own && order.taken(payment) == 0) {
+      if (!own && order.extraPaymentAmount(payment) == 0) {
         faults.add("money: payment " + payment + " is lost: " + order);
       }
     }
     for (String refund : entry.refunds()) {
       if (order.refunds().stream().noneMatch(known -> known.refund().equals(refund))
-          && !order.marks().failedRefunds().contains(refund)) {
+          && !order.annotations().failedRefunds().contains(refund)) {
         faults.add("money: refund " + refund + " was forgotten: " + order);
       }
     }
   }
 
-  private static Set<String> with(Set<String> references, String one) {
+  private static Set<String> withReference(Set<String> references, String one) {
     Set<String> more = new LinkedHashSet<>(references);
     more.add(one);
     return more;
@@ -245,13 +245,13 @@ final class PaymentInvariant {
     EventRevenueView sum = EventRevenueView.NONE;
     for (int event : order.events()) {
       EventRevenueView part = EventRevenueView.NONE.plus(order, event);
-      long least = Math.min(Math.min(part.captured(), part.kept()), part.owed());
+      long least = Math.min(Math.min(part.captured(), part.retained()), part.owed());
       if (Math.min(least, Math.min(part.refundDue(), part.refunded())) < 0) {
         faults.add("money: less than nothing in event " + event + ": " + order);
       }
       sum = sum.plus(order, event);
     }
-    if (sum.captured() + sum.kept() + sum.refundDue() + sum.refunded() != taken
+    if (sum.captured() + sum.retained() + sum.refundDue() + sum.refunded() != taken
         || sum.refunded() != returned
         || sum.refundDue() != order.refundDue()
         || sum.owed() != order.owed()) {
@@ -274,22 +274,22 @@ final class PaymentInvariant {
         }
       }
     }
-    if (!sum.equals(view.money(event.event()))) {
-      faults.add("money of event " + event.event() + " is not " + view.money(event.event()));
+    if (!sum.equals(view.revenue(event.event()))) {
+      faults.add("money of event " + event.event() + " is not " + view.revenue(event.event()));
     }
     if (open.stream().map(OrderView::token).distinct().count() < open.size()) {
       faults.add("a token has two open orders: " + open);
     }
   }
 
-  Map<Reference, Entry> take(Set<Integer> events) {
+  Map<Reference, Entry> extractEvents(Set<Integer> events) {
     Map<Reference, Entry> taken = new LinkedHashMap<>(entries);
     taken.keySet().removeIf(reference -> !events.contains(reference.event()));
     entries.keySet().removeAll(taken.keySet());
     return taken;
   }
 
-  void give(Map<Reference, Entry> notes) {
+  void importEntries(Map<Reference, Entry> notes) {
     entries.putAll(notes);
   }
 
@@ -298,7 +298,7 @@ final class PaymentInvariant {
     if (!open && !order.state().isBooked()) {
       return true;
     }
-    int has = order.marks().tickets().offeredOf(event.event(), object);
+    int has = order.annotations().tickets().offeredCount(event.event(), object);
     if (event.venue().object(object).kind() != ObjectKind.AREA) {
       return open
           ? event.token(object) == order.token()

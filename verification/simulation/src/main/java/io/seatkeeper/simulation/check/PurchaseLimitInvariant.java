@@ -41,30 +41,30 @@ import java.util.TreeMap;
 final class PurchaseLimitInvariant {
   private final Map<Long, String> buyerOfToken = new LinkedHashMap<>();
   private final Map<Place, String> buyerOfPlace = new LinkedHashMap<>();
-  private final Map<OrderIn, String> buyerOfOrder = new LinkedHashMap<>();
-  private final Map<Integer, Map<String, Integer>> people = new TreeMap<>();
+  private final Map<OrderKey, String> buyerOfOrder = new LinkedHashMap<>();
+  private final Map<Integer, Map<String, Integer>> quantities = new TreeMap<>();
   private final Map<Integer, Boolean> uncertain = new TreeMap<>();
-  private final Set<Count> touched = new LinkedHashSet<>();
+  private final Set<BuyerKey> touched = new LinkedHashSet<>();
   private final Map<String, String> restoredBuyers = new TreeMap<>();
   private String buyerInRequest = "";
 
   /** An order's share of an object; for a seat the order is empty. */
   record Place(int event, int object, String order) {}
 
-  record OrderIn(int event, String order) {}
+  record OrderKey(int event, String order) {}
 
   /** A buyer's places of one event. */
-  private record Count(int event, String buyer) {}
+  private record BuyerKey(int event, String buyer) {}
 
   /** The state for the events of a moving group. */
-  record Part(
-      Map<Integer, Map<String, Integer>> people,
+  record MovedState(
+      Map<Integer, Map<String, Integer>> quantities,
       Set<Integer> uncertain,
       Map<Place, String> buyerOfPlace,
-      Map<OrderIn, String> buyerOfOrder) {}
+      Map<OrderKey, String> buyerOfOrder) {}
 
   /** Must be called before the request's changes are applied. */
-  void before(Request request, ApplyResult applied) {
+  void recordRequestBuyer(Request request, ApplyResult applied) {
     restoredBuyers.clear();
     if (request.command() instanceof RestoreBookings restore
         && applied.outcome() instanceof Outcome.Done) {
@@ -72,14 +72,14 @@ final class PurchaseLimitInvariant {
         OrderView order = OrderCodec.decode(restored.order());
         restoredBuyers.put(order.reference(), order.buyer());
         for (int event : order.events()) {
-          buyerOfOrder.put(new OrderIn(event, order.reference()), order.buyer());
+          buyerOfOrder.put(new OrderKey(event, order.reference()), order.buyer());
         }
       }
     }
     if (request.command() instanceof Command.SetTokenDeadline(TokenLease lease)
         && applied.outcome() instanceof Outcome.TokenExtended
         && !applied.repeated()) {
-      learn(lease.token(), lease.buyer());
+      registerToken(lease.token(), lease.buyer());
     }
     buyerInRequest =
         switch (request.command()) {
@@ -87,20 +87,20 @@ final class PurchaseLimitInvariant {
           case HoldBestAvailable hold -> hold.lease().buyer();
           case BookObjects book -> book.buyer();
           case CorrectOrder correct ->
-              buyerOfOrder.getOrDefault(new OrderIn(correct.event(), correct.order()), "");
+              buyerOfOrder.getOrDefault(new OrderKey(correct.event(), correct.order()), "");
           case OrderCommand.ChangeTicket ticket ->
-              buyerOfOrder.getOrDefault(new OrderIn(ticket.event(), ticket.order()), "");
+              buyerOfOrder.getOrDefault(new OrderKey(ticket.event(), ticket.order()), "");
           default -> "";
         };
   }
 
   /** A token keeps the buyer of its first hold or deadline for as long as it lives. */
-  void learn(long token, String buyer) {
+  void registerToken(long token, String buyer) {
     buyerOfToken.putIfAbsent(token, buyer);
   }
 
   /** Removes expired tokens. */
-  void forget(Set<Long> tokens) {
+  void stopTracking(Set<Long> tokens) {
     buyerOfToken.keySet().removeAll(tokens);
   }
 
@@ -108,34 +108,34 @@ final class PurchaseLimitInvariant {
     return buyerOfToken.getOrDefault(token, "");
   }
 
-  void follow(ObjectChanged change, Venue venue) {
+  void trackChange(ObjectChanged change, Venue venue) {
     boolean area = venue.object(change.object()).kind() == ObjectKind.AREA;
     int size = area ? change.quantity() : venue.object(change.object()).capacity();
     Place place = new Place(change.event(), change.object(), area ? change.order() : "");
     if (change.reason() == Reason.HELD) {
-      learn(change.token(), buyerInRequest);
+      registerToken(change.token(), buyerInRequest);
     }
     String holder = buyerOfToken.getOrDefault(change.token(), "");
     switch (change.reason()) {
-      case HELD -> add(change.event(), holder, size);
-      case EXPIRED -> add(change.event(), holder, -size);
+      case HELD -> addQuantity(change.event(), holder, size);
+      case EXPIRED -> addQuantity(change.event(), holder, -size);
       case BOOKED -> {
         String buyer =
             change.token() == 0
                 ? restoredBuyers.getOrDefault(change.order(), buyerInRequest)
                 : holder;
         String other = buyerOfPlace.put(place, buyer);
-        buyerOfOrder.put(new OrderIn(change.event(), change.order()), buyer);
+        buyerOfOrder.put(new OrderKey(change.event(), change.order()), buyer);
         if (area && other != null && !other.equals(buyer)) {
           uncertain.put(change.event(), true);
         }
-        add(change.event(), buyer, change.token() == 0 ? size : 0);
+        addQuantity(change.event(), buyer, change.token() == 0 ? size : 0);
       }
       case RELEASED, STATUS_CHANGED -> {
         if (change.token() != 0) {
-          add(change.event(), holder, -size);
+          addQuantity(change.event(), holder, -size);
         } else if (!change.order().isEmpty()) {
-          add(change.event(), buyerOfPlace.getOrDefault(place, ""), -size);
+          addQuantity(change.event(), buyerOfPlace.getOrDefault(place, ""), -size);
         }
       }
       case UPDATED -> {
@@ -144,18 +144,18 @@ final class PurchaseLimitInvariant {
     }
   }
 
-  private void add(int event, String buyer, int size) {
+  private void addQuantity(int event, String buyer, int size) {
     if (!buyer.isEmpty()) {
-      touched.add(new Count(event, buyer));
-      Map<String, Integer> counts = people.computeIfAbsent(event, unknown -> new TreeMap<>());
+      touched.add(new BuyerKey(event, buyer));
+      Map<String, Integer> counts = quantities.computeIfAbsent(event, unknown -> new TreeMap<>());
       if (counts.merge(buyer, size, Integer::sum) == 0) {
         counts.remove(buyer);
       }
     }
   }
 
-  void forget(int event) {
-    people.remove(event);
+  void stopTracking(int event) {
+    quantities.remove(event);
     uncertain.remove(event);
     buyerOfPlace.keySet().removeIf(place -> place.event() == event);
     buyerOfOrder.keySet().removeIf(order -> order.event() == event);
@@ -163,8 +163,8 @@ final class PurchaseLimitInvariant {
 
   /** Checks the counts that just changed, and the limit of a buyer who held or booked. */
   void check(Request request, ApplyResult applied, ShardView view, List<String> faults) {
-    for (Count count : touched) {
-      compare(view, count.event(), count.buyer(), faults);
+    for (BuyerKey count : touched) {
+      compareBuyerCount(view, count.event(), count.buyer(), faults);
     }
     touched.clear();
     boolean took =
@@ -176,41 +176,42 @@ final class PurchaseLimitInvariant {
   }
 
   void checkAll(ShardView view, List<String> faults) {
-    people.forEach(
-        (number, counts) -> counts.keySet().forEach(buyer -> compare(view, number, buyer, faults)));
+    quantities.forEach(
+        (number, counts) ->
+            counts.keySet().forEach(buyer -> compareBuyerCount(view, number, buyer, faults)));
   }
 
-  private void compare(ShardView view, int number, String buyer, List<String> faults) {
+  private void compareBuyerCount(ShardView view, int number, String buyer, List<String> faults) {
     EventView event = view.event(number);
     if (event == null || uncertain.containsKey(number)) {
       return;
     }
-    int count = people.getOrDefault(number, Map.of()).getOrDefault(buyer, 0);
-    if (event.peopleOf(buyer) != count) {
+    int count = quantities.getOrDefault(number, Map.of()).getOrDefault(buyer, 0);
+    if (event.quantityOf(buyer) != count) {
       faults.add(
           "I7: %s has %d places of event %d, the engine counts %d"
-              .formatted(buyer, count, event.event(), event.peopleOf(buyer)));
+              .formatted(buyer, count, event.event(), event.quantityOf(buyer)));
     }
   }
 
-  Part take(Set<Integer> events) {
-    Map<Integer, Map<String, Integer>> taken = new TreeMap<>(people);
+  MovedState extractEvents(Set<Integer> events) {
+    Map<Integer, Map<String, Integer>> taken = new TreeMap<>(quantities);
     taken.keySet().retainAll(events);
     Set<Integer> unclear = new LinkedHashSet<>(uncertain.keySet());
     unclear.retainAll(events);
     Map<Place, String> places = new LinkedHashMap<>(buyerOfPlace);
     places.keySet().removeIf(place -> !events.contains(place.event()));
-    people.keySet().removeAll(events);
+    quantities.keySet().removeAll(events);
     uncertain.keySet().removeAll(events);
     buyerOfPlace.keySet().removeAll(places.keySet());
-    Map<OrderIn, String> orders = new LinkedHashMap<>(buyerOfOrder);
+    Map<OrderKey, String> orders = new LinkedHashMap<>(buyerOfOrder);
     orders.keySet().removeIf(order -> !events.contains(order.event()));
     buyerOfOrder.keySet().removeAll(orders.keySet());
-    return new Part(taken, unclear, places, orders);
+    return new MovedState(taken, unclear, places, orders);
   }
 
-  void give(Part part) {
-    people.putAll(part.people());
+  void importState(MovedState part) {
+    quantities.putAll(part.quantities());
     part.uncertain().forEach(event -> uncertain.put(event, true));
     buyerOfPlace.putAll(part.buyerOfPlace());
     buyerOfOrder.putAll(part.buyerOfOrder());
@@ -245,10 +246,10 @@ final class PurchaseLimitInvariant {
       return;
     }
     int limit = event.settings().purchaseLimit();
-    if (limit > 0 && event.peopleOf(buyer) > limit) {
+    if (limit > 0 && event.quantityOf(buyer) > limit) {
       faults.add(
           "I7: %s has %d places of event %d, the limit is %d"
-              .formatted(buyer, event.peopleOf(buyer), number, limit));
+              .formatted(buyer, event.quantityOf(buyer), number, limit));
     }
   }
 }

@@ -24,14 +24,14 @@ final class ReceiptAndPromoInvariant {
     for (OrderView order : orders) {
       if (order.receipt() > 0 && order.event() == event.event()) {
         receipts
-            .computeIfAbsent(order.marks().receiptSeries(), _ -> new ArrayList<>())
+            .computeIfAbsent(order.annotations().receiptSeries(), _ -> new ArrayList<>())
             .add(order.receipt());
       }
       boolean uses = order.state() == OrderState.OPEN || order.state().isBooked();
-      if (uses && !order.code().isEmpty() && order.marks().codeEvent() == event.event()) {
+      if (uses && !order.code().isEmpty() && order.annotations().codeEvent() == event.event()) {
         codes.merge(
             order.code(),
-            new PromoCodeUsage(order.code(), 1, order.saved()),
+            new PromoCodeUsage(order.code(), 1, order.discount()),
             (all, one) ->
                 new PromoCodeUsage(all.code(), all.orders() + 1, all.saved() + one.saved()));
       }

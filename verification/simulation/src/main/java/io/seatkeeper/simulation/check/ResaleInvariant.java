@@ -26,7 +26,7 @@ final class ResaleInvariant {
     for (int number : applied.changes().stream().map(Change::event).distinct().toList()) {
       EventView event = view.event(number);
       if (event != null) {
-        event.returns().stream()
+        event.returnOffers().stream()
             .map(offer -> offer.ticket().object())
             .distinct()
             .forEach(object -> checkTickets(event, object, view, faults));
@@ -49,7 +49,9 @@ final class ResaleInvariant {
     for (OrderView order : view.orders(event.event())) {
       tickets -= order.awaitsPayment() ? order.quantityOf(event.event(), object) : 0;
       tickets +=
-          order.state().isBooked() ? order.marks().tickets().offeredOf(event.event(), object) : 0;
+          order.state().isBooked()
+              ? order.annotations().tickets().offeredCount(event.event(), object)
+              : 0;
     }
     int capacity = event.venue().object(object).capacity();
     if (tickets > (area ? capacity : Math.min(1, capacity))) {
@@ -62,8 +64,8 @@ final class ResaleInvariant {
   /** The organiser keeps no more of a seller's money than the remaining tickets cost. */
   private static void checkSeller(@Nullable OrderView order, List<String> faults) {
     if (order != null) {
-      long keeps = order.paid() - order.refunded() - order.refundDue();
-      if (keeps > (order.state().isBooked() ? order.total() : order.kept())) {
+      long keeps = order.totalPaid() - order.refunded() - order.refundDue();
+      if (keeps > (order.state().isBooked() ? order.total() : order.retained())) {
         faults.add("I8: a seller has neither the ticket nor a refund: " + order);
       }
     }
@@ -92,7 +94,7 @@ final class ResaleInvariant {
                 && event.stateByte(freed.object()) == EventView.FREE
                 && event.channel(freed.object()).isEmpty();
         if (isPublic
-            && setAside(event, seat.category())
+            && countSetAsidePlaces(event, seat.category())
                 < event
                     .waitingList()
                     .ticketsWanted(event.venue().categories().get(seat.category()).key())) {
@@ -102,7 +104,7 @@ final class ResaleInvariant {
     }
   }
 
-  private static int setAside(EventView event, int category) {
+  private static int countSetAsidePlaces(EventView event, int category) {
     long token = event.waitingList().header().holdToken();
     int places = 0;
     for (int object = 0; token != 0 && object < event.venue().objectCount(); object++) {

@@ -50,20 +50,20 @@ final class ShadowEventState {
     this.areaHeld = new int[size];
     this.areaBooked = new int[size];
     for (int object = 0; object < size; object++) {
-      begin(object);
+      resetObject(object);
     }
   }
 
   /** Initialises a new or removed object. */
-  private void begin(int object) {
+  private void resetObject(int object) {
     status[object] = "free";
     order[object] = "";
-    closed[object] = venue.object(object).isGone();
+    closed[object] = venue.object(object).isRemoved();
     blocked[object] = false;
   }
 
   /** Switches charts. No held or booked object may be removed. */
-  void renew(Venue next, List<String> faults) {
+  void changeVenue(Venue next, List<String> faults) {
     Venue old = venue;
     venue = next;
     int size = next.objectCount();
@@ -75,14 +75,14 @@ final class ShadowEventState {
     areaHeld = Arrays.copyOf(areaHeld, size);
     areaBooked = Arrays.copyOf(areaBooked, size);
     for (int object = 0; object < size; object++) {
-      boolean known = object < old.objectCount() && !old.object(object).isGone();
-      if (!known || next.object(object).isGone()) {
+      boolean known = object < old.objectCount() && !old.object(object).isRemoved();
+      if (!known || next.object(object).isRemoved()) {
         if (token[object] != 0
             || (order[object] != null && !order[object].isEmpty())
             || areaHeld[object] + areaBooked[object] > 0) {
-          faults.add("I1: somebody had what is gone: " + difference(object));
+          faults.add("I1: somebody had what is gone: " + describeMismatch(object));
         }
-        begin(object);
+        resetObject(object);
       }
     }
   }
@@ -112,15 +112,15 @@ final class ShadowEventState {
   }
 
   /** Applies a change, and adds impossible transitions to {@code faults}. */
-  void follow(ObjectChanged change, List<String> faults) {
+  void applyChange(ObjectChanged change, List<String> faults) {
     int object = change.object();
     if (!status[object].equals(change.previousStatus())) {
       faults.add("I1: it was " + status[object] + " before " + change);
     }
     if (isArea(object)) {
-      followPeople(change);
+      applyAreaChange(change);
     } else {
-      followStatus(change, faults);
+      applyStatusChange(change, faults);
     }
     status[object] = change.status();
     closed[object] = !change.forSale();
@@ -129,7 +129,7 @@ final class ShadowEventState {
     areaBooked[object] = change.areaBooked();
   }
 
-  private void followStatus(ObjectChanged change, List<String> faults) {
+  private void applyStatusChange(ObjectChanged change, List<String> faults) {
     int object = change.object();
     switch (change.reason()) {
       case HELD -> {
@@ -157,25 +157,25 @@ final class ShadowEventState {
     }
   }
 
-  private void followPeople(ObjectChanged change) {
+  private void applyAreaChange(ObjectChanged change) {
     Owner holder = new Owner(change.token(), "");
     Owner buyer = new Owner(0, change.order());
     switch (change.reason()) {
-      case HELD -> move(change, holder, 1);
+      case HELD -> adjustShare(change, holder, 1);
       case BOOKED -> {
         if (change.token() != 0) {
-          move(change, holder, -1);
+          adjustShare(change, holder, -1);
         }
-        move(change, buyer, 1);
+        adjustShare(change, buyer, 1);
       }
-      case RELEASED, EXPIRED -> move(change, change.token() != 0 ? holder : buyer, -1);
+      case RELEASED, EXPIRED -> adjustShare(change, change.token() != 0 ? holder : buyer, -1);
       case STATUS_CHANGED, UPDATED -> {
         // Nobody comes or goes.
       }
     }
   }
 
-  private void move(ObjectChanged change, Owner owner, int sign) {
+  private void adjustShare(ObjectChanged change, Owner owner, int sign) {
     Map<Owner, Integer> here = owners.computeIfAbsent(change.object(), area -> new TreeMap<>());
     if (here.merge(owner, sign * change.quantity(), Integer::sum) == 0) {
       here.remove(owner);
@@ -217,13 +217,15 @@ final class ShadowEventState {
         }
       }
       if (!same) {
-        faults.add(difference(object));
+        faults.add(describeMismatch(object));
       }
       if ((code == EventView.HELD) != (holder != 0)) {
-        faults.add("I1: " + place(object) + " is held by nobody, or by somebody and not held");
+        faults.add(
+            "I1: " + describeObject(object) + " is held by nobody, or by somebody and not held");
       }
       if ((code == EventView.BOOKED) == buyer.isEmpty()) {
-        faults.add("I1: " + place(object) + " is booked by no order, or by one and not booked");
+        faults.add(
+            "I1: " + describeObject(object) + " is booked by no order, or by one and not booked");
       }
     }
   }
@@ -235,15 +237,15 @@ final class ShadowEventState {
       found.merge(new Owner(share.token(), share.order()), share.quantity(), Integer::sum);
     }
     if (!found.equals(owners.getOrDefault(area, Map.of()))) {
-      faults.add(difference(area));
+      faults.add(describeMismatch(area));
     }
   }
 
-  private String place(int object) {
+  private String describeObject(int object) {
     return "event " + event + " object " + object;
   }
 
-  private String difference(int object) {
+  private String describeMismatch(int object) {
     return "I1: event %d object %d is not what its changes said (%s, token %d, order '%s', %s)"
         .formatted(event, object, status[object], token[object], order[object], owners.get(object));
   }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class TokenHoldingsInvariant {
   private final Map<Long, Map<HeldObjectRef, Integer>> byToken = new HashMap<>();
 
-  void follow(ObjectChanged change, boolean area) {
+  void trackChange(ObjectChanged change, boolean area) {
     if (change.token() != 0 && change.reason() != Reason.UPDATED) {
       int quantity = area ? change.quantity() : 1;
       int sign = change.reason() == Reason.HELD ? 1 : -1;
@@ -34,7 +34,7 @@ final class TokenHoldingsInvariant {
     }
   }
 
-  Map<HeldObjectRef, Integer> of(long token) {
+  Map<HeldObjectRef, Integer> holdingsOf(long token) {
     return byToken.getOrDefault(token, Map.of());
   }
 
@@ -42,13 +42,13 @@ final class TokenHoldingsInvariant {
     return byToken.keySet();
   }
 
-  void forget(int event) {
+  void removeEvent(int event) {
     byToken.values().forEach(held -> held.keySet().removeIf(place -> place.event() == event));
     byToken.values().removeIf(Map::isEmpty);
   }
 
-  Map<HeldObjectRef, Integer> take(long token, Set<Integer> events) {
-    Map<HeldObjectRef, Integer> taken = new LinkedHashMap<>(of(token));
+  Map<HeldObjectRef, Integer> extractHoldings(long token, Set<Integer> events) {
+    Map<HeldObjectRef, Integer> taken = new LinkedHashMap<>(holdingsOf(token));
     taken.keySet().removeIf(place -> !events.contains(place.event()));
     taken.forEach((place, quantity) -> add(token, place, -quantity));
     return taken;
@@ -56,7 +56,7 @@ final class TokenHoldingsInvariant {
 
   /** A token lists exactly what it holds, and holds nothing past its deadline. */
   void check(long token, @Nullable TokenView view, long logMillis, List<String> faults) {
-    Map<HeldObjectRef, Integer> held = of(token);
+    Map<HeldObjectRef, Integer> held = holdingsOf(token);
     if (view == null) {
       if (!held.isEmpty()) {
         faults.add("I1: token " + token + " holds " + held + ", but is not known");

@@ -46,18 +46,18 @@ public final class ViewComparison {
   }
 
   /** Returns one sentence per difference. */
-  public static List<String> differences(ShardView expected, ShardView actual, Names names) {
+  public static List<String> differences(ShardView expected, ShardView actual, Identifiers names) {
     ViewComparison comparison = new ViewComparison(expected, actual);
     comparison.compareShard();
     comparison.compareCatalogue();
     comparison.compareEvents(names.buyers());
     for (long token : names.tokens()) {
-      comparison.same("token", token, "", expected.token(token), actual.token(token));
-      comparison.same(
+      comparison.expectEqual("token", token, "", expected.token(token), actual.token(token));
+      comparison.expectEqual(
           "token", token, "orders", expected.openOrders(token), actual.openOrders(token));
     }
     for (RequestKey key : names.keys()) {
-      comparison.same("outcome of a key", expected.outcomeOf(key), actual.outcomeOf(key));
+      comparison.expectEqual("outcome of a key", expected.outcomeOf(key), actual.outcomeOf(key));
     }
     return comparison.differences;
   }
@@ -66,7 +66,7 @@ public final class ViewComparison {
    * Compares only the shard's counts, the changed events, objects and orders, and the request's
    * token and key.
    */
-  public static List<String> touched(
+  public static List<String> differencesAfterStep(
       ShardView expected, ShardView actual, Request request, ApplyResult applied) {
     ViewComparison comparison = new ViewComparison(expected, actual);
     comparison.compareCounts();
@@ -74,17 +74,22 @@ public final class ViewComparison {
       comparison.compareChanged(change);
     }
     if (request.key() != null) {
-      comparison.same(
+      comparison.expectEqual(
           "outcome of a key", expected.outcomeOf(request.key()), actual.outcomeOf(request.key()));
     }
     if (request.command() instanceof RoomCommand about) {
       EventView wanted = expected.event(about.event());
       EventView found = actual.event(about.event());
-      comparison.same("event", about.event(), "waiting room", room(wanted), room(found));
+      comparison.expectEqual(
+          "event",
+          about.event(),
+          "waiting room",
+          waitingRoomState(wanted),
+          waitingRoomState(found));
     }
     long token = CommandTargets.tokenOf(request.command());
     if (token != 0) {
-      comparison.same("token", token, "", expected.token(token), actual.token(token));
+      comparison.expectEqual("token", token, "", expected.token(token), actual.token(token));
     }
     return comparison.differences;
   }
@@ -94,38 +99,38 @@ public final class ViewComparison {
     EventView wanted = expected.event(number);
     EventView found = actual.event(number);
     if (wanted == null || found == null) {
-      same("event", number, "there", wanted != null, found != null);
+      expectEqual("event", number, "there", wanted != null, found != null);
       return;
     }
-    same("event", number, "version", wanted.version(), found.version());
+    expectEqual("event", number, "version", wanted.version(), found.version());
     switch (change) {
       case ObjectChanged object -> compareObject(wanted, found, object.object());
       case OrderChanged order ->
-          same(
+          expectEqual(
               "event",
               number,
               "order",
               expected.order(number, order.order()),
               actual.order(number, order.order()));
       case EventChanged _ -> {
-        same("event", number, "settings", wanted.settings(), found.settings());
-        same("event", number, "sale", wanted.sale(), found.sale());
-        same("event", number, "prices", wanted.prices(), found.prices());
-        same("event", number, "name", wanted.name(), found.name());
-        same("event", number, "deletion", wanted.deletion(), found.deletion());
+        expectEqual("event", number, "settings", wanted.settings(), found.settings());
+        expectEqual("event", number, "sale", wanted.sale(), found.sale());
+        expectEqual("event", number, "prices", wanted.prices(), found.prices());
+        expectEqual("event", number, "name", wanted.name(), found.name());
+        expectEqual("event", number, "deletion", wanted.deletion(), found.deletion());
       }
     }
   }
 
   /** Identifiers to look up, since a view cannot list them. */
-  public record Names(
+  public record Identifiers(
       Collection<Long> tokens, Collection<RequestKey> keys, Collection<String> buyers) {}
 
-  private void same(String what, @Nullable Object wanted, @Nullable Object found) {
-    same("shard", 0, what, wanted, found);
+  private void expectEqual(String what, @Nullable Object wanted, @Nullable Object found) {
+    expectEqual("shard", 0, what, wanted, found);
   }
 
-  private void same(
+  private void expectEqual(
       String of, long number, String what, @Nullable Object wanted, @Nullable Object found) {
     if (!Objects.equals(wanted, found)) {
       differences.add(
@@ -135,63 +140,68 @@ public final class ViewComparison {
 
   private void compareShard() {
     compareCounts();
-    same("deadline", expected.nextDeadlineLogMillis(), actual.nextDeadlineLogMillis());
-    same("opening", expected.nextOpeningWallMillis(), actual.nextOpeningWallMillis());
-    same("requestCapacity", expected.requestCapacity(), actual.requestCapacity());
-    same("requestWindowMillis", expected.requestWindowMillis(), actual.requestWindowMillis());
-    same(
+    expectEqual("deadline", expected.nextDeadlineLogMillis(), actual.nextDeadlineLogMillis());
+    expectEqual("opening", expected.nextOpeningWallMillis(), actual.nextOpeningWallMillis());
+    expectEqual("requestCapacity", expected.requestCapacity(), actual.requestCapacity());
+    expectEqual(
+        "requestWindowMillis", expected.requestWindowMillis(), actual.requestWindowMillis());
+    expectEqual(
         "events with rooms",
-        numbers(expected.eventsWithRooms()),
-        numbers(actual.eventsWithRooms()));
-    same("events in memory", numbers(expected.residentEvents()), numbers(actual.residentEvents()));
-    same("placements", expected.placements(), actual.placements());
+        eventNumbers(expected.eventsWithRooms()),
+        eventNumbers(actual.eventsWithRooms()));
+    expectEqual(
+        "events in memory",
+        eventNumbers(expected.residentEvents()),
+        eventNumbers(actual.residentEvents()));
+    expectEqual("placements", expected.placements(), actual.placements());
   }
 
   private void compareCounts() {
-    same("index", expected.index(), actual.index());
-    same("position", expected.position(), actual.position());
-    same("logMillis", expected.logMillis(), actual.logMillis());
-    same("wallMillis", expected.wallMillis(), actual.wallMillis());
-    same("behaviourVersion", expected.behaviourVersion(), actual.behaviourVersion());
-    same("eventCount", expected.eventCount(), actual.eventCount());
-    same("orderCount", expected.orderCount(), actual.orderCount());
-    same("archived", expected.archived(), actual.archived());
-    same("requestCount", expected.requestCount(), actual.requestCount());
-    same("firmRequestCount", expected.firmRequestCount(), actual.firmRequestCount());
+    expectEqual("index", expected.index(), actual.index());
+    expectEqual("position", expected.position(), actual.position());
+    expectEqual("logMillis", expected.logMillis(), actual.logMillis());
+    expectEqual("wallMillis", expected.wallMillis(), actual.wallMillis());
+    expectEqual("behaviourVersion", expected.behaviourVersion(), actual.behaviourVersion());
+    expectEqual("eventCount", expected.eventCount(), actual.eventCount());
+    expectEqual("orderCount", expected.orderCount(), actual.orderCount());
+    expectEqual("archived", expected.archiveTotals(), actual.archiveTotals());
+    expectEqual("requestCount", expected.requestCount(), actual.requestCount());
+    expectEqual("firmRequestCount", expected.pinnedRequestCount(), actual.pinnedRequestCount());
   }
 
   private void compareCatalogue() {
-    same("workspaces", expected.workspaces(), actual.workspaces());
+    expectEqual("workspaces", expected.workspaces(), actual.workspaces());
     for (WorkspaceView workspace : expected.workspaces()) {
       String name = workspace.workspace();
       compareDocuments(name);
-      List<ChartName> charts = names(expected.charts(name));
-      same("charts", charts, names(actual.charts(name)));
+      List<ChartName> charts = chartNames(expected.charts(name));
+      expectEqual("charts", charts, chartNames(actual.charts(name)));
       for (ChartView chart : expected.charts(name)) {
         ChartView found = actual.chart(name, chart.chart());
-        same("chart", names(List.of(chart)), found == null ? null : names(List.of(found)));
-        same(
+        expectEqual(
+            "chart", chartNames(List.of(chart)), found == null ? null : chartNames(List.of(found)));
+        expectEqual(
             "chart versions",
-            names(expected.chartVersions(name, chart.chart())),
-            names(actual.chartVersions(name, chart.chart())));
+            chartNames(expected.chartVersions(name, chart.chart())),
+            chartNames(actual.chartVersions(name, chart.chart())));
       }
     }
   }
 
   /** All documents; and one of them by name and by a prefix, another at each position. */
   private void compareDocuments(String workspace) {
-    List<StoredDocument> all = expected.papers(workspace, "");
-    same("papers", all, actual.papers(workspace, ""));
+    List<StoredDocument> all = expected.documents(workspace, "");
+    expectEqual("papers", all, actual.documents(workspace, ""));
     if (!all.isEmpty()) {
       StoredDocument document = all.get((int) (expected.position() % all.size()));
       String name = document.name();
-      same("paper", document, actual.paper(workspace, name));
+      expectEqual("paper", document, actual.document(workspace, name));
       String prefix =
           name.substring(0, (int) (expected.position() / all.size() % (name.length() + 1)));
-      same(
+      expectEqual(
           "papers of " + prefix,
-          expected.papers(workspace, prefix),
-          actual.papers(workspace, prefix));
+          expected.documents(workspace, prefix),
+          actual.documents(workspace, prefix));
     }
   }
 
@@ -202,15 +212,15 @@ public final class ViewComparison {
     }
   }
 
-  private static List<ChartName> names(List<ChartView> charts) {
+  private static List<ChartName> chartNames(List<ChartView> charts) {
     return charts.stream().map(ChartName::of).toList();
   }
 
   private void compareEvents(Collection<String> buyers) {
     for (WorkspaceView workspace : expected.workspaces()) {
       String name = workspace.workspace();
-      same("events", numbers(expected.events(name)), numbers(actual.events(name)));
-      same("refunds due", expected.refundsDue(name), actual.refundsDue(name));
+      expectEqual("events", eventNumbers(expected.events(name)), eventNumbers(actual.events(name)));
+      expectEqual("refunds due", expected.refundsDue(name), actual.refundsDue(name));
       for (EventView event : expected.events(name)) {
         EventView found = actual.event(event.event());
         EventView byKey = actual.eventByKey(event.key());
@@ -222,7 +232,10 @@ public final class ViewComparison {
         }
       }
     }
-    same("deleted events", numbers(expected.deletedEvents()), numbers(actual.deletedEvents()));
+    expectEqual(
+        "deleted events",
+        eventNumbers(expected.deletedEvents()),
+        eventNumbers(actual.deletedEvents()));
     for (EventView event : expected.deletedEvents()) {
       EventView found = actual.event(event.event());
       if (found != null) {
@@ -232,61 +245,64 @@ public final class ViewComparison {
     }
   }
 
-  private static List<Integer> numbers(List<EventView> events) {
+  private static List<Integer> eventNumbers(List<EventView> events) {
     return events.stream().map(EventView::event).toList();
   }
 
   private void compareMoney(int event) {
-    same("event", event, "money", expected.money(event), actual.money(event));
+    expectEqual("event", event, "money", expected.revenue(event), actual.revenue(event));
     List<OrderView> orders = expected.orders(event);
-    same("event", event, "orders", orders, actual.orders(event));
+    expectEqual("event", event, "orders", orders, actual.orders(event));
     for (OrderView order : orders.subList(0, Math.min(orders.size(), 3))) {
-      same("event", event, "order", order, actual.order(event, order.reference()));
+      expectEqual("event", event, "order", order, actual.order(event, order.reference()));
     }
   }
 
   private void compareEvent(EventView wanted, EventView found, Collection<String> buyers) {
     int event = wanted.event();
-    same("event", event, "number", wanted.event(), found.event());
-    same("event", event, "key", wanted.key(), found.key());
-    same("event", event, "workspace", wanted.workspace(), found.workspace());
-    same("event", event, "group", wanted.group(), found.group());
-    same("event", event, "name", wanted.name(), found.name());
-    same("event", event, "counts", wanted.counts(), found.counts());
-    same("event", event, "free to all", wanted.freeToAll(), found.freeToAll());
-    same("event", event, "chart", wanted.chart(), found.chart());
-    same("event", event, "chart version", wanted.chartVersion(), found.chartVersion());
-    same("event", event, "settings", wanted.settings(), found.settings());
-    same("event", event, "sale", wanted.sale(), found.sale());
-    same("event", event, "prices", wanted.prices(), found.prices());
-    same("event", event, "codes", wanted.codesUsed(), found.codesUsed());
+    expectEqual("event", event, "number", wanted.event(), found.event());
+    expectEqual("event", event, "key", wanted.key(), found.key());
+    expectEqual("event", event, "workspace", wanted.workspace(), found.workspace());
+    expectEqual("event", event, "group", wanted.group(), found.group());
+    expectEqual("event", event, "name", wanted.name(), found.name());
+    expectEqual("event", event, "counts", wanted.counts(), found.counts());
+    expectEqual("event", event, "free to all", wanted.freeToPublic(), found.freeToPublic());
+    expectEqual("event", event, "chart", wanted.chart(), found.chart());
+    expectEqual("event", event, "chart version", wanted.chartVersion(), found.chartVersion());
+    expectEqual("event", event, "settings", wanted.settings(), found.settings());
+    expectEqual("event", event, "sale", wanted.sale(), found.sale());
+    expectEqual("event", event, "prices", wanted.prices(), found.prices());
+    expectEqual("event", event, "codes", wanted.codesUsed(), found.codesUsed());
     for (TicketType type : wanted.prices().ticketTypes()) {
-      same(
+      expectEqual(
           "event",
           event,
           "tickets of a type",
           wanted.ticketsOrdered(type.key()),
           found.ticketsOrdered(type.key()));
     }
-    same("event", event, "waiting room", room(wanted), room(found));
-    same("event", event, "waiting list", waitingList(wanted), waitingList(found));
-    same("event", event, "returns", wanted.returns(), found.returns());
-    same("event", event, "choosing", expected.choosing(event), actual.choosing(event));
-    same("event", event, "version", wanted.version(), found.version());
-    same("event", event, "deletion", wanted.deletion(), found.deletion());
-    same("event", event, "archived", wanted.archived(), found.archived());
-    same("event", event, "fenced", wanted.fenced(), found.fenced());
-    same("event", event, "created", wanted.createdWallMillis(), found.createdWallMillis());
-    same("event", event, "objects", wanted.venue().objectCount(), found.venue().objectCount());
+    expectEqual("event", event, "waiting room", waitingRoomState(wanted), waitingRoomState(found));
+    expectEqual("event", event, "waiting list", waitingListState(wanted), waitingListState(found));
+    expectEqual("event", event, "returns", wanted.returnOffers(), found.returnOffers());
+    expectEqual(
+        "event", event, "choosing", expected.activeBuyers(event), actual.activeBuyers(event));
+    expectEqual("event", event, "version", wanted.version(), found.version());
+    expectEqual("event", event, "deletion", wanted.deletion(), found.deletion());
+    expectEqual("event", event, "archived", wanted.archived(), found.archived());
+    expectEqual("event", event, "fenced", wanted.fenced(), found.fenced());
+    expectEqual("event", event, "created", wanted.createdWallMillis(), found.createdWallMillis());
+    expectEqual(
+        "event", event, "objects", wanted.venue().objectCount(), found.venue().objectCount());
     for (String buyer : buyers) {
-      same("people of " + buyer, event, "", wanted.peopleOf(buyer), found.peopleOf(buyer));
+      expectEqual(
+          "people of " + buyer, event, "", wanted.quantityOf(buyer), found.quantityOf(buyer));
     }
     for (int object = 0; object < wanted.venue().objectCount(); object++) {
       compareObject(wanted, found, object);
     }
   }
 
-  private static List<Object> waitingList(EventView event) {
+  private static List<Object> waitingListState(EventView event) {
     WaitingListView list = event.waitingList();
     WaitingListSnapshot snapshot = list.snapshot();
     return List.of(
@@ -300,39 +316,46 @@ public final class ViewComparison {
   }
 
   /** Returns everything readable of an event's waiting room, as one comparable value. */
-  private static List<Object> room(@Nullable EventView event) {
+  private static List<Object> waitingRoomState(@Nullable EventView event) {
     WaitingRoomView room = event == null ? null : event.room();
     if (room == null) {
       return List.of();
     }
     List<Object> all = new ArrayList<>();
-    all.addAll(List.of(room.plan(), room.rule(), room.draws(), room.called(), room.admitted()));
-    all.addAll(List.of(room.people(), room.guests()));
-    for (int batch = 0; batch < room.batches(); batch++) {
+    all.addAll(
+        List.of(
+            room.settings(),
+            room.policy(),
+            room.draws(),
+            room.calledCount(),
+            room.admissionLimit()));
+    all.addAll(List.of(room.joinedCount(), room.guestCount()));
+    for (int batch = 0; batch < room.batchCount(); batch++) {
       all.add(room.batch(batch));
-      all.add(room.peopleBefore(batch));
+      all.add(room.joinedBefore(batch));
     }
-    for (int entry = 0; entry < room.entries(); entry++) {
-      all.add(room.entry(entry));
-      all.add(Objects.requireNonNull(room.entryOf(room.entry(entry).token())));
+    for (int entry = 0; entry < room.admissionCount(); entry++) {
+      all.add(room.admission(entry));
+      all.add(Objects.requireNonNull(room.admissionOf(room.admission(entry).token())));
     }
     return all;
   }
 
   private void compareObject(EventView wanted, EventView found, int object) {
     if (!sameState(wanted, found, object)) {
-      same("object", object, "", describe(wanted, object), describe(found, object));
+      expectEqual("object", object, "", describe(wanted, object), describe(found, object));
     }
     if (wanted.venue().areaOf(object) >= 0) {
-      same("area", object, "held", wanted.areaHeld(object), found.areaHeld(object));
-      same("area", object, "booked", wanted.areaBooked(object), found.areaBooked(object));
-      same("area", object, "allotments", wanted.allotments(object), found.allotments(object));
-      same(
+      expectEqual("area", object, "held", wanted.areaHeld(object), found.areaHeld(object));
+      expectEqual("area", object, "booked", wanted.areaBooked(object), found.areaBooked(object));
+      expectEqual(
+          "area", object, "allotments", wanted.allotments(object), found.allotments(object));
+      expectEqual(
           "area",
           object,
           "shares",
-          added(wanted.areaShares(object)),
-          added(found.areaShares(object)));
+          mergeShares(wanted.areaShares(object)),
+          mergeShares(found.areaShares(object)));
     }
   }
 
@@ -361,7 +384,7 @@ public final class ViewComparison {
   }
 
   /** Sorts the shares, and sums those of one owner in one allotment. */
-  private static List<AreaShareView> added(List<AreaShareView> shares) {
+  private static List<AreaShareView> mergeShares(List<AreaShareView> shares) {
     TreeMap<AreaShareView, Integer> sums = new TreeMap<>(SHARE_ORDER);
     for (AreaShareView share : shares) {
       sums.merge(share, share.quantity(), Integer::sum);

@@ -2,7 +2,7 @@ package io.seatkeeper.simulation.cluster;
 
 import io.seatkeeper.core.state.Archive;
 import io.seatkeeper.core.state.ArchivedDocuments;
-import io.seatkeeper.core.state.ArchivedDocuments.Folder;
+import io.seatkeeper.core.state.ArchivedDocuments.Prefix;
 import io.seatkeeper.core.state.ArchivedGroup;
 import io.seatkeeper.core.state.ArchivedGroup.Event;
 import io.seatkeeper.simulation.workload.SeededRandom;
@@ -17,11 +17,11 @@ final class AlteredArchive {
   private final SeededRandom random;
 
   /** Fields to pass before the one that is altered. */
-  private int ahead;
+  private int fieldsToSkip;
 
   private AlteredArchive(SeededRandom random, int fields) {
     this.random = random;
-    this.ahead = random.position(fields);
+    this.fieldsToSkip = random.nextIndex(fields);
   }
 
   static Archive of(Archive archive, SeededRandom random) {
@@ -34,51 +34,52 @@ final class AlteredArchive {
 
   private Archive copy(ArchivedGroup group) {
     List<Event> events = new ArrayList<>(group.events());
-    int at = random.position(events.size());
+    int at = random.nextIndex(events.size());
     Event event = events.get(at);
     events.set(
         at,
         new Event(
-            event.number() + step(),
-            text(event.workspace()),
-            text(event.key()),
-            text(event.name()),
-            text(event.chart()),
-            event.chartVersion() + step()));
+            event.number() + nextFieldDelta(),
+            maybeAlterText(event.workspace()),
+            maybeAlterText(event.key()),
+            maybeAlterText(event.name()),
+            maybeAlterText(event.chart()),
+            event.chartVersion() + nextFieldDelta()));
     List<Integer> baskets = new ArrayList<>(group.baskets());
-    if (step() > 0) {
+    if (nextFieldDelta() > 0) {
       baskets.add(baskets.isEmpty() ? 0 : baskets.removeLast() + 1);
     }
     return new ArchivedGroup(
-        text(group.group()),
-        group.contentHash() + step(),
-        group.ordersHash() + step(),
-        group.orders() + step(),
-        group.firstOrderWallMillis() + step(),
-        group.lastOrderWallMillis() + step(),
+        maybeAlterText(group.group()),
+        group.contentHash() + nextFieldDelta(),
+        group.ordersHash() + nextFieldDelta(),
+        group.orders() + nextFieldDelta(),
+        group.firstOrderWallMillis() + nextFieldDelta(),
+        group.lastOrderWallMillis() + nextFieldDelta(),
         events,
         baskets);
   }
 
   private Archive copy(ArchivedDocuments documents) {
-    List<Folder> folders = new ArrayList<>(documents.folders());
-    int at = random.position(folders.size());
-    Folder folder = folders.get(at);
-    folders.set(at, new Folder(text(folder.name()), folder.documents() + step()));
+    List<Prefix> folders = new ArrayList<>(documents.prefixes());
+    int at = random.nextIndex(folders.size());
+    Prefix folder = folders.get(at);
+    folders.set(
+        at, new Prefix(maybeAlterText(folder.name()), folder.documents() + nextFieldDelta()));
     return new ArchivedDocuments(
-        text(documents.workspace()),
-        text(documents.subject()),
-        documents.contentHash() + step(),
-        documents.highestRevision() + step(),
+        maybeAlterText(documents.workspace()),
+        maybeAlterText(documents.subject()),
+        documents.contentHash() + nextFieldDelta(),
+        documents.highestRevision() + nextFieldDelta(),
         folders);
   }
 
   /** 1 for the field that is altered, 0 for all others. */
-  private int step() {
-    return ahead-- == 0 ? 1 : 0;
+  private int nextFieldDelta() {
+    return fieldsToSkip-- == 0 ? 1 : 0;
   }
 
-  private String text(String text) {
-    return text + "?".repeat(step());
+  private String maybeAlterText(String text) {
+    return text + "?".repeat(nextFieldDelta());
   }
 }

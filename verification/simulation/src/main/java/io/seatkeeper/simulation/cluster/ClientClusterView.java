@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
 final class ClientClusterView implements GeneratorContext, GeneratorClock {
   private final SeededRandom random;
   private final List<SimulatedShard> shards;
-  private final Map<Long, TokenLease> signed = new HashMap<>();
+  private final Map<Long, TokenLease> firstLeases = new HashMap<>();
   private final List<EventView> events = new ArrayList<>();
   private final List<EventView> deleted = new ArrayList<>();
   private long worldMillis;
@@ -60,7 +60,7 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
     this.shards = shards;
   }
 
-  void pass(long now) {
+  void advanceTo(long now) {
     worldMillis = now;
   }
 
@@ -73,7 +73,7 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
   }
 
   /** The shard that new groups are on, which is the catalogue, too. */
-  SimulatedShard home() {
+  SimulatedShard catalogueShard() {
     return shards.getFirst();
   }
 
@@ -81,14 +81,14 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
     return shards.size() > 1;
   }
 
-  SimulatedShard other(SimulatedShard shard) {
-    return shard == home() ? shards.getLast() : home();
+  SimulatedShard otherShard(SimulatedShard shard) {
+    return shard == catalogueShard() ? shards.getLast() : catalogueShard();
   }
 
   /** Whether every shard has a replica to look at. */
-  boolean isVisible() {
+  boolean hasLiveReplicas() {
     for (SimulatedShard shard : shards) {
-      if (shard.front() == null) {
+      if (shard.mostAdvancedReplica() == null) {
         return false;
       }
     }
@@ -96,31 +96,31 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
   }
 
   static ShardView view(SimulatedShard shard) {
-    return Objects.requireNonNull(shard.front()).view();
+    return Objects.requireNonNull(shard.mostAdvancedReplica()).view();
   }
 
   @Override
   public int behaviourVersion() {
-    return view(home()).behaviourVersion();
+    return view(catalogueShard()).behaviourVersion();
   }
 
   @Override
   public long logMillis() {
-    return home().logMillis(worldMillis);
+    return catalogueShard().logMillis(worldMillis);
   }
 
   @Override
-  public long announcedMillis() {
-    return SimulatedMachine.rightWallMillis(worldMillis);
+  public long trueWallMillis() {
+    return SimulatedMachine.trueWallMillis(worldMillis);
   }
 
   /** Returns the milliseconds by which a shard's log time is ahead of simulation time. */
-  private long ahead(SimulatedShard shard) {
+  private long logTimeOffset(SimulatedShard shard) {
     return shard.logMillis(worldMillis) - logMillis();
   }
 
   /** Reloads the events of all shards. */
-  void look() {
+  void refresh() {
     events.clear();
     deleted.clear();
     for (SimulatedShard shard : shards) {
@@ -153,9 +153,9 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
   /** The shard that has a group, as far as its replicas show. */
   SimulatedShard ownerOf(String group) {
     if (!hasTwoShards()) {
-      return home();
+      return catalogueShard();
     }
-    PlacementGroupView here = view(home()).group(group);
+    PlacementGroupView here = view(catalogueShard()).group(group);
     PlacementGroupView there = view(shards.getLast()).group(group);
     boolean away =
         switch (here.state()) {
@@ -163,7 +163,7 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
           case MOVED -> true;
           case FROZEN -> there.state() == GroupState.ACTIVE && there.epoch() == here.epoch();
         };
-    return away ? shards.getLast() : home();
+    return away ? shards.getLast() : catalogueShard();
   }
 
   @Override
@@ -175,9 +175,9 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
             token,
             known.workspace(),
             known.buyer(),
-            known.deadlineLogMillis() - ahead(shard),
+            known.deadlineLogMillis() - logTimeOffset(shard),
             known.ended(),
-            known.use(),
+            known.lifecycle(),
             known.selections());
       }
     }
@@ -204,18 +204,18 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
 
   @Override
   public @Nullable ChartView chart(String workspace, String chart) {
-    return view(home()).chart(workspace, chart);
+    return view(catalogueShard()).chart(workspace, chart);
   }
 
   @Override
   public @Nullable ShardPlacementView placement(String group) {
-    return view(home()).placement(group);
+    return view(catalogueShard()).placement(group);
   }
 
   /** Returns the shard that owns the command's group, or occasionally a random one. */
   SimulatedShard shardFor(Command command) {
     if (!hasTwoShards()) {
-      return home();
+      return catalogueShard();
     }
     String group =
         switch (command) {
@@ -266,7 +266,7 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
   }
 
   /** Substitutes a tick for a command that needs a single shard or a newer build. */
-  Command allowed(Command command, int oldestBuild) {
+  Command toAllowedCommand(Command command, int oldestBuild) {
     if (command instanceof SwitchBehaviour to && to.version() > oldestBuild) {
       return new Tick();
     }
@@ -279,19 +279,20 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
       case NumberEvents numbers -> new Tick();
       case SwitchBehaviour behaviour -> new Tick();
       case HoldObjects hold ->
-          new HoldObjects(signed(hold.lease()), hold.selections(), hold.access());
-      case HoldBestAvailable best -> TimeShift.withLease(best, signed(best.lease()));
-      case EndToken end -> new EndToken(signed(end.lease()));
-      case Command.SetTokenDeadline set -> new Command.SetTokenDeadline(signed(set.lease()));
-      case Enter enter -> TimeShift.withLease(enter, signed(enter.lease()));
-      case LetIn guest -> new LetIn(guest.event(), signed(guest.lease()));
+          new HoldObjects(withSignedIdentity(hold.lease()), hold.selections(), hold.access());
+      case HoldBestAvailable best -> TimeShift.withLease(best, withSignedIdentity(best.lease()));
+      case EndToken end -> new EndToken(withSignedIdentity(end.lease()));
+      case Command.SetTokenDeadline set ->
+          new Command.SetTokenDeadline(withSignedIdentity(set.lease()));
+      case Enter enter -> TimeShift.withLease(enter, withSignedIdentity(enter.lease()));
+      case LetIn guest -> new LetIn(guest.event(), withSignedIdentity(guest.lease()));
       default -> command;
     };
   }
 
   /** A token's workspace and buyer never change, because they are signed. */
-  private TokenLease signed(TokenLease lease) {
-    TokenLease first = signed.putIfAbsent(lease.token(), lease);
+  private TokenLease withSignedIdentity(TokenLease lease) {
+    TokenLease first = firstLeases.putIfAbsent(lease.token(), lease);
     return first == null
         ? lease
         : new TokenLease(
@@ -299,7 +300,7 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
   }
 
   /** Converts a command's deadlines to a shard's log time, keeping their remaining time. */
-  Command inTimeOf(SimulatedShard shard, Command command) {
-    return command instanceof Checkpoint ? command : TimeShift.later(command, ahead(shard));
+  Command toShardTime(SimulatedShard shard, Command command) {
+    return command instanceof Checkpoint ? command : TimeShift.shift(command, logTimeOffset(shard));
   }
 }

@@ -10,7 +10,7 @@ import io.seatkeeper.core.outcome.Outcome.OrderConfirmed;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.simulation.cluster.SimulatedClients.Told;
+import io.seatkeeper.simulation.cluster.SimulatedClients.ReceivedResponse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,63 +32,63 @@ final class DurabilityCheck {
     this.faults = faults;
   }
 
-  static void compare(
-      List<Told> told,
+  static void checkAcknowledged(
+      List<ReceivedResponse> received,
       ClientClusterView clientClusterView,
       SimulationTrace trace,
       List<String> faults) {
     DurabilityCheck durabilityCheck = new DurabilityCheck(clientClusterView, trace, faults);
     Map<Object, ApplyResult> byPosition = new HashMap<>();
-    for (Told one : told) {
+    for (ReceivedResponse one : received) {
       Object at = List.of(one.shard().name, one.position());
-      ApplyResult before = byPosition.putIfAbsent(at, one.answer());
-      if ((before != null && !before.equals(one.answer()))
-          || !one.shard().witness.answerAt(one.position()).equals(one.answer())) {
-        faults.add("I3: a client heard " + one.answer() + ", which no replica answered");
+      ApplyResult before = byPosition.putIfAbsent(at, one.result());
+      if ((before != null && !before.equals(one.result()))
+          || !one.shard().agreementCheck.resultAt(one.position()).equals(one.result())) {
+        faults.add("I3: a client heard " + one.result() + ", which no replica answered");
       }
-      durabilityCheck.compare(one);
+      durabilityCheck.checkAcknowledged(one);
     }
   }
 
-  private void compare(Told told) {
-    if (told.answer().repeated()) {
+  private void checkAcknowledged(ReceivedResponse received) {
+    if (received.result().repeated()) {
       return;
     }
-    int step = told.shard().witness.stepAt(told.position());
-    if (told.answer().outcome() instanceof ObjectsBooked
-        && told.request().command() instanceof BookObjects book) {
+    int step = received.shard().agreementCheck.stepAt(received.position());
+    if (received.result().outcome() instanceof ObjectsBooked
+        && received.request().command() instanceof BookObjects book) {
       for (Selection selection : book.selections()) {
         for (int at = 0; at < selection.size(); at++) {
-          compare(selection.event(), selection.object(at), book.order(), step);
+          checkAcknowledged(selection.event(), selection.object(at), book.order(), step);
         }
       }
-    } else if (told.answer().outcome() instanceof OrderConfirmed
-        && told.request().command() instanceof ConfirmOrder confirm) {
-      EventView event = event(confirm.event());
+    } else if (received.result().outcome() instanceof OrderConfirmed
+        && received.request().command() instanceof ConfirmOrder confirm) {
+      EventView event = findEvent(confirm.event());
       OrderView order =
           event == null
               ? null
               : ClientClusterView.view(clientClusterView.ownerOf(event.group()))
                   .order(confirm.event(), confirm.order());
-      for (OrderLine line : told.shard().witness.linesConfirmedAt(told.position())) {
-        compare(line.event(), line.object(), confirm.order(), step);
+      for (OrderLine line : received.shard().agreementCheck.linesConfirmedAt(received.position())) {
+        checkAcknowledged(line.event(), line.object(), confirm.order(), step);
       }
-      if (order == null && !trace.wasGivenUp(confirm.event(), 0, confirm.order(), step)) {
+      if (order == null && !trace.wasReleased(confirm.event(), 0, confirm.order(), step)) {
         faults.add("I3: a client heard that " + confirm + " was done, and there is no such order");
       }
     }
   }
 
-  private void compare(int number, int object, String order, int step) {
-    if (!has(number, object, order) && !trace.wasGivenUp(number, object, order, step)) {
+  private void checkAcknowledged(int number, int object, String order, int step) {
+    if (!isBookedBy(number, object, order) && !trace.wasReleased(number, object, order, step)) {
       faults.add(
           "I3: a client heard that order %s has event %d object %d, and it has not"
               .formatted(order, number, object));
     }
   }
 
-  private boolean has(int number, int object, String order) {
-    EventView event = event(number);
+  private boolean isBookedBy(int number, int object, String order) {
+    EventView event = findEvent(number);
     if (event == null) {
       return false;
     }
@@ -104,7 +104,7 @@ final class DurabilityCheck {
     return false;
   }
 
-  private @Nullable EventView event(int number) {
+  private @Nullable EventView findEvent(int number) {
     for (SimulatedShard shard : clientClusterView.shards()) {
       EventView event = ClientClusterView.view(shard).event(number);
       if (event != null && clientClusterView.ownerOf(event.group()) == shard) {

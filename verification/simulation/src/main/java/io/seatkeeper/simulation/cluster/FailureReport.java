@@ -69,17 +69,17 @@ public final class FailureReport {
   private List<LoggedStep> shrink(List<LoggedStep> failing) {
     List<LoggedStep> smallest = failing;
     for (int length = failing.size() / 2; length >= 1; length /= 2) {
-      smallest = leaveOut(smallest, length);
+      smallest = removeStepRuns(smallest, length);
     }
     int before;
     do {
       before = smallest.size();
-      smallest = leaveOut(smallest, 1);
+      smallest = removeStepRuns(smallest, 1);
     } while (smallest.size() < before);
     return smallest;
   }
 
-  private List<LoggedStep> leaveOut(List<LoggedStep> failing, int length) {
+  private List<LoggedStep> removeStepRuns(List<LoggedStep> failing, int length) {
     List<LoggedStep> smallest = failing;
     int start = smallest.size() - 1 - length;
     while (start >= 0 && attempts > 0) {

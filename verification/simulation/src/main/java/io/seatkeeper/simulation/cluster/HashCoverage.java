@@ -27,75 +27,76 @@ final class HashCoverage {
   private HashCoverage() {}
 
   /** An altered copy of the state, with a description of the alteration. */
-  private record Altered(String what, ShardStateSnapshot image) {}
+  private record Alteration(String what, ShardStateSnapshot image) {}
 
   /** Returns a fault if an altered copy is accepted, otherwise null. */
   static @Nullable String check(SeatEngine engine, SeededRandom random, SimulationTrace trace) {
-    Altered altered = alter(engine.image(), random);
+    Alteration altered = alter(engine.image(), random);
     if (altered == null) {
       return null;
     }
-    trace.count(SimulationEvent.ALTERED_COPY);
+    trace.countEvent(SimulationEvent.ALTERED_COPY);
     try {
-      SeatEngine.fromImage(altered.image());
+      SeatEngine.fromSnapshot(altered.image());
       return "I6: the state hash does not see " + altered.what();
     } catch (StateDivergedException | InvariantBrokenException refused) {
       return null;
     }
   }
 
-  private static @Nullable Altered alter(ShardStateSnapshot image, SeededRandom random) {
+  private static @Nullable Alteration alter(ShardStateSnapshot image, SeededRandom random) {
     if (!image.archives().isEmpty() && random.chance(40)) {
-      return archive(image, random);
+      return alterArchive(image, random);
     }
     return switch (random.between(1, 9)) {
-      case 1, 2 -> deadline(image, random);
-      case 3 -> buyer(image, random);
-      case 4 -> request(image, random);
-      case 5 -> payment(image, random);
-      case 6 -> event(image, random);
-      case 7 -> key(image, random);
-      default -> owner(image, random);
+      case 1, 2 -> alterDeadline(image, random);
+      case 3 -> alterBuyer(image, random);
+      case 4 -> alterCachedResponse(image, random);
+      case 5 -> alterPayment(image, random);
+      case 6 -> alterEvent(image, random);
+      case 7 -> removeApiKey(image, random);
+      default -> alterOwner(image, random);
     };
   }
 
-  private static Altered archive(ShardStateSnapshot image, SeededRandom random) {
+  private static Alteration alterArchive(ShardStateSnapshot image, SeededRandom random) {
     List<Archive> archives = new ArrayList<>(image.archives());
-    int at = random.position(archives.size());
+    int at = random.nextIndex(archives.size());
     Archive before = archives.get(at);
     archives.set(at, AlteredArchive.of(before, random));
-    return new Altered(
+    return new Alteration(
         "that " + before + " became " + archives.get(at),
-        with(
+        copySnapshotWith(
             image, image.workspaces(), image.events(), image.orders(), image.requests(), archives));
   }
 
-  private static @Nullable Altered deadline(ShardStateSnapshot image, SeededRandom random) {
+  private static @Nullable Alteration alterDeadline(ShardStateSnapshot image, SeededRandom random) {
     HoldTokenTableSnapshot tokens = image.tokens();
     if (tokens.tokens().length == 0) {
       return null;
     }
-    tokens.deadlines()[random.position(tokens.deadlines().length)]++;
-    return new Altered("when a token ends", image);
+    tokens.deadlines()[random.nextIndex(tokens.deadlines().length)]++;
+    return new Alteration("when a token ends", image);
   }
 
-  private static @Nullable Altered buyer(ShardStateSnapshot image, SeededRandom random) {
+  private static @Nullable Alteration alterBuyer(ShardStateSnapshot image, SeededRandom random) {
     HoldTokenTableSnapshot tokens = image.tokens();
     if (tokens.tokens().length == 0) {
       return null;
     }
-    tokens.buyers()[random.position(tokens.buyers().length)] += "?";
-    return new Altered("whose a token is", image);
+    tokens.buyers()[random.nextIndex(tokens.buyers().length)] += "?";
+    return new Alteration("whose a token is", image);
   }
 
   /** Alters a cached response's time, or whether it is evictable. */
-  private static @Nullable Altered request(ShardStateSnapshot image, SeededRandom random) {
+  private static @Nullable Alteration alterCachedResponse(
+      ShardStateSnapshot image, SeededRandom random) {
     IdempotencyCacheSnapshot requests = image.requests();
     if (requests.size() == 0) {
       return null;
     }
     boolean time = random.chance(50);
-    int altered = random.position(requests.size());
+    int altered = random.nextIndex(requests.size());
     IdempotencyCacheSnapshot others = new IdempotencyCacheSnapshot();
     int left = altered;
     for (CachedOutcome cachedOutcome : requests) {
@@ -106,48 +107,51 @@ final class HashCoverage {
                   cachedOutcome.key(),
                   cachedOutcome.logMillis() - (time ? 1 : 0),
                   cachedOutcome.group(),
-                  cachedOutcome.light() == time,
+                  cachedOutcome.evictable() == time,
                   cachedOutcome.outcome()));
     }
-    return new Altered(
+    return new Alteration(
         time ? "when an answer was given" : "whether an answer may be forgotten early",
-        with(image, image.workspaces(), image.events(), image.orders(), others, image.archives()));
+        copySnapshotWith(
+            image, image.workspaces(), image.events(), image.orders(), others, image.archives()));
   }
 
-  private static @Nullable Altered payment(ShardStateSnapshot image, SeededRandom random) {
+  private static @Nullable Alteration alterPayment(ShardStateSnapshot image, SeededRandom random) {
     if (image.orders().isEmpty()) {
       return null;
     }
     List<OrderView> orders = new ArrayList<>(image.orders());
-    int at = random.position(orders.size());
+    int at = random.nextIndex(orders.size());
     OrderView order = orders.get(at);
     OrderState state = order.state();
     orders.set(
-        at, order.paid(state, order.changedWallMillis(), order.payment() + "?", order.refund()));
-    return new Altered(
-        "how an order was paid", with(image, image.workspaces(), image.events(), orders));
+        at,
+        order.withPayment(state, order.changedWallMillis(), order.payment() + "?", order.refund()));
+    return new Alteration(
+        "how an order was paid",
+        copySnapshotWith(image, image.workspaces(), image.events(), orders));
   }
 
   /** Takes a key away from a workspace. */
-  private static @Nullable Altered key(ShardStateSnapshot image, SeededRandom random) {
+  private static @Nullable Alteration removeApiKey(ShardStateSnapshot image, SeededRandom random) {
     if (image.workspaces().isEmpty()) {
       return null;
     }
     List<WorkspaceView> workspaces = new ArrayList<>(image.workspaces());
-    int at = random.position(workspaces.size());
+    int at = random.nextIndex(workspaces.size());
     WorkspaceView workspace = workspaces.get(at);
-    workspaces.set(at, workspace.without(workspace.keys().getFirst().name()));
-    return new Altered(
-        "a workspace's keys", with(image, workspaces, image.events(), image.orders()));
+    workspaces.set(at, workspace.withoutKey(workspace.keys().getFirst().name()));
+    return new Alteration(
+        "a workspace's keys", copySnapshotWith(image, workspaces, image.events(), image.orders()));
   }
 
   /** Alters an event's name, or the number of visitors called from its waiting room. */
-  private static @Nullable Altered event(ShardStateSnapshot image, SeededRandom random) {
+  private static @Nullable Alteration alterEvent(ShardStateSnapshot image, SeededRandom random) {
     if (image.events().isEmpty()) {
       return null;
     }
     List<EventStateSnapshot> events = new ArrayList<>(image.events());
-    int at = random.position(events.size());
+    int at = random.nextIndex(events.size());
     EventStateSnapshot event = events.get(at);
     boolean called = !event.room().equals(WaitingRoomSnapshot.NONE) && random.chance(50);
     events.set(
@@ -173,15 +177,15 @@ final class HashCoverage {
             event.blockReasons(),
             event.extraData(),
             event.areas(),
-            called ? calledOneMore(event.room()) : event.room(),
+            called ? incrementCalledCount(event.room()) : event.room(),
             event.deletion(),
             event.waitingList()));
-    return new Altered(
+    return new Alteration(
         called ? "who was called from a waiting room" : "an event's name",
-        with(image, image.workspaces(), events, image.orders()));
+        copySnapshotWith(image, image.workspaces(), events, image.orders()));
   }
 
-  private static WaitingRoomSnapshot calledOneMore(WaitingRoomSnapshot room) {
+  private static WaitingRoomSnapshot incrementCalledCount(WaitingRoomSnapshot room) {
     return new WaitingRoomSnapshot(
         room.plan(),
         room.rule(),
@@ -193,33 +197,33 @@ final class HashCoverage {
   }
 
   /** Gives an object that a token holds to another token. */
-  private static @Nullable Altered owner(ShardStateSnapshot image, SeededRandom random) {
+  private static @Nullable Alteration alterOwner(ShardStateSnapshot image, SeededRandom random) {
     List<EventStateSnapshot> events = image.events();
     if (events.isEmpty()) {
       return null;
     }
     long[] cells = random.oneOf(events).cells();
     int objects = cells.length / 2;
-    int from = random.position(objects);
+    int from = random.nextIndex(objects);
     for (int step = 0; step < objects; step++) {
       int object = (from + step) % objects;
       if ((cells[2 * object] & 0x3F) == EventView.HELD) {
         cells[2 * object + 1]++;
-        return new Altered("who has an object", image);
+        return new Alteration("who has an object", image);
       }
     }
     return null;
   }
 
-  private static ShardStateSnapshot with(
+  private static ShardStateSnapshot copySnapshotWith(
       ShardStateSnapshot image,
       List<WorkspaceView> workspaces,
       List<EventStateSnapshot> events,
       List<OrderView> orders) {
-    return with(image, workspaces, events, orders, image.requests(), image.archives());
+    return copySnapshotWith(image, workspaces, events, orders, image.requests(), image.archives());
   }
 
-  private static ShardStateSnapshot with(
+  private static ShardStateSnapshot copySnapshotWith(
       ShardStateSnapshot image,
       List<WorkspaceView> workspaces,
       List<EventStateSnapshot> events,
@@ -240,7 +244,7 @@ final class HashCoverage {
         image.receiptSeries(),
         image.stateHash(),
         workspaces,
-        image.papers(),
+        image.documents(),
         image.charts(),
         image.uploads(),
         image.placements(),

@@ -9,27 +9,27 @@ final class InFlightRequest {
   final Request request;
 
   /** Null if the request is routed by its command. */
-  final @Nullable SimulatedShard only;
+  final @Nullable SimulatedShard targetShard;
 
-  private @Nullable Outcome answer;
+  private @Nullable Outcome lastOutcome;
 
   /** Creates a request whose deadlines are in simulation time. */
   InFlightRequest(Request request) {
     this.request = request;
-    this.only = null;
+    this.targetShard = null;
   }
 
-  InFlightRequest(Request request, SimulatedShard only) {
+  InFlightRequest(Request request, SimulatedShard targetShard) {
     this.request = request;
-    this.only = only;
+    this.targetShard = targetShard;
   }
 
   /** Returns the latest outcome received; null before the first. */
-  @Nullable Outcome answer() {
-    return answer;
+  @Nullable Outcome lastOutcome() {
+    return lastOutcome;
   }
 
-  void hear(Outcome outcome) {
-    answer = outcome;
+  void onResponse(Outcome outcome) {
+    lastOutcome = outcome;
   }
 }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplicaAgreementCheck {
   /** Commands between checks of the whole state. Each command's own changes are always checked. */
-  static final int EVERYTHING = 100;
+  static final int FULL_CHECK_INTERVAL = 100;
 
   final String shard;
 
@@ -45,14 +45,14 @@ final class ReplicaAgreementCheck {
   private final SimulationTrace trace;
   private final @Nullable NaiveShard model;
   private final InvariantChecker invariants = new InvariantChecker();
-  private final RecentIdentifiers names = new RecentIdentifiers();
-  private final List<ApplyResult> answers = new ArrayList<>();
+  private final RecentIdentifiers identifiers = new RecentIdentifiers();
+  private final List<ApplyResult> results = new ArrayList<>();
   private final Map<Integer, List<OrderLine>> confirmedLines = new HashMap<>();
   private long[] hashes = new long[1024];
   private int[] steps = new int[1024];
   private @Nullable SimulatedEntry entry;
   private long logMillis;
-  private ShardView.Archived archived = new ShardView.Archived(0, 0, 0);
+  private ShardView.ArchiveTotals archived = new ShardView.ArchiveTotals(0, 0, 0);
 
   /**
    * Creates the check for an empty shard.
@@ -65,7 +65,7 @@ final class ReplicaAgreementCheck {
     this.model = model;
   }
 
-  void beginWith(long hashOfNothing) {
+  void setInitialHash(long hashOfNothing) {
     hashes[0] = hashOfNothing;
   }
 
@@ -75,7 +75,7 @@ final class ReplicaAgreementCheck {
 
   /** Commands that some replica has applied. */
   int position() {
-    return answers.size();
+    return results.size();
   }
 
   /** The hash that every replica has after a command; 0 is before the first. */
@@ -83,8 +83,8 @@ final class ReplicaAgreementCheck {
     return hashes[position];
   }
 
-  ApplyResult answerAt(int position) {
-    return answers.get(position - 1);
+  ApplyResult resultAt(int position) {
+    return results.get(position - 1);
   }
 
   /** Returns the simulation step at which a command was first applied. */
@@ -97,33 +97,33 @@ final class ReplicaAgreementCheck {
     return confirmedLines.getOrDefault(position, List.of());
   }
 
-  void before(SimulatedEntry applied) {
+  void beforeApply(SimulatedEntry applied) {
     entry = applied;
   }
 
   void fail(String who, RuntimeException e) {
-    trace.fail(List.of(shard + ": " + who + ": " + ModelComparisonRun.describe(e)));
+    trace.fail(List.of(shard + ": " + who + ": " + ModelComparisonRun.describeException(e)));
   }
 
-  void saw(SimulatedReplica replica, Request request, ApplyResult answer) {
+  void onApplied(SimulatedReplica replica, Request request, ApplyResult result) {
     int position = (int) replica.view().position();
-    if (position > answers.size()) {
-      first(replica, request, answer, position);
+    if (position > results.size()) {
+      checkFirstApply(replica, request, result, position);
       return;
     }
-    if (!answers.get(position - 1).equals(answer)) {
+    if (!results.get(position - 1).equals(result)) {
       trace.fail(
           List.of(
               "I6: %s of %s answered %s instead of %s"
-                  .formatted(replica.name, shard, answer, answers.get(position - 1))));
+                  .formatted(replica.name, shard, result, results.get(position - 1))));
     } else {
       compareHash(replica, position);
     }
   }
 
-  void restored(SimulatedReplica replica) {
-    if (replica.view().archived().archives() > 0) {
-      trace.count(SimulationEvent.RESTART_WITH_ARCHIVES);
+  void onRestored(SimulatedReplica replica) {
+    if (replica.view().archiveTotals().archives() > 0) {
+      trace.countEvent(SimulationEvent.RESTART_WITH_ARCHIVES);
     }
     compareHash(replica, (int) replica.view().position());
     if (replica.engine().computeStateHash() != replica.view().stateHash()) {
@@ -140,17 +140,18 @@ final class ReplicaAgreementCheck {
     }
   }
 
-  private void first(SimulatedReplica replica, Request request, ApplyResult answer, int position) {
+  private void checkFirstApply(
+      SimulatedReplica replica, Request request, ApplyResult result, int position) {
     SimulatedEntry now = requireNonNull(entry);
     ShardView view = replica.view();
-    answers.add(answer);
+    results.add(result);
     if (position == hashes.length) {
       hashes = Arrays.copyOf(hashes, 2 * position);
       steps = Arrays.copyOf(steps, 2 * position);
     }
     hashes[position] = view.stateHash();
     SimulationStep step = new SimulationStep(now.index, now.logMillis, now.wallMillis, request);
-    trace.step(shard, step, answer.changes());
+    trace.recordStep(shard, step, result.changes());
     steps[position] = trace.size();
     logMillis = Math.max(logMillis, now.logMillis);
     List<String> faults = new ArrayList<>();
@@ -158,22 +159,22 @@ final class ReplicaAgreementCheck {
       faults.add("I4: log time is " + view.logMillis() + ", the log says " + logMillis);
     }
     try {
-      boolean everything = trace.everything || position % EVERYTHING == 0;
-      check(request, answer, view, faults);
+      boolean everything = trace.fullChecks || position % FULL_CHECK_INTERVAL == 0;
+      check(request, result, view, faults);
       if (request.command() instanceof ConfirmOrder confirm
-          && answer.outcome() instanceof OrderConfirmed
-          && !answer.repeated()) {
+          && result.outcome() instanceof OrderConfirmed
+          && !result.repeated()) {
         OrderView order = requireNonNull(view.order(confirm.event(), confirm.order()));
         confirmedLines.put(position, List.copyOf(order.lines()));
       }
       // No change tells of archives, so everything is compared when they come or go.
-      boolean transferred = countArchives(view, answer);
-      compareWithModel(step, answer, replica, everything || transferred, faults);
+      boolean transferred = countArchives(view, result);
+      compareWithModel(step, result, replica, everything || transferred, faults);
       if (everything) {
         checkEverything(replica, faults);
       }
     } catch (RuntimeException e) {
-      faults.add(ModelComparisonRun.describe(e));
+      faults.add(ModelComparisonRun.describeException(e));
     }
     if (!faults.isEmpty()) {
       trace.fail(faults);
@@ -181,14 +182,14 @@ final class ReplicaAgreementCheck {
   }
 
   /** Whether the latest command added or removed an archive. */
-  private boolean countArchives(ShardView view, ApplyResult answer) {
-    if (answer.outcome() instanceof Refused refused && refused.rejection() == Rejection.ARCHIVED) {
-      trace.count(SimulationEvent.ARCHIVE_NEEDED);
+  private boolean countArchives(ShardView view, ApplyResult result) {
+    if (result.outcome() instanceof Refused refused && refused.rejection() == Rejection.ARCHIVED) {
+      trace.countEvent(SimulationEvent.ARCHIVE_NEEDED);
     }
-    ShardView.Archived before = archived;
-    archived = view.archived();
+    ShardView.ArchiveTotals before = archived;
+    archived = view.archiveTotals();
     if (archived.orders() != before.orders()) {
-      trace.count(
+      trace.countEvent(
           archived.orders() > before.orders()
               ? SimulationEvent.ORDERS_ARCHIVED
               : SimulationEvent.ORDERS_UNARCHIVED);
@@ -196,16 +197,16 @@ final class ReplicaAgreementCheck {
     return !archived.equals(before);
   }
 
-  private void check(Request request, ApplyResult answer, ShardView view, List<String> faults) {
+  private void check(Request request, ApplyResult result, ShardView view, List<String> faults) {
     if (request.command() instanceof ActivateGroupChunk chunk
-        && answer.outcome() instanceof GroupActivated
-        && !answer.repeated()
-        && trace.arrivesNow(chunk.group(), chunk.epoch())) {
-      trace.count(SimulationEvent.MOVE);
-      ReplicaAgreementCheck source = requireNonNull(trace.witness(chunk.fromShard()));
-      invariants.arrive(source.invariants.leave(chunk.group()), view.logMillis());
+        && result.outcome() instanceof GroupActivated
+        && !result.repeated()
+        && trace.recordFirstArrival(chunk.group(), chunk.epoch())) {
+      trace.countEvent(SimulationEvent.MOVE);
+      ReplicaAgreementCheck source = requireNonNull(trace.agreementCheckOf(chunk.fromShard()));
+      invariants.importGroup(source.invariants.extractGroup(chunk.group()), view.logMillis());
     }
-    faults.addAll(invariants.check(request, answer, view));
+    faults.addAll(invariants.check(request, result, view));
   }
 
   /** Checks the whole state of a replica that is up to date. */
@@ -216,7 +217,7 @@ final class ReplicaAgreementCheck {
 
   private void compareWithModel(
       SimulationStep step,
-      ApplyResult answer,
+      ApplyResult result,
       SimulatedReplica replica,
       boolean everything,
       List<String> faults) {
@@ -224,22 +225,22 @@ final class ReplicaAgreementCheck {
       return;
     }
     ShardView view = replica.view();
-    model.consult(replica.archives());
+    model.setArchiveOracle(replica.archives());
     ApplyResult expected =
         model.apply(step.index(), step.logMillis(), step.wallMillis(), step.request());
-    OutcomeComparison.compare(expected, answer, faults);
-    names.add(step.request());
+    OutcomeComparison.compare(expected, result, faults);
+    identifiers.add(step.request());
     faults.addAll(
         everything
-            ? ViewComparison.differences(model, view, names.known())
-            : ViewComparison.touched(model, view, step.request(), answer));
+            ? ViewComparison.differences(model, view, identifiers.identifiers())
+            : ViewComparison.differencesAfterStep(model, view, step.request(), result));
   }
 
   /** Adds to {@code faults} where a replica shows anything else than another. */
   void compareAtTheEnd(SimulatedReplica some, SimulatedReplica other, List<String> faults) {
-    faults.addAll(ViewComparison.differences(some.view(), other.view(), names.known()));
+    faults.addAll(ViewComparison.differences(some.view(), other.view(), identifiers.identifiers()));
     if (model != null) {
-      faults.addAll(ViewComparison.differences(model, other.view(), names.known()));
+      faults.addAll(ViewComparison.differences(model, other.view(), identifiers.identifiers()));
     }
   }
 }

@@ -33,16 +33,16 @@ public final class SeedSearch {
    *
    * @param first the first seed
    * @param seeds how many at most
-   * @param enough says when no further seed should begin
+   * @param shouldStop says when no further seed should begin
    * @return the failure with the lowest seed among those found, or null
    */
-  public @Nullable Result run(long first, long seeds, BooleanSupplier enough)
+  public @Nullable Result run(long first, long seeds, BooleanSupplier shouldStop)
       throws InterruptedException {
     AtomicLong next = new AtomicLong(first);
     try (ExecutorService workers = Executors.newFixedThreadPool(cores)) {
       List<Future<@Nullable Result>> found = new ArrayList<>();
       for (int core = 0; core < cores; core++) {
-        found.add(workers.submit(() -> work(next, first + seeds, enough)));
+        found.add(workers.submit(() -> runWorker(next, first + seeds, shouldStop)));
       }
       Result lowest = null;
       for (Future<@Nullable Result> one : found) {
@@ -57,15 +57,15 @@ public final class SeedSearch {
     }
   }
 
-  private @Nullable Result work(AtomicLong next, long end, BooleanSupplier enough) {
-    while (!totals.hasFailed() && !enough.getAsBoolean()) {
+  private @Nullable Result runWorker(AtomicLong next, long end, BooleanSupplier shouldStop) {
+    while (!totals.hasFailed() && !shouldStop.getAsBoolean()) {
       long seed = next.getAndIncrement();
       if (seed >= end) {
         return null;
       }
       Result result = SimulatedCluster.run(options, seed);
       totals.add(result);
-      if (!result.isWell()) {
+      if (!result.passed()) {
         return result;
       }
     }

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulatedClients implements SimulatedResponseChannel {
   /** Limit on the requests that are kept for a retry. */
-  private static final int PATIENCE = 100;
+  private static final int MAX_PENDING_RETRIES = 100;
 
-  private static final int LONGEST_DELAY_ROUNDS = 60;
+  private static final int MAX_DELAY_ROUNDS = 60;
 
   private static final Set<Rejection> TRY_AGAIN =
       Set.of(
@@ -33,83 +33,85 @@ final class SimulatedClients implements SimulatedResponseChannel {
   private final FaultRates faultRates;
   private final SimulationTrace trace;
   private final ClientClusterView clientClusterView;
-  private final WorkloadGenerator people;
+  private final WorkloadGenerator workload;
   private final List<InFlightRequest> unanswered = new ArrayList<>();
-  private final List<Late> late = new ArrayList<>();
-  private final List<Told> told = new ArrayList<>();
+  private final List<DelayedRequest> delayed = new ArrayList<>();
+  private final List<ReceivedResponse> responses = new ArrayList<>();
   private int round;
 
   /** A request that arrives in a later round. */
-  private record Late(int round, InFlightRequest flight, SimulatedShard shard, Request request) {}
+  private record DelayedRequest(
+      int round, InFlightRequest flight, SimulatedShard shard, Request request) {}
 
-  record Told(Request request, SimulatedShard shard, int position, ApplyResult answer) {}
+  record ReceivedResponse(
+      Request request, SimulatedShard shard, int position, ApplyResult result) {}
 
   SimulatedClients(
       SeededRandom random,
       FaultRates faultRates,
       SimulationTrace trace,
       ClientClusterView clientClusterView,
-      WorkloadGenerator people) {
+      WorkloadGenerator workload) {
     this.random = random;
     this.faultRates = faultRates;
     this.trace = trace;
     this.clientClusterView = clientClusterView;
-    this.people = people;
+    this.workload = workload;
   }
 
   /** Sends a new request or retries one. */
-  void act(int oldestBuild) {
+  void runRound(int oldestBuild) {
     round++;
-    arriveLate();
-    if (!clientClusterView.isVisible()) {
+    deliverDelayed();
+    if (!clientClusterView.hasLiveReplicas()) {
       return;
     }
-    clientClusterView.look();
+    clientClusterView.refresh();
     if (!unanswered.isEmpty() && random.chance(25)) {
-      askAgain();
+      retryRequest();
       return;
     }
-    Request wished = people.nextRequest();
-    Command command = clientClusterView.allowed(wished.command(), oldestBuild);
+    Request wished = workload.nextRequest();
+    Command command = clientClusterView.toAllowedCommand(wished.command(), oldestBuild);
     send(new InFlightRequest(new Request(command, wished.key())));
   }
 
-  private void arriveLate() {
-    for (int at = late.size() - 1; at >= 0; at--) {
-      Late one = late.get(at);
+  private void deliverDelayed() {
+    for (int at = delayed.size() - 1; at >= 0; at--) {
+      DelayedRequest one = delayed.get(at);
       if (one.round() <= round) {
-        late.remove(at);
+        delayed.remove(at);
         one.shard().receive(one.flight(), one.request());
       }
     }
   }
 
   /** A request without a key is not retried: it might be applied twice. */
-  private void askAgain() {
-    InFlightRequest flight = unanswered.remove(random.position(unanswered.size()));
+  private void retryRequest() {
+    InFlightRequest flight = unanswered.remove(random.nextIndex(unanswered.size()));
     if (flight.request.key() != null) {
-      trace.count(SimulationEvent.RETRY);
+      trace.countEvent(SimulationEvent.RETRY);
       send(flight);
     }
   }
 
   void send(InFlightRequest flight) {
-    SimulatedShard only = flight.only;
+    SimulatedShard only = flight.targetShard;
     send(flight, only == null ? clientClusterView.shardFor(flight.request.command()) : only);
   }
 
   void send(InFlightRequest flight, SimulatedShard shard) {
-    Command command = clientClusterView.inTimeOf(shard, flight.request.command());
+    Command command = clientClusterView.toShardTime(shard, flight.request.command());
     Request request = new Request(command, flight.request.key());
     if (!shard.hasLeader() || random.chance(faultRates.requestsLost())) {
-      silence(flight);
+      onNoResponse(flight);
     } else if (random.chance(faultRates.late())) {
-      silence(flight);
+      onNoResponse(flight);
       delay(flight, shard, request);
     } else {
       shard.receive(flight, request);
       if (random.chance(faultRates.doubled()) && request.key() != null) {
-        trace.count(SimulationEvent.DOUBLED);
+        trace.countEvent(SimulationEvent.DOUBLED);
         if (random.chance(50)) {
           shard.receive(flight, request);
         } else {
@@ -120,46 +122,47 @@ final class SimulatedClients implements SimulatedResponseChannel {
   }
 
   private void delay(InFlightRequest flight, SimulatedShard shard, Request request) {
-    late.add(new Late(round + random.between(1, LONGEST_DELAY_ROUNDS), flight, shard, request));
+    delayed.add(
+        new DelayedRequest(round + random.between(1, MAX_DELAY_ROUNDS), flight, shard, request));
   }
 
   @Override
-  public void answer(InFlightRequest flight, SimulatedShard shard, int position) {
+  public void respond(InFlightRequest flight, SimulatedShard shard, int position) {
     if (random.chance(faultRates.answersLost())) {
-      silence(flight);
+      onNoResponse(flight);
       return;
     }
-    ApplyResult answer = shard.witness.answerAt(position);
-    trace.count(SimulationEvent.ANSWER);
+    ApplyResult answer = shard.agreementCheck.resultAt(position);
+    trace.countEvent(SimulationEvent.ANSWER);
     if (answer.repeated()) {
-      trace.count(SimulationEvent.REPEATED);
+      trace.countEvent(SimulationEvent.REPEATED);
     }
-    flight.hear(answer.outcome());
-    told.add(new Told(flight.request, shard, position, answer));
+    flight.onResponse(answer.outcome());
+    responses.add(new ReceivedResponse(flight.request, shard, position, answer));
     if (answer.outcome() instanceof Refused refused
         && TRY_AGAIN.contains(refused.rejection())
         && random.chance(60)) {
-      silence(flight);
+      onNoResponse(flight);
     }
   }
 
   @Override
-  public void silence(@Nullable InFlightRequest flight) {
+  public void onNoResponse(@Nullable InFlightRequest flight) {
     if (flight != null) {
-      if (unanswered.size() == PATIENCE) {
-        unanswered.remove(random.position(PATIENCE));
+      if (unanswered.size() == MAX_PENDING_RETRIES) {
+        unanswered.remove(random.nextIndex(MAX_PENDING_RETRIES));
       }
       unanswered.add(flight);
     }
   }
 
   /** Drops pending retries and delayed requests. */
-  void goHome() {
+  void stop() {
     unanswered.clear();
-    late.clear();
+    delayed.clear();
   }
 
-  List<Told> told() {
-    return told;
+  List<ReceivedResponse> responses() {
+    return responses;
   }
 }

@@ -46,7 +46,7 @@ public final class SimulatedCluster {
   private final List<SimulatedMachine> machines = new ArrayList<>();
   private final List<SimulatedShard> shards = new ArrayList<>();
   private final ClientClusterView clientClusterView;
-  private final WorkloadGenerator people;
+  private final WorkloadGenerator workload;
   private final SimulatedClients simulatedClients;
   private final SimulatedGroupMover mover;
   private final SimulatedFaultInjector faultInjector;
@@ -68,24 +68,24 @@ public final class SimulatedCluster {
     }
     for (int shard = 0; shard < (two ? 2 : 1); shard++) {
       String name = "s" + (shard + 1);
-      ReplicaAgreementCheck witness =
+      ReplicaAgreementCheck agreementCheck =
           new ReplicaAgreementCheck(name, trace, two ? null : new NaiveShard());
-      trace.add(witness);
-      shards.add(new SimulatedShard(name, random, faultRates, trace, witness, machines));
+      trace.addAgreementCheck(agreementCheck);
+      shards.add(new SimulatedShard(name, random, faultRates, trace, agreementCheck, machines));
     }
     this.clientClusterView = new ClientClusterView(random, shards);
     int objectsOfEvent = (options.objects() + 2) / 3;
-    this.people =
+    this.workload =
         new WorkloadGenerator(
             new SeededRandom(~seed),
             clientClusterView,
             clientClusterView,
             random.between(objectsOfEvent, objectsOfEvent + 10));
     if (!options.archives()) {
-      people.leaveOutArchives();
+      workload.disableArchives();
     }
     this.simulatedClients =
-        new SimulatedClients(random, faultRates, trace, clientClusterView, people);
+        new SimulatedClients(random, faultRates, trace, clientClusterView, workload);
     this.mover = new SimulatedGroupMover(random, trace, clientClusterView, simulatedClients);
     this.faultInjector =
         new SimulatedFaultInjector(random, faultRates, trace, machines, shards, simulatedClients);
@@ -130,98 +130,99 @@ public final class SimulatedCluster {
       List<String> faults,
       List<String> notes,
       List<LoggedStep> log) {
-    public boolean isWell() {
+    public boolean passed() {
       return faults.isEmpty();
     }
   }
 
   /** Runs a seed once. A failure may have begun some steps before the reported one. */
-  public static Result once(Options options, long seed) {
+  public static Result runOnce(Options options, long seed) {
     return new SimulatedCluster(options, seed, false).run();
   }
 
   /** Runs a seed, and repeats a failing one with full checks to find the first failing step. */
   public static Result run(Options options, long seed) {
-    Result result = once(options, seed);
-    if (result.isWell()) {
+    Result result = runOnce(options, seed);
+    if (result.passed()) {
       return result;
     }
     Result exact = new SimulatedCluster(options, seed, true).run();
-    return exact.isWell() ? result : exact;
+    return exact.passed() ? result : exact;
   }
 
   private Result run() {
-    open();
+    setUpSale();
     int rounds = 0;
     while (trace.size() < stepCount && !trace.hasFailed()) {
-      round();
+      runRound();
       if (++rounds > 100 * stepCount) {
         trace.fail(List.of("the world stands still after " + trace.size() + " steps"));
       }
     }
     if (!trace.hasFailed()) {
-      end();
+      recoverAndVerify();
     }
     return new Result(
         seed,
         trace.size(),
         objects,
-        trace.happened(),
+        trace.eventCounts(),
         trace.faults(),
         trace.notes(),
         trace.hasFailed() ? List.copyOf(trace.steps()) : List.of());
   }
 
   /** Creates workspaces, charts and events, without faults. */
-  private void open() {
-    clientClusterView.pass(worldMillis);
-    shards.forEach(shard -> shard.elect(worldMillis, simulatedClients));
-    boolean newest = machines.getFirst().build() == SeatEngine.NEWEST_BEHAVIOUR;
+  private void setUpSale() {
+    clientClusterView.advanceTo(worldMillis);
+    shards.forEach(shard -> shard.electLeader(worldMillis, simulatedClients));
+    boolean newest = machines.getFirst().buildVersion() == SeatEngine.NEWEST_BEHAVIOUR;
     for (SimulatedShard shard : shards) {
       if (newest) {
-        atOnce(shard, new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR));
+        applyImmediately(shard, new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR));
       }
       if (random.chance(60)) {
-        atOnce(shard, new ConfigureShard(random.between(60, 400), random.between(20_000, 200_000)));
+        applyImmediately(
+            shard, new ConfigureShard(random.between(60, 400), random.between(20_000, 200_000)));
       }
-      if (shard != clientClusterView.home()) {
-        atOnce(shard, new NumberEvents(FIRST_EVENT_ELSEWHERE, 2 * FIRST_EVENT_ELSEWHERE));
+      if (shard != clientClusterView.catalogueShard()) {
+        applyImmediately(shard, new NumberEvents(FIRST_EVENT_ELSEWHERE, 2 * FIRST_EVENT_ELSEWHERE));
       }
     }
-    clientClusterView.look();
-    for (Command command : people.opening(newest)) {
+    clientClusterView.refresh();
+    for (Command command : workload.setupCommands(newest)) {
       worldMillis += random.between(0, 50);
-      clientClusterView.pass(worldMillis);
-      atOnce(clientClusterView.home(), command);
+      clientClusterView.advanceTo(worldMillis);
+      applyImmediately(clientClusterView.catalogueShard(), command);
     }
-    clientClusterView.look();
+    clientClusterView.refresh();
     for (EventView event : clientClusterView.events()) {
       objects += event.venue().objectCount();
     }
   }
 
-  private void atOnce(SimulatedShard shard, Command command) {
+  private void applyImmediately(SimulatedShard shard, Command command) {
     if (trace.hasFailed()) {
       return;
     }
-    Outcome outcome = shard.atOnce(command, worldMillis, simulatedClients);
+    Outcome outcome = shard.applyImmediately(command, worldMillis, simulatedClients);
     if (outcome instanceof Refused && command instanceof CreateEvent create) {
-      shard.atOnce(withUsualSettings(create), worldMillis, simulatedClients);
+      shard.applyImmediately(withDefaultSettings(create), worldMillis, simulatedClients);
     }
     if (!clientClusterView.hasTwoShards()
-        || shard != clientClusterView.home()
+        || shard != clientClusterView.catalogueShard()
         || trace.hasFailed()) {
       return;
     }
-    SimulatedShard other = clientClusterView.other(shard);
+    SimulatedShard other = clientClusterView.otherShard(shard);
     if (command instanceof CreateWorkspace) {
-      other.atOnce(command, worldMillis, simulatedClients);
+      other.applyImmediately(command, worldMillis, simulatedClients);
     } else if (command instanceof StoreChartChunk chunk && outcome instanceof ChartStored) {
       ChartView chart =
           Objects.requireNonNull(
               ClientClusterView.view(shard).chart(chunk.workspace(), chunk.chart()));
       Venue venue = chart.venue();
-      other.atOnce(
+      other.applyImmediately(
           new CopyChartChunk(
               chunk.workspace(),
               chunk.chart(),
@@ -235,7 +236,7 @@ public final class SimulatedCluster {
     }
   }
 
-  private static CreateEvent withUsualSettings(CreateEvent create) {
+  private static CreateEvent withDefaultSettings(CreateEvent create) {
     return new CreateEvent(
         create.workspace(),
         create.key(),
@@ -245,12 +246,12 @@ public final class SimulatedCluster {
         EventSettings.DEFAULT);
   }
 
-  private void round() {
-    passTime();
-    machines.forEach(SimulatedMachine::pass);
-    simulatedClients.act(faultInjector.oldestBuild());
+  private void runRound() {
+    advanceTime();
+    machines.forEach(SimulatedMachine::advanceRound);
+    simulatedClients.runRound(faultInjector.oldestBuild());
     if (clientClusterView.hasTwoShards() && random.chance(6)) {
-      mover.act();
+      mover.advanceRandomMove();
     }
     for (SimulatedShard shard : shards) {
       if (random.chance(80)) {
@@ -259,15 +260,15 @@ public final class SimulatedCluster {
       if (random.chance(85)) {
         shard.commit(random.between(0, 4), simulatedClients);
       }
-      shard.followAll();
+      shard.advanceFollowers();
       if (!shard.hasLeader() && random.chance(30)) {
-        shard.elect(worldMillis, simulatedClients);
+        shard.electLeader(worldMillis, simulatedClients);
       }
     }
-    faultInjector.strike();
+    faultInjector.injectFaults();
   }
 
-  private void passTime() {
+  private void advanceTime() {
     int kind = random.between(1, 1000);
     if (kind <= 600) {
       worldMillis += random.between(0, 40);
@@ -280,15 +281,15 @@ public final class SimulatedCluster {
     } else {
       worldMillis += random.chance(90) ? HOUR : 25 * HOUR;
     }
-    clientClusterView.pass(worldMillis);
+    clientClusterView.advanceTo(worldMillis);
   }
 
   /** Brings every machine back and every replica to the end of its log, and compares them all. */
-  private void end() {
-    simulatedClients.goHome();
-    faultInjector.end();
+  private void recoverAndVerify() {
+    simulatedClients.stop();
+    faultInjector.recoverAllMachines();
     for (SimulatedShard shard : shards) {
-      shard.settle(worldMillis, simulatedClients);
+      shard.drainLog(worldMillis, simulatedClients);
     }
     List<String> faults = new ArrayList<>();
     for (SimulatedShard shard : shards) {
@@ -297,14 +298,15 @@ public final class SimulatedCluster {
       }
       SimulatedReplica first = shard.replicas().getFirst();
       for (SimulatedReplica replica : shard.replicas()) {
-        if (replica.view().position() != shard.witness.position()) {
+        if (replica.view().position() != shard.agreementCheck.position()) {
           faults.add("I3: " + replica.name + " does not reach the end of the log");
         }
-        shard.witness.checkEverything(replica, faults);
-        shard.witness.compareAtTheEnd(first, replica, faults);
+        shard.agreementCheck.checkEverything(replica, faults);
+        shard.agreementCheck.compareAtTheEnd(first, replica, faults);
       }
     }
-    DurabilityCheck.compare(simulatedClients.told(), clientClusterView, trace, faults);
+    DurabilityCheck.checkAcknowledged(
+        simulatedClients.responses(), clientClusterView, trace, faults);
     if (!faults.isEmpty()) {
       trace.fail(faults);
     }

@@ -38,72 +38,72 @@ final class SimulatedFaultInjector {
   int oldestBuild() {
     int oldest = Integer.MAX_VALUE;
     for (SimulatedMachine machine : machines) {
-      oldest = Math.min(oldest, machine.build());
+      oldest = Math.min(oldest, machine.buildVersion());
     }
     return oldest;
   }
 
   /** Injects one round's faults. */
-  void strike() {
-    if (isTime(faultRates.election())) {
-      random.oneOf(shards).depose(responseChannel);
+  void injectFaults() {
+    if (isFaultDue(faultRates.election())) {
+      random.oneOf(shards).deposeLeader(responseChannel);
     }
     SimulatedMachine machine = random.oneOf(machines);
     if (!machine.isUp()) {
       if (random.onceIn(40)) {
-        rise(machine);
+        restartMachine(machine);
       }
       return;
     }
-    if (isTime(faultRates.kill())) {
+    if (isFaultDue(faultRates.kill())) {
       kill(machine);
-    } else if (isTime(faultRates.pause())) {
-      trace.count(SimulationEvent.PAUSE);
+    } else if (isFaultDue(faultRates.pause())) {
+      trace.countEvent(SimulationEvent.PAUSE);
       machine.pause(random.between(5, 150));
-      depose(machine);
-    } else if (isTime(faultRates.jump())) {
-      trace.count(SimulationEvent.CLOCK_JUMP);
+      deposeLeader(machine);
+    } else if (isFaultDue(faultRates.jump())) {
+      trace.countEvent(SimulationEvent.CLOCK_JUMP);
       long millis =
           random.chance(50) ? random.between(-120_000, 120_000) : random.between(-30, 30) * DAY;
-      machine.jump(millis);
-      trace.note("the wall clock of " + machine + " jumped by " + millis + " ms");
-    } else if (isTime(faultRates.snapshot())) {
-      snapshot(random.oneOf(machine.replicas));
+      machine.shiftWallClock(millis);
+      trace.addNote("the wall clock of " + machine + " jumped by " + millis + " ms");
+    } else if (isFaultDue(faultRates.snapshot())) {
+      takeAndCheckSnapshot(random.oneOf(machine.replicas));
     } else {
       upgrade(machine);
     }
   }
 
-  private boolean isTime(int onceIn) {
+  private boolean isFaultDue(int onceIn) {
     return onceIn > 0 && random.onceIn(onceIn);
   }
 
   private void kill(SimulatedMachine machine) {
-    trace.count(SimulationEvent.DEATH);
-    trace.note(machine + " died");
+    trace.countEvent(SimulationEvent.DEATH);
+    trace.addNote(machine + " died");
     machine.kill();
-    depose(machine);
+    deposeLeader(machine);
   }
 
-  private void depose(SimulatedMachine machine) {
+  private void deposeLeader(SimulatedMachine machine) {
     for (SimulatedShard shard : shards) {
       if (shard.isLedBy(machine)) {
-        shard.depose(responseChannel);
+        shard.deposeLeader(responseChannel);
       }
     }
   }
 
-  private void rise(SimulatedMachine machine) {
+  private void restartMachine(SimulatedMachine machine) {
     boolean emptyDisk = random.chance(25);
-    machine.rise();
+    machine.start();
     for (int shard = 0; shard < shards.size(); shard++) {
       shards.get(shard).restart(machine.replicas.get(shard), emptyDisk);
     }
-    trace.note(machine + (emptyDisk ? " came back with an empty disk" : " came back"));
+    trace.addNote(machine + (emptyDisk ? " came back with an empty disk" : " came back"));
   }
 
-  private void snapshot(SimulatedReplica replica) {
-    trace.count(SimulationEvent.SNAPSHOT);
+  private void takeAndCheckSnapshot(SimulatedReplica replica) {
+    trace.countEvent(SimulationEvent.SNAPSHOT);
     replica.takeSnapshot();
     String fault = HashCoverage.check(replica.engine(), random, trace);
     if (fault != null) {
@@ -116,15 +116,15 @@ final class SimulatedFaultInjector {
     if (trace.size() < upgradeFrom || !random.onceIn(20)) {
       return;
     }
-    if (machine.build() < SeatEngine.NEWEST_BEHAVIOUR) {
-      trace.count(SimulationEvent.UPGRADE);
+    if (machine.buildVersion() < SeatEngine.NEWEST_BEHAVIOUR) {
+      trace.countEvent(SimulationEvent.UPGRADE);
       kill(machine);
       machine.upgrade(SeatEngine.NEWEST_BEHAVIOUR);
-      rise(machine);
+      restartMachine(machine);
       return;
     }
     for (SimulatedShard shard : shards) {
-      SimulatedReplica front = shard.front();
+      SimulatedReplica front = shard.mostAdvancedReplica();
       if (front != null && front.view().behaviourVersion() < oldestBuild()) {
         int next = front.view().behaviourVersion() + 1;
         shard.receive(null, Request.unkeyed(new SwitchBehaviour(next)));
@@ -132,10 +132,10 @@ final class SimulatedFaultInjector {
     }
   }
 
-  void end() {
+  void recoverAllMachines() {
     for (SimulatedMachine machine : machines) {
       if (!machine.isUp()) {
-        rise(machine);
+        restartMachine(machine);
       }
       machine.pause(0);
     }

@@ -42,7 +42,7 @@ final class SimulatedGroupMover {
   private final SimulatedClients simulatedClients;
 
   /** Moves being abandoned, each with the request sent to its destination. */
-  private final Map<String, InFlightRequest> givenUp = new HashMap<>();
+  private final Map<String, InFlightRequest> abandonedMoves = new HashMap<>();
 
   SimulatedGroupMover(
       SeededRandom random,
@@ -56,8 +56,8 @@ final class SimulatedGroupMover {
   }
 
   /** Does the next step of some group's move. */
-  void act() {
-    if (!clientClusterView.isVisible()) {
+  void advanceRandomMove() {
+    if (!clientClusterView.hasLiveReplicas()) {
       return;
     }
     Set<String> groups = new LinkedHashSet<>();
@@ -65,23 +65,23 @@ final class SimulatedGroupMover {
       groups.add(event.group());
     }
     for (ShardPlacementView placed :
-        ClientClusterView.view(clientClusterView.home()).placements()) {
+        ClientClusterView.view(clientClusterView.catalogueShard()).placements()) {
       groups.add(placed.group());
     }
     if (!groups.isEmpty()) {
-      step(random.oneOf(new ArrayList<>(groups)));
+      advanceMove(random.oneOf(new ArrayList<>(groups)));
     }
   }
 
-  private void step(String group) {
-    SimulatedShard home = clientClusterView.home();
+  private void advanceMove(String group) {
+    SimulatedShard home = clientClusterView.catalogueShard();
     ShardPlacementView placed = ClientClusterView.view(home).placement(group);
     if (placed == null) {
       send(home, new PlaceGroup(group, home.name));
       return;
     }
     SimulatedShard source = shard(placed.shard());
-    SimulatedShard destination = clientClusterView.other(source);
+    SimulatedShard destination = clientClusterView.otherShard(source);
     String to = placed.movingTo();
     if (to == null) {
       send(home, new BeginMove(group, destination.name));
@@ -96,13 +96,13 @@ final class SimulatedGroupMover {
           forgotten ? home : source,
           forgotten ? new FinishMove(group, epoch) : new ForgetGroup(group, epoch));
     } else if (here.state() == GroupState.FROZEN && here.epoch() == epoch) {
-      frozen(group, epoch, source, destination);
+      continueFrozenMove(group, epoch, source, destination);
     } else if (here.state() == GroupState.ACTIVE) {
-      boolean over = givenUp.containsKey(group + '@' + epoch) || random.chance(3);
+      boolean over = abandonedMoves.containsKey(group + '@' + epoch) || random.chance(3);
       if (!over) {
         send(source, new FreezeGroup(group, epoch, destination.name));
-      } else if (isRefusedAt(group, epoch, destination)) {
-        trace.count(SimulationEvent.MOVE_ABANDONED);
+      } else if (abortAtDestination(group, epoch, destination)) {
+        trace.countEvent(SimulationEvent.MOVE_ABANDONED);
         send(source, new UnfreezeGroup(group, epoch));
         send(home, new AbandonMove(group, epoch));
       }
@@ -116,33 +116,34 @@ final class SimulatedGroupMover {
         .orElseThrow();
   }
 
-  private void frozen(String group, long epoch, SimulatedShard source, SimulatedShard destination) {
-    boolean over = givenUp.containsKey(group + '@' + epoch) || random.chance(8);
+  private void continueFrozenMove(
+      String group, long epoch, SimulatedShard source, SimulatedShard destination) {
+    boolean over = abandonedMoves.containsKey(group + '@' + epoch) || random.chance(8);
     if (!over) {
       upload(group, epoch, source, destination);
-    } else if (isRefusedAt(group, epoch, destination)) {
+    } else if (abortAtDestination(group, epoch, destination)) {
       send(source, new UnfreezeGroup(group, epoch));
     }
   }
 
   /** Whether the destination has said that it will not make the group active any more. */
-  private boolean isRefusedAt(String group, long epoch, SimulatedShard destination) {
+  private boolean abortAtDestination(String group, long epoch, SimulatedShard destination) {
     String move = group + '@' + epoch;
-    InFlightRequest sent = givenUp.get(move);
-    if (sent == null || sent.answer() == null) {
-      givenUp.put(move, send(destination, new UnfreezeGroup(group, epoch)));
+    InFlightRequest sent = abandonedMoves.get(move);
+    if (sent == null || sent.lastOutcome() == null) {
+      abandonedMoves.put(move, send(destination, new UnfreezeGroup(group, epoch)));
       return false;
     }
-    if (sent.answer() instanceof Refused refused
+    if (sent.lastOutcome() instanceof Refused refused
         && refused.rejection() == Rejection.MOVE_UNDER_WAY) {
-      forgetStaleCopy(group, epoch, destination);
-      givenUp.put(move, send(destination, new UnfreezeGroup(group, epoch)));
+      purgeStaleCopy(group, epoch, destination);
+      abandonedMoves.put(move, send(destination, new UnfreezeGroup(group, epoch)));
     }
-    return sent.answer() instanceof GroupUnfrozen;
+    return sent.lastOutcome() instanceof GroupUnfrozen;
   }
 
   /** A frozen copy from an earlier move blocks the destination, even for an abort. */
-  private void forgetStaleCopy(String group, long epoch, SimulatedShard destination) {
+  private void purgeStaleCopy(String group, long epoch, SimulatedShard destination) {
     PlacementGroupView there = ClientClusterView.view(destination).group(group);
     if (there.state() == GroupState.FROZEN && there.epoch() < epoch) {
       send(destination, new ForgetGroup(group, there.epoch()));
@@ -151,9 +152,9 @@ final class SimulatedGroupMover {
 
   private void upload(String group, long epoch, SimulatedShard source, SimulatedShard destination) {
     byte[] bytes = null;
-    int front = requireNonNull(source.front()).applied();
+    int front = requireNonNull(source.mostAdvancedReplica()).appliedEntries();
     for (SimulatedReplica replica : source.replicas()) {
-      boolean latest = replica.isAlive() && replica.applied() == front;
+      boolean latest = replica.isAlive() && replica.appliedEntries() == front;
       PlacementGroupExport export =
           latest ? PlacementGroupExport.capture(replica.engine(), group, epoch) : null;
       if (export == null) {

@@ -14,22 +14,22 @@ final class SimulatedMachine {
   private long offsetMillis;
 
   /** The newest behaviour version that its build knows. */
-  private int build;
+  private int buildVersion;
 
-  SimulatedMachine(int number, int build) {
+  SimulatedMachine(int number, int buildVersion) {
     this.number = number;
-    this.build = build;
+    this.buildVersion = buildVersion;
   }
 
   boolean isUp() {
     return up;
   }
 
-  boolean isAwake() {
+  boolean isRunning() {
     return up && pausedRounds == 0;
   }
 
-  void pass() {
+  void advanceRound() {
     pausedRounds = Math.max(0, pausedRounds - 1);
   }
 
@@ -37,7 +37,7 @@ final class SimulatedMachine {
     pausedRounds = rounds;
   }
 
-  void jump(long millis) {
+  void shiftWallClock(long millis) {
     offsetMillis += millis;
   }
 
@@ -45,16 +45,16 @@ final class SimulatedMachine {
     return Math.max(1, EPOCH_MILLIS + worldMillis + offsetMillis);
   }
 
-  static long rightWallMillis(long worldMillis) {
+  static long trueWallMillis(long worldMillis) {
     return EPOCH_MILLIS + worldMillis;
   }
 
-  int build() {
-    return build;
+  int buildVersion() {
+    return buildVersion;
   }
 
   void upgrade(int newBuild) {
-    build = newBuild;
+    buildVersion = newBuild;
   }
 
   @Override
@@ -65,10 +65,10 @@ final class SimulatedMachine {
   void kill() {
     up = false;
     pausedRounds = 0;
-    replicas.forEach(SimulatedReplica::die);
+    replicas.forEach(SimulatedReplica::crash);
   }
 
-  void rise() {
+  void start() {
     up = true;
   }
 }

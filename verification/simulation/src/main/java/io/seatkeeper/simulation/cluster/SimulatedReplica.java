@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedReplica {
   final String name;
   private final ReplicaAgreementCheck agreementCheck;
-  private @Nullable EngineUnderTest test;
+  private @Nullable EngineUnderTest engineUnderTest;
   private int applied;
   private @Nullable Supplier<SystemUnderTest> snapshot;
   private int snapshotApplied;
@@ -25,7 +25,7 @@ final class SimulatedReplica {
   SimulatedReplica(String name, ReplicaAgreementCheck agreementCheck) {
     this.name = name;
     this.agreementCheck = agreementCheck;
-    this.test = emptyEngine();
+    this.engineUnderTest = emptyEngine();
   }
 
   private EngineUnderTest emptyEngine() {
@@ -33,28 +33,28 @@ final class SimulatedReplica {
   }
 
   boolean isAlive() {
-    return test != null;
+    return engineUnderTest != null;
   }
 
   /** Entries of the log applied so far. */
-  int applied() {
+  int appliedEntries() {
     return applied;
   }
 
   ShardView view() {
-    return requireNonNull(test).view();
+    return requireNonNull(engineUnderTest).view();
   }
 
   ArchiveOracle archives() {
-    return requireNonNull(test).archives();
+    return requireNonNull(engineUnderTest).archives();
   }
 
   SeatEngine engine() {
-    return requireNonNull(test).engine();
+    return requireNonNull(engineUnderTest).engine();
   }
 
   void applyUpTo(List<SimulatedEntry> log, int end) {
-    EngineUnderTest engine = requireNonNull(test);
+    EngineUnderTest engine = requireNonNull(engineUnderTest);
     while (applied < end && !agreementCheck.hasFailed()) {
       SimulatedEntry entry = log.get(applied++);
       for (int at = 0; at < entry.requests().size() && !agreementCheck.hasFailed(); at++) {
@@ -65,9 +65,9 @@ final class SimulatedReplica {
 
   private void apply(EngineUnderTest engine, SimulatedEntry entry, Request request) {
     try {
-      agreementCheck.before(entry);
+      agreementCheck.beforeApply(entry);
       ApplyResult answer = engine.apply(entry.index, entry.logMillis, entry.wallMillis, request);
-      agreementCheck.saw(this, request, answer);
+      agreementCheck.onApplied(this, request, answer);
     } catch (RuntimeException e) {
       agreementCheck.fail(name, e);
     }
@@ -75,7 +75,7 @@ final class SimulatedReplica {
 
   /** Captures the state now; it is serialised only when restored. */
   void takeSnapshot() {
-    snapshot = requireNonNull(test).snapshot();
+    snapshot = requireNonNull(engineUnderTest).snapshot();
     snapshotApplied = applied;
   }
 
@@ -83,25 +83,25 @@ final class SimulatedReplica {
     return snapshot != null;
   }
 
-  void die() {
-    test = null;
+  void crash() {
+    engineUnderTest = null;
   }
 
-  void restartFromNothing() {
+  void restartWithEmptyDisk() {
     snapshot = null;
-    test = emptyEngine();
+    engineUnderTest = emptyEngine();
     applied = 0;
   }
 
   void restart() {
     if (snapshot == null) {
-      restartFromNothing();
+      restartWithEmptyDisk();
     } else {
       restore(snapshot, snapshotApplied);
     }
   }
 
-  void restartFrom(SimulatedReplica other) {
+  void restartFromSnapshotOf(SimulatedReplica other) {
     snapshot = requireNonNull(other.snapshot);
     snapshotApplied = other.snapshotApplied;
     restart();
@@ -109,11 +109,11 @@ final class SimulatedReplica {
 
   private void restore(Supplier<SystemUnderTest> copy, int entries) {
     try {
-      test = (EngineUnderTest) copy.get();
+      engineUnderTest = (EngineUnderTest) copy.get();
       applied = entries;
-      agreementCheck.restored(this);
+      agreementCheck.onRestored(this);
     } catch (RuntimeException e) {
-      test = emptyEngine();
+      engineUnderTest = emptyEngine();
       applied = 0;
       agreementCheck.fail(name + " from its snapshot", e);
     }

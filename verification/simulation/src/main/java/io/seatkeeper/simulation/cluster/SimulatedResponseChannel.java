@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 /** Receives the response to a request, or notice that none will come. */
 interface SimulatedResponseChannel {
   /** Delivers the response to the request that the leader applied at a position. */
-  void answer(InFlightRequest request, SimulatedShard shard, int position);
+  void respond(InFlightRequest request, SimulatedShard shard, int position);
 
   /** Reports that no response will come, so the request's outcome is unknown. */
-  void silence(@Nullable InFlightRequest request);
+  void onNoResponse(@Nullable InFlightRequest request);
 }

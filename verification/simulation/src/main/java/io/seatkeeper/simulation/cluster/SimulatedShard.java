@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulatedShard {
   /** A log with more commands than that is not replayed from its beginning. */
-  private static final int REPLAYED = 1500;
+  private static final int MAX_REPLAYED_COMMANDS = 1500;
 
   final String name;
-  final ReplicaAgreementCheck witness;
+  final ReplicaAgreementCheck agreementCheck;
   private final SeededRandom random;
   private final FaultRates faultRates;
   private final SimulationTrace trace;
@@ -27,7 +27,7 @@ final class SimulatedShard {
   private final List<SimulatedEntry> log = new ArrayList<>();
 
   /** Entries that the leader has written and no majority has yet. */
-  private final List<SimulatedEntry> tail = new ArrayList<>();
+  private final List<SimulatedEntry> uncommitted = new ArrayList<>();
 
   private final List<@Nullable InFlightRequest> waiting = new ArrayList<>();
   private final List<Request> waitingRequests = new ArrayList<>();
@@ -47,19 +47,19 @@ final class SimulatedShard {
       SeededRandom random,
       FaultRates faultRates,
       SimulationTrace trace,
-      ReplicaAgreementCheck witness,
+      ReplicaAgreementCheck agreementCheck,
       List<SimulatedMachine> machines) {
     this.name = name;
     this.random = random;
     this.faultRates = faultRates;
     this.trace = trace;
-    this.witness = witness;
+    this.agreementCheck = agreementCheck;
     this.machines = machines;
     for (SimulatedMachine machine : machines) {
-      SimulatedReplica replica = new SimulatedReplica("machine " + machine.number, witness);
+      SimulatedReplica replica = new SimulatedReplica("machine " + machine.number, agreementCheck);
       replicas.add(replica);
       machine.replicas.add(replica);
-      witness.beginWith(replica.view().stateHash());
+      agreementCheck.setInitialHash(replica.view().stateHash());
     }
   }
 
@@ -73,10 +73,11 @@ final class SimulatedShard {
   }
 
   /** The replica that has applied most; null when every machine is down. */
-  @Nullable SimulatedReplica front() {
+  @Nullable SimulatedReplica mostAdvancedReplica() {
     SimulatedReplica front = null;
     for (SimulatedReplica replica : replicas) {
-      if (replica.isAlive() && (front == null || replica.applied() > front.applied())) {
+      if (replica.isAlive()
+          && (front == null || replica.appliedEntries() > front.appliedEntries())) {
         front = replica;
       }
     }
@@ -100,14 +101,14 @@ final class SimulatedShard {
     int size = Math.min(waiting.size(), random.between(1, faultRates.batch()));
     List<Request> requests = new ArrayList<>();
     for (Request request : waitingRequests.subList(0, size)) {
-      requests.add(withRealHash(replicas.get(leads.number).archives().fillIn(request)));
+      requests.add(withRealHash(replicas.get(leads.number).archives().fillPlaceholders(request)));
     }
     List<@Nullable InFlightRequest> flights = new ArrayList<>(waiting.subList(0, size));
     waiting.subList(0, size).clear();
     waitingRequests.subList(0, size).clear();
-    tail.add(
+    uncommitted.add(
         new SimulatedEntry(
-            log.size() + tail.size() + 1,
+            log.size() + uncommitted.size() + 1,
             term,
             clock.logMillis(worldMillis),
             clock.wallMillis(leads.wallMillis(worldMillis)),
@@ -117,34 +118,34 @@ final class SimulatedShard {
 
   /** Fills in the position and hash of a checkpoint placeholder. */
   private Request withRealHash(Request request) {
-    if (!(request.command() instanceof Checkpoint wish) || wish.position() > 0) {
+    if (!(request.command() instanceof Checkpoint placeholder) || placeholder.position() > 0) {
       return request;
     }
-    int position = (int) Math.max(0, witness.position() + wish.position());
-    return new Request(new Checkpoint(position, witness.hashAt(position)), request.key());
+    int position = (int) Math.max(0, agreementCheck.position() + placeholder.position());
+    return new Request(new Checkpoint(position, agreementCheck.hashAt(position)), request.key());
   }
 
   /** Commits more entries. The leader applies them and responds; followers apply them later. */
-  void commit(int most, SimulatedResponseChannel responseChannel) {
+  void commit(int maxEntries, SimulatedResponseChannel responseChannel) {
     SimulatedMachine leads = leader;
-    if (leads == null || awake() * 2 <= machines.size()) {
+    if (leads == null || countRunningMachines() * 2 <= machines.size()) {
       return;
     }
     int from = log.size();
-    int count = Math.min(most, tail.size());
-    log.addAll(tail.subList(0, count));
-    tail.subList(0, count).clear();
+    int count = Math.min(maxEntries, uncommitted.size());
+    log.addAll(uncommitted.subList(0, count));
+    uncommitted.subList(0, count).clear();
     if (count > 0 && random.chance(15)) {
-      follow(replicas.get(random.position(replicas.size())), log.size());
+      catchUpReplica(replicas.get(random.nextIndex(replicas.size())), log.size());
     }
     SimulatedReplica replica = replicas.get(leads.number);
-    int position = witnessed(from);
+    int position = countCommands(from);
     replica.applyUpTo(log, log.size());
     for (SimulatedEntry entry : log.subList(from, log.size())) {
       for (InFlightRequest inFlightRequest : entry.flights) {
         position++;
-        if (inFlightRequest != null && entry.term == term && !witness.hasFailed()) {
-          responseChannel.answer(inFlightRequest, this, position);
+        if (inFlightRequest != null && entry.term == term && !agreementCheck.hasFailed()) {
+          responseChannel.respond(inFlightRequest, this, position);
         }
       }
       lastLogMillis = Math.max(lastLogMillis, entry.logMillis);
@@ -153,7 +154,7 @@ final class SimulatedShard {
   }
 
   /** Commands in the first entries of the log. */
-  private int witnessed(int entries) {
+  private int countCommands(int entries) {
     int commands = countedCommands;
     for (int at = countedEntries; at < entries; at++) {
       commands += log.get(at).flights.size();
@@ -163,53 +164,56 @@ final class SimulatedShard {
     return commands;
   }
 
-  private int awake() {
+  private int countRunningMachines() {
     int awake = 0;
     for (SimulatedMachine machine : machines) {
-      awake += machine.isAwake() ? 1 : 0;
+      awake += machine.isRunning() ? 1 : 0;
     }
     return awake;
   }
 
   /** A follower applies some of what it has missed. */
-  void follow(SimulatedReplica replica, int end) {
+  void catchUpReplica(SimulatedReplica replica, int end) {
     int machine = replicas.indexOf(replica);
-    if (machines.get(machine).isAwake()) {
+    if (machines.get(machine).isRunning()) {
       replica.applyUpTo(log, Math.min(end, log.size()));
     }
   }
 
   /** All followers apply some of what they have missed. */
-  void followAll() {
+  void advanceFollowers() {
     for (SimulatedReplica replica : replicas) {
-      if (replica.applied() < log.size()) {
-        follow(replica, replica.applied() + random.between(0, faultRates.lag()));
+      if (replica.appliedEntries() < log.size()) {
+        catchUpReplica(replica, replica.appliedEntries() + random.between(0, faultRates.lag()));
       }
     }
   }
 
   /** Removes the leader. Some of its uncommitted entries survive. */
-  void depose(SimulatedResponseChannel responseChannel) {
+  void deposeLeader(SimulatedResponseChannel responseChannel) {
     if (leader == null) {
       return;
     }
     leader = null;
-    int survivors = random.chance(40) ? random.between(0, tail.size()) : tail.size() / 2;
-    for (SimulatedEntry lost : tail.subList(survivors, tail.size())) {
-      trace.count(SimulationEvent.ENTRY_LOST);
-      lost.flights.forEach(responseChannel::silence);
+    int survivors =
+        random.chance(40) ? random.between(0, uncommitted.size()) : uncommitted.size() / 2;
+    for (SimulatedEntry lost : uncommitted.subList(survivors, uncommitted.size())) {
+      trace.countEvent(SimulationEvent.ENTRY_LOST);
+      lost.flights.forEach(responseChannel::onNoResponse);
     }
-    tail.subList(0, survivors).forEach(entry -> entry.flights.forEach(responseChannel::silence));
-    tail.subList(survivors, tail.size()).clear();
-    waiting.forEach(responseChannel::silence);
+    uncommitted
+        .subList(0, survivors)
+        .forEach(entry -> entry.flights.forEach(responseChannel::onNoResponse));
+    uncommitted.subList(survivors, uncommitted.size()).clear();
+    waiting.forEach(responseChannel::onNoResponse);
     waiting.clear();
     waitingRequests.clear();
   }
 
   /** Elects a leader if there is none and a majority is running. */
-  void elect(long worldMillis, SimulatedResponseChannel responseChannel) {
+  void electLeader(long worldMillis, SimulatedResponseChannel responseChannel) {
     List<SimulatedMachine> candidates =
-        machines.stream().filter(SimulatedMachine::isAwake).toList();
+        machines.stream().filter(SimulatedMachine::isRunning).toList();
     if (leader != null || candidates.size() * 2 <= machines.size()) {
       return;
     }
@@ -224,12 +228,12 @@ final class SimulatedShard {
     if (clockFirst) {
       clock.continueFrom(logMillis, wallMillis, worldMillis);
     }
-    commit(tail.size(), responseChannel);
+    commit(uncommitted.size(), responseChannel);
     if (!clockFirst) {
       clock.continueFrom(lastLogMillis, lastWallMillis, worldMillis);
     }
-    trace.count(SimulationEvent.ELECTION);
-    trace.note(elected + " leads " + name + " in term " + term);
+    trace.countEvent(SimulationEvent.ELECTION);
+    trace.addNote(elected + " leads " + name + " in term " + term);
   }
 
   boolean isLedBy(SimulatedMachine machine) {
@@ -237,42 +241,43 @@ final class SimulatedShard {
   }
 
   /** Applies a command at once, on every machine, before anything goes wrong. */
-  Outcome atOnce(Command command, long worldMillis, SimulatedResponseChannel responseChannel) {
+  Outcome applyImmediately(
+      Command command, long worldMillis, SimulatedResponseChannel responseChannel) {
     receive(null, Request.unkeyed(command));
     propose(worldMillis);
-    commit(tail.size(), responseChannel);
-    replicas.forEach(replica -> follow(replica, log.size()));
-    return witness.answerAt(witness.position()).outcome();
+    commit(uncommitted.size(), responseChannel);
+    replicas.forEach(replica -> catchUpReplica(replica, log.size()));
+    return agreementCheck.resultAt(agreementCheck.position()).outcome();
   }
 
   void restart(SimulatedReplica replica, boolean emptyDisk) {
     if (!emptyDisk) {
-      trace.count(SimulationEvent.RESTART);
+      trace.countEvent(SimulationEvent.RESTART);
       replica.restart();
       return;
     }
-    trace.count(SimulationEvent.EMPTY_DISK);
+    trace.countEvent(SimulationEvent.EMPTY_DISK);
     SimulatedReplica donor =
         replicas.stream()
             .filter(other -> other != replica && other.hasSnapshot())
             .findFirst()
             .orElse(null);
-    if (donor == null || (witness.position() < REPLAYED && random.chance(50))) {
-      replica.restartFromNothing();
+    if (donor == null || (agreementCheck.position() < MAX_REPLAYED_COMMANDS && random.chance(50))) {
+      replica.restartWithEmptyDisk();
     } else {
-      replica.restartFrom(donor);
+      replica.restartFromSnapshotOf(donor);
     }
   }
 
   /** Brings every replica to the end of the log. */
-  void settle(long worldMillis, SimulatedResponseChannel responseChannel) {
-    elect(worldMillis, responseChannel);
-    while (!waiting.isEmpty() && !witness.hasFailed()) {
+  void drainLog(long worldMillis, SimulatedResponseChannel responseChannel) {
+    electLeader(worldMillis, responseChannel);
+    while (!waiting.isEmpty() && !agreementCheck.hasFailed()) {
       propose(worldMillis);
     }
-    commit(tail.size(), responseChannel);
+    commit(uncommitted.size(), responseChannel);
     for (SimulatedReplica replica : replicas) {
-      follow(replica, log.size());
+      catchUpReplica(replica, log.size());
     }
   }
 

@@ -6,21 +6,22 @@ import java.util.Map;
 
 /** Totals over many simulation runs. Thread-safe. */
 public final class SimulationTotals {
-  private final Map<SimulationEvent, Long> happened = new EnumMap<>(SimulationEvent.class);
+  private final Map<SimulationEvent, Long> eventCounts = new EnumMap<>(SimulationEvent.class);
   private long seeds;
   private long steps;
-  private int fewestObjects = Integer.MAX_VALUE;
+  private int minObjects = Integer.MAX_VALUE;
   private boolean failed;
 
   synchronized void add(Result result) {
     seeds++;
     steps += result.steps();
-    fewestObjects = Math.min(fewestObjects, result.objects());
-    failed |= !result.isWell();
+    minObjects = Math.min(minObjects, result.objects());
+    failed |= !result.passed();
     result
         .happened()
         .forEach(
-            (simulationEvent, times) -> happened.merge(simulationEvent, (long) times, Long::sum));
+            (simulationEvent, times) ->
+                eventCounts.merge(simulationEvent, (long) times, Long::sum));
   }
 
   /** Returns the number of finished runs. */
@@ -35,11 +36,11 @@ public final class SimulationTotals {
 
   /** Returns the smallest initial number of places of any run. */
   public synchronized int fewestObjects() {
-    return seeds == 0 ? 0 : fewestObjects;
+    return seeds == 0 ? 0 : minObjects;
   }
 
   public synchronized long of(SimulationEvent simulationEvent) {
-    return happened.getOrDefault(simulationEvent, 0L);
+    return eventCounts.getOrDefault(simulationEvent, 0L);
   }
 
   synchronized boolean hasFailed() {

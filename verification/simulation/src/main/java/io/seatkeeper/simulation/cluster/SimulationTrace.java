@@ -23,14 +23,14 @@ final class SimulationTrace {
   private static final int NOTES = 12;
   private static final int UNTIL_BOOKED_AGAIN = Integer.MAX_VALUE;
 
-  final boolean everything;
-  private final Map<String, ReplicaAgreementCheck> witnesses = new LinkedHashMap<>();
+  final boolean fullChecks;
+  private final Map<String, ReplicaAgreementCheck> agreementChecks = new LinkedHashMap<>();
   private final List<LoggedStep> steps = new ArrayList<>();
   private final Deque<String> notes = new ArrayDeque<>();
-  private final Map<Booking, Integer> givenUp = new HashMap<>();
+  private final Map<Booking, Integer> releasedAtStep = new HashMap<>();
   private final Set<Integer> deleted = new HashSet<>();
   private final Set<String> arrivals = new HashSet<>();
-  private final Map<SimulationEvent, Integer> happened = new EnumMap<>(SimulationEvent.class);
+  private final Map<SimulationEvent, Integer> eventCounts = new EnumMap<>(SimulationEvent.class);
   private List<String> faults = List.of();
 
   /** A place that an order had. */
@@ -39,22 +39,22 @@ final class SimulationTrace {
   /**
    * Creates an empty trace.
    *
-   * @param everything whether everything is checked after every step
+   * @param fullChecks whether everything is checked after every step
    */
-  SimulationTrace(boolean everything) {
-    this.everything = everything;
+  SimulationTrace(boolean fullChecks) {
+    this.fullChecks = fullChecks;
   }
 
-  void add(ReplicaAgreementCheck agreementCheck) {
-    witnesses.put(agreementCheck.shard, agreementCheck);
+  void addAgreementCheck(ReplicaAgreementCheck agreementCheck) {
+    agreementChecks.put(agreementCheck.shard, agreementCheck);
   }
 
-  @Nullable ReplicaAgreementCheck witness(String shard) {
-    return witnesses.get(shard);
+  @Nullable ReplicaAgreementCheck agreementCheckOf(String shard) {
+    return agreementChecks.get(shard);
   }
 
   /** A command was applied for the first time. */
-  void step(String shard, SimulationStep step, List<Change> changes) {
+  void recordStep(String shard, SimulationStep step, List<Change> changes) {
     steps.add(new LoggedStep(shard, step));
     // The order of a returned ticket keeps its line, so a later confirmation still names the place.
     boolean returned =
@@ -67,11 +67,11 @@ final class SimulationTrace {
       if (change instanceof ObjectChanged object
           && !object.order().isEmpty()
           && (object.reason() == Reason.RELEASED || object.reason() == Reason.STATUS_CHANGED)) {
-        givenUp.put(
+        releasedAtStep.put(
             new Booking(object.event(), object.object(), object.order()),
             returned ? UNTIL_BOOKED_AGAIN : steps.size());
       } else if (change instanceof ObjectChanged object && object.reason() == Reason.BOOKED) {
-        givenUp.replace(
+        releasedAtStep.replace(
             new Booking(object.event(), object.object(), object.order()),
             UNTIL_BOOKED_AGAIN,
             steps.size());
@@ -82,13 +82,13 @@ final class SimulationTrace {
   }
 
   /** Whether an order's place was given up by a command after a step, or with its whole event. */
-  boolean wasGivenUp(int event, int object, String order, int afterStep) {
-    return givenUp.getOrDefault(new Booking(event, object, order), -1) > afterStep
+  boolean wasReleased(int event, int object, String order, int afterStep) {
+    return releasedAtStep.getOrDefault(new Booking(event, object, order), -1) > afterStep
         || deleted.contains(event);
   }
 
   /** Whether a group became active by this step, and not before. */
-  boolean arrivesNow(String group, long epoch) {
+  boolean recordFirstArrival(String group, long epoch) {
     return arrivals.add(group + '@' + epoch);
   }
 
@@ -102,19 +102,19 @@ final class SimulationTrace {
   }
 
   /** Records an incident of a machine or log; only the latest are kept. */
-  void note(String what) {
+  void addNote(String what) {
     if (notes.size() == NOTES) {
       notes.removeFirst();
     }
     notes.addLast("after step " + steps.size() + ": " + what);
   }
 
-  void count(SimulationEvent simulationEvent) {
-    happened.merge(simulationEvent, 1, Integer::sum);
+  void countEvent(SimulationEvent simulationEvent) {
+    eventCounts.merge(simulationEvent, 1, Integer::sum);
   }
 
-  Map<SimulationEvent, Integer> happened() {
-    return Map.copyOf(happened);
+  Map<SimulationEvent, Integer> eventCounts() {
+    return Map.copyOf(eventCounts);
   }
 
   List<String> notes() {

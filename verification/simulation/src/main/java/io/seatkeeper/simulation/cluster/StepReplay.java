@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
  * run after every step.
  */
 final class StepReplay {
-  private final SimulationTrace chronicle = new SimulationTrace(true);
-  private final Map<String, Side> sides = new LinkedHashMap<>();
+  private final SimulationTrace trace = new SimulationTrace(true);
+  private final Map<String, ReplayShard> shards = new LinkedHashMap<>();
 
-  private record Side(
-      ReplicaAgreementCheck witness,
+  private record ReplayShard(
+      ReplicaAgreementCheck agreementCheck,
       SimulatedReplica first,
       SimulatedReplica second,
       List<SimulatedEntry> log) {}
@@ -43,16 +43,16 @@ final class StepReplay {
                 .noneMatch(step -> step.step().request().command() instanceof Command.GroupCommand);
     for (String name : names) {
       NaiveShard model = isAlone ? new NaiveShard() : null;
-      ReplicaAgreementCheck witness = new ReplicaAgreementCheck(name, chronicle, model);
-      Side side =
-          new Side(
+      ReplicaAgreementCheck witness = new ReplicaAgreementCheck(name, trace, model);
+      ReplayShard side =
+          new ReplayShard(
               witness,
               new SimulatedReplica("the first replica", witness),
               new SimulatedReplica("a replica that began again", witness),
               new ArrayList<>());
-      witness.beginWith(side.first().view().stateHash());
-      chronicle.add(witness);
-      sides.put(name, side);
+      witness.setInitialHash(side.first().view().stateHash());
+      trace.addAgreementCheck(witness);
+      shards.put(name, side);
     }
   }
 
@@ -60,29 +60,29 @@ final class StepReplay {
   static int run(List<LoggedStep> steps) {
     StepReplay stepReplay = new StepReplay(steps);
     for (int at = 0; at < steps.size(); at++) {
-      stepReplay.take(steps.get(at));
+      stepReplay.applyStep(steps.get(at));
       if (at == steps.size() / 2) {
-        stepReplay.beginAgain();
+        stepReplay.restartFromSnapshots();
       }
-      if (stepReplay.chronicle.hasFailed()) {
+      if (stepReplay.trace.hasFailed()) {
         return at + 1;
       }
     }
     return -1;
   }
 
-  private void beginAgain() {
-    for (Side side : sides.values()) {
-      if (!chronicle.hasFailed()) {
+  private void restartFromSnapshots() {
+    for (ReplayShard side : shards.values()) {
+      if (!trace.hasFailed()) {
         side.second().takeSnapshot();
         side.second().restart();
       }
     }
   }
 
-  private void take(LoggedStep logged) {
-    Side side = sides.get(logged.shard());
-    Request request = side == null ? null : asPossible(logged, side);
+  private void applyStep(LoggedStep logged) {
+    ReplayShard side = shards.get(logged.shard());
+    Request request = side == null ? null : adaptRequest(logged, side);
     if (side == null || request == null) {
       return;
     }
@@ -96,22 +96,22 @@ final class StepReplay {
   }
 
   /** Recomputes the hash or export in a request; null if the request no longer applies. */
-  private @Nullable Request asPossible(LoggedStep logged, Side side) {
+  private @Nullable Request adaptRequest(LoggedStep logged, ReplayShard side) {
     Request request = logged.step().request();
     Command command = request.command();
     if (command instanceof Checkpoint) {
-      int position = side.witness().position();
-      command = new Checkpoint(position, side.witness().hashAt(position));
+      int position = side.agreementCheck().position();
+      command = new Checkpoint(position, side.agreementCheck().hashAt(position));
     } else if (command instanceof ActivateGroupChunk chunk) {
-      command = exportedNow(chunk);
+      command = withFreshExport(chunk);
     } else if (command instanceof ForgetGroup forget && !isActiveElsewhere(forget, side)) {
       command = null;
     }
     return command == null ? null : new Request(command, request.key());
   }
 
-  private @Nullable Command exportedNow(ActivateGroupChunk chunk) {
-    Side source = sides.get(chunk.fromShard());
+  private @Nullable Command withFreshExport(ActivateGroupChunk chunk) {
+    ReplayShard source = shards.get(chunk.fromShard());
     if (source == null || chunk.chunk() < chunk.chunks() - 1) {
       return null;
     }
@@ -129,8 +129,8 @@ final class StepReplay {
             Bytes.copyOf(export.bytes()));
   }
 
-  private boolean isActiveElsewhere(ForgetGroup forget, Side side) {
-    for (Side other : sides.values()) {
+  private boolean isActiveElsewhere(ForgetGroup forget, ReplayShard side) {
+    for (ReplayShard other : shards.values()) {
       PlacementGroupView group = other.first().view().group(forget.group());
       if (!other.equals(side)
           && group.state() == GroupState.ACTIVE

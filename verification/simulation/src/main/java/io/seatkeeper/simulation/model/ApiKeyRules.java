@@ -38,39 +38,39 @@ final class ApiKeyRules {
 
   private Outcome add(WorkspaceView workspace, AddKey command) {
     String name = command.name();
-    ModelRejection.when(
+    ModelRejection.throwIf(
         !name.matches("[a-z0-9][a-z0-9-]{0,31}"), Rejection.KEY_NAME_NOT_POSSIBLE, name);
-    ModelRejection.when(
+    ModelRejection.throwIf(
         !command.keyHash().matches("[0-9a-f]{64}"), Rejection.MALFORMED_COMMAND, "key hash");
     boolean everything = command.role() == KeyRole.OWNER;
-    ModelRejection.when(!everything && !command.secret(), Rejection.MALFORMED_COMMAND, "role");
+    ModelRejection.throwIf(!everything && !command.secret(), Rejection.MALFORMED_COMMAND, "role");
     for (WorkspaceKey key : workspace.keys()) {
       boolean same = key.name().equals(name) || key.hash().equals(command.keyHash());
-      ModelRejection.when(same, Rejection.KEY_EXISTS, key.name());
+      ModelRejection.throwIf(same, Rejection.KEY_EXISTS, key.name());
     }
-    ModelRejection.when(workspace.keys().size() >= 100, Rejection.TOO_MUCH_STATE, "keys");
+    ModelRejection.throwIf(workspace.keys().size() >= 100, Rejection.TOO_MUCH_STATE, "keys");
 
     List<WorkspaceKey> keys = new ArrayList<>(workspace.keys());
     keys.add(
         new WorkspaceKey(
             name, command.secret(), command.keyHash(), shard.wallMillis, command.role()));
-    put(workspace, keys);
+    storeKeys(workspace, keys);
     return new Outcome.KeyAdded(name);
   }
 
   private Outcome revoke(WorkspaceView workspace, String name) {
     List<WorkspaceKey> keys = new ArrayList<>(workspace.keys());
-    ModelRejection.when(
+    ModelRejection.throwIf(
         !keys.removeIf(key -> key.name().equals(name)), Rejection.KEY_NAME_UNKNOWN, name);
-    ModelRejection.when(
-        keys.stream().noneMatch(WorkspaceKey::isOwners), Rejection.LAST_SECRET_KEY, name);
+    ModelRejection.throwIf(
+        keys.stream().noneMatch(WorkspaceKey::isOwnerKey), Rejection.LAST_SECRET_KEY, name);
 
-    put(workspace, keys);
+    storeKeys(workspace, keys);
     return new Outcome.KeyRevoked(name);
   }
 
-  private void put(WorkspaceView workspace, List<WorkspaceKey> keys) {
-    shard.aboutToChange();
+  private void storeKeys(WorkspaceView workspace, List<WorkspaceKey> keys) {
+    shard.beginChange();
     shard.workspaces.put(workspace.workspace(), workspace.withKeys(keys));
   }
 }

@@ -52,14 +52,14 @@ final class ArchiveRules {
 
   /** No document of an archived subject can change, whatever its folder. */
   void checkDocument(String workspace, String name) {
-    checkInMemory("documents/" + workspace + "/" + subject(name));
+    checkInMemory("documents/" + workspace + "/" + subjectOfDocument(name));
   }
 
   private void checkInMemory(String archive) {
-    ModelRejection.when(shard.archives.containsKey(archive), Rejection.ARCHIVED, archive);
+    ModelRejection.throwIf(shard.archives.containsKey(archive), Rejection.ARCHIVED, archive);
   }
 
-  private static String subject(String document) {
+  private static String subjectOfDocument(String document) {
     return document.replaceFirst("^[a-z]+/", "").replaceFirst("\\.P.*", "");
   }
 
@@ -67,7 +67,7 @@ final class ArchiveRules {
     String name = command.archive();
     Long archived = shard.archives.get(name);
     if (archived != null) {
-      ModelRejection.when(archived != command.contentHash(), Rejection.NOT_ARCHIVABLE, name);
+      ModelRejection.throwIf(archived != command.contentHash(), Rejection.NOT_ARCHIVABLE, name);
       return new Outcome.Archived(name);
     }
     boolean eligible =
@@ -75,10 +75,10 @@ final class ArchiveRules {
           case ArchiveGroup group -> isAtRest(group.group());
           case ArchiveDocuments documents -> hasDocuments(documents);
         };
-    ModelRejection.when(
+    ModelRejection.throwIf(
         !eligible || !shard.oracle.hasCurrentHash(command), Rejection.NOT_ARCHIVABLE, name);
 
-    shard.aboutToChange();
+    shard.beginChange();
     shard.archives.put(name, command.contentHash());
     return new Outcome.Archived(name);
   }
@@ -90,7 +90,7 @@ final class ArchiveRules {
     for (NaiveEvent event : events) {
       if (event.deleted()
           || event.counts().held() > 0
-          || QueueDrawRules.next(event) != Long.MAX_VALUE) {
+          || QueueDrawRules.nextDueWallMillis(event) != Long.MAX_VALUE) {
         return false;
       }
     }
@@ -102,8 +102,8 @@ final class ArchiveRules {
   private boolean hasDocuments(ArchiveDocuments command) {
     return command.folders().stream().allMatch(folder -> folder.matches("[a-z]{1,32}/"))
         && command.folders().stream()
-            .flatMap(folder -> shard.papers(command.workspace(), folder).stream())
-            .anyMatch(document -> subject(document.name()).equals(command.subject()));
+            .flatMap(folder -> shard.documents(command.workspace(), folder).stream())
+            .anyMatch(document -> subjectOfDocument(document.name()).equals(command.subject()));
   }
 
   private Outcome unarchive(UnarchiveChunk command) {
@@ -112,12 +112,12 @@ final class ArchiveRules {
     if (archived == null) {
       return new Outcome.Unarchived(name);
     }
-    ModelRejection.when(archived != command.contentHash(), Rejection.ARCHIVED, name);
-    ModelRejection.when(
+    ModelRejection.throwIf(archived != command.contentHash(), Rejection.ARCHIVED, name);
+    ModelRejection.throwIf(
         command.chunk() < 0 || command.chunk() >= command.chunks(),
         Rejection.MALFORMED_COMMAND,
         "chunk");
-    ModelRejection.when(command.bytes().length() == 0, Rejection.MALFORMED_COMMAND, "bytes");
+    ModelRejection.throwIf(command.bytes().length() == 0, Rejection.MALFORMED_COMMAND, "bytes");
     uploads.values().removeIf(old -> shard.now - old.lastLogMillis() > ABANDONED_AFTER_MILLIS);
     Upload upload = uploads.get(name);
     if (upload != null && upload.chunks().contains(command)) {
@@ -132,18 +132,18 @@ final class ArchiveRules {
     }
     chunks.add(command);
     if (chunks.size() < command.chunks()) {
-      shard.aboutToChange();
+      shard.beginChange();
       uploads.put(name, new Upload(chunks, shard.now));
       return new Outcome.GroupChunkStored(name, command.chunk());
     }
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     chunks.forEach(chunk -> file.writeBytes(chunk.bytes().toArray()));
-    ModelRejection.when(
-        !shard.oracle.isFile(name, archived, file.toByteArray()),
+    ModelRejection.throwIf(
+        !shard.oracle.matchesFile(name, archived, file.toByteArray()),
         Rejection.ARCHIVE_UNREADABLE,
         name);
 
-    shard.aboutToChange();
+    shard.beginChange();
     uploads.remove(name);
     shard.archives.remove(name);
     return new Outcome.Unarchived(name);

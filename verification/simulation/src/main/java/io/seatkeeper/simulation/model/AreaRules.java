@@ -14,9 +14,9 @@ final class AreaRules {
   private AreaRules() {}
 
   /** The allotments a caller may use, in the order in which they are used up. */
-  static List<ChannelCapacity> usable(NaiveObject area, ChannelAccess access) {
+  static List<ChannelCapacity> usableAllotments(NaiveObject area, ChannelAccess access) {
     List<ChannelCapacity> all = area.allotments();
-    NaiveSale sale = area.event.openTo(access);
+    NaiveSale sale = area.event.saleScopeFor(access);
     if (sale.everyChannel()) {
       return all;
     }
@@ -35,16 +35,16 @@ final class AreaRules {
     return usable;
   }
 
-  static int room(NaiveObject area, ChannelAccess access) {
+  static int availableCapacity(NaiveObject area, ChannelAccess access) {
     int room = 0;
-    for (ChannelCapacity allotment : usable(area, access)) {
-      room += allotment.capacity() - area.taken(allotment.channel());
+    for (ChannelCapacity allotment : usableAllotments(area, access)) {
+      room += allotment.capacity() - area.takenInChannel(allotment.channel());
     }
     return room;
   }
 
   /** Holds (empty order) or books {@code quantity}, for which there is room. */
-  static void take(
+  static void takePlaces(
       NaiveObject area,
       ChannelAccess access,
       int quantity,
@@ -52,17 +52,18 @@ final class AreaRules {
       String order,
       String buyer) {
     int left = quantity;
-    for (ChannelCapacity allotment : usable(area, access)) {
-      int here = Math.min(left, allotment.capacity() - area.taken(allotment.channel()));
-      add(area, allotment.channel(), token, order, buyer, here);
+    for (ChannelCapacity allotment : usableAllotments(area, access)) {
+      int here = Math.min(left, allotment.capacity() - area.takenInChannel(allotment.channel()));
+      addShare(area, allotment.channel(), token, order, buyer, here);
       left -= here;
     }
   }
 
   /** Turns {@code quantity} that a token holds into an order's booking, within its allotments. */
   static void bookHeld(NaiveObject area, long token, String order, String buyer, int quantity) {
-    for (Share left : leave(area, quantity, share -> share.isHold() && share.token == token)) {
-      add(area, left.channel, 0, order, buyer, left.quantity);
+    for (Share left :
+        releasePlaces(area, quantity, share -> share.isHold() && share.token == token)) {
+      addShare(area, left.channel, 0, order, buyer, left.quantity);
     }
   }
 
@@ -72,7 +73,7 @@ final class AreaRules {
    *
    * @return what was taken away, a share for each part
    */
-  static List<Share> leave(NaiveObject area, int quantity, Predicate<Share> whose) {
+  static List<Share> releasePlaces(NaiveObject area, int quantity, Predicate<Share> whose) {
     List<Share> gone = new ArrayList<>();
     int left = quantity;
     for (ChannelCapacity allotment : area.allotments()) {
@@ -91,7 +92,7 @@ final class AreaRules {
     return gone;
   }
 
-  private static void add(
+  private static void addShare(
       NaiveObject area, String channel, long token, String order, String buyer, int quantity) {
     if (quantity == 0) {
       return;

@@ -28,22 +28,22 @@ final class BookingRules {
   Outcome book(BookObjects command) {
     String order = command.order();
     selectionRules.checkShape(command.selections());
-    ModelRejection.when(
+    ModelRejection.throwIf(
         order.isEmpty() || order.length() > 64, Rejection.MALFORMED_COMMAND, "order");
-    List<Pick> picks = selectionRules.pick(command.selections(), null);
+    List<Pick> picks = selectionRules.resolveSelections(command.selections(), null);
     if (picks.stream().allMatch(pick -> hasBooked(order, pick))) {
       return new Outcome.ObjectsBooked(order, 0);
     }
     List<NaiveEvent> events = selectionRules.eventsOf(command.selections());
-    ModelRejection.when(shard.isOrder(events.getFirst(), order), Rejection.ORDER_EXISTS, order);
+    ModelRejection.throwIf(shard.hasOrder(events.getFirst(), order), Rejection.ORDER_EXISTS, order);
     if (command.token() == 0 || command.access().caller() instanceof Caller.Buyer) {
       events.forEach(event -> saleRules.checkOpen(event, command.access().caller()));
     }
     NaiveToken token = command.token() == 0 ? null : shard.knownToken(command.token());
-    ModelRejection.when(
+    ModelRejection.throwIf(
         command.token() != 0 && (token == null || token.ended), Rejection.TOKEN_EXPIRED, "");
     if (command.token() == 0) {
-      events.forEach(event -> saleRules.checkLetIn(event, command.access().caller(), 0));
+      events.forEach(event -> saleRules.checkAdmitted(event, command.access().caller(), 0));
     }
     for (Pick pick : picks) {
       checkBookable(command, pick);
@@ -53,15 +53,15 @@ final class BookingRules {
           command.buyer(), selectionRules.eventsOf(command.selections()), picks);
     }
 
-    shard.aboutToChange();
+    shard.beginChange();
     for (Pick pick : picks) {
-      carryOutBooking(command, token, pick);
+      applyBooking(command, token, pick);
     }
     return new Outcome.ObjectsBooked(order, picks.size());
   }
 
   private static boolean hasBooked(String order, Pick pick) {
-    if (!pick.event().has(pick.index())) {
+    if (!pick.event().hasObject(pick.index())) {
       return false;
     }
     NaiveObject object = pick.event().objects.get(pick.index());
@@ -70,28 +70,28 @@ final class BookingRules {
 
   private void checkBookable(BookObjects command, Pick pick) {
     NaiveObject object = pick.object();
-    String label = object.drawn.label();
+    String label = object.definition.label();
     boolean byToken = command.token() != 0;
     SelectionRules.checkOnSale(object, byToken ? ChannelAccess.EVERY : command.access());
     if (byToken) {
-      ModelRejection.when(
+      ModelRejection.throwIf(
           object.heldBy(command.token()) < pick.quantity(), Rejection.NOT_HELD_BY_TOKEN, label);
-      shard.tokenRules.checkLeft(object, pick.quantity(), command.token());
+      shard.tokenRules.checkNotInOpenOrders(object, pick.quantity(), command.token());
     } else {
       boolean sold = object.isArea() && hasBooked(command.order(), pick);
-      ModelRejection.when(sold, Rejection.OBJECT_NOT_FREE, label);
+      ModelRejection.throwIf(sold, Rejection.OBJECT_NOT_FREE, label);
       SelectionRules.checkFree(object, pick.quantity(), command.access());
       shard.ticketRules.checkBookable(object, pick.quantity(), command.access());
     }
   }
 
-  void carryOutBooking(BookObjects command, @Nullable NaiveToken token, Pick pick) {
+  void applyBooking(BookObjects command, @Nullable NaiveToken token, Pick pick) {
     NaiveObject object = pick.object();
     String buyer = token == null ? command.buyer() : token.buyer;
     String previous = object.status;
     if (object.isArea()) {
       if (token == null) {
-        AreaRules.take(object, command.access(), pick.quantity(), 0, command.order(), buyer);
+        AreaRules.takePlaces(object, command.access(), pick.quantity(), 0, command.order(), buyer);
       } else {
         AreaRules.bookHeld(object, token.token, command.order(), buyer, pick.quantity());
       }
@@ -102,9 +102,10 @@ final class BookingRules {
       object.buyer = buyer;
     }
     if (token != null) {
-      token.forgetWhatIsNotHeld();
+      token.pruneHolds();
     }
     long holder = token == null ? 0 : token.token;
-    shard.changed(object, Change.Reason.BOOKED, previous, pick.quantity(), holder, command.order());
+    shard.recordChange(
+        object, Change.Reason.BOOKED, previous, pick.quantity(), holder, command.order());
   }
 }

@@ -54,7 +54,7 @@ final class CatalogueRules {
           && pieces.size() == chunk.chunk();
     }
 
-    Upload with(Bytes piece, long now) {
+    Upload withChunk(Bytes piece, long now) {
       List<Bytes> more = new ArrayList<>(pieces);
       more.add(piece);
       return new Upload(first, more, now);
@@ -70,18 +70,19 @@ final class CatalogueRules {
     return switch (command) {
       case CreateWorkspace create -> createWorkspace(create);
       case KeyCommand key -> apiKeyRules.apply(key);
-      case PaperCommand paper -> document(paper);
+      case PaperCommand document -> applyDocumentCommand(document);
       case StoreChartChunk chunk -> storeChartChunk(chunk);
       case Command.RemoveChartVersion remove -> removeChartVersion(remove);
-      case CopyChartChunk _ -> throw new UnsupportedOperationException(NaiveShard.ALONE);
+      case CopyChartChunk _ ->
+          throw new UnsupportedOperationException(NaiveShard.SINGLE_SHARD_ONLY);
     };
   }
 
   private Outcome createWorkspace(CreateWorkspace command) {
     String name = command.workspace();
-    ModelRejection.when(!name.matches(WORKSPACE), Rejection.MALFORMED_COMMAND, "workspace");
-    ModelRejection.when(shard.workspaces.containsKey(name), Rejection.WORKSPACE_EXISTS, name);
-    shard.aboutToChange();
+    ModelRejection.throwIf(!name.matches(WORKSPACE), Rejection.MALFORMED_COMMAND, "workspace");
+    ModelRejection.throwIf(shard.workspaces.containsKey(name), Rejection.WORKSPACE_EXISTS, name);
+    shard.beginChange();
     WorkspaceView workspace =
         new WorkspaceView(
             name,
@@ -95,12 +96,12 @@ final class CatalogueRules {
 
   private Outcome storeChartChunk(StoreChartChunk command) {
     String chart = command.chart();
-    ModelRejection.when(!chart.matches(CHART), Rejection.MALFORMED_COMMAND, "chart");
-    ModelRejection.when(
+    ModelRejection.throwIf(!chart.matches(CHART), Rejection.MALFORMED_COMMAND, "chart");
+    ModelRejection.throwIf(
         command.chunks() < 1 || command.chunk() < 0 || command.chunk() >= command.chunks(),
         Rejection.MALFORMED_COMMAND,
         "chunk");
-    ModelRejection.when(
+    ModelRejection.throwIf(
         !shard.workspaces.containsKey(command.workspace()),
         Rejection.WORKSPACE_UNKNOWN,
         command.workspace());
@@ -109,30 +110,30 @@ final class CatalogueRules {
         command.chunk() == 0
             ? new Upload(command)
             : uploads.stream()
-                .filter(open -> open.continuesWith(command) && !abandoned(open))
+                .filter(open -> open.continuesWith(command) && !isAbandoned(open))
                 .findFirst()
                 .orElse(null);
     if (upload == null) {
       throw ModelRejection.of(Rejection.CHART_CHUNK_UNEXPECTED, chart);
     }
     if (command.chunk() < command.chunks() - 1) {
-      shard.aboutToChange();
+      shard.beginChange();
       uploads.removeIf(open -> open.isFor(command));
-      uploads.add(upload.with(command.bytes(), shard.now));
+      uploads.add(upload.withChunk(command.bytes(), shard.now));
       return new Outcome.ChartChunkStored(command.chunk());
     }
 
-    Venue venue = decode(upload.with(command.bytes(), shard.now));
+    Venue venue = decodeVenue(upload.withChunk(command.bytes(), shard.now));
     checkSize(venue);
     if (IntStream.range(0, venue.objectCount()).anyMatch(at -> venue.object(at).companion())) {
       shard.checkBehaviour(5);
     }
-    if (venue.isRenewed()
+    if (venue.hasInheritedIndexes()
         || IntStream.range(0, venue.objectCount())
             .anyMatch(at -> venue.object(at).restrictedView())) {
       shard.checkBehaviour(8);
     }
-    shard.aboutToChange();
+    shard.beginChange();
     uploads.removeIf(open -> open.isFor(command));
     int version = 1 + newestVersion(command.workspace(), chart);
     charts.add(new ChartView(command.workspace(), chart, version, venue));
@@ -146,24 +147,24 @@ final class CatalogueRules {
     int version = command.version();
     String name = chart + " in version " + version;
     ChartView there = version < 1 ? null : chart(workspace, chart, version);
-    ModelRejection.when(there == null, Rejection.CHART_UNKNOWN, name);
+    ModelRejection.throwIf(there == null, Rejection.CHART_UNKNOWN, name);
     boolean used =
         shard.events.values().stream()
             .filter(event -> event.workspace.equals(workspace) && event.chart.equals(chart))
             .anyMatch(event -> event.chartVersion == version);
-    ModelRejection.when(
+    ModelRejection.throwIf(
         used || version == newestVersion(workspace, chart), Rejection.CHART_VERSION_IN_USE, name);
 
-    shard.aboutToChange();
+    shard.beginChange();
     charts.remove(there);
     return new Outcome.ChartVersionRemoved(chart, version);
   }
 
-  private boolean abandoned(Upload upload) {
+  private boolean isAbandoned(Upload upload) {
     return shard.now - upload.lastLogMillis() >= ABANDONED_AFTER_MILLIS;
   }
 
-  private static Venue decode(Upload upload) {
+  private static Venue decodeVenue(Upload upload) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     upload.pieces().forEach(piece -> bytes.writeBytes(piece.toArray()));
     try {
@@ -178,10 +179,11 @@ final class CatalogueRules {
     for (int object = 0; object < venue.objectCount(); object++) {
       people += venue.object(object).capacity();
     }
-    ModelRejection.when(people > 100_000_000, Rejection.CHART_TOO_LARGE, "100000000 people");
-    ModelRejection.when(
+    ModelRejection.throwIf(people > 100_000_000, Rejection.CHART_TOO_LARGE, "100000000 people");
+    ModelRejection.throwIf(
         venue.categories().size() > 256, Rejection.CHART_TOO_LARGE, "256 categories");
-    ModelRejection.when(venue.sections().size() > 4096, Rejection.CHART_TOO_LARGE, "4096 sections");
+    ModelRejection.throwIf(
+        venue.sections().size() > 4096, Rejection.CHART_TOO_LARGE, "4096 sections");
   }
 
   private int newestVersion(String workspace, String chart) {
@@ -190,7 +192,7 @@ final class CatalogueRules {
   }
 
   /** The newest versions of a workspace's charts, by key. */
-  List<ChartView> newest(String workspace) {
+  List<ChartView> newestCharts(String workspace) {
     SortedMap<String, ChartView> newest = new TreeMap<>();
     for (ChartView stored : charts) {
       if (stored.workspace().equals(workspace)) {
@@ -201,7 +203,7 @@ final class CatalogueRules {
   }
 
   /** The versions of a chart, the oldest first. */
-  List<ChartView> versions(String workspace, String chart) {
+  List<ChartView> chartVersions(String workspace, String chart) {
     return charts.stream()
         .filter(stored -> stored.workspace().equals(workspace) && stored.chart().equals(chart))
         .toList();
@@ -219,36 +221,36 @@ final class CatalogueRules {
     return found;
   }
 
-  private Outcome document(PaperCommand command) {
+  private Outcome applyDocumentCommand(PaperCommand command) {
     String name = command.name();
     String workspace = command.workspace();
     String newName = command instanceof Command.RenamePaper rename ? rename.newName() : name;
     shard.checkBehaviour(command instanceof Command.RenamePaper ? 18 : 8);
     boolean named = name.matches(DOCUMENT) && newName.matches(DOCUMENT);
-    ModelRejection.when(!named, Rejection.MALFORMED_COMMAND, "name");
-    ModelRejection.when(
+    ModelRejection.throwIf(!named, Rejection.MALFORMED_COMMAND, "name");
+    ModelRejection.throwIf(
         !shard.workspaces.containsKey(workspace), Rejection.WORKSPACE_UNKNOWN, workspace);
     shard.archiveRules.checkDocument(workspace, name);
     shard.archiveRules.checkDocument(workspace, newName);
-    StoredDocument there = shard.paper(workspace, name);
+    StoredDocument there = shard.document(workspace, name);
     boolean stores = command instanceof StorePaper;
-    ModelRejection.when(!stores && there == null, Rejection.PAPER_UNKNOWN, name);
+    ModelRejection.throwIf(!stores && there == null, Rejection.PAPER_UNKNOWN, name);
     long revision = there == null ? 0 : there.revision();
     boolean changed = command.revision() != -1 && command.revision() != revision;
-    ModelRejection.when(changed, Rejection.PAPER_CHANGED, name);
+    ModelRejection.throwIf(changed, Rejection.PAPER_CHANGED, name);
     boolean empty = command instanceof StorePaper(_, _, _, var bytes) && bytes.length() == 0;
-    ModelRejection.when(empty, Rejection.MALFORMED_COMMAND, "bytes");
+    ModelRejection.throwIf(empty, Rejection.MALFORMED_COMMAND, "bytes");
 
-    shard.aboutToChange();
-    shard.papers.remove(there);
+    shard.beginChange();
+    shard.documents.remove(there);
     if (command instanceof StorePaper store) {
-      shard.papers.add(
+      shard.documents.add(
           new StoredDocument(workspace, name, shard.position, shard.wallMillis, store.bytes()));
       return new Outcome.PaperStored(name, shard.position);
     }
     if (command instanceof Command.RenamePaper && there != null) {
-      shard.papers.remove(shard.paper(workspace, newName));
-      shard.papers.add(
+      shard.documents.remove(shard.document(workspace, newName));
+      shard.documents.add(
           new StoredDocument(workspace, newName, shard.position, shard.wallMillis, there.bytes()));
       return new Outcome.PaperStored(newName, shard.position);
     }

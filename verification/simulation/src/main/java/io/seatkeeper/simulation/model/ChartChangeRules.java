@@ -26,9 +26,9 @@ final class ChartChangeRules {
 
   Outcome change(ChangeChart command) {
     shard.checkBehaviour(8);
-    NaiveEvent event = shard.livingToChange(command.event());
+    NaiveEvent event = shard.requireUndeletedEvent(command.event());
     int version = command.chartVersion();
-    ModelRejection.when(version < 1, Rejection.MALFORMED_COMMAND, "chartVersion");
+    ModelRejection.throwIf(version < 1, Rejection.MALFORMED_COMMAND, "chartVersion");
     if (version == event.chartVersion) {
       return new Outcome.ChartChanged(event.number, version);
     }
@@ -38,73 +38,73 @@ final class ChartChangeRules {
     }
     check(event, chart.venue());
 
-    shard.aboutToChange();
+    shard.beginChange();
     event.chartVersion = version;
     event.venue = chart.venue();
     for (int index = 0; index < chart.venue().objectCount(); index++) {
       VenueObject drawn = chart.venue().object(index);
       if (index == event.objects.size()) {
         event.objects.add(new NaiveObject(event, index, drawn));
-      } else if (drawn.isGone() || event.objects.get(index).drawn.isGone()) {
+      } else if (drawn.isRemoved() || event.objects.get(index).definition.isRemoved()) {
         event.objects.set(index, new NaiveObject(event, index, drawn));
       } else {
-        event.objects.get(index).drawn = drawn;
+        event.objects.get(index).definition = drawn;
       }
     }
-    shard.changed(event.eventChanged(EventFact.CHART_CHANGED, String.valueOf(version)));
+    shard.recordChange(event.eventChanged(EventFact.CHART_CHANGED, String.valueOf(version)));
     return new Outcome.ChartChanged(event.number, version);
   }
 
   private void check(NaiveEvent event, Venue next) {
     boolean same =
         next.objectCount() >= event.objects.size()
-            && event.objects.stream().allMatch(object -> isSame(object, next));
-    ModelRejection.when(!same, Rejection.CHART_NOT_CONTINUED, event.key);
+            && event.objects.stream().allMatch(object -> isSameObject(object, next));
+    ModelRejection.throwIf(!same, Rejection.CHART_NOT_CONTINUED, event.key);
     List<String> lost =
         event.objects.stream()
-            .filter(object -> !fits(object, next.object(object.index).capacity()))
-            .map(object -> object.drawn.label())
+            .filter(object -> !fitsCapacity(object, next.object(object.index).capacity()))
+            .map(object -> object.definition.label())
             .toList();
     String more = lost.size() > 10 ? " and " + (lost.size() - 10) + " more" : "";
     String named = String.join(", ", lost.subList(0, Math.min(10, lost.size())));
-    ModelRejection.when(!lost.isEmpty(), Rejection.PLACES_IN_USE, named + more);
+    ModelRejection.throwIf(!lost.isEmpty(), Rejection.PLACES_IN_USE, named + more);
     event.objects.forEach(
         object ->
             shard.ticketRules.checkLeavesReturns(
-                object, object.drawn.capacity() - next.object(object.index).capacity()));
+                object, object.definition.capacity() - next.object(object.index).capacity()));
     if (!event.prices.equals(Prices.FREE)) {
       SaleRules.checkPrices(event.prices, next);
     }
   }
 
   /** Whether an index still means the same place, and no other index does. */
-  private static boolean isSame(NaiveObject object, Venue next) {
-    VenueObject old = object.drawn;
+  private static boolean isSameObject(NaiveObject object, Venue next) {
+    VenueObject old = object.definition;
     VenueObject now = next.object(object.index);
     boolean elsewhere =
-        !old.isGone()
+        !old.isRemoved()
             && IntStream.range(0, next.objectCount())
                 .filter(index -> index != object.index)
                 .mapToObj(next::object)
                 .anyMatch(
                     other ->
-                        !other.isGone()
+                        !other.isRemoved()
                             && other.kind() == old.kind()
                             && other.label().equals(old.label()));
     boolean moved = now.x() != old.x() || now.y() != old.y();
-    boolean found = now.label().equals(old.label()) || (!old.isGone() && !moved);
-    return now.kind() == old.kind() && !elsewhere && (now.isGone() || found);
+    boolean found = now.label().equals(old.label()) || (!old.isRemoved() && !moved);
+    return now.kind() == old.kind() && !elsewhere && (now.isRemoved() || found);
   }
 
-  private static boolean fits(NaiveObject object, int capacity) {
+  private static boolean fitsCapacity(NaiveObject object, int capacity) {
     if (!object.isArea()) {
       boolean had = object.status.equals(NaiveObject.HELD) || !object.order.isEmpty();
-      return !had || capacity == object.drawn.capacity();
+      return !had || capacity == object.definition.capacity();
     }
     if (capacity == 0) {
       return object.shares.isEmpty();
     }
     int setAside = object.channelAllotments.stream().mapToInt(ChannelCapacity::capacity).sum();
-    return setAside + object.taken("") <= capacity;
+    return setAside + object.takenInChannel("") <= capacity;
   }
 }

@@ -46,13 +46,13 @@ final class CorrectionRules {
     checkAmount(command.kept(), "kept");
     checkAmount(command.allowance(), "allowance");
     int places = command.returned().size() + command.taken().size();
-    ModelRejection.when(places == 0 && command.allowance() == 0, Rejection.NOTHING_SELECTED, "");
-    ModelRejection.when(places > 100, Rejection.TOO_MANY_OBJECTS, 100);
+    ModelRejection.throwIf(places == 0 && command.allowance() == 0, Rejection.NOTHING_SELECTED, "");
+    ModelRejection.throwIf(places > 100, Rejection.TOO_MANY_OBJECTS, 100);
     for (OrderItem item : command.returned()) {
-      ModelRejection.when(item.quantity() < 1, Rejection.QUANTITY_INVALID, item.object());
+      ModelRejection.throwIf(item.quantity() < 1, Rejection.QUANTITY_INVALID, item.object());
     }
     for (NewPlace place : command.taken()) {
-      ModelRejection.when(
+      ModelRejection.throwIf(
           place.item().quantity() < 1, Rejection.QUANTITY_INVALID, place.item().object());
       if (place.price() != -1) {
         checkAmount(place.price(), "price");
@@ -61,19 +61,19 @@ final class CorrectionRules {
   }
 
   private static void checkAmount(long amount, String what) {
-    ModelRejection.when(amount < 0 || amount > MAX_MONEY, Rejection.MALFORMED_COMMAND, what);
+    ModelRejection.throwIf(amount < 0 || amount > MAX_MONEY, Rejection.MALFORMED_COMMAND, what);
   }
 
   /** The corrected order, and the places that it returns and takes. */
-  record Corrected(OrderView order, List<OrderLine> returned, List<OrderLine> taken) {}
+  record Correction(OrderView order, List<OrderLine> returned, List<OrderLine> taken) {}
 
-  Corrected correct(CorrectOrder command, OrderView order) {
-    checkStands(command, order);
-    for (TicketChange ticket : order.marks().tickets().offered()) {
+  Correction correct(CorrectOrder command, OrderView order) {
+    checkCorrectable(command, order);
+    for (TicketChange ticket : order.annotations().tickets().offeredTickets()) {
       boolean touched =
           command.returned().stream().anyMatch(item -> item.event() == ticket.event())
               || command.taken().stream().anyMatch(place -> place.item().event() == ticket.event());
-      ModelRejection.when(touched, Rejection.RETURN_PENDING, order.reference());
+      ModelRejection.throwIf(touched, Rejection.RETURN_PENDING, order.reference());
     }
     command.returned().forEach(item -> selectionRules.event(item.event()));
     for (int at = 0; at < command.taken().size(); at++) {
@@ -81,16 +81,17 @@ final class CorrectionRules {
     }
     List<OrderLine> left = new ArrayList<>(order.lines());
     List<OrderLine> returned = new ArrayList<>();
-    command.returned().forEach(item -> giveBack(item, left, returned));
-    List<OrderLine> freed = new TierRules(shard).freed(order, returned, command.taken());
+    command.returned().forEach(item -> returnTickets(item, left, returned));
+    List<OrderLine> freed = new TierRules(shard).freedLines(order, returned, command.taken());
     List<OrderLine> taken =
         new ExchangeRules(
                 shard,
                 order.currency(),
                 (place, before) ->
-                    line(new TierRules(shard).typed(place, order, freed, before), order))
-            .taken(command.taken(), returned);
-    ModelRejection.when(left.size() + taken.size() > 100, Rejection.TOO_MANY_OBJECTS, 100);
+                    priceNewPlace(
+                        new TierRules(shard).withCurrentTier(place, order, freed, before), order))
+            .priceNewPlaces(command.taken(), returned);
+    ModelRejection.throwIf(left.size() + taken.size() > 100, Rejection.TOO_MANY_OBJECTS, 100);
 
     long value = 0;
     for (OrderLine line : returned) {
@@ -99,57 +100,64 @@ final class CorrectionRules {
     String reference = order.reference();
     new TierRules(shard).checkCorrection(order, freed, taken);
     boolean last = left.isEmpty() && taken.isEmpty();
-    ModelRejection.when(
+    ModelRejection.throwIf(
         command.kept() > value || (last && command.allowance() > 0),
         Rejection.CORRECTION_TOO_LARGE,
         reference);
     left.addAll(taken);
     OrderView corrected =
-        last ? ended(command, order) : changed(command, order, left, returned, taken);
+        last
+            ? fullyReturnedOrder(command, order)
+            : correctedOrder(command, order, left, returned, taken);
     for (int event : corrected.events()) {
-      ModelRejection.when(costIn(corrected, event) < 0, Rejection.CORRECTION_TOO_LARGE, reference);
+      ModelRejection.throwIf(
+          costInEvent(corrected, event) < 0, Rejection.CORRECTION_TOO_LARGE, reference);
     }
-    ModelRejection.when(
+    ModelRejection.throwIf(
         order.payment().isEmpty() && corrected.total() > 0, Rejection.ORDER_WAS_FREE, reference);
-    return new Corrected(corrected, returned, taken);
+    return new Correction(corrected, returned, taken);
   }
 
   /** An order without a resold ticket. */
-  OrderView without(TicketChange ticket, OrderView order) {
+  OrderView withoutTicket(TicketChange ticket, OrderView order) {
     List<OrderLine> left = new ArrayList<>(order.lines());
     List<OrderLine> back = new ArrayList<>();
-    giveBack(new OrderItem(ticket.event(), ticket.object(), 1, ticket.ticketType()), left, back);
+    returnTickets(
+        new OrderItem(ticket.event(), ticket.object(), 1, ticket.ticketType()), left, back);
     long kept =
         left.isEmpty() ? 0 : Math.max(0, cost(back.getFirst()) - order.amountIn(ticket.event()));
     CorrectOrder command = new CorrectOrder(ticket.event(), "", 0, List.of(), List.of(), kept, 0);
-    return left.isEmpty() ? ended(command, order) : changed(command, order, left, back, List.of());
+    return left.isEmpty()
+        ? fullyReturnedOrder(command, order)
+        : correctedOrder(command, order, left, back, List.of());
   }
 
   private static boolean isUnpaid(OrderView order) {
     return order.state() == OrderState.CONFIRMED && !order.payment().isEmpty();
   }
 
-  private void checkStands(CorrectOrder command, OrderView order) {
+  private void checkCorrectable(CorrectOrder command, OrderView order) {
     OrderState state = order.state();
-    ModelRejection.when(state == OrderState.OPEN, Rejection.ORDER_NOT_CONFIRMED, order.reference());
+    ModelRejection.throwIf(
+        state == OrderState.OPEN, Rejection.ORDER_NOT_CONFIRMED, order.reference());
     boolean booked = state == OrderState.CONFIRMED || state == OrderState.CAPTURED;
-    ModelRejection.when(!booked, Rejection.ORDER_ENDED, state);
+    ModelRejection.throwIf(!booked, Rejection.ORDER_ENDED, state);
     boolean onlyPlaces =
         command.kept() + command.allowance() == 0 && order.ledger().secondPayments().isEmpty();
-    ModelRejection.when(
+    ModelRejection.throwIf(
         isUnpaid(order) && !(shard.behaviourVersion >= 16 && onlyPlaces),
         Rejection.ORDER_STEP_NOT_POSSIBLE,
         state);
     int before = order.ledger().corrections().count();
-    ModelRejection.when(
+    ModelRejection.throwIf(
         command.corrections() != before, Rejection.ORDER_CORRECTED, order.reference());
-    ModelRejection.when(before >= 50, Rejection.TOO_MUCH_STATE, "corrections of an order");
+    ModelRejection.throwIf(before >= 50, Rejection.TOO_MUCH_STATE, "corrections of an order");
   }
 
   private void checkPlace(CorrectOrder command, int at, OrderView order) {
     OrderItem item = command.taken().get(at).item();
     NaiveEvent event = selectionRules.event(item.event());
-    ModelRejection.when(
+    ModelRejection.throwIf(
         !event.group().equals(order.group()) || !event.workspace.equals(order.workspace()),
         Rejection.EVENTS_IN_DIFFERENT_GROUPS,
         event.key);
@@ -158,12 +166,12 @@ final class CorrectionRules {
     for (NewPlace earlier : command.taken().subList(0, at)) {
       boolean same =
           earlier.item().event() == item.event() && earlier.item().object() == item.object();
-      ModelRejection.when(same, Rejection.OBJECT_REPEATED, object.drawn.label());
+      ModelRejection.throwIf(same, Rejection.OBJECT_REPEATED, object.definition.label());
     }
     boolean bookedBefore =
         !order.events().contains(event.number)
             && event.objects.stream().anyMatch(each -> each.bookedBy(order.reference()) > 0);
-    ModelRejection.when(bookedBefore, Rejection.ORDER_EXISTS, order.reference());
+    ModelRejection.throwIf(bookedBefore, Rejection.ORDER_EXISTS, order.reference());
     int more = item.quantity();
     for (OrderItem returned : command.returned()) {
       if (returned.event() == item.event() && returned.object() == item.object()) {
@@ -178,7 +186,7 @@ final class CorrectionRules {
   }
 
   /** Takes tickets out of the lines that are left: the first ones that fit. */
-  private void giveBack(OrderItem item, List<OrderLine> left, List<OrderLine> returned) {
+  private void returnTickets(OrderItem item, List<OrderLine> left, List<OrderLine> returned) {
     int missing = item.quantity();
     for (OrderLine line : List.copyOf(left)) {
       boolean named =
@@ -190,26 +198,26 @@ final class CorrectionRules {
         int at = left.indexOf(line);
         left.remove(at);
         if (given < line.quantity()) {
-          left.add(at, tickets(line, line.quantity() - given));
+          left.add(at, withQuantity(line, line.quantity() - given));
         }
-        returned.add(tickets(line, given));
+        returned.add(withQuantity(line, given));
         missing -= given;
       }
     }
     if (missing > 0) {
       NaiveEvent event = selectionRules.event(item.event());
-      boolean exists = event.has(item.object());
+      boolean exists = event.hasObject(item.object());
       throw ModelRejection.of(
           Rejection.NOT_BOOKED_BY_ORDER,
-          exists ? event.objects.get(item.object()).drawn.label() : item.object());
+          exists ? event.objects.get(item.object()).definition.label() : item.object());
     }
   }
 
-  private OrderLine line(NewPlace place, OrderView order) {
+  private OrderLine priceNewPlace(NewPlace place, OrderView order) {
     OrderItem item = place.item();
     NaiveEvent event = selectionRules.event(item.event());
     Prices prices = event.prices;
-    ModelRejection.when(
+    ModelRejection.throwIf(
         !prices.currency().isEmpty()
             && !order.currency().isEmpty()
             && !order.currency().equals(prices.currency()),
@@ -217,7 +225,7 @@ final class CorrectionRules {
         event.key);
     if (place.price() == -1) {
       List<OrderLine> lines = new ArrayList<>();
-      openRules.price(List.of(item), lines);
+      openRules.priceItems(List.of(item), lines);
       return lines.getFirst();
     }
     String type = item.ticketType();
@@ -225,10 +233,10 @@ final class CorrectionRules {
       type = prices.ticketTypes().getFirst().key();
     }
     List<String> offered = prices.ticketTypes().stream().map(TicketType::key).toList();
-    ModelRejection.when(
+    ModelRejection.throwIf(
         !type.isEmpty() && !offered.contains(type),
         Rejection.TICKET_TYPE_NOT_OFFERED,
-        event.objects.get(item.object()).drawn.label());
+        event.objects.get(item.object()).definition.label());
     return new OrderLine(
         item.event(),
         item.object(),
@@ -236,16 +244,16 @@ final class CorrectionRules {
         type,
         place.price(),
         0,
-        new TierRules(shard).name(item.event(), type));
+        new TierRules(shard).typeName(item.event(), type));
   }
 
-  private OrderView changed(
+  private OrderView correctedOrder(
       CorrectOrder command,
       OrderView order,
       List<OrderLine> lines,
       List<OrderLine> returned,
       List<OrderLine> taken) {
-    OrderCorrectionHistory before = soFar(order);
+    OrderCorrectionHistory before = historyOf(order);
     List<OrderLine> allReturned = new ArrayList<>(before.returned());
     for (OrderLine line : returned) {
       allReturned.add(
@@ -286,22 +294,23 @@ final class CorrectionRules {
             isUnpaid(order) ? total : before.charged(),
             allReturned,
             adjustments,
-            before.keptAtEnd(),
+            before.retainedAtEnd(),
             before.payments());
     OrderView changed =
-        with(shard.ticketRules.numbered(order), order.state(), lines, total, corrections);
-    if (shard.behaviourVersion < 12 || order.saved() == 0) {
+        copyOrder(
+            shard.ticketRules.withTicketNumbers(order), order.state(), lines, total, corrections);
+    if (shard.behaviourVersion < 12 || order.discount() == 0) {
       return changed;
     }
-    long had = returned.stream().mapToLong(this::cheaper).sum();
-    long has = taken.stream().mapToLong(this::cheaper).sum();
-    return had > has ? changed.saving(Math.max(0, order.saved() - had + has)) : changed;
+    long had = returned.stream().mapToLong(this::discountOf).sum();
+    long has = taken.stream().mapToLong(this::discountOf).sum();
+    return had > has ? changed.withDiscount(Math.max(0, order.discount() - had + has)) : changed;
   }
 
   /** Returns the amount by which a line is below its current list price. */
-  private long cheaper(OrderLine line) {
+  private long discountOf(OrderLine line) {
     NaiveEvent event = Objects.requireNonNull(shard.events.get(line.event()));
-    int category = event.objects.get(line.object()).drawn.category();
+    int category = event.objects.get(line.object()).definition.category();
     Prices.Price price =
         event.prices.price(event.venue.categories().get(category).key(), line.ticketType());
     long ticket = price == null ? 0 : price.amount();
@@ -309,8 +318,8 @@ final class CorrectionRules {
     return Math.max(0, line.quantity() * ticket - cost(line));
   }
 
-  private OrderView ended(CorrectOrder command, OrderView order) {
-    OrderCorrectionHistory before = soFar(order);
+  private OrderView fullyReturnedOrder(CorrectOrder command, OrderView order) {
+    OrderCorrectionHistory before = historyOf(order);
     OrderCorrectionHistory corrections =
         new OrderCorrectionHistory(
             before.count() + 1,
@@ -322,15 +331,15 @@ final class CorrectionRules {
             before.payments());
     OrderState next =
         order.state() == OrderState.CAPTURED ? OrderState.REFUND_DUE : OrderState.CANCELLED;
-    OrderView ended = with(order, next, order.lines(), order.total(), corrections);
-    return next == OrderState.REFUND_DUE && BalanceRules.counted(ended) <= 0
-        ? with(order, OrderState.REFUNDED, order.lines(), order.total(), corrections)
+    OrderView ended = copyOrder(order, next, order.lines(), order.total(), corrections);
+    return next == OrderState.REFUND_DUE && BalanceRules.netBalance(ended) <= 0
+        ? copyOrder(order, OrderState.REFUNDED, order.lines(), order.total(), corrections)
         : ended;
   }
 
   /** A corrected order whose first payment took an amount. */
-  OrderView charged(OrderView order, long amount) {
-    OrderCorrectionHistory before = soFar(order);
+  OrderView withChargedAmount(OrderView order, long amount) {
+    OrderCorrectionHistory before = historyOf(order);
     OrderCorrectionHistory corrections =
         new OrderCorrectionHistory(
             before.count(),
@@ -338,14 +347,14 @@ final class CorrectionRules {
             amount,
             before.returned(),
             before.adjustments(),
-            before.keptAtEnd(),
+            before.retainedAtEnd(),
             before.payments());
-    return with(order, order.state(), order.lines(), order.total(), corrections);
+    return copyOrder(order, order.state(), order.lines(), order.total(), corrections);
   }
 
   /** An order with a payment that counts for what it costs. */
-  OrderView paid(OrderView order, String payment, long amount) {
-    OrderCorrectionHistory before = soFar(order);
+  OrderView withFurtherPayment(OrderView order, String payment, long amount) {
+    OrderCorrectionHistory before = historyOf(order);
     List<OrderCorrectionHistory.FurtherPayment> payments = new ArrayList<>(before.payments());
     payments.add(new OrderCorrectionHistory.FurtherPayment(payment, amount));
     OrderCorrectionHistory corrections =
@@ -355,12 +364,12 @@ final class CorrectionRules {
             before.charged(),
             before.returned(),
             before.adjustments(),
-            before.keptAtEnd(),
+            before.retainedAtEnd(),
             payments);
-    return with(order, order.state(), order.lines(), order.total(), corrections);
+    return copyOrder(order, order.state(), order.lines(), order.total(), corrections);
   }
 
-  private static OrderCorrectionHistory soFar(OrderView order) {
+  private static OrderCorrectionHistory historyOf(OrderView order) {
     OrderCorrectionHistory known = order.ledger().corrections();
     return known.equals(OrderCorrectionHistory.NONE)
         ? new OrderCorrectionHistory(
@@ -368,7 +377,7 @@ final class CorrectionRules {
         : known;
   }
 
-  private OrderView with(
+  private OrderView copyOrder(
       OrderView order,
       OrderState state,
       List<OrderLine> lines,
@@ -392,10 +401,10 @@ final class CorrectionRules {
         corrections.charged() == 0 ? "" : order.payment(),
         order.refund(),
         new OrderLedger(order.ledger().secondPayments(), order.refunds(), corrections),
-        order.marks());
+        order.annotations());
   }
 
-  private static long costIn(OrderView order, int event) {
+  private static long costInEvent(OrderView order, int event) {
     OrderCorrectionHistory corrections = order.ledger().corrections();
     long cost = corrections.firstEvent() == event ? order.orderFee() : 0;
     for (OrderLine line : order.lines()) {
@@ -411,7 +420,7 @@ final class CorrectionRules {
     return line.quantity() * (line.price() + line.fee());
   }
 
-  private static OrderLine tickets(OrderLine line, int quantity) {
+  private static OrderLine withQuantity(OrderLine line, int quantity) {
     return new OrderLine(
         line.event(),
         line.object(),
@@ -426,7 +435,7 @@ final class CorrectionRules {
     NaiveObject object = selectionRules.event(line.event()).objects.get(line.object());
     String previous = object.status;
     if (object.isArea()) {
-      AreaRules.take(
+      AreaRules.takePlaces(
           object, ChannelAccess.EVERY, line.quantity(), 0, order.reference(), order.buyer());
     } else {
       object.status = BOOKED;
@@ -434,6 +443,7 @@ final class CorrectionRules {
       object.order = order.reference();
       object.buyer = order.buyer();
     }
-    shard.changed(object, Change.Reason.BOOKED, previous, line.quantity(), 0, order.reference());
+    shard.recordChange(
+        object, Change.Reason.BOOKED, previous, line.quantity(), 0, order.reference());
   }
 }

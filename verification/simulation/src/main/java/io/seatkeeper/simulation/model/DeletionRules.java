@@ -38,77 +38,77 @@ final class DeletionRules {
     }
     List<OrderView> orders = shard.orders(event.number);
     checkSettled(event);
-    ModelRejection.when(
+    ModelRejection.throwIf(
         shard.behaviourVersion >= 5
             && !command.over()
             && orders.stream().anyMatch(order -> order.state() == OrderState.CAPTURED),
         Rejection.ORDERS_PAID,
         event.key);
     if (shard.behaviourVersion < KEEPING_BEHAVIOUR) {
-      shard.aboutToChange();
-      forget(event, EventFact.DELETED);
+      shard.beginChange();
+      purge(event, EventFact.DELETED);
       return new Outcome.EventDeleted(event.number);
     }
     boolean live =
         Objects.requireNonNull(shard.workspaces.get(event.workspace)).mode() == Mode.LIVE;
-    ModelRejection.when(live && event.counts().held() > 0, Rejection.PLACES_HELD, event.key);
+    ModelRejection.throwIf(live && event.counts().held() > 0, Rejection.PLACES_HELD, event.key);
     boolean ordered =
         orders.stream()
             .map(OrderView::state)
             .anyMatch(state -> state == OrderState.CONFIRMED || state == OrderState.CAPTURED);
     boolean sold = ordered || (live && event.counts().booked() > 0);
     boolean sells = List.of(SaleState.ON_SALE, SaleState.SCHEDULED).contains(event.sale.state());
-    ModelRejection.when(sold && sells, Rejection.EVENT_SELLS, event.key);
+    ModelRejection.throwIf(sold && sells, Rejection.EVENT_SELLS, event.key);
 
-    shard.aboutToChange();
-    makeRoomFor(event);
+    shard.beginChange();
+    purgeOldestIfFull(event);
     if (sells) {
-      event.sale = event.sale.in(SaleState.PAUSED);
+      event.sale = event.sale.withState(SaleState.PAUSED);
     }
     event.deletion = new Deletion(shard.wallMillis, shard.now + 30 * DAY_MILLIS);
-    shard.changed(event.eventChanged(EventFact.DELETED));
+    shard.recordChange(event.eventChanged(EventFact.DELETED));
     return new Outcome.EventDeleted(event.number);
   }
 
-  Outcome bringBack(BringEventBack command) {
+  Outcome restore(BringEventBack command) {
     shard.checkBehaviour(KEEPING_BEHAVIOUR);
     NaiveEvent event = event(command.event());
     if (event.deleted()) {
-      ModelRejection.when(
+      ModelRejection.throwIf(
           shard.eventByKey(event.key) != null, Rejection.EVENT_KEY_TAKEN, event.key);
 
-      shard.aboutToChange();
+      shard.beginChange();
       event.deletion = Deletion.NONE;
-      shard.changed(event.eventChanged(EventFact.BROUGHT_BACK));
+      shard.recordChange(event.eventChanged(EventFact.BROUGHT_BACK));
     }
     return new Outcome.EventUpdated(event.number);
   }
 
-  Outcome forget(ForgetEvent command) {
+  Outcome purge(ForgetEvent command) {
     shard.checkBehaviour(KEEPING_BEHAVIOUR);
     NaiveEvent event = event(command.event());
-    ModelRejection.when(!event.deleted(), Rejection.EVENT_NOT_DELETED, event.key);
+    ModelRejection.throwIf(!event.deleted(), Rejection.EVENT_NOT_DELETED, event.key);
     checkSettled(event);
 
-    shard.aboutToChange();
-    forget(event, EventFact.FORGOTTEN);
+    shard.beginChange();
+    purge(event, EventFact.FORGOTTEN);
     return new Outcome.EventDeleted(event.number);
   }
 
   /** An event is purged thirty days after its deletion, or later once its payments are settled. */
-  void forgetWhatIsDue() {
-    for (NaiveEvent event : oldestFirst()) {
+  void purgeExpired() {
+    for (NaiveEvent event : deletedEventsByExpiry()) {
       if (event.deletion.untilLogMillis() <= shard.now) {
         if (isUnsettled(event)) {
           event.deletion = new Deletion(event.deletion.wallMillis(), shard.now + DAY_MILLIS);
         } else {
-          forget(event, EventFact.FORGOTTEN);
+          purge(event, EventFact.FORGOTTEN);
         }
       }
     }
   }
 
-  private List<NaiveEvent> oldestFirst() {
+  private List<NaiveEvent> deletedEventsByExpiry() {
     return shard.events.values().stream()
         .filter(NaiveEvent::deleted)
         .sorted(
@@ -118,13 +118,13 @@ final class DeletionRules {
   }
 
   /** A workspace keeps a hundred deleted events of which nothing was ever sold. */
-  private void makeRoomFor(NaiveEvent event) {
+  private void purgeOldestIfFull(NaiveEvent event) {
     List<NaiveEvent> unsold =
-        oldestFirst().stream()
+        deletedEventsByExpiry().stream()
             .filter(other -> other.workspace.equals(event.workspace) && isUnsold(other))
             .toList();
     if (isUnsold(event) && unsold.size() == 100) {
-      forget(unsold.getFirst(), EventFact.FORGOTTEN);
+      purge(unsold.getFirst(), EventFact.FORGOTTEN);
     }
   }
 
@@ -132,7 +132,7 @@ final class DeletionRules {
     return shard.orders(event.number).isEmpty() && event.counts().booked() == 0;
   }
 
-  private void forget(NaiveEvent event, EventFact fact) {
+  private void purge(NaiveEvent event, EventFact fact) {
     shard.orders.removeIf(
         order ->
             order.events().contains(event.number)
@@ -142,11 +142,11 @@ final class DeletionRules {
       token.held.removeIf(object -> object.event == event);
     }
     shard.events.remove(event.number);
-    shard.changed(event.eventChanged(fact));
+    shard.recordChange(event.eventChanged(fact));
   }
 
   private void checkSettled(NaiveEvent event) {
-    ModelRejection.when(isUnsettled(event), Rejection.ORDERS_UNSETTLED, event.key);
+    ModelRejection.throwIf(isUnsettled(event), Rejection.ORDERS_UNSETTLED, event.key);
   }
 
   private boolean isUnsettled(NaiveEvent event) {
@@ -156,11 +156,11 @@ final class DeletionRules {
   static boolean isUnsettled(OrderView order) {
     return order.state() == OrderState.OPEN
         || (order.state() == OrderState.CONFIRMED && order.total() > 0)
-        || (BalanceRules.isCorrected(order) && BalanceRules.counted(order) != 0)
-        || BalanceRules.due(order) > 0;
+        || (BalanceRules.isCorrected(order) && BalanceRules.netBalance(order) != 0)
+        || BalanceRules.refundDue(order) > 0;
   }
 
   private NaiveEvent event(int number) {
-    return shard.toChange(number);
+    return shard.requireEvent(number);
   }
 }

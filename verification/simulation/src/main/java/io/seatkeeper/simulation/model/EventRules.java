@@ -26,7 +26,7 @@ final class EventRules {
   private static final String CHANNEL = "[A-Za-z0-9_-]{0,64}";
   private static final int EXTRA_DATA_BYTES = 1024;
   private static final int TEXT_LENGTH = 256;
-  private static final long LONGEST_HOLD_MILLIS = 30L * 24 * 60 * 60 * 1000;
+  private static final long MAX_HOLD_MILLIS = 30L * 24 * 60 * 60 * 1000;
 
   private final NaiveShard shard;
 
@@ -35,19 +35,19 @@ final class EventRules {
   }
 
   Outcome create(CreateEvent command) {
-    ModelRejection.when(!command.key().matches(KEY), Rejection.MALFORMED_COMMAND, "key");
+    ModelRejection.throwIf(!command.key().matches(KEY), Rejection.MALFORMED_COMMAND, "key");
     checkName(command.name());
     checkSettings(command.settings());
     if (command.draft()) {
       shard.checkBehaviour(3);
     }
-    ModelRejection.when(command.chartVersion() < 0, Rejection.MALFORMED_COMMAND, "chartVersion");
-    ModelRejection.when(
+    ModelRejection.throwIf(command.chartVersion() < 0, Rejection.MALFORMED_COMMAND, "chartVersion");
+    ModelRejection.throwIf(
         !shard.workspaces.containsKey(command.workspace()),
         Rejection.WORKSPACE_UNKNOWN,
         command.workspace());
     shard.archiveRules.checkGroup(command.key().replaceFirst("\\..*", ""));
-    ModelRejection.when(
+    ModelRejection.throwIf(
         shard.eventByKey(command.key()) != null, Rejection.EVENT_EXISTS, command.key());
     ChartView chart =
         shard.catalogue.chart(command.workspace(), command.chart(), command.chartVersion());
@@ -55,10 +55,10 @@ final class EventRules {
       throw ModelRejection.of(Rejection.CHART_UNKNOWN, command.chart());
     }
 
-    ModelRejection.when(
+    ModelRejection.throwIf(
         shard.eventsEver > shard.lastEvent - shard.firstEvent, Rejection.TOO_MUCH_STATE, "events");
 
-    shard.aboutToChange();
+    shard.beginChange();
     int number = shard.firstEvent + shard.eventsEver;
     shard.eventsEver++;
     NaiveEvent event =
@@ -77,7 +77,7 @@ final class EventRules {
       event.sale = EventSale.DRAFT;
     }
     shard.events.put(event.number, event);
-    shard.changed(event.eventChanged(Change.EventFact.CREATED));
+    shard.recordChange(event.eventChanged(Change.EventFact.CREATED));
     return new Outcome.EventCreated(event.number, event.key);
   }
 
@@ -85,42 +85,44 @@ final class EventRules {
     if (command.name() != null) {
       checkName(command.name());
     }
-    checkSettings(changed(EventSettings.DEFAULT, command.settings()));
+    checkSettings(mergeSettings(EventSettings.DEFAULT, command.settings()));
     NaiveEvent event = event(command.event());
     String name = command.name() == null ? event.name : command.name();
-    EventSettings settings = changed(event.settings, command.settings());
+    EventSettings settings = mergeSettings(event.settings, command.settings());
     if (name.equals(event.name) && settings.equals(event.settings)) {
       return new Outcome.EventUpdated(event.number);
     }
 
-    shard.aboutToChange();
+    shard.beginChange();
     event.name = name;
     event.settings = settings;
-    shard.changed(event.eventChanged(Change.EventFact.UPDATED));
+    shard.recordChange(event.eventChanged(Change.EventFact.UPDATED));
     return new Outcome.EventUpdated(event.number);
   }
 
   Outcome updateObjects(UpdateObjects command) {
-    ModelRejection.when(command.updates().isEmpty(), Rejection.NOTHING_SELECTED, "");
-    ModelRejection.when(command.updates().size() > 100, Rejection.TOO_MANY_OBJECTS, 100);
+    ModelRejection.throwIf(command.updates().isEmpty(), Rejection.NOTHING_SELECTED, "");
+    ModelRejection.throwIf(command.updates().size() > 100, Rejection.TOO_MANY_OBJECTS, 100);
     NaiveEvent event = event(command.event());
     Set<Integer> seen = new LinkedHashSet<>();
     for (ObjectUpdate update : command.updates()) {
-      ModelRejection.when(!event.has(update.object()), Rejection.OBJECT_UNKNOWN, update.object());
+      ModelRejection.throwIf(
+          !event.hasObject(update.object()), Rejection.OBJECT_UNKNOWN, update.object());
       NaiveObject object = event.objects.get(update.object());
-      ModelRejection.when(!seen.add(object.index), Rejection.OBJECT_REPEATED, object.drawn.label());
+      ModelRejection.throwIf(
+          !seen.add(object.index), Rejection.OBJECT_REPEATED, object.definition.label());
       checkUpdate(object, update);
     }
     List<ObjectUpdate> needed = new ArrayList<>(command.updates());
-    needed.removeIf(update -> !changes(event.objects.get(update.object()), update));
+    needed.removeIf(update -> !wouldChange(event.objects.get(update.object()), update));
     if (!needed.isEmpty()) {
-      shard.aboutToChange();
+      shard.beginChange();
     }
     for (ObjectUpdate update : needed) {
       NaiveObject object = event.objects.get(update.object());
-      carryOut(object, update);
+      applyUpdate(object, update);
       int quantity = object.isArea() ? 0 : 1;
-      shard.changed(
+      shard.recordChange(
           event.objectChanged(
               object, Change.Reason.UPDATED, object.status, quantity, object.token, object.order));
     }
@@ -128,18 +130,18 @@ final class EventRules {
   }
 
   private static void checkUpdate(NaiveObject object, ObjectUpdate update) {
-    String label = object.drawn.label();
-    ModelRejection.when(
+    String label = object.definition.label();
+    ModelRejection.throwIf(
         update.channel() != null && (object.isArea() || !update.channel().matches(CHANNEL)),
         Rejection.UPDATE_NOT_POSSIBLE,
         label);
-    ModelRejection.when(
+    ModelRejection.throwIf(
         update.blockReason() != null && update.blockReason().length() > TEXT_LENGTH,
         Rejection.UPDATE_NOT_POSSIBLE,
         label);
     List<ChannelCapacity> capacities = update.channelCapacities();
     if (capacities != null) {
-      ModelRejection.when(!object.isArea(), Rejection.UPDATE_NOT_POSSIBLE, label);
+      ModelRejection.throwIf(!object.isArea(), Rejection.UPDATE_NOT_POSSIBLE, label);
       Set<String> channels = new LinkedHashSet<>();
       long sum = 0;
       for (ChannelCapacity capacity : capacities) {
@@ -148,14 +150,15 @@ final class EventRules {
                 && capacity.channel().matches(CHANNEL)
                 && capacity.capacity() >= 0
                 && channels.add(capacity.channel());
-        ModelRejection.when(!possible, Rejection.UPDATE_NOT_POSSIBLE, label);
+        ModelRejection.throwIf(!possible, Rejection.UPDATE_NOT_POSSIBLE, label);
         sum += capacity.capacity();
       }
-      ModelRejection.when(sum > object.drawn.capacity(), Rejection.UPDATE_NOT_POSSIBLE, label);
+      ModelRejection.throwIf(
+          sum > object.definition.capacity(), Rejection.UPDATE_NOT_POSSIBLE, label);
       checkNothingTakenIsLost(object, capacities);
     }
     String extraData = update.extraData();
-    ModelRejection.when(
+    ModelRejection.throwIf(
         extraData != null && extraData.getBytes(UTF_8).length > EXTRA_DATA_BYTES,
         Rejection.EXTRA_DATA_TOO_LONG,
         label);
@@ -163,26 +166,26 @@ final class EventRules {
 
   private static void checkNothingTakenIsLost(
       NaiveObject object, List<ChannelCapacity> capacities) {
-    int rest = object.drawn.capacity();
+    int rest = object.definition.capacity();
     int takenInChannels = 0;
     for (ChannelCapacity capacity : capacities) {
-      int taken = object.taken(capacity.channel());
-      ModelRejection.when(
-          taken > capacity.capacity(), Rejection.CHANNEL_CAPACITY_TAKEN, object.drawn.label());
+      int taken = object.takenInChannel(capacity.channel());
+      ModelRejection.throwIf(
+          taken > capacity.capacity(), Rejection.CHANNEL_CAPACITY_TAKEN, object.definition.label());
       rest -= capacity.capacity();
       takenInChannels += taken;
     }
     int takenElsewhere = object.areaHeld() + object.areaBooked() - takenInChannels;
-    boolean inRemovedChannel = takenElsewhere > object.taken("");
-    ModelRejection.when(
+    boolean inRemovedChannel = takenElsewhere > object.takenInChannel("");
+    ModelRejection.throwIf(
         inRemovedChannel || takenElsewhere > rest,
         Rejection.CHANNEL_CAPACITY_TAKEN,
-        object.drawn.label());
+        object.definition.label());
     object.event.shard.ticketRules.checkLeavesReturns(
         object, object.allotments().getFirst().capacity() - rest);
   }
 
-  private static boolean changes(NaiveObject object, ObjectUpdate update) {
+  private static boolean wouldChange(NaiveObject object, ObjectUpdate update) {
     return (update.forSale() != null && update.forSale() != object.forSale)
         || (update.blockReason() != null && !update.blockReason().equals(object.blockReason))
         || (update.channel() != null && !update.channel().equals(object.channel))
@@ -191,7 +194,7 @@ final class EventRules {
         || (update.extraData() != null && !update.extraData().equals(object.extraData));
   }
 
-  private static void carryOut(NaiveObject object, ObjectUpdate update) {
+  private static void applyUpdate(NaiveObject object, ObjectUpdate update) {
     if (update.forSale() != null) {
       object.forSale = update.forSale();
     }
@@ -210,10 +213,10 @@ final class EventRules {
   }
 
   private NaiveEvent event(int number) {
-    return shard.livingToChange(number);
+    return shard.requireUndeletedEvent(number);
   }
 
-  private static EventSettings changed(EventSettings before, SettingsChange change) {
+  private static EventSettings mergeSettings(EventSettings before, SettingsChange change) {
     int purchaseLimit = before.purchaseLimit();
     if (change.purchaseLimit() != null) {
       purchaseLimit = change.purchaseLimit();
@@ -248,7 +251,7 @@ final class EventRules {
   }
 
   private static void checkName(String name) {
-    ModelRejection.when(name.length() > TEXT_LENGTH, Rejection.MALFORMED_COMMAND, "name");
+    ModelRejection.throwIf(name.length() > TEXT_LENGTH, Rejection.MALFORMED_COMMAND, "name");
   }
 
   private static void checkSettings(EventSettings settings) {
@@ -257,11 +260,11 @@ final class EventRules {
             && settings.objectsPerToken() >= 1
             && settings.objectsPerToken() <= 1000
             && settings.maxHoldMillis() >= 1000
-            && settings.maxHoldMillis() <= LONGEST_HOLD_MILLIS
+            && settings.maxHoldMillis() <= MAX_HOLD_MILLIS
             && settings.maxExtensions() >= 0
             && settings.maxExtensions() <= 100
             && settings.maxExtendedMillis() >= 0
-            && settings.maxExtendedMillis() <= LONGEST_HOLD_MILLIS;
-    ModelRejection.when(!possible, Rejection.MALFORMED_COMMAND, "settings");
+            && settings.maxExtendedMillis() <= MAX_HOLD_MILLIS;
+    ModelRejection.throwIf(!possible, Rejection.MALFORMED_COMMAND, "settings");
   }
 }

@@ -31,8 +31,8 @@ final class HoldRules {
   Outcome hold(HoldObjects command) {
     TokenLease lease = command.lease();
     selectionRules.checkShape(command.selections());
-    ModelRejection.when(lease.token() == 0, Rejection.MALFORMED_COMMAND, "token");
-    List<Pick> picks = selectionRules.pick(command.selections(), lease);
+    ModelRejection.throwIf(lease.token() == 0, Rejection.MALFORMED_COMMAND, "token");
+    List<Pick> picks = selectionRules.resolveSelections(command.selections(), lease);
     selectionRules
         .eventsOf(command.selections())
         .forEach(event -> saleRules.checkOpen(event, command.access().caller()));
@@ -51,29 +51,29 @@ final class HoldRules {
           .forEach(event -> OrphanSeatRules.check(event, picks, command.access()));
     }
 
-    carryOutHold(token, picks, command.access());
+    applyHold(token, picks, command.access());
     return new Outcome.ObjectsHeld(token.token, token.deadlineLogMillis, command.selections());
   }
 
   Outcome holdBestAvailable(HoldBestAvailable command) {
     TokenLease lease = command.lease();
-    ModelRejection.when(lease.token() == 0, Rejection.MALFORMED_COMMAND, "token");
-    ModelRejection.when(
+    ModelRejection.throwIf(lease.token() == 0, Rejection.MALFORMED_COMMAND, "token");
+    ModelRejection.throwIf(
         command.count() < 1 || command.count() > 50, Rejection.MALFORMED_COMMAND, "count");
     NaiveEvent event = selectionRules.event(command.event());
     selectionRules.checkWorkspace(lease, event);
     saleRules.checkOpen(event, command.access().caller());
     NaiveBestAvailable search = new NaiveBestAvailable(event, command);
-    search.checkWish();
+    search.checkCriteria();
     NaiveToken token =
         tokenThatMayHold(lease, List.of(Selection.of(event.number)), command.access().caller());
     List<Pick> picks = search.choose();
     checkTokenCap(token, List.of(event), picks);
     SelectionRules.checkPurchaseLimit(token.buyer, List.of(event), picks);
 
-    carryOutHold(token, picks, command.access());
+    applyHold(token, picks, command.access());
     return new Outcome.ObjectsHeld(
-        token.token, token.deadlineLogMillis, List.of(selection(event, picks)));
+        token.token, token.deadlineLogMillis, List.of(toSelection(event, picks)));
   }
 
   /** Step 4: the token as the shard knows it, or as the lease states it. */
@@ -84,16 +84,16 @@ final class HoldRules {
           new NaiveToken(
               lease.token(), lease.workspace(), lease.buyer(), lease.deadlineLogMillis());
     }
-    ModelRejection.when(
+    ModelRejection.throwIf(
         token.ended || token.deadlineLogMillis <= shard.now, Rejection.TOKEN_EXPIRED, "");
     for (NaiveEvent event : selectionRules.eventsOf(selections)) {
-      ModelRejection.when(
+      ModelRejection.throwIf(
           token.deadlineLogMillis - shard.now > event.settings.maxHoldMillis(),
           Rejection.TOKEN_LEASE_TOO_LONG,
           event.key);
     }
     for (NaiveEvent event : selectionRules.eventsOf(selections)) {
-      saleRules.checkLetIn(event, caller, lease.token());
+      saleRules.checkAdmitted(event, caller, lease.token());
     }
     return token;
   }
@@ -101,24 +101,25 @@ final class HoldRules {
   /** Step 6: people the token would hold in each event. */
   private static void checkTokenCap(NaiveToken token, List<NaiveEvent> events, List<Pick> picks) {
     for (NaiveEvent event : events) {
-      int most = event.settings.objectsPerToken();
-      long people = (long) event.peopleHeldBy(token.token) + SelectionRules.peopleOf(picks, event);
-      ModelRejection.when(people > most, Rejection.TOKEN_HOLDS_TOO_MUCH, most);
+      int max = event.settings.objectsPerToken();
+      long people =
+          (long) event.quantityHeldBy(token.token) + SelectionRules.quantityOf(picks, event);
+      ModelRejection.throwIf(people > max, Rejection.TOKEN_HOLDS_TOO_MUCH, max);
     }
   }
 
-  private void carryOutHold(NaiveToken token, List<Pick> picks, ChannelAccess access) {
-    shard.aboutToChange();
+  private void applyHold(NaiveToken token, List<Pick> picks, ChannelAccess access) {
+    shard.beginChange();
     if (!shard.tokens.contains(token)) {
       shard.tokens.add(token);
     }
-    picks.forEach(pick -> take(shard, token, pick.object(), pick.quantity(), access));
+    picks.forEach(pick -> holdObject(shard, token, pick.object(), pick.quantity(), access));
   }
 
-  static void take(
+  static void holdObject(
       NaiveShard shard, NaiveToken token, NaiveObject object, int quantity, ChannelAccess access) {
     if (object.isArea()) {
-      AreaRules.take(object, access, quantity, token.token, "", token.buyer);
+      AreaRules.takePlaces(object, access, quantity, token.token, "", token.buyer);
     } else {
       object.status = HELD;
       object.token = token.token;
@@ -127,11 +128,11 @@ final class HoldRules {
     if (!token.held.contains(object)) {
       token.held.add(object);
     }
-    shard.changed(object, Change.Reason.HELD, FREE, quantity, token.token, "");
+    shard.recordChange(object, Change.Reason.HELD, FREE, quantity, token.token, "");
   }
 
   /** Returns the chosen places, in venue order. */
-  private static Selection selection(NaiveEvent event, List<Pick> picks) {
+  private static Selection toSelection(NaiveEvent event, List<Pick> picks) {
     return Selection.withQuantities(
         event.number,
         picks.stream().mapToInt(Pick::index).toArray(),

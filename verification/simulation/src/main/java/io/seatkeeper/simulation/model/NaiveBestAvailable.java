@@ -21,14 +21,14 @@ final class NaiveBestAvailable {
   private static final Comparator<Choice> BETTER_NEIGHBOURS =
       Comparator.comparing(Choice::leavesOrphan)
           .thenComparingLong(Choice::distance)
-          .thenComparingInt(Choice::first);
+          .thenComparingInt(Choice::firstSpot);
 
   private static final Comparator<NaiveObject> NEARER =
-      Comparator.<NaiveObject>comparingInt(object -> object.drawn.distance())
+      Comparator.<NaiveObject>comparingInt(object -> object.definition.distance())
           .thenComparingInt(NaiveObject::spot);
 
   private final NaiveEvent event;
-  private final HoldBestAvailable wish;
+  private final HoldBestAvailable command;
   private final NaiveSale sale;
 
   /** Seats that could be held together. */
@@ -36,47 +36,47 @@ final class NaiveBestAvailable {
     long distance() {
       long distance = 0;
       for (NaiveObject seat : seats) {
-        distance += seat.drawn.distance();
+        distance += seat.definition.distance();
       }
       return distance;
     }
 
-    int first() {
+    int firstSpot() {
       return seats.getFirst().spot();
     }
   }
 
-  NaiveBestAvailable(NaiveEvent event, HoldBestAvailable wish) {
+  NaiveBestAvailable(NaiveEvent event, HoldBestAvailable command) {
     this.event = event;
-    this.wish = wish;
-    this.sale = event.openTo(wish.access());
+    this.command = command;
+    this.sale = event.saleScopeFor(command.access());
   }
 
   /** The wish names only categories, a section and a zone that the venue has. */
-  void checkWish() {
+  void checkCriteria() {
     Venue venue = event.venue;
-    for (String category : wish.categories()) {
-      ModelRejection.when(
+    for (String category : command.categories()) {
+      ModelRejection.throwIf(
           venue.categoryIndexOf(category) < 0, Rejection.CATEGORY_UNKNOWN, category);
     }
-    String section = wish.section();
+    String section = command.section();
     if (section != null) {
-      ModelRejection.when(venue.sectionIndexOf(section) < 0, Rejection.SECTION_UNKNOWN, section);
+      ModelRejection.throwIf(venue.sectionIndexOf(section) < 0, Rejection.SECTION_UNKNOWN, section);
     }
-    String zone = wish.zone();
+    String zone = command.zone();
     if (zone != null) {
-      ModelRejection.when(!venue.hasZone(zone), Rejection.ZONE_UNKNOWN, zone);
+      ModelRejection.throwIf(!venue.hasZone(zone), Rejection.ZONE_UNKNOWN, zone);
     }
   }
 
   /** The chosen places in the order of their indexes, or a refusal. */
   List<Pick> choose() {
-    List<NaiveObject> found = firstThatFinds(this::neighbours);
-    if (found == null && wish.scattered()) {
-      found = firstThatFinds(this::scattered);
+    List<NaiveObject> found = searchByCategory(this::findAdjacentSeats);
+    if (found == null && command.scattered()) {
+      found = searchByCategory(this::findInOneSection);
     }
-    if (found == null && wish.acrossSections()) {
-      found = firstThatFinds(this::acrossSections);
+    if (found == null && command.acrossSections()) {
+      found = searchByCategory(this::findAcrossSections);
     }
     if (found != null) {
       return found.stream()
@@ -84,33 +84,33 @@ final class NaiveBestAvailable {
           .map(seat -> new Pick(event, seat.index, 1))
           .toList();
     }
-    List<NaiveObject> area = wish.area() ? firstThatFinds(this::area) : null;
+    List<NaiveObject> area = command.area() ? searchByCategory(this::findArea) : null;
     if (area == null) {
-      throw ModelRejection.of(Rejection.NO_BEST_AVAILABLE, wish.count());
+      throw ModelRejection.of(Rejection.NO_BEST_AVAILABLE, command.count());
     }
-    return List.of(new Pick(event, area.getFirst().index, wish.count()));
+    return List.of(new Pick(event, area.getFirst().index, command.count()));
   }
 
   /** Chooses among the objects of a category; null if nothing fits. */
-  private interface Way {
+  private interface Strategy {
     @Nullable List<NaiveObject> choose(List<NaiveObject> ofCategory);
   }
 
   /** Tries one category after the other; without categories all objects at once. */
-  private @Nullable List<NaiveObject> firstThatFinds(Way way) {
+  private @Nullable List<NaiveObject> searchByCategory(Strategy strategy) {
     List<NaiveObject> drawn =
         event.objects.stream()
-            .filter(object -> !object.drawn.isGone())
+            .filter(object -> !object.definition.isRemoved())
             .sorted(Comparator.comparingInt(NaiveObject::spot))
             .toList();
-    if (wish.categories().isEmpty()) {
-      return way.choose(drawn);
+    if (command.categories().isEmpty()) {
+      return strategy.choose(drawn);
     }
-    for (String category : wish.categories()) {
+    for (String category : command.categories()) {
       int wanted = event.venue.categoryIndexOf(category);
       List<NaiveObject> ofCategory =
-          drawn.stream().filter(object -> object.drawn.category() == wanted).toList();
-      List<NaiveObject> found = way.choose(ofCategory);
+          drawn.stream().filter(object -> object.definition.category() == wanted).toList();
+      List<NaiveObject> found = strategy.choose(ofCategory);
       if (found != null) {
         return found;
       }
@@ -118,17 +118,17 @@ final class NaiveBestAvailable {
     return null;
   }
 
-  private @Nullable List<NaiveObject> neighbours(List<NaiveObject> ofCategory) {
+  private @Nullable List<NaiveObject> findAdjacentSeats(List<NaiveObject> ofCategory) {
     List<NaiveObject> eligible = new ArrayList<>();
     for (NaiveObject object : ofCategory) {
-      if (eligible(object)) {
+      if (isEligible(object)) {
         eligible.add(object);
       }
     }
     List<Choice> choices = new ArrayList<>();
-    for (int at = 0; at + wish.count() <= eligible.size(); at++) {
-      List<NaiveObject> seats = eligible.subList(at, at + wish.count());
-      if (nextToEachOther(seats)) {
+    for (int at = 0; at + command.count() <= eligible.size(); at++) {
+      List<NaiveObject> seats = eligible.subList(at, at + command.count());
+      if (areAdjacent(seats)) {
         choices.add(new Choice(seats, leavesOrphan(seats)));
       }
     }
@@ -136,14 +136,14 @@ final class NaiveBestAvailable {
   }
 
   /** Whether seats in the order of their spots leave no gap and share a run and a section. */
-  private boolean nextToEachOther(List<NaiveObject> seats) {
+  private boolean areAdjacent(List<NaiveObject> seats) {
     int first = seats.getFirst().spot();
     int last = seats.getLast().spot();
     int run = event.venue.runAt(first);
     boolean together = run >= 0 && run == event.venue.runAt(last);
-    int section = seats.getFirst().drawn.section();
+    int section = seats.getFirst().definition.section();
     for (NaiveObject seat : seats) {
-      together &= seat.drawn.section() == section;
+      together &= seat.definition.section() == section;
     }
     return seats.size() == 1 || (together && last - first == seats.size() - 1);
   }
@@ -154,24 +154,24 @@ final class NaiveBestAvailable {
     int last = seats.getLast().spot();
     int run = event.venue.runAt(first);
     return run >= 0
-        && ((openIn(run, first - 1) && !openIn(run, first - 2))
-            || (openIn(run, last + 1) && !openIn(run, last + 2)));
+        && ((isAvailableInRun(run, first - 1) && !isAvailableInRun(run, first - 2))
+            || (isAvailableInRun(run, last + 1) && !isAvailableInRun(run, last + 2)));
   }
 
-  private boolean openIn(int run, int spot) {
+  private boolean isAvailableInRun(int run, int spot) {
     if (spot < event.venue.runStart(run) || spot >= event.venue.runEnd(run)) {
       return false;
     }
     NaiveObject seat = event.objects.get(event.venue.objectAt(spot));
-    return open(seat) && (sale.general() || !seat.channel.isEmpty());
+    return isAvailable(seat) && (sale.general() || !seat.channel.isEmpty());
   }
 
-  private @Nullable List<NaiveObject> scattered(List<NaiveObject> ofCategory) {
+  private @Nullable List<NaiveObject> findInOneSection(List<NaiveObject> ofCategory) {
     TreeMap<Long, List<NaiveObject>> bySum = new TreeMap<>();
     for (int section : IntStream.range(0, event.venue.sections().size()).toArray()) {
       List<NaiveObject> nearest =
-          acrossSections(
-              ofCategory.stream().filter(seat -> seat.drawn.section() == section).toList());
+          findAcrossSections(
+              ofCategory.stream().filter(seat -> seat.definition.section() == section).toList());
       if (nearest != null) {
         bySum.putIfAbsent(new Choice(nearest, false).distance(), nearest);
       }
@@ -179,38 +179,41 @@ final class NaiveBestAvailable {
     return bySum.isEmpty() ? null : bySum.firstEntry().getValue();
   }
 
-  private @Nullable List<NaiveObject> acrossSections(List<NaiveObject> ofCategory) {
+  private @Nullable List<NaiveObject> findAcrossSections(List<NaiveObject> ofCategory) {
     List<NaiveObject> nearest =
-        ofCategory.stream().filter(this::eligible).sorted(NEARER).limit(wish.count()).toList();
-    return nearest.size() < wish.count() ? null : nearest;
+        ofCategory.stream().filter(this::isEligible).sorted(NEARER).limit(command.count()).toList();
+    return nearest.size() < command.count() ? null : nearest;
   }
 
-  private @Nullable List<NaiveObject> area(List<NaiveObject> ofCategory) {
+  private @Nullable List<NaiveObject> findArea(List<NaiveObject> ofCategory) {
     return ofCategory.stream()
-        .filter(area -> area.isArea() && area.forSale && !area.blocked() && wanted(area))
-        .filter(area -> AreaRules.room(area, wish.access()) >= wish.count())
+        .filter(area -> area.isArea() && area.forSale && !area.isBlocked() && matchesCriteria(area))
+        .filter(area -> AreaRules.availableCapacity(area, command.access()) >= command.count())
         .min(Comparator.comparingInt(area -> area.index))
         .map(List::of)
         .orElse(null);
   }
 
-  private static boolean open(NaiveObject object) {
-    return object.drawn.kind() == ObjectKind.SEAT
+  private static boolean isAvailable(NaiveObject object) {
+    return object.definition.kind() == ObjectKind.SEAT
         && object.status.equals(NaiveObject.FREE)
         && object.forSale
-        && !object.blocked();
+        && !object.isBlocked();
   }
 
-  private boolean eligible(NaiveObject object) {
-    boolean kept = object.drawn.companion() && !wish.accessible();
-    return open(object) && !kept && sale.opens(object.channel) && wanted(object);
+  private boolean isEligible(NaiveObject object) {
+    boolean kept = object.definition.companion() && !command.accessible();
+    return isAvailable(object)
+        && !kept
+        && sale.allowsChannel(object.channel)
+        && matchesCriteria(object);
   }
 
   /** Whether an object lies in the wished section and zone, and is as accessible as wished. */
-  private boolean wanted(NaiveObject object) {
-    Section section = event.venue.sections().get(object.drawn.section());
-    return (wish.section() == null || section.label().equals(wish.section()))
-        && (wish.zone() == null || section.zone().equals(wish.zone()))
-        && object.drawn.accessible() == wish.accessible();
+  private boolean matchesCriteria(NaiveObject object) {
+    Section section = event.venue.sections().get(object.definition.section());
+    return (command.section() == null || section.label().equals(command.section()))
+        && (command.zone() == null || section.zone().equals(command.zone()))
+        && object.definition.accessible() == command.accessible();
   }
 }

@@ -91,7 +91,7 @@ public final class NaiveEvent implements EventView {
 
   /** Returns a buyer's held and booked places; 0 for the empty buyer. */
   @Override
-  public int peopleOf(String buyer) {
+  public int quantityOf(String buyer) {
     if (buyer.isEmpty()) {
       return 0;
     }
@@ -100,34 +100,34 @@ public final class NaiveEvent implements EventView {
       for (Share share : object.shares) {
         people += share.buyer.equals(buyer) ? share.quantity : 0;
       }
-      people += !object.isArea() && object.buyer.equals(buyer) ? object.drawn.capacity() : 0;
+      people += !object.isArea() && object.buyer.equals(buyer) ? object.definition.capacity() : 0;
     }
     return people;
   }
 
   @Override
   public List<PromoCodeUsage> codesUsed() {
-    return new OrderAnnotationRules(shard).uses(number);
+    return new OrderAnnotationRules(shard).promoCodeUsage(number);
   }
 
   @Override
   public int ticketsOrdered(String ticketType) {
-    return new TierRules(shard).ordered(number, ticketType, true);
+    return new TierRules(shard).ticketsOrdered(number, ticketType, true);
   }
 
   /** Whether an index is that of an object, and not of one that is gone. */
-  boolean has(int index) {
-    return index >= 0 && index < objects.size() && !objects.get(index).drawn.isGone();
+  boolean hasObject(int index) {
+    return index >= 0 && index < objects.size() && !objects.get(index).definition.isRemoved();
   }
 
   /** People whose places a token holds in this event. */
-  int peopleHeldBy(long token) {
+  int quantityHeldBy(long token) {
     int people = 0;
     for (NaiveObject object : objects) {
       if (object.isArea()) {
         people += object.heldBy(token);
       } else if (object.token == token) {
-        people += object.drawn.capacity();
+        people += object.definition.capacity();
       }
     }
     return people;
@@ -150,13 +150,13 @@ public final class NaiveEvent implements EventView {
         previousStatus,
         object.status,
         object.forSale,
-        object.blocked(),
+        object.isBlocked(),
         quantity,
         object.areaHeld(),
         object.areaBooked(),
         token,
         order,
-        shard.by);
+        shard.actor);
   }
 
   /** Increments the version and returns the change. */
@@ -166,7 +166,7 @@ public final class NaiveEvent implements EventView {
 
   Change eventChanged(Change.EventFact fact, String detail) {
     version++;
-    return new Change.EventChanged(number, version, fact, detail, shard.by);
+    return new Change.EventChanged(number, version, fact, detail, shard.actor);
   }
 
   /** Increments the version and returns the change. */
@@ -177,10 +177,10 @@ public final class NaiveEvent implements EventView {
   Change orderChanged(OrderView order, TicketAction action) {
     version++;
     return new Change.OrderChanged(
-        number, version, order.reference(), order.state(), order.total(), shard.by, action);
+        number, version, order.reference(), order.state(), order.total(), shard.actor, action);
   }
 
-  NaiveSale openTo(ChannelAccess access) {
+  NaiveSale saleScopeFor(ChannelAccess access) {
     return NaiveSale.of(this, access, shard.wallMillis);
   }
 
@@ -195,7 +195,7 @@ public final class NaiveEvent implements EventView {
   }
 
   @Override
-  public List<ReturnIndex.Offer> returns() {
+  public List<ReturnIndex.Offer> returnOffers() {
     return archived() ? List.of() : TicketRules.offers(shard, number);
   }
 
@@ -283,7 +283,7 @@ public final class NaiveEvent implements EventView {
   @Override
   public byte stateByte(int object) {
     NaiveObject one = objects.get(object);
-    return (byte) (statusCode(object) | (one.forSale ? 0 : 0x40) | (one.blocked() ? 0x80 : 0));
+    return (byte) (statusCode(object) | (one.forSale ? 0 : 0x40) | (one.isBlocked() ? 0x80 : 0));
   }
 
   @Override
@@ -297,7 +297,7 @@ public final class NaiveEvent implements EventView {
   }
 
   @Override
-  public int statusCodes() {
+  public int statusCodeCount() {
     return BOOKED + 1 + customStatuses.size();
   }
 
@@ -354,13 +354,13 @@ public final class NaiveEvent implements EventView {
   @Override
   public List<AllotmentView> allotments(int object) {
     NaiveObject area = objects.get(object);
-    if (area.drawn.isGone()) {
+    if (area.definition.isRemoved()) {
       return List.of();
     }
     List<AllotmentView> allotments = new ArrayList<>();
     for (ChannelCapacity allotment : area.allotments()) {
-      int held = area.heldIn(allotment.channel());
-      int booked = area.taken(allotment.channel()) - held;
+      int held = area.heldInChannel(allotment.channel());
+      int booked = area.takenInChannel(allotment.channel()) - held;
       allotments.add(new AllotmentView(allotment.channel(), allotment.capacity(), held, booked));
     }
     return allotments;

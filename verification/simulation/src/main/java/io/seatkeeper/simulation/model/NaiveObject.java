@@ -15,7 +15,7 @@ public final class NaiveObject {
 
   final NaiveEvent event;
   final int index;
-  VenueObject drawn;
+  VenueObject definition;
   boolean forSale;
   String blockReason = "";
   String extraData = "";
@@ -55,11 +55,11 @@ public final class NaiveObject {
     }
   }
 
-  NaiveObject(NaiveEvent event, int index, VenueObject drawn) {
+  NaiveObject(NaiveEvent event, int index, VenueObject definition) {
     this.event = event;
     this.index = index;
-    this.drawn = drawn;
-    this.forSale = !drawn.isGone();
+    this.definition = definition;
+    this.forSale = !definition.isRemoved();
   }
 
   /** Returns the object's position in chart order. */
@@ -68,20 +68,20 @@ public final class NaiveObject {
   }
 
   public boolean isArea() {
-    return drawn.kind() == ObjectKind.AREA;
+    return definition.kind() == ObjectKind.AREA;
   }
 
   public int index() {
     return index;
   }
 
-  public VenueObject drawn() {
-    return drawn;
+  public VenueObject definition() {
+    return definition;
   }
 
   /** An area is free while it has capacity for one more. */
   public boolean isFree() {
-    return isArea() ? areaHeld() + areaBooked() < drawn.capacity() : status.equals(FREE);
+    return isArea() ? areaHeld() + areaBooked() < definition.capacity() : status.equals(FREE);
   }
 
   public List<Long> tokens() {
@@ -102,13 +102,13 @@ public final class NaiveObject {
     return orders;
   }
 
-  boolean blocked() {
+  boolean isBlocked() {
     return !blockReason.isEmpty();
   }
 
   /** All allotments: the general rest first, then the channels'. */
   List<ChannelCapacity> allotments() {
-    int rest = drawn.capacity();
+    int rest = definition.capacity();
     for (ChannelCapacity allotment : channelAllotments) {
       rest -= allotment.capacity();
     }
@@ -118,20 +118,20 @@ public final class NaiveObject {
     return all;
   }
 
-  int taken(String ofChannel) {
-    return sum(share -> share.channel.equals(ofChannel));
+  int takenInChannel(String ofChannel) {
+    return sumShares(share -> share.channel.equals(ofChannel));
   }
 
-  int heldIn(String ofChannel) {
-    return sum(share -> share.channel.equals(ofChannel) && share.isHold());
+  int heldInChannel(String ofChannel) {
+    return sumShares(share -> share.channel.equals(ofChannel) && share.isHold());
   }
 
   int areaHeld() {
-    return sum(Share::isHold);
+    return sumShares(Share::isHold);
   }
 
   int areaBooked() {
-    return sum(share -> !share.isHold());
+    return sumShares(share -> !share.isHold());
   }
 
   /** Returns a token's quantity of an area; 1 or 0 for other objects. */
@@ -139,7 +139,7 @@ public final class NaiveObject {
     if (!isArea()) {
       return ofToken != 0 && token == ofToken ? 1 : 0;
     }
-    return sum(share -> share.isHold() && share.token == ofToken);
+    return sumShares(share -> share.isHold() && share.token == ofToken);
   }
 
   /** Returns an order's quantity of an area; 1 or 0 for other objects. */
@@ -147,10 +147,10 @@ public final class NaiveObject {
     if (!isArea()) {
       return !ofOrder.isEmpty() && order.equals(ofOrder) ? 1 : 0;
     }
-    return sum(share -> share.order.equals(ofOrder) && !share.isHold());
+    return sumShares(share -> share.order.equals(ofOrder) && !share.isHold());
   }
 
-  private int sum(Predicate<Share> which) {
+  private int sumShares(Predicate<Share> which) {
     int sum = 0;
     for (Share share : shares) {
       sum += which.test(share) ? share.quantity : 0;

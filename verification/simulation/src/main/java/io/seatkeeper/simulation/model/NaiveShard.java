@@ -63,7 +63,7 @@ import org.jspecify.annotations.Nullable;
  * everything, in the order of the engine's rejections, and changes state only below the blank line.
  */
 public final class NaiveShard extends NaiveView {
-  static final String ALONE = "the model is one shard, and no group ever leaves it";
+  static final String SINGLE_SHARD_ONLY = "the model is one shard, and no group ever leaves it";
 
   final CatalogueRules catalogue = new CatalogueRules(this);
   private final EventRules eventRules = new EventRules(this);
@@ -79,7 +79,7 @@ public final class NaiveShard extends NaiveView {
   final TicketRules ticketRules =
       new TicketRules(this, releaseRules, offerRules, orderRules.correctionRules);
   private final WaitingRoomRules waitingRoomRules = new WaitingRoomRules(this, saleRules);
-  private final ShardPlacementRules placementRules = new ShardPlacementRules(this::aboutToChange);
+  private final ShardPlacementRules placementRules = new ShardPlacementRules(this::beginChange);
   final ArchiveRules archiveRules = new ArchiveRules(this);
   ArchiveOracle oracle = ArchiveOracle.PLACEHOLDERS;
   int firstEvent = 1;
@@ -98,10 +98,10 @@ public final class NaiveShard extends NaiveView {
   private boolean changing;
 
   /** The name of the API key behind the current changes. */
-  String by = "";
+  String actor = "";
 
   /** Once it is set, the engine must apply each request before the model. */
-  public void consult(ArchiveOracle archiveOracle) {
+  public void setArchiveOracle(ArchiveOracle archiveOracle) {
     oracle = archiveOracle;
   }
 
@@ -113,16 +113,16 @@ public final class NaiveShard extends NaiveView {
     position++;
     changes = new ArrayList<>();
     followUps = new ArrayList<>();
-    by = "";
-    endWhatIsPastItsDeadline();
-    deletionRules.forgetWhatIsDue();
-    saleRules.openWhatIsDue();
-    followUp(0);
+    actor = "";
+    expireDeadlines();
+    deletionRules.purgeExpired();
+    saleRules.openDueSales();
+    applyFollowUps(0);
     int own = changes.size();
     requestLog.removeIf(old -> now - old.logMillis() >= requestWindowMillis);
 
     RequestKey key = request.key();
-    Remembered earlier = key == null ? null : remembered(key);
+    CachedResponse earlier = key == null ? null : findCachedResponse(key);
     if (key != null && earlier != null) {
       boolean sameBody =
           earlier.key().digestHigh() == key.digestHigh()
@@ -135,44 +135,44 @@ public final class NaiveShard extends NaiveView {
 
     keyed = key != null;
     changing = false;
-    by = request.by();
+    actor = request.by();
     Outcome outcome;
     try {
-      outcome = carryOut(request.command());
+      outcome = applyCommand(request.command());
     } catch (ModelRejection modelRejection) {
-      return new ApplyResult(modelRejection.refused(), false, changes, followUps);
+      return new ApplyResult(modelRejection.outcome(), false, changes, followUps);
     }
     if (key != null && changing) {
       boolean light =
           behaviourVersion >= CacheEvictionRules.BEHAVIOUR
-              && CacheEvictionRules.isLight(request.command());
-      CacheEvictionRules.makeRoom(requestLog, Remembered::light, requestCapacity);
-      requestLog.add(new Remembered(key, outcome, now, light));
+              && CacheEvictionRules.isEvictable(request.command());
+      CacheEvictionRules.evictIfFull(requestLog, CachedResponse::evictable, requestCapacity);
+      requestLog.add(new CachedResponse(key, outcome, now, light));
     }
-    by = "";
-    followUp(own);
+    actor = "";
+    applyFollowUps(own);
     return new ApplyResult(outcome, false, changes, followUps);
   }
 
   /** Lets returns and waiting lists respond to the changes from an index on. */
-  private void followUp(int from) {
+  private void applyFollowUps(int from) {
     List<Change> causes = List.copyOf(changes.subList(from, changes.size()));
     for (NaiveEvent event : causes.isEmpty() ? List.<NaiveEvent>of() : events.values()) {
       List<Change> its = causes.stream().filter(change -> change.event() == event.number).toList();
-      ticketRules.followUp(event, its);
-      offerRules.followUp(event, its);
+      ticketRules.reconcileReturns(event, its);
+      offerRules.onChanges(event, its);
     }
     followUps.addAll(changes.subList(from + causes.size(), changes.size()));
   }
 
-  private Outcome carryOut(Command command) {
+  private Outcome applyCommand(Command command) {
     return switch (command) {
       case CatalogueCommand about -> catalogue.apply(about);
       case CreateEvent create -> eventRules.create(create);
       case UpdateEvent update -> eventRules.update(update);
       case DeleteEvent delete -> deletionRules.delete(delete);
-      case BringEventBack back -> deletionRules.bringBack(back);
-      case ForgetEvent forget -> deletionRules.forget(forget);
+      case BringEventBack back -> deletionRules.restore(back);
+      case ForgetEvent forget -> deletionRules.purge(forget);
       case ChangeChart change -> new ChartChangeRules(this).change(change);
       case UpdateObjects update -> eventRules.updateObjects(update);
       case HoldObjects hold -> holdRules.hold(hold);
@@ -200,7 +200,7 @@ public final class NaiveShard extends NaiveView {
       case NumberEvents numbers -> numberEvents(numbers);
       case PlacementCommand placement -> placementRules.apply(placement);
       case ArchiveCommand archive -> archiveRules.apply(archive);
-      case GroupCommand group -> throw new UnsupportedOperationException(ALONE);
+      case GroupCommand group -> throw new UnsupportedOperationException(SINGLE_SHARD_ONLY);
     };
   }
 
@@ -208,18 +208,18 @@ public final class NaiveShard extends NaiveView {
    * Called after validation and before the first change. Rejects the command if its response could
    * not be cached.
    */
-  void aboutToChange() {
-    ModelRejection.when(
-        keyed && firmRequestCount() >= requestCapacity, Rejection.REQUEST_LOG_FULL, "");
+  void beginChange() {
+    ModelRejection.throwIf(
+        keyed && pinnedRequestCount() >= requestCapacity, Rejection.REQUEST_LOG_FULL, "");
     changing = true;
   }
 
   /** The version never decreases; one that the model does not know ends the run. */
   private Outcome switchBehaviour(SwitchBehaviour command) {
-    ModelRejection.when(
+    ModelRejection.throwIf(
         command.version() < behaviourVersion, Rejection.MALFORMED_COMMAND, "version");
     if (command.version() != behaviourVersion) {
-      aboutToChange();
+      beginChange();
     }
     behaviourVersion = command.version();
     return new Outcome.BehaviourSwitched(command.version());
@@ -228,7 +228,7 @@ public final class NaiveShard extends NaiveView {
   private Outcome numberEvents(NumberEvents command) {
     int first = command.firstEvent();
     int last = command.lastEvent();
-    ModelRejection.when(
+    ModelRejection.throwIf(
         first < 1 || last < first || last == Integer.MAX_VALUE,
         Rejection.MALFORMED_COMMAND,
         "event numbers");
@@ -238,9 +238,9 @@ public final class NaiveShard extends NaiveView {
               && first == firstEvent
               && last < lastEvent
               && last - first + 1 >= eventsEver;
-      ModelRejection.when(
+      ModelRejection.throwIf(
           eventsEver > 0 && !dropsUnused, Rejection.EVENT_NUMBERS_GIVEN, firstEvent);
-      aboutToChange();
+      beginChange();
     }
     firstEvent = first;
     lastEvent = last;
@@ -248,13 +248,13 @@ public final class NaiveShard extends NaiveView {
   }
 
   private Outcome configure(ConfigureShard command) {
-    ModelRejection.when(
+    ModelRejection.throwIf(
         command.requestCapacity() < 1, Rejection.MALFORMED_COMMAND, "requestCapacity");
-    ModelRejection.when(
+    ModelRejection.throwIf(
         command.requestWindowMillis() < 1000, Rejection.MALFORMED_COMMAND, "requestWindowMillis");
     if (command.requestCapacity() != requestCapacity
         || command.requestWindowMillis() != requestWindowMillis) {
-      aboutToChange();
+      beginChange();
     }
     requestCapacity = command.requestCapacity();
     requestWindowMillis = command.requestWindowMillis();
@@ -262,10 +262,10 @@ public final class NaiveShard extends NaiveView {
   }
 
   /** Ends tokens and open orders past their deadline, the earliest first, orders before tokens. */
-  private void endWhatIsPastItsDeadline() {
+  private void expireDeadlines() {
     while (true) {
-      NaiveToken token = tokenRules.firstToEnd();
-      OrderView order = orderRules.nextToEnd();
+      NaiveToken token = tokenRules.nextToExpire();
+      OrderView order = orderRules.nextToExpire();
       if (order != null && (token == null || order.payByLogMillis() <= token.deadlineLogMillis)) {
         orderRules.expire(order);
       } else if (token != null) {
@@ -279,11 +279,11 @@ public final class NaiveShard extends NaiveView {
 
   /** Commands that came with a behaviour version are refused before it. */
   void checkBehaviour(int needed) {
-    ModelRejection.when(behaviourVersion < needed, Rejection.BEHAVIOUR_TOO_OLD, needed);
+    ModelRejection.throwIf(behaviourVersion < needed, Rejection.BEHAVIOUR_TOO_OLD, needed);
   }
 
   /** The event that a command is about, deleted or not. */
-  NaiveEvent toChange(int number) {
+  NaiveEvent requireEvent(int number) {
     NaiveEvent event = events.get(number);
     if (event == null) {
       throw ModelRejection.of(Rejection.EVENT_UNKNOWN, number);
@@ -293,13 +293,13 @@ public final class NaiveShard extends NaiveView {
   }
 
   /** Rejects a deleted event as unknown. */
-  NaiveEvent livingToChange(int number) {
-    NaiveEvent event = toChange(number);
-    ModelRejection.when(event.deleted(), Rejection.EVENT_UNKNOWN, number);
+  NaiveEvent requireUndeletedEvent(int number) {
+    NaiveEvent event = requireEvent(number);
+    ModelRejection.throwIf(event.deleted(), Rejection.EVENT_UNKNOWN, number);
     return event;
   }
 
-  boolean isOrder(NaiveEvent event, String reference) {
+  boolean hasOrder(NaiveEvent event, String reference) {
     String group = event.group();
     for (OrderView order : orders) {
       if (order.reference().equals(reference) && order.group().equals(group)) {
@@ -309,8 +309,8 @@ public final class NaiveShard extends NaiveView {
     return false;
   }
 
-  OrderView orderToChange(OrderCommand command) {
-    OrderView order = order(toChange(command.event()).number, command.order());
+  OrderView requireOrder(OrderCommand command) {
+    OrderView order = order(requireEvent(command.event()).number, command.order());
     if (order == null) {
       throw ModelRejection.of(Rejection.ORDER_UNKNOWN, command.order());
     }
@@ -318,27 +318,27 @@ public final class NaiveShard extends NaiveView {
   }
 
   /** Replaces an order, and publishes that in the first of its events that is left. */
-  void replace(OrderView order, OrderView turned, TicketAction action) {
+  void replaceOrder(OrderView order, OrderView turned, TicketAction action) {
     orders.set(orders.indexOf(order), turned);
     turned.events().stream()
         .map(number -> events.get(number))
         .filter(Objects::nonNull)
         .findFirst()
-        .ifPresent(event -> changed(event.orderChanged(turned, action)));
+        .ifPresent(event -> recordChange(event.orderChanged(turned, action)));
   }
 
-  void changed(Change change) {
+  void recordChange(Change change) {
     changes.add(change);
   }
 
-  void changed(
+  void recordChange(
       NaiveObject object,
       Change.Reason reason,
       String previous,
       int quantity,
       long token,
       String order) {
-    changed(object.event.objectChanged(object, reason, previous, quantity, token, order));
+    recordChange(object.event.objectChanged(object, reason, previous, quantity, token, order));
   }
 
   @Override
@@ -353,12 +353,12 @@ public final class NaiveShard extends NaiveView {
 
   @Override
   public List<ChartView> chartVersions(String workspace, String chart) {
-    return catalogue.versions(workspace, chart);
+    return catalogue.chartVersions(workspace, chart);
   }
 
   @Override
   public List<ChartView> charts(String workspace) {
-    return catalogue.newest(workspace);
+    return catalogue.newestCharts(workspace);
   }
 
   @Override

@@ -16,7 +16,7 @@ final class NaiveToken {
   final String buyer;
   long deadlineLogMillis;
   boolean ended;
-  TokenLifecycle use = TokenLifecycle.NONE;
+  TokenLifecycle lifecycle = TokenLifecycle.NONE;
 
   /** In the order of holding; an area keeps its first position. */
   final List<NaiveObject> held = new ArrayList<>();
@@ -28,7 +28,7 @@ final class NaiveToken {
     this.deadlineLogMillis = deadlineLogMillis;
   }
 
-  void forgetWhatIsNotHeld() {
+  void pruneHolds() {
     held.removeIf(object -> object.heldBy(token) == 0);
   }
 
@@ -53,6 +53,6 @@ final class NaiveToken {
           Selection.withQuantities(
               event.number, Arrays.copyOf(objects, here), Arrays.copyOf(quantities, here)));
     }
-    return new TokenView(token, workspace, buyer, deadlineLogMillis, ended, use, selections);
+    return new TokenView(token, workspace, buyer, deadlineLogMillis, ended, lifecycle, selections);
   }
 }

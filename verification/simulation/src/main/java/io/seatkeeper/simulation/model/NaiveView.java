@@ -29,11 +29,11 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
       Comparator.comparing(OrderView::group).thenComparing(OrderView::reference);
 
   final SortedMap<String, WorkspaceView> workspaces = new TreeMap<>();
-  final List<StoredDocument> papers = new ArrayList<>();
+  final List<StoredDocument> documents = new ArrayList<>();
   final SortedMap<Integer, NaiveEvent> events = new TreeMap<>();
   final List<NaiveToken> tokens = new ArrayList<>();
   final List<OrderView> orders = new ArrayList<>();
-  final List<Remembered> requestLog = new ArrayList<>();
+  final List<CachedResponse> requestLog = new ArrayList<>();
 
   /** The content hash of each archive, by name. */
   final SortedMap<String, Long> archives = new TreeMap<>();
@@ -47,11 +47,11 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
   long requestWindowMillis = 24L * 60 * 60 * 1000;
 
   /** An entry of the idempotency cache. */
-  record Remembered(RequestKey key, Outcome outcome, long logMillis, boolean light) {}
+  record CachedResponse(RequestKey key, Outcome outcome, long logMillis, boolean evictable) {}
 
   /** Returns the cached response with the same identity, whatever its digest. */
-  @Nullable Remembered remembered(RequestKey key) {
-    for (Remembered old : requestLog) {
+  @Nullable CachedResponse findCachedResponse(RequestKey key) {
+    for (CachedResponse old : requestLog) {
       if (old.key().identityHigh() == key.identityHigh()
           && old.key().identityLow() == key.identityLow()) {
         return old;
@@ -128,21 +128,26 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
 
   @Override
   public long nextOpeningWallMillis() {
-    return allEvents().stream().mapToLong(QueueDrawRules::next).min().orElse(Long.MAX_VALUE);
+    return allEvents().stream()
+        .mapToLong(QueueDrawRules::nextDueWallMillis)
+        .min()
+        .orElse(Long.MAX_VALUE);
   }
 
   @Override
-  public @Nullable StoredDocument paper(String workspace, String name) {
-    return papers(workspace, name).stream()
-        .filter(paper -> paper.name().equals(name))
+  public @Nullable StoredDocument document(String workspace, String name) {
+    return documents(workspace, name).stream()
+        .filter(document -> document.name().equals(name))
         .findFirst()
         .orElse(null);
   }
 
   @Override
-  public List<StoredDocument> papers(String workspace, String beginning) {
-    return papers.stream()
-        .filter(paper -> paper.workspace().equals(workspace) && paper.name().startsWith(beginning))
+  public List<StoredDocument> documents(String workspace, String prefix) {
+    return documents.stream()
+        .filter(
+            document ->
+                document.workspace().equals(workspace) && document.name().startsWith(prefix))
         .sorted(Comparator.comparing(StoredDocument::name))
         .toList();
   }
@@ -172,15 +177,15 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
 
   @Override
   public List<EventView> eventsWithRooms() {
-    return residentEvents().stream().filter(event -> isOn(event.room())).toList();
+    return residentEvents().stream().filter(event -> isWaitingRoomEnabled(event.room())).toList();
   }
 
-  private static boolean isOn(@Nullable WaitingRoomView room) {
-    return room != null && room.plan().on();
+  private static boolean isWaitingRoomEnabled(@Nullable WaitingRoomView room) {
+    return room != null && room.settings().on();
   }
 
   @Override
-  public int choosing(int event) {
+  public int activeBuyers(int event) {
     NaiveEvent found = event(event);
     return found == null || found.room == null
         ? 0
@@ -192,8 +197,8 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
     if (token == null) {
       return visitor.deadlineLogMillis() > now;
     }
-    boolean booked = token.selections().isEmpty() && event.peopleOf(token.buyer()) > 0;
-    return !token.ended() && token.use().orders() == 0 && !booked;
+    boolean booked = token.selections().isEmpty() && event.quantityOf(token.buyer()) > 0;
+    return !token.ended() && token.lifecycle().orders() == 0 && !booked;
   }
 
   @Override
@@ -216,7 +221,7 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
 
   @Override
   public int eventCount() {
-    return events.size() - archived().events();
+    return events.size() - archiveTotals().events();
   }
 
   @Override
@@ -234,7 +239,7 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
     List<OrderView> found = new ArrayList<>();
     if (events.containsKey(event)) {
       for (OrderView order : orders) {
-        if (order.isIn(event)) {
+        if (order.hasEvent(event)) {
           found.add(order);
         }
       }
@@ -247,7 +252,7 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
   public List<OrderView> refundsDue(String workspace) {
     return orders.stream()
         .filter(order -> order.workspace().equals(workspace))
-        .filter(order -> BalanceRules.due(order) > 0)
+        .filter(order -> BalanceRules.refundDue(order) > 0)
         .sorted(BY_REFERENCE)
         .toList();
   }
@@ -261,7 +266,7 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
   }
 
   @Override
-  public EventRevenueView money(int event) {
+  public EventRevenueView revenue(int event) {
     EventRevenueView money = EventRevenueView.NONE;
     for (OrderView order : orders(event)) {
       money = money.plus(order, event);
@@ -271,12 +276,12 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
 
   @Override
   public int orderCount() {
-    return orders.size() - (int) archived().orders();
+    return orders.size() - (int) archiveTotals().orders();
   }
 
   @Override
-  public Archived archived() {
-    return new Archived(
+  public ArchiveTotals archiveTotals() {
+    return new ArchiveTotals(
         archives.size(),
         (int) events.values().stream().filter(NaiveEvent::archived).count(),
         orders.stream().filter(order -> isArchived(order.group())).count());
@@ -300,7 +305,7 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
 
   @Override
   public @Nullable Outcome outcomeOf(RequestKey key) {
-    Remembered remembered = remembered(key);
+    CachedResponse remembered = findCachedResponse(key);
     return remembered != null && remembered.key().equals(key) ? remembered.outcome() : null;
   }
 
@@ -310,8 +315,8 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
   }
 
   @Override
-  public int firmRequestCount() {
-    return (int) requestLog.stream().filter(old -> !old.light()).count();
+  public int pinnedRequestCount() {
+    return (int) requestLog.stream().filter(old -> !old.evictable()).count();
   }
 
   @Override

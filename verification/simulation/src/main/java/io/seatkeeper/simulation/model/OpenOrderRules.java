@@ -30,19 +30,19 @@ final class OpenOrderRules {
   private final NaiveShard shard;
   private final SaleRules saleRules;
   private final SelectionRules selectionRules;
-  private final OrderAnnotationRules orderMarkRules;
+  private final OrderAnnotationRules annotationRules;
   private final TierRules tierRules;
 
   OpenOrderRules(NaiveShard shard, SaleRules saleRules) {
     this.shard = shard;
     this.saleRules = saleRules;
     this.selectionRules = new SelectionRules(shard);
-    this.orderMarkRules = new OrderAnnotationRules(shard);
+    this.annotationRules = new OrderAnnotationRules(shard);
     this.tierRules = new TierRules(shard);
   }
 
   /** The first behaviour version that has all of an opening. */
-  static int version(OpenOrder open) {
+  static int requiredVersion(OpenOrder open) {
     if (open.withoutFees() || !open.note().equals(ShopNote.NONE)) {
       return 13;
     }
@@ -55,47 +55,48 @@ final class OpenOrderRules {
     String group = selectionRules.event(command.event()).group();
     for (OrderView known : shard.orders) {
       if (known.group().equals(group) && known.reference().equals(reference)) {
-        return again(known, command);
+        return handleRepeatedOpen(known, command);
       }
     }
-    NaiveToken token = token(command, group);
-    List<OrderItem> items = command.items().isEmpty() ? all(token, group) : command.items();
+    NaiveToken token = requireUsableToken(command, group);
+    List<OrderItem> items =
+        command.items().isEmpty() ? allHeldItems(token, group) : command.items();
     checkItems(items, command, group);
-    orderMarkRules.checkUses(command);
-    ClaimRules.Priced priced =
-        new ClaimRules(shard, command, some -> listed(command, some)).price(items);
+    annotationRules.checkPromoCodeLimit(command);
+    ClaimRules.PricedOrder priced =
+        new ClaimRules(shard, command, some -> linesAtListPrice(command, some)).price(items);
     String currency =
         items.stream()
             .map(item -> selectionRules.event(item.event()).prices.currency())
             .max(Comparator.naturalOrder())
             .orElseThrow();
     List<OrderLine> lines = withFees(command, priced.listed());
-    List<OrderLine> reduced = new ArrayList<>(OrderAnnotationRules.reduced(command, lines));
+    List<OrderLine> reduced = new ArrayList<>(OrderAnnotationRules.applyDiscount(command, lines));
     for (OrderLine returned : withFees(command, priced.returned())) {
       returned.appendTo(lines);
       returned.appendTo(reduced);
     }
-    ModelRejection.when(
+    ModelRejection.throwIf(
         command.payByLogMillis() <= shard.now, Rejection.MALFORMED_COMMAND, "payByLogMillis");
     for (OrderItem item : items) {
       NaiveEvent event = selectionRules.event(item.event());
-      ModelRejection.when(
+      ModelRejection.throwIf(
           event.objects.stream().anyMatch(object -> object.bookedBy(reference) > 0),
           Rejection.ORDER_EXISTS,
           reference);
-      ModelRejection.when(
+      ModelRejection.throwIf(
           command.payByLogMillis() - shard.now > event.settings.maxHoldMillis(),
           Rejection.TOKEN_LEASE_TOO_LONG,
           event.key);
     }
 
-    shard.aboutToChange();
-    OrderView order = order(command, token, group, reduced, currency);
+    shard.beginChange();
+    OrderView order = buildOrder(command, token, group, reduced, currency);
     if (!command.code().equals(OrderCode.NONE)) {
-      long saved = order(command, token, group, lines, currency).total() - order.total();
+      long saved = buildOrder(command, token, group, lines, currency).total() - order.total();
       String code = command.code().code();
       order =
-          OrderAnnotationRules.marked(
+          OrderAnnotationRules.withAnnotations(
               order,
               new OrderAnnotations(
                   code,
@@ -109,24 +110,27 @@ final class OpenOrderRules {
                   0,
                   TicketHistory.NONE));
     }
-    order = OrderAnnotationRules.marked(order, order.marks().withNote(command.note()));
-    int orders = token.use.orders() + (shard.openOrders(token.token).isEmpty() ? 1 : 0);
+    order =
+        OrderAnnotationRules.withAnnotations(order, order.annotations().withNote(command.note()));
+    int orders = token.lifecycle.orders() + (shard.openOrders(token.token).isEmpty() ? 1 : 0);
     token.deadlineLogMillis =
         Math.max(token.deadlineLogMillis, command.payByLogMillis() + AFTERWARDS_MILLIS);
-    token.use = new TokenLifecycle(token.use.extensions(), token.use.extendedMillis(), orders);
+    token.lifecycle =
+        new TokenLifecycle(token.lifecycle.extensions(), token.lifecycle.extendedMillis(), orders);
     shard.orders.add(order);
     priced
         .claims()
         .forEach(
             offer ->
-                shard.ticketRules.assign(selectionRules.event(command.event()), offer, reference));
-    shard.changed(selectionRules.event(lines.getFirst().event()).orderChanged(order));
-    return answer(order);
+                shard.ticketRules.assignBuyer(
+                    selectionRules.event(command.event()), offer, reference));
+    shard.recordChange(selectionRules.event(lines.getFirst().event()).orderChanged(order));
+    return toOutcome(order);
   }
 
-  private List<OrderLine> listed(OpenOrder command, List<OrderItem> items) {
+  private List<OrderLine> linesAtListPrice(OpenOrder command, List<OrderItem> items) {
     List<OrderLine> lines = new ArrayList<>();
-    price(tierRules.allocate(items, command.code().code()), lines);
+    priceItems(tierRules.allocate(items, command.code().code()), lines);
     return lines;
   }
 
@@ -149,33 +153,34 @@ final class OpenOrderRules {
 
   private void checkShape(OpenOrder command) {
     int length = command.order().length();
-    ModelRejection.when(length == 0 || length > 64, Rejection.MALFORMED_COMMAND, "order");
-    ModelRejection.when(command.token() == 0, Rejection.MALFORMED_COMMAND, "token");
-    ModelRejection.when(
+    ModelRejection.throwIf(length == 0 || length > 64, Rejection.MALFORMED_COMMAND, "order");
+    ModelRejection.throwIf(command.token() == 0, Rejection.MALFORMED_COMMAND, "token");
+    ModelRejection.throwIf(
         command.idempotencyId().length() > 128, Rejection.MALFORMED_COMMAND, "idempotencyId");
-    orderMarkRules.checkShape(command.code());
+    annotationRules.checkShape(command.code());
     ShopNote note = command.note();
-    ModelRejection.when(
+    ModelRejection.throwIf(
         note.reference().length() > 128
             || note.basket().length() > 128
             || note.metadata().length() > 2048,
         Rejection.MALFORMED_COMMAND,
         "note");
-    ModelRejection.when(command.items().size() > MAX_ITEMS, Rejection.TOO_MANY_OBJECTS, MAX_ITEMS);
+    ModelRejection.throwIf(
+        command.items().size() > MAX_ITEMS, Rejection.TOO_MANY_OBJECTS, MAX_ITEMS);
     for (OrderItem item : command.items()) {
-      ModelRejection.when(item.quantity() < 1, Rejection.QUANTITY_INVALID, item.object());
+      ModelRejection.throwIf(item.quantity() < 1, Rejection.QUANTITY_INVALID, item.object());
     }
   }
 
-  private Outcome again(OrderView known, OpenOrder command) {
+  private Outcome handleRepeatedOpen(OrderView known, OpenOrder command) {
     boolean same =
         known.token() == command.token()
             && known.events().contains(command.event())
             && known.idempotencyId().equals(command.idempotencyId())
-            && known.marks().code().equals(command.code().code());
+            && known.annotations().code().equals(command.code().code());
     List<OrderItem> items = command.items();
     if (!items.isEmpty()
-        && (known.state() != OrderState.OPEN || shard.claimedBy(known).isEmpty())) {
+        && (known.state() != OrderState.OPEN || shard.returnsClaimedBy(known).isEmpty())) {
       List<OrderLine> left = new ArrayList<>(known.lines());
       for (OrderItem item : items) {
         boolean split =
@@ -193,34 +198,35 @@ final class OpenOrderRules {
       }
       same &= left.isEmpty();
     }
-    ModelRejection.when(!same, Rejection.ORDER_EXISTS, command.order());
+    ModelRejection.throwIf(!same, Rejection.ORDER_EXISTS, command.order());
     boolean stands =
         List.of(OrderState.OPEN, OrderState.CONFIRMED, OrderState.CAPTURED).contains(known.state());
-    ModelRejection.when(!stands, Rejection.ORDER_ENDED, known.state());
-    return answer(known);
+    ModelRejection.throwIf(!stands, Rejection.ORDER_ENDED, known.state());
+    return toOutcome(known);
   }
 
-  private NaiveToken token(OpenOrder command, String group) {
+  private NaiveToken requireUsableToken(OpenOrder command, String group) {
     NaiveToken token = shard.knownToken(command.token());
     if (token == null || token.ended) {
       throw ModelRejection.of(Rejection.TOKEN_EXPIRED, "");
     }
     for (OrderView open : shard.openOrders(command.token())) {
-      String basket = open.marks().note().basket();
+      String basket = open.annotations().note().basket();
       boolean together =
           !basket.isEmpty()
               && basket.equals(command.note().basket())
               && !open.group().equals(group);
-      ModelRejection.when(!together, Rejection.ORDER_STILL_OPEN, open.reference());
+      ModelRejection.throwIf(!together, Rejection.ORDER_STILL_OPEN, open.reference());
     }
-    ModelRejection.when(
-        shard.openOrders(command.token()).isEmpty() && token.use.orders() >= MAX_ORDERS_A_TOKEN,
+    ModelRejection.throwIf(
+        shard.openOrders(command.token()).isEmpty()
+            && token.lifecycle.orders() >= MAX_ORDERS_A_TOKEN,
         Rejection.TOKEN_ORDERS_USED_UP,
         MAX_ORDERS_A_TOKEN);
     return token;
   }
 
-  private static List<OrderItem> all(NaiveToken token, String group) {
+  private static List<OrderItem> allHeldItems(NaiveToken token, String group) {
     List<OrderItem> items = new ArrayList<>();
     for (NaiveObject object : token.held) {
       if (object.event.group().equals(group)) {
@@ -231,15 +237,15 @@ final class OpenOrderRules {
   }
 
   private void checkItems(List<OrderItem> items, OpenOrder command, String group) {
-    ModelRejection.when(items.isEmpty(), Rejection.NOTHING_SELECTED, "");
-    ModelRejection.when(items.size() > MAX_ITEMS, Rejection.TOO_MANY_OBJECTS, MAX_ITEMS);
-    ModelRejection.when(
+    ModelRejection.throwIf(items.isEmpty(), Rejection.NOTHING_SELECTED, "");
+    ModelRejection.throwIf(items.size() > MAX_ITEMS, Rejection.TOO_MANY_OBJECTS, MAX_ITEMS);
+    ModelRejection.throwIf(
         items.stream().noneMatch(item -> item.event() == command.event()),
         Rejection.MALFORMED_COMMAND,
         "event");
     for (OrderItem item : items) {
       NaiveEvent event = selectionRules.event(item.event());
-      ModelRejection.when(
+      ModelRejection.throwIf(
           !event.group().equals(group), Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key);
       saleRules.checkOpen(event, command.caller());
     }
@@ -250,15 +256,17 @@ final class OpenOrderRules {
       int sum = item.quantity();
       for (OrderItem earlier : items.subList(0, at)) {
         if (earlier.event() == item.event() && earlier.object() == item.object()) {
-          ModelRejection.when(
+          ModelRejection.throwIf(
               !object.isArea() || earlier.ticketType().equals(item.ticketType()),
               Rejection.OBJECT_REPEATED,
-              object.drawn.label());
+              object.definition.label());
           sum += earlier.quantity();
         }
       }
-      ModelRejection.when(
-          object.heldBy(command.token()) < sum, Rejection.NOT_HELD_BY_TOKEN, object.drawn.label());
+      ModelRejection.throwIf(
+          object.heldBy(command.token()) < sum,
+          Rejection.NOT_HELD_BY_TOKEN,
+          object.definition.label());
       if (shard.behaviourVersion >= 5) {
         SelectionRules.checkNotWithdrawn(object);
       }
@@ -266,7 +274,7 @@ final class OpenOrderRules {
   }
 
   /** Adds a line for each item. */
-  void price(List<OrderItem> items, List<OrderLine> lines) {
+  void priceItems(List<OrderItem> items, List<OrderLine> lines) {
     String currency = "";
     for (OrderItem item : items) {
       NaiveEvent event = selectionRules.event(item.event());
@@ -276,18 +284,18 @@ final class OpenOrderRules {
       long amount = 0;
       long fee = 0;
       if (prices.currency().isEmpty()) {
-        ModelRejection.when(
-            !type.isEmpty(), Rejection.TICKET_TYPE_NOT_OFFERED, object.drawn.label());
+        ModelRejection.throwIf(
+            !type.isEmpty(), Rejection.TICKET_TYPE_NOT_OFFERED, object.definition.label());
       } else {
-        ModelRejection.when(
+        ModelRejection.throwIf(
             !currency.isEmpty() && !currency.equals(prices.currency()),
             Rejection.CURRENCIES_DIFFER,
             event.key);
         type = type.isEmpty() ? prices.ticketTypes().getFirst().key() : type;
-        String category = event.venue.categories().get(object.drawn.category()).key();
+        String category = event.venue.categories().get(object.definition.category()).key();
         Prices.Price price = prices.price(category, type);
         if (price == null) {
-          throw ModelRejection.of(Rejection.TICKET_TYPE_NOT_OFFERED, object.drawn.label());
+          throw ModelRejection.of(Rejection.TICKET_TYPE_NOT_OFFERED, object.definition.label());
         }
         currency = prices.currency();
         amount = price.amount();
@@ -301,7 +309,7 @@ final class OpenOrderRules {
               type,
               amount,
               fee,
-              tierRules.name(item.event(), type)));
+              tierRules.typeName(item.event(), type)));
     }
   }
 
@@ -309,7 +317,7 @@ final class OpenOrderRules {
     return price > 0 || shard.behaviourVersion < 5;
   }
 
-  private OrderView order(
+  private OrderView buildOrder(
       OpenOrder command, NaiveToken token, String group, List<OrderLine> lines, String currency) {
     long orderFee = 0;
     long total = 0;
@@ -339,7 +347,7 @@ final class OpenOrderRules {
         OrderLedger.EMPTY);
   }
 
-  static Outcome answer(OrderView order) {
+  static Outcome toOutcome(OrderView order) {
     return new Outcome.OrderOpened(
         order.reference(), order.payByLogMillis(), order.currency(), order.total());
   }

@@ -43,24 +43,24 @@ final class OrderAnnotationRules {
             && code.amount() <= MAX_MONEY
             && (code.percent() == 0 || code.amount() == 0)
             && code.ticketTypes().size() <= 32;
-    ModelRejection.when(!possible, Rejection.MALFORMED_COMMAND, "code");
+    ModelRejection.throwIf(!possible, Rejection.MALFORMED_COMMAND, "code");
   }
 
-  void checkUses(OpenOrder command) {
+  void checkPromoCodeLimit(OpenOrder command) {
     OrderCode code = command.code();
     int uses = 0;
-    for (PromoCodeUsage use : uses(command.event())) {
+    for (PromoCodeUsage use : promoCodeUsage(command.event())) {
       uses += use.code().equals(code.code()) ? use.orders() : 0;
     }
-    ModelRejection.when(
+    ModelRejection.throwIf(
         code.mostOrders() > 0 && uses >= code.mostOrders(), Rejection.CODE_USED_UP, code.code());
   }
 
   /** The codes of an event with the orders that count, by name. */
-  List<PromoCodeUsage> uses(int event) {
+  List<PromoCodeUsage> promoCodeUsage(int event) {
     TreeMap<String, PromoCodeUsage> uses = new TreeMap<>();
     for (OrderView order : shard.orders) {
-      OrderAnnotations marks = order.marks();
+      OrderAnnotations marks = order.annotations();
       boolean counts =
           List.of(OrderState.OPEN, OrderState.CONFIRMED, OrderState.CAPTURED)
               .contains(order.state());
@@ -69,14 +69,15 @@ final class OrderAnnotationRules {
             uses.getOrDefault(marks.code(), new PromoCodeUsage(marks.code(), 0, 0));
         uses.put(
             marks.code(),
-            new PromoCodeUsage(marks.code(), before.orders() + 1, before.saved() + marks.saved()));
+            new PromoCodeUsage(
+                marks.code(), before.orders() + 1, before.saved() + marks.discount()));
       }
     }
     return List.copyOf(uses.values());
   }
 
   /** An order's lines with the prices that its code leaves. */
-  static List<OrderLine> reduced(OpenOrder command, List<OrderLine> lines) {
+  static List<OrderLine> applyDiscount(OpenOrder command, List<OrderLine> lines) {
     OrderCode code = command.code();
     List<OrderLine> reduced = new ArrayList<>();
     for (OrderLine line : lines) {
@@ -102,30 +103,31 @@ final class OrderAnnotationRules {
   }
 
   /** An open order with more time; the same one when it has just that already. */
-  OrderView prolonged(ProlongOrder command, OrderView order) {
+  OrderView prolongOrder(ProlongOrder command, OrderView order) {
     boolean booked = order.state() == OrderState.CONFIRMED || order.state() == OrderState.CAPTURED;
-    ModelRejection.when(booked, Rejection.ORDER_STEP_NOT_POSSIBLE, order.state());
-    ModelRejection.when(order.state() != OrderState.OPEN, Rejection.ORDER_ENDED, order.state());
+    ModelRejection.throwIf(booked, Rejection.ORDER_STEP_NOT_POSSIBLE, order.state());
+    ModelRejection.throwIf(order.state() != OrderState.OPEN, Rejection.ORDER_ENDED, order.state());
     long payBy = command.payByLogMillis();
-    if (order.marks().prolonged()) {
-      ModelRejection.when(
+    if (order.annotations().prolonged()) {
+      ModelRejection.throwIf(
           payBy != order.payByLogMillis(), Rejection.ORDER_PROLONGED, order.reference());
       return order;
     }
-    ModelRejection.when(
+    ModelRejection.throwIf(
         payBy <= order.payByLogMillis(), Rejection.MALFORMED_COMMAND, "payByLogMillis");
     for (OrderLine line : order.lines()) {
       NaiveEvent event = shard.events.get(line.event());
       boolean tooLong = event != null && payBy - shard.now > event.settings.maxHoldMillis();
-      ModelRejection.when(tooLong, Rejection.TOKEN_LEASE_TOO_LONG, event == null ? "" : event.key);
+      ModelRejection.throwIf(
+          tooLong, Rejection.TOKEN_LEASE_TOO_LONG, event == null ? "" : event.key);
     }
-    OrderAnnotations marks = order.marks();
-    return marked(
-        order.payableUntil(payBy),
+    OrderAnnotations marks = order.annotations();
+    return withAnnotations(
+        order.withDeadline(payBy),
         new OrderAnnotations(
             marks.code(),
             marks.codeEvent(),
-            marks.saved(),
+            marks.discount(),
             true,
             0,
             0,
@@ -136,7 +138,7 @@ final class OrderAnnotationRules {
   }
 
   /** A token lives a minute longer than its open order. */
-  void outliveOrder(OrderView order) {
+  void extendTokenPastOrder(OrderView order) {
     NaiveToken token = shard.knownToken(order.token());
     if (token != null) {
       token.deadlineLogMillis = Math.max(token.deadlineLogMillis, order.payByLogMillis() + 60_000);
@@ -144,43 +146,44 @@ final class OrderAnnotationRules {
   }
 
   /** A reservation with a later deadline; the same one when it has that deadline already. */
-  OrderView extended(ExtendReservation command, OrderView order) {
+  OrderView extendReservation(ExtendReservation command, OrderView order) {
     boolean reserved = order.state() == OrderState.CONFIRMED && !order.payment().isEmpty();
-    ModelRejection.when(!reserved, Rejection.ORDER_STEP_NOT_POSSIBLE, order.state());
+    ModelRejection.throwIf(!reserved, Rejection.ORDER_STEP_NOT_POSSIBLE, order.state());
     long until = command.untilWallMillis();
     List<Long> earlier =
-        List.of(command.originalWallMillis(), order.marks().extendedUntilWallMillis());
-    ModelRejection.when(
+        List.of(command.originalWallMillis(), order.annotations().extendedUntilWallMillis());
+    ModelRejection.throwIf(
         earlier.stream().anyMatch(each -> each > until),
         Rejection.MALFORMED_COMMAND,
         "untilWallMillis");
     if (earlier.contains(until)) {
       return order;
     }
-    ModelRejection.when(
+    ModelRejection.throwIf(
         earlier.stream().allMatch(each -> each <= shard.wallMillis),
         Rejection.ORDER_ENDED,
         OrderState.EXPIRED);
-    return marked(order.in(order.state(), shard.wallMillis), order.marks().extendedUntil(until));
+    return withAnnotations(
+        order.withState(order.state(), shard.wallMillis), order.annotations().extendedUntil(until));
   }
 
   /** A paid order with the next number of its first event. */
-  OrderView numbered(OrderView order) {
+  OrderView withReceiptNumber(OrderView order) {
     if (shard.behaviourVersion < 10) {
       return order;
     }
     int receipts = 0;
     for (OrderView other : shard.orders) {
-      boolean sameSeries = other.marks().receiptSeries() == shard.receiptSeries;
+      boolean sameSeries = other.annotations().receiptSeries() == shard.receiptSeries;
       receipts += other.receipt() > 0 && other.event() == order.event() && sameSeries ? 1 : 0;
     }
-    OrderAnnotations marks = order.marks();
-    return marked(
+    OrderAnnotations marks = order.annotations();
+    return withAnnotations(
         order,
         new OrderAnnotations(
             marks.code(),
             marks.codeEvent(),
-            marks.saved(),
+            marks.discount(),
             marks.prolonged(),
             receipts + 1,
             shard.receiptSeries,
@@ -191,26 +194,26 @@ final class OrderAnnotationRules {
   }
 
   /** An order after a refund came back; the same one when that is known. */
-  OrderView failed(RecordRefundFailure command, OrderView order) {
+  OrderView withFailedRefund(RecordRefundFailure command, OrderView order) {
     String failed = command.refund();
-    OrderAnnotations marks = order.marks();
+    OrderAnnotations marks = order.annotations();
     if (marks.failedRefunds().contains(failed)) {
       return order;
     }
     boolean known = order.refunds().stream().anyMatch(refund -> refund.refund().equals(failed));
-    ModelRejection.when(
-        !known && BalanceRules.due(order) == 0, Rejection.REFUND_NOT_DUE, order.reference());
-    ModelRejection.when(
+    ModelRejection.throwIf(
+        !known && BalanceRules.refundDue(order) == 0, Rejection.REFUND_NOT_DUE, order.reference());
+    ModelRejection.throwIf(
         marks.failedRefunds().size() >= 50, Rejection.TOO_MUCH_STATE, "refunds of an order");
     List<String> all = new ArrayList<>(marks.failedRefunds());
     all.add(failed);
     OrderView marked =
-        marked(
+        withAnnotations(
             order,
             new OrderAnnotations(
                 marks.code(),
                 marks.codeEvent(),
-                marks.saved(),
+                marks.discount(),
                 marks.prolonged(),
                 marks.receipt(),
                 marks.receiptSeries(),
@@ -221,28 +224,29 @@ final class OrderAnnotationRules {
 
     OrderView open =
         marked
-            .paid(OrderState.REFUND_DUE, shard.wallMillis, order.payment(), "")
-            .with(without(failed, order.refunds(), order), shard.wallMillis);
+            .withPayment(OrderState.REFUND_DUE, shard.wallMillis, order.payment(), "")
+            .withLedger(ledgerWithoutRefund(failed, order.refunds(), order), shard.wallMillis);
     long due = open.total();
     for (Refund refund : open.ledger().refunds()) {
       due -= refund.payment().equals(order.payment()) ? refund.amount() : 0;
     }
-    due = BalanceRules.isCorrected(order) ? BalanceRules.counted(open) : due;
+    due = BalanceRules.isCorrected(order) ? BalanceRules.netBalance(open) : due;
     if (order.state() == OrderState.REFUNDED && due > 0) {
       return open;
     }
     String settledBy = order.refund().equals(failed) ? "" : order.refund();
     return marked
-        .with(without(failed, order.ledger().refunds(), order), shard.wallMillis)
-        .paid(order.state(), shard.wallMillis, order.payment(), settledBy);
+        .withLedger(ledgerWithoutRefund(failed, order.ledger().refunds(), order), shard.wallMillis)
+        .withPayment(order.state(), shard.wallMillis, order.payment(), settledBy);
   }
 
-  private static OrderLedger without(String failed, List<Refund> refunds, OrderView order) {
+  private static OrderLedger ledgerWithoutRefund(
+      String failed, List<Refund> refunds, OrderView order) {
     List<Refund> left = refunds.stream().filter(each -> !each.refund().equals(failed)).toList();
     return new OrderLedger(order.ledger().secondPayments(), left, order.ledger().corrections());
   }
 
-  static OrderView marked(OrderView order, OrderAnnotations marks) {
+  static OrderView withAnnotations(OrderView order, OrderAnnotations marks) {
     return new OrderView(
         order.workspace(),
         order.group(),

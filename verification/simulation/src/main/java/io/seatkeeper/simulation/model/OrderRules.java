@@ -43,14 +43,14 @@ final class OrderRules {
   private final ReleaseRules releaseRules;
   private final OpenOrderRules openRules;
   final CorrectionRules correctionRules;
-  private final OrderAnnotationRules orderMarkRules;
+  private final OrderAnnotationRules annotationRules;
 
   OrderRules(NaiveShard shard, ReleaseRules releaseRules, SaleRules saleRules) {
     this.shard = shard;
     this.releaseRules = releaseRules;
     this.openRules = new OpenOrderRules(shard, saleRules);
     this.correctionRules = new CorrectionRules(shard, saleRules, openRules);
-    this.orderMarkRules = new OrderAnnotationRules(shard);
+    this.annotationRules = new OrderAnnotationRules(shard);
   }
 
   Outcome apply(OrderCommand command) {
@@ -60,7 +60,7 @@ final class OrderRules {
           case OrderCommand.ChangeTicket it -> it.action() == TicketAction.EXPIRE_RETURN ? 24 : 22;
           case ExtendReservation extend -> 21;
           case RecordRefundFailure failure -> 10;
-          case OpenOrder open -> OpenOrderRules.version(open);
+          case OpenOrder open -> OpenOrderRules.requiredVersion(open);
           case CorrectOrder correct -> 9;
           case RecordPayment payment -> payment.taken() != 0 ? 9 : payment.evenSecond() ? 5 : 3;
           case RecordRefund refund -> refund.payment().isEmpty() && refund.amount() == 0 ? 3 : 5;
@@ -72,36 +72,37 @@ final class OrderRules {
       case ConfirmOrder confirm -> confirm(confirm);
       case FailOrder fail -> fail(fail);
       case CancelOrder cancel -> cancel(cancel);
-      case VoidOrder giveUp -> giveUp(giveUp);
-      case RecordPayment payment -> payment(payment);
+      case VoidOrder voiding -> voidOrder(voiding);
+      case RecordPayment payment -> recordPayment(payment);
       case RecordRefund refund -> refund(refund);
       case CorrectOrder correct -> correct(correct);
       case ProlongOrder prolong -> prolong(prolong);
       case OrderCommand.ChangeTicket ticket -> shard.ticketRules.change(ticket);
       case ExtendReservation extend ->
-          new Outcome.OrderConfirmed(update(extend, orderMarkRules::extended).reference(), 0);
-      case RecordRefundFailure failure -> refundFailure(failure);
+          new Outcome.OrderConfirmed(
+              update(extend, annotationRules::extendReservation).reference(), 0);
+      case RecordRefundFailure failure -> recordRefundFailure(failure);
     };
   }
 
   private Outcome prolong(ProlongOrder command) {
-    OrderView prolonged = update(command, orderMarkRules::prolonged);
-    orderMarkRules.outliveOrder(prolonged);
-    return OpenOrderRules.answer(prolonged);
+    OrderView prolonged = update(command, annotationRules::prolongOrder);
+    annotationRules.extendTokenPastOrder(prolonged);
+    return OpenOrderRules.toOutcome(prolonged);
   }
 
-  private Outcome refundFailure(RecordRefundFailure command) {
+  private Outcome recordRefundFailure(RecordRefundFailure command) {
     checkText(command.refund(), 1, "refund");
-    OrderView failed = update(command, orderMarkRules::failed);
+    OrderView failed = update(command, annotationRules::withFailedRefund);
     return new Outcome.RefundFailureRecorded(failed.reference(), failed.state());
   }
 
   private <C extends OrderCommand> OrderView update(
       C command, BiFunction<C, OrderView, OrderView> rule) {
-    OrderView order = order(command);
+    OrderView order = requireOrder(command);
     OrderView next = rule.apply(command, order);
     if (!next.equals(order)) {
-      shard.aboutToChange();
+      shard.beginChange();
       replace(order, next);
     }
     return next;
@@ -109,21 +110,21 @@ final class OrderRules {
 
   private Outcome confirm(ConfirmOrder command) {
     checkText(command.payment(), 0, "payment");
-    OrderView order = order(command);
+    OrderView order = requireOrder(command);
     if (order.state() == OrderState.CONFIRMED || order.state() == OrderState.CAPTURED) {
-      checkSame(order.payment(), command.payment(), order);
+      checkSamePayment(order.payment(), command.payment(), order);
       return new Outcome.OrderConfirmed(order.reference(), 0);
     }
     checkNotEnded(order, OrderState.OPEN);
     boolean free = order.total() == 0;
-    ModelRejection.when(
+    ModelRejection.throwIf(
         free && !command.payment().isEmpty(), Rejection.PAYMENT_NOT_NEEDED, order.reference());
-    ModelRejection.when(
+    ModelRejection.throwIf(
         !free && command.payment().isEmpty(), Rejection.PAYMENT_NEEDED, order.reference());
 
-    shard.aboutToChange();
+    shard.beginChange();
     for (OrderLine line : order.lines()) {
-      NaiveObject object = object(line);
+      NaiveObject object = objectOf(line);
       String previous = object.status;
       if (object.isArea()) {
         AreaRules.bookHeld(
@@ -133,8 +134,8 @@ final class OrderRules {
         object.token = 0;
         object.order = order.reference();
       }
-      forgetWhatIsNotHeld(order);
-      shard.changed(
+      pruneHolds(order);
+      shard.recordChange(
           object,
           Change.Reason.BOOKED,
           previous,
@@ -142,24 +143,24 @@ final class OrderRules {
           order.token(),
           order.reference());
     }
-    turn(order, OrderState.CONFIRMED, command.payment(), "");
+    transition(order, OrderState.CONFIRMED, command.payment(), "");
     return new Outcome.OrderConfirmed(order.reference(), order.lines().size());
   }
 
   private Outcome fail(FailOrder command) {
-    OrderView order = order(command);
+    OrderView order = requireOrder(command);
     if (order.state() != OrderState.FAILED) {
-      checkStep(order, OrderState.CONFIRMED, OrderState.CAPTURED);
+      rejectInStates(order, OrderState.CONFIRMED, OrderState.CAPTURED);
       checkNotEnded(order, OrderState.OPEN);
 
-      shard.aboutToChange();
-      turn(order, OrderState.FAILED, "", "");
+      shard.beginChange();
+      transition(order, OrderState.FAILED, "", "");
     }
     return new Outcome.OrderFailed(order.reference());
   }
 
   private Outcome cancel(CancelOrder command) {
-    OrderView order = order(command);
+    OrderView order = requireOrder(command);
     OrderState state = order.state();
     if (state == OrderState.CANCELLED
         || state == OrderState.REFUND_DUE
@@ -168,78 +169,78 @@ final class OrderRules {
     }
     checkNotEnded(order, OrderState.OPEN, OrderState.CONFIRMED, OrderState.CAPTURED);
 
-    shard.aboutToChange();
+    shard.beginChange();
     OrderState next = state == OrderState.CAPTURED ? OrderState.REFUND_DUE : OrderState.CANCELLED;
-    OrderView due = order.in(OrderState.REFUND_DUE, 0);
+    OrderView due = order.withState(OrderState.REFUND_DUE, 0);
     if (next == OrderState.REFUND_DUE
         && BalanceRules.isCorrected(order)
-        && BalanceRules.counted(due) == 0) {
+        && BalanceRules.netBalance(due) == 0) {
       next = OrderState.REFUNDED;
     }
-    int freed = free(order, Change.Reason.RELEASED);
-    turn(order, next, order.payment(), "");
+    int freed = releasePlaces(order, Change.Reason.RELEASED);
+    transition(order, next, order.payment(), "");
     return new Outcome.OrderCancelled(order.reference(), next, freed);
   }
 
   private Outcome correct(CorrectOrder command) {
     CorrectionRules.checkShape(command);
-    OrderView order = order(command);
-    CorrectionRules.Corrected corrected = correctionRules.correct(command, order);
+    OrderView order = requireOrder(command);
+    CorrectionRules.Correction corrected = correctionRules.correct(command, order);
 
-    shard.aboutToChange();
+    shard.beginChange();
     for (OrderLine line : corrected.returned()) {
-      free(line, order, Change.Reason.RELEASED);
+      releasePlaces(line, order, Change.Reason.RELEASED);
     }
     for (OrderLine line : corrected.taken()) {
       correctionRules.book(line, order);
     }
     OrderView turned = corrected.order();
     replace(order, turned);
-    long left = BalanceRules.counted(turned);
+    long left = BalanceRules.netBalance(turned);
     return new Outcome.OrderCorrected(
         turned.reference(),
         turned.state(),
         turned.total(),
-        BalanceRules.due(turned),
+        BalanceRules.refundDue(turned),
         Math.max(0, -left),
         corrected.returned().size() + corrected.taken().size());
   }
 
-  private Outcome giveUp(VoidOrder command) {
-    OrderView order = order(command);
+  private Outcome voidOrder(VoidOrder command) {
+    OrderView order = requireOrder(command);
     if (order.state() == OrderState.VOIDED) {
       return new Outcome.OrderVoided(order.reference(), 0);
     }
-    ModelRejection.when(
+    ModelRejection.throwIf(
         order.state() == OrderState.OPEN, Rejection.ORDER_NOT_CONFIRMED, order.reference());
-    checkStep(order, OrderState.CAPTURED);
+    rejectInStates(order, OrderState.CAPTURED);
     checkNotEnded(order, OrderState.CONFIRMED);
-    ModelRejection.when(order.total() == 0, Rejection.ORDER_STEP_NOT_POSSIBLE, order.state());
+    ModelRejection.throwIf(order.total() == 0, Rejection.ORDER_STEP_NOT_POSSIBLE, order.state());
 
-    shard.aboutToChange();
-    int freed = free(order, Change.Reason.RELEASED);
-    turn(order, OrderState.VOIDED, order.payment(), "");
+    shard.beginChange();
+    int freed = releasePlaces(order, Change.Reason.RELEASED);
+    transition(order, OrderState.VOIDED, order.payment(), "");
     return new Outcome.OrderVoided(order.reference(), freed);
   }
 
-  private Outcome payment(RecordPayment command) {
+  private Outcome recordPayment(RecordPayment command) {
     checkText(command.payment(), 1, "payment");
     boolean possible = command.taken() >= 0 && command.taken() <= 1_000_000_000_000L;
-    ModelRejection.when(!possible, Rejection.MALFORMED_COMMAND, "taken");
-    OrderView order = order(command);
-    ModelRejection.when(
-        BalanceRules.price(order) == 0, Rejection.PAYMENT_NOT_NEEDED, order.reference());
-    ModelRejection.when(
+    ModelRejection.throwIf(!possible, Rejection.MALFORMED_COMMAND, "taken");
+    OrderView order = requireOrder(command);
+    ModelRejection.throwIf(
+        BalanceRules.chargedAmount(order) == 0, Rejection.PAYMENT_NOT_NEEDED, order.reference());
+    ModelRejection.throwIf(
         order.state() == OrderState.OPEN, Rejection.ORDER_NOT_CONFIRMED, order.reference());
     boolean another = !order.payment().isEmpty() && !order.payment().equals(command.payment());
-    if (another && !isFirst(command, order)) {
-      ModelRejection.when(!command.evenSecond(), Rejection.PAYMENT_DIFFERS, order.reference());
-      second(command, order);
+    if (another && !isFirstPayment(command, order)) {
+      ModelRejection.throwIf(!command.evenSecond(), Rejection.PAYMENT_DIFFERS, order.reference());
+      recordSecondPayment(command, order);
       return new Outcome.PaymentRecorded(order.reference(), order.state());
     }
-    ModelRejection.when(
+    ModelRejection.throwIf(
         command.taken() != 0
-            && command.taken() != BalanceRules.price(order)
+            && command.taken() != BalanceRules.chargedAmount(order)
             && !BalanceRules.takesAnyAmount(order),
         Rejection.PAYMENT_DIFFERS,
         order.reference());
@@ -250,62 +251,66 @@ final class OrderRules {
           default -> OrderState.REFUND_DUE;
         };
     if (next != order.state()) {
-      shard.aboutToChange();
+      shard.beginChange();
       boolean ofAmount = command.taken() != 0 && BalanceRules.takesAnyAmount(order);
-      OrderView charged = ofAmount ? correctionRules.charged(order, command.taken()) : order;
-      OrderView paid = charged.paid(next, shard.wallMillis, command.payment(), "");
-      replace(order, next == OrderState.CAPTURED ? orderMarkRules.numbered(paid) : paid);
+      OrderView charged =
+          ofAmount ? correctionRules.withChargedAmount(order, command.taken()) : order;
+      OrderView paid = charged.withPayment(next, shard.wallMillis, command.payment(), "");
+      replace(order, next == OrderState.CAPTURED ? annotationRules.withReceiptNumber(paid) : paid);
     }
     return new Outcome.PaymentRecorded(order.reference(), next);
   }
 
   /** Whether this is the order's first captured payment, and covers its price. */
-  private boolean isFirst(RecordPayment command, OrderView order) {
+  private boolean isFirstPayment(RecordPayment command, OrderView order) {
     boolean full =
         command.taken() == 0
-            || command.taken() == BalanceRules.price(order)
+            || command.taken() == BalanceRules.chargedAmount(order)
             || BalanceRules.takesAnyAmount(order);
-    boolean known = order.isTaken() || BalanceRules.isSecond(order, command.payment());
+    boolean known = order.wasCaptured() || BalanceRules.isSecondPayment(order, command.payment());
     return shard.behaviourVersion >= 12 && command.evenSecond() && full && !known;
   }
 
-  private void second(RecordPayment command, OrderView order) {
-    long known = BalanceRules.isSecond(order, command.payment()) ? BalanceRules.price(order) : 0;
+  private void recordSecondPayment(RecordPayment command, OrderView order) {
+    long known =
+        BalanceRules.isSecondPayment(order, command.payment())
+            ? BalanceRules.chargedAmount(order)
+            : 0;
     for (FurtherPayment payment : order.ledger().corrections().payments()) {
       known = payment.payment().equals(command.payment()) ? payment.amount() : known;
     }
     if (known > 0) {
-      ModelRejection.when(
+      ModelRejection.throwIf(
           command.taken() != 0 && command.taken() != known,
           Rejection.PAYMENT_DIFFERS,
           order.reference());
       return;
     }
-    boolean taken = order.isTaken();
-    ModelRejection.when(
-        !taken && command.taken() != 0 && command.taken() != BalanceRules.price(order),
+    boolean taken = order.wasCaptured();
+    ModelRejection.throwIf(
+        !taken && command.taken() != 0 && command.taken() != BalanceRules.chargedAmount(order),
         Rejection.ORDER_STEP_NOT_POSSIBLE,
         order.state());
     if (taken && command.taken() > 0) {
-      shard.aboutToChange();
-      replace(order, correctionRules.paid(order, command.payment(), command.taken()));
+      shard.beginChange();
+      replace(order, correctionRules.withFurtherPayment(order, command.payment(), command.taken()));
     } else {
-      note(order, order.ledger().with(command.payment()));
+      updateLedger(order, order.ledger().with(command.payment()));
     }
   }
 
   private Outcome refund(RecordRefund command) {
     checkText(command.refund(), 1, "refund");
     checkText(command.payment(), 0, "payment");
-    ModelRejection.when(command.amount() < 0, Rejection.MALFORMED_COMMAND, "amount");
-    OrderView order = order(command);
-    if (order.marks().failedRefunds().contains(command.refund())) {
+    ModelRejection.throwIf(command.amount() < 0, Rejection.MALFORMED_COMMAND, "amount");
+    OrderView order = requireOrder(command);
+    if (order.annotations().failedRefunds().contains(command.refund())) {
       return new Outcome.RefundRecorded(order.reference());
     }
     for (Refund known : order.refunds()) {
       if (known.refund().equals(command.refund())
           && (command.payment().isEmpty() || command.payment().equals(known.payment()))) {
-        ModelRejection.when(
+        ModelRejection.throwIf(
             command.amount() != 0 && command.amount() != known.amount(),
             Rejection.PAYMENT_DIFFERS,
             order.reference());
@@ -316,45 +321,46 @@ final class OrderRules {
     if (payment.isEmpty()) {
       payment = order.payment();
       for (FurtherPayment further : order.ledger().corrections().payments()) {
-        payment = BalanceRules.due(order, payment) > 0 ? payment : further.payment();
+        payment = BalanceRules.refundDue(order, payment) > 0 ? payment : further.payment();
       }
       for (String second : order.ledger().secondPayments()) {
-        payment = BalanceRules.due(order, payment) > 0 ? payment : second;
+        payment = BalanceRules.refundDue(order, payment) > 0 ? payment : second;
       }
     }
-    long due = BalanceRules.due(order, payment);
-    ModelRejection.when(
+    long due = BalanceRules.refundDue(order, payment);
+    ModelRejection.throwIf(
         due == 0 && order.state() == OrderState.REFUNDED,
         Rejection.PAYMENT_DIFFERS,
         order.reference());
-    ModelRejection.when(due == 0, Rejection.REFUND_NOT_DUE, order.reference());
-    ModelRejection.when(command.amount() > due, Rejection.REFUND_TOO_LARGE, order.reference());
+    ModelRejection.throwIf(due == 0, Rejection.REFUND_NOT_DUE, order.reference());
+    ModelRejection.throwIf(command.amount() > due, Rejection.REFUND_TOO_LARGE, order.reference());
 
     long amount = command.amount() == 0 ? due : command.amount();
     if (BalanceRules.isCorrected(order)) {
       refundCorrected(order, new Refund(command.refund(), payment, amount));
     } else if (payment.equals(order.payment()) && amount == due) {
-      shard.aboutToChange();
-      turn(order, OrderState.REFUNDED, order.payment(), command.refund());
+      shard.beginChange();
+      transition(order, OrderState.REFUNDED, order.payment(), command.refund());
     } else {
-      note(order, order.ledger().with(new Refund(command.refund(), payment, amount)));
+      updateLedger(order, order.ledger().with(new Refund(command.refund(), payment, amount)));
     }
     return new Outcome.RefundRecorded(order.reference());
   }
 
   private void refundCorrected(OrderView order, Refund refund) {
-    shard.aboutToChange();
-    OrderView noted = order.with(order.ledger().with(refund), shard.wallMillis);
-    boolean settled = order.state() == OrderState.REFUND_DUE && BalanceRules.counted(noted) == 0;
+    shard.beginChange();
+    OrderView noted = order.withLedger(order.ledger().with(refund), shard.wallMillis);
+    boolean settled = order.state() == OrderState.REFUND_DUE && BalanceRules.netBalance(noted) == 0;
     replace(
         order,
         settled
-            ? noted.paid(OrderState.REFUNDED, shard.wallMillis, order.payment(), refund.refund())
+            ? noted.withPayment(
+                OrderState.REFUNDED, shard.wallMillis, order.payment(), refund.refund())
             : noted);
   }
 
   /** The open order that ends next, at this time or before; null when there is none. */
-  @Nullable OrderView nextToEnd() {
+  @Nullable OrderView nextToExpire() {
     OrderView first = null;
     for (OrderView order : shard.orders) {
       boolean ended = order.state() == OrderState.OPEN && order.payByLogMillis() <= shard.now;
@@ -366,38 +372,38 @@ final class OrderRules {
   }
 
   void expire(OrderView order) {
-    free(order, Change.Reason.EXPIRED);
-    turn(order, OrderState.EXPIRED, "", "");
+    releasePlaces(order, Change.Reason.EXPIRED);
+    transition(order, OrderState.EXPIRED, "", "");
   }
 
-  private int free(OrderView order, Change.Reason reason) {
+  private int releasePlaces(OrderView order, Change.Reason reason) {
     int freed = 0;
-    for (OrderLine line : order.marks().tickets().withoutOffered(order.lines())) {
+    for (OrderLine line : order.annotations().tickets().withoutOffered(order.lines())) {
       NaiveEvent event = shard.events.get(line.event());
       if (event != null && !WaitingListOfferRules.keepsPlaces(event, order)) {
-        free(line, order, reason);
+        releasePlaces(line, order, reason);
         freed++;
       }
     }
     return freed;
   }
 
-  private void free(OrderLine line, OrderView order, Change.Reason reason) {
-    NaiveObject object = object(line);
+  private void releasePlaces(OrderLine line, OrderView order, Change.Reason reason) {
+    NaiveObject object = objectOf(line);
     if (!object.isArea()) {
       releaseRules.setStatus(object, FREE, reason);
       return;
     }
     boolean open = order.state() == OrderState.OPEN;
-    AreaRules.leave(
+    AreaRules.releasePlaces(
         object,
         line.quantity(),
         share ->
             open
                 ? share.isHold() && share.token == order.token()
                 : share.order.equals(order.reference()));
-    forgetWhatIsNotHeld(order);
-    shard.changed(
+    pruneHolds(order);
+    shard.recordChange(
         object,
         reason,
         FREE,
@@ -406,27 +412,27 @@ final class OrderRules {
         open ? "" : order.reference());
   }
 
-  private void turn(OrderView order, OrderState next, String payment, String refund) {
-    replace(order, order.paid(next, shard.wallMillis, payment, refund));
+  private void transition(OrderView order, OrderState next, String payment, String refund) {
+    replace(order, order.withPayment(next, shard.wallMillis, payment, refund));
   }
 
-  private void note(OrderView order, OrderLedger ledger) {
-    shard.aboutToChange();
-    replace(order, order.with(ledger, shard.wallMillis));
+  private void updateLedger(OrderView order, OrderLedger ledger) {
+    shard.beginChange();
+    replace(order, order.withLedger(ledger, shard.wallMillis));
   }
 
   private void replace(OrderView order, OrderView turned) {
-    shard.replace(order, turned, TicketAction.NONE);
+    shard.replaceOrder(order, turned, TicketAction.NONE);
   }
 
-  private void forgetWhatIsNotHeld(OrderView order) {
+  private void pruneHolds(OrderView order) {
     NaiveToken token = shard.knownToken(order.token());
     if (token != null) {
-      token.forgetWhatIsNotHeld();
+      token.pruneHolds();
     }
   }
 
-  private NaiveObject object(OrderLine line) {
+  private NaiveObject objectOf(OrderLine line) {
     NaiveEvent event = shard.events.get(line.event());
     if (event == null) {
       throw new IllegalStateException("the event of an open order is gone");
@@ -434,26 +440,26 @@ final class OrderRules {
     return event.objects.get(line.object());
   }
 
-  private OrderView order(OrderCommand command) {
-    return shard.orderToChange(command);
+  private OrderView requireOrder(OrderCommand command) {
+    return shard.requireOrder(command);
   }
 
-  private static void checkText(String text, int least, String what) {
-    ModelRejection.when(
-        text.length() < least || text.length() > 128, Rejection.MALFORMED_COMMAND, what);
+  private static void checkText(String text, int minLength, String what) {
+    ModelRejection.throwIf(
+        text.length() < minLength || text.length() > 128, Rejection.MALFORMED_COMMAND, what);
   }
 
-  private static void checkSame(String known, String given, OrderView order) {
-    ModelRejection.when(!known.equals(given), Rejection.PAYMENT_DIFFERS, order.reference());
+  private static void checkSamePayment(String known, String given, OrderView order) {
+    ModelRejection.throwIf(!known.equals(given), Rejection.PAYMENT_DIFFERS, order.reference());
   }
 
-  private static void checkStep(OrderView order, OrderState... others) {
-    ModelRejection.when(
+  private static void rejectInStates(OrderView order, OrderState... others) {
+    ModelRejection.throwIf(
         List.of(others).contains(order.state()), Rejection.ORDER_STEP_NOT_POSSIBLE, order.state());
   }
 
   private static void checkNotEnded(OrderView order, OrderState... alive) {
-    ModelRejection.when(
+    ModelRejection.throwIf(
         !List.of(alive).contains(order.state()), Rejection.ORDER_ENDED, order.state());
   }
 }

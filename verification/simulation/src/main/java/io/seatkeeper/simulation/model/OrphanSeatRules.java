@@ -25,7 +25,7 @@ final class OrphanSeatRules {
           NaiveObject object = event.objects.get(event.venue.objectAt(seat));
           return object.isFree()
               && object.forSale
-              && !object.blocked()
+              && !object.isBlocked()
               && SelectionRules.channelAllowed(object, access);
         };
   }
@@ -42,42 +42,44 @@ final class OrphanSeatRules {
     OrphanSeatRules rules = new OrphanSeatRules(event, access);
     for (int seat = 0; seat < event.venue.spotCount(); seat++) {
       boolean refused =
-          rules.isAlone(seat, chosen)
-              && (rules.couldBeHad(seat, -1, chosen) || rules.couldBeHad(seat, 1, chosen));
-      ModelRejection.when(refused, Rejection.SEAT_LEFT_ALONE, event.venue.drawn(seat).label());
+          rules.isOrphan(seat, chosen)
+              && (rules.canShiftToFill(seat, -1, chosen) || rules.canShiftToFill(seat, 1, chosen));
+      ModelRejection.throwIf(
+          refused, Rejection.SEAT_LEFT_ALONE, event.venue.objectAtSpot(seat).label());
     }
   }
 
   /** Whether the chosen seats on one side of a seat could be moved by one to take it. */
-  private boolean couldBeHad(int seat, int side, Set<Integer> chosen) {
+  private boolean canShiftToFill(int seat, int side, Set<Integer> chosen) {
     int last = seat;
     boolean ordinary = isOrdinary(seat);
     while (inOneRow(seat, last + side) && chosen.contains(last + side)) {
       last += side;
       ordinary &= isOrdinary(last);
     }
-    int category = event.venue.drawn(seat).category();
-    if (last == seat || !ordinary || category != event.venue.drawn(last).category()) {
+    int category = event.venue.objectAtSpot(seat).category();
+    if (last == seat || !ordinary || category != event.venue.objectAtSpot(last).category()) {
       return false;
     }
     Set<Integer> moved = new HashSet<>(chosen);
     moved.remove(last);
     moved.add(seat);
-    return !isAlone(last, moved) && !(inOneRow(seat, seat - side) && isAlone(seat - side, moved));
+    return !isOrphan(last, moved) && !(inOneRow(seat, seat - side) && isOrphan(seat - side, moved));
   }
 
   private boolean isOrdinary(int seat) {
-    return !event.venue.drawn(seat).accessible() && !event.venue.drawn(seat).companion();
+    return !event.venue.objectAtSpot(seat).accessible()
+        && !event.venue.objectAtSpot(seat).companion();
   }
 
-  private boolean isAlone(int seat, Set<Integer> chosen) {
-    return isLeft(seat, seat, chosen)
-        && !isLeft(seat, seat - 1, chosen)
-        && !isLeft(seat, seat + 1, chosen);
+  private boolean isOrphan(int seat, Set<Integer> chosen) {
+    return remainsAvailable(seat, seat, chosen)
+        && !remainsAvailable(seat, seat - 1, chosen)
+        && !remainsAvailable(seat, seat + 1, chosen);
   }
 
   /** Whether a seat in the row of another can still be had. */
-  private boolean isLeft(int of, int seat, Set<Integer> chosen) {
+  private boolean remainsAvailable(int of, int seat, Set<Integer> chosen) {
     return inOneRow(of, seat) && !chosen.contains(seat) && isOpen.test(seat);
   }
 

@@ -21,47 +21,47 @@ final class QueueDrawRules {
   }
 
   /** Returns the time at which the draw closes; {@code Long.MAX_VALUE} if none is scheduled. */
-  static long closing(NaiveEvent event) {
-    long opening = SaleRules.opening(event);
+  static long closingWallMillis(NaiveEvent event) {
+    long opening = SaleRules.openingWallMillis(event);
     return event.room == null
             || !event.room.plan.on()
-            || event.room.draw().closed()
+            || event.room.latestDraw().closed()
             || opening == Long.MAX_VALUE
         ? Long.MAX_VALUE
         : opening - event.room.plan.drawBeforeMillis();
   }
 
   /** Returns the earlier of the sale's opening and the draw's closing. */
-  static long next(NaiveEvent event) {
-    return Math.min(SaleRules.opening(event), closing(event));
+  static long nextDueWallMillis(NaiveEvent event) {
+    return Math.min(SaleRules.openingWallMillis(event), closingWallMillis(event));
   }
 
-  void followSale(NaiveEvent event) {
+  void onSaleChanged(NaiveEvent event) {
     NaiveWaitingRoom room = event.room;
     if (room == null || !room.plan.on()) {
       return;
     }
-    if (!room.draw().closed() && event.sale.opened()) {
+    if (!room.latestDraw().closed() && event.sale.opened()) {
       close(event, room);
     }
     boolean postponed =
         shard.behaviourVersion >= 14
             && event.sale.state() == SaleState.SCHEDULED
-            && shard.wallMillis < SaleRules.opening(event) - room.plan.drawBeforeMillis();
-    if (postponed && room.draw().closed()) {
-      if (room.peopleBefore(room.draw().firstBatch()) == room.people()) {
+            && shard.wallMillis < SaleRules.openingWallMillis(event) - room.plan.drawBeforeMillis();
+    if (postponed && room.latestDraw().closed()) {
+      if (room.joinedBefore(room.latestDraw().firstBatch()) == room.joinedCount()) {
         room.draws.removeLast();
       }
       if (room.draws.size() < 16) {
-        room.draws.add(QueueDraw.openFrom(room.batches()));
+        room.draws.add(QueueDraw.openFrom(room.batchCount()));
       }
     }
   }
 
-  Outcome seed(NaiveEvent event, RecordSeed command) {
-    ModelRejection.when(
+  Outcome recordSeed(NaiveEvent event, RecordSeed command) {
+    ModelRejection.throwIf(
         command.milestones().length() != 64 * 32, Rejection.MALFORMED_COMMAND, "milestones");
-    ModelRejection.when(
+    ModelRejection.throwIf(
         command.beaconValue().length() > 1000, Rejection.MALFORMED_COMMAND, "beaconValue");
     NaiveWaitingRoom room = event.room;
     if (room == null) {
@@ -69,20 +69,20 @@ final class QueueDrawRules {
     }
     QueueDraw draw =
         room.draws.stream()
-            .filter(each -> each.closed() && each.line().equals(command.line()))
+            .filter(each -> each.closed() && each.queueHash().equals(command.line()))
             .findFirst()
             .orElseThrow(() -> ModelRejection.of(Rejection.SEED_DIFFERS, event.key));
-    QueueDraw seeded = draw.seeded(command.beaconValue(), command.milestones());
+    QueueDraw seeded = draw.withSeed(command.beaconValue(), command.milestones());
     if (draw.milestones().length() > 0) {
-      ModelRejection.when(!seeded.equals(draw), Rejection.SEED_DIFFERS, event.key);
+      ModelRejection.throwIf(!seeded.equals(draw), Rejection.SEED_DIFFERS, event.key);
     } else {
       boolean mixed = command.beaconValue().length() > 0;
       boolean wanted = !draw.beacon().isEmpty() && !room.plan.beacon().isEmpty();
-      ModelRejection.when(
+      ModelRejection.throwIf(
           (mixed && draw.beacon().isEmpty()) || (wanted && !mixed),
           Rejection.SEED_DIFFERS,
           event.key);
-      shard.aboutToChange();
+      shard.beginChange();
       room.draws.set(room.draws.indexOf(draw), seeded);
     }
     return new Outcome.SeedRecorded(event.number);
@@ -97,11 +97,11 @@ final class QueueDrawRules {
     QueueDraw open = room.draws.removeLast();
     room.draws.add(
         open.closedWith(
-            room.batches(),
-            room.people() - room.peopleBefore(open.firstBatch()),
+            room.batchCount(),
+            room.joinedCount() - room.joinedBefore(open.firstBatch()),
             Bytes.copyOf(line),
             shard.behaviourVersion < 14 ? 0 : shard.wallMillis,
             room.plan.beacon()));
-    shard.changed(event.eventChanged(EventFact.DRAW_CLOSED));
+    shard.recordChange(event.eventChanged(EventFact.DRAW_CLOSED));
   }
 }

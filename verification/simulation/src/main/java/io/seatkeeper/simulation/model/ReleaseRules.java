@@ -28,35 +28,35 @@ final class ReleaseRules {
 
   Outcome release(ReleaseObjects command) {
     selectionRules.checkShape(command.selections());
-    ModelRejection.when(
+    ModelRejection.throwIf(
         command.token() != 0 && !command.order().isEmpty(),
         Rejection.MALFORMED_COMMAND,
         "token and order");
-    List<Pick> picks = selectionRules.pick(command.selections(), null);
+    List<Pick> picks = selectionRules.resolveSelections(command.selections(), null);
     for (Pick pick : picks) {
       checkReleasable(command, pick);
     }
 
-    shard.aboutToChange();
+    shard.beginChange();
     for (Pick pick : picks) {
-      carryOutRelease(command, pick);
+      applyRelease(command, pick);
     }
     return new Outcome.ObjectsReleased(picks.size());
   }
 
-  void carryOutRelease(ReleaseObjects command, Pick pick) {
+  void applyRelease(ReleaseObjects command, Pick pick) {
     release(pick.object(), pick.quantity(), command.token(), command.order());
   }
 
   /** Takes an object from a token or, if that is 0, from an order. */
   void release(NaiveObject object, int quantity, long token, String order) {
     if (object.isArea()) {
-      AreaRules.leave(
+      AreaRules.releasePlaces(
           object,
           quantity,
           share -> token != 0 ? share.isHold() && share.token == token : share.order.equals(order));
-      forgetWhatIsNotHeld(token);
-      shard.changed(object, Change.Reason.RELEASED, FREE, quantity, token, order);
+      pruneHolds(token);
+      shard.recordChange(object, Change.Reason.RELEASED, FREE, quantity, token, order);
     } else {
       setStatus(object, FREE, Change.Reason.RELEASED);
     }
@@ -64,30 +64,30 @@ final class ReleaseRules {
 
   private void checkReleasable(ReleaseObjects command, Pick pick) {
     NaiveObject object = pick.object();
-    String label = object.drawn.label();
+    String label = object.definition.label();
     if (command.token() != 0) {
-      ModelRejection.when(
+      ModelRejection.throwIf(
           object.heldBy(command.token()) < pick.quantity(), Rejection.NOT_HELD_BY_TOKEN, label);
-      shard.tokenRules.checkLeft(object, pick.quantity(), command.token());
+      shard.tokenRules.checkNotInOpenOrders(object, pick.quantity(), command.token());
     } else if (!command.order().isEmpty()) {
-      ModelRejection.when(
+      ModelRejection.throwIf(
           object.bookedBy(command.order()) < pick.quantity(), Rejection.NOT_BOOKED_BY_ORDER, label);
-      ModelRejection.when(
-          shard.isOrder(pick.event(), command.order()), Rejection.OBJECT_IN_ORDER, label);
+      ModelRejection.throwIf(
+          shard.hasOrder(pick.event(), command.order()), Rejection.OBJECT_IN_ORDER, label);
     } else {
-      ModelRejection.when(object.isArea(), Rejection.AREA_OWNER_NEEDED, label);
-      ModelRejection.when(object.status.equals(FREE), Rejection.NOTHING_TO_RELEASE, label);
+      ModelRejection.throwIf(object.isArea(), Rejection.AREA_OWNER_NEEDED, label);
+      ModelRejection.throwIf(object.status.equals(FREE), Rejection.NOTHING_TO_RELEASE, label);
       shard.tokenRules.checkInNoOrder(object);
     }
   }
 
   Outcome endToken(EndToken command) {
     TokenLease lease = command.lease();
-    ModelRejection.when(lease.token() == 0, Rejection.MALFORMED_COMMAND, "token");
+    ModelRejection.throwIf(lease.token() == 0, Rejection.MALFORMED_COMMAND, "token");
     NaiveToken token = shard.knownToken(lease.token());
     if (token == null) {
       if (lease.deadlineLogMillis() > shard.now) {
-        shard.aboutToChange();
+        shard.beginChange();
         token =
             new NaiveToken(
                 lease.token(), lease.workspace(), lease.buyer(), lease.deadlineLogMillis());
@@ -96,7 +96,7 @@ final class ReleaseRules {
       }
       return new Outcome.TokenEnded(0);
     }
-    ModelRejection.when(
+    ModelRejection.throwIf(
         !token.workspace.equals(lease.workspace()),
         Rejection.TOKEN_OF_ANOTHER_WORKSPACE,
         lease.workspace());
@@ -107,7 +107,7 @@ final class ReleaseRules {
       return new Outcome.TokenEnded(0);
     }
 
-    shard.aboutToChange();
+    shard.beginChange();
     token.ended = true;
     return new Outcome.TokenEnded(freeEverythingHeld(token, Change.Reason.RELEASED));
   }
@@ -118,8 +118,9 @@ final class ReleaseRules {
     for (NaiveObject object : held) {
       if (object.isArea()) {
         int quantity = object.heldBy(token.token);
-        AreaRules.leave(object, quantity, share -> share.isHold() && share.token == token.token);
-        shard.changed(object, reason, FREE, quantity, token.token, "");
+        AreaRules.releasePlaces(
+            object, quantity, share -> share.isHold() && share.token == token.token);
+        shard.recordChange(object, reason, FREE, quantity, token.token, "");
       } else {
         setStatus(object, FREE, reason);
       }
@@ -141,14 +142,14 @@ final class ReleaseRules {
     object.token = 0;
     object.order = "";
     object.buyer = "";
-    forgetWhatIsNotHeld(token);
-    shard.changed(object, reason, previous, 1, token, order);
+    pruneHolds(token);
+    shard.recordChange(object, reason, previous, 1, token, order);
   }
 
-  private void forgetWhatIsNotHeld(long number) {
+  private void pruneHolds(long number) {
     NaiveToken token = shard.knownToken(number);
     if (token != null) {
-      token.forgetWhatIsNotHeld();
+      token.pruneHolds();
     }
   }
 }

@@ -45,9 +45,9 @@ final class RestoreRules {
 
   Outcome startSeries(int series) {
     shard.checkBehaviour(17);
-    ModelRejection.when(series < 1, Rejection.MALFORMED_COMMAND, "series");
+    ModelRejection.throwIf(series < 1, Rejection.MALFORMED_COMMAND, "series");
     if (series != shard.receiptSeries) {
-      shard.aboutToChange();
+      shard.beginChange();
     }
     shard.receiptSeries = series;
     return new Outcome.ShardConfigured();
@@ -56,53 +56,55 @@ final class RestoreRules {
   Outcome restore(RestoreBookings command) {
     shard.checkBehaviour(17);
     NaiveEvent home = event(command.event());
-    command.orders().forEach(order -> want(home, order));
-    command.bookings().forEach(booking -> want(home, booking));
+    command.orders().forEach(order -> planRestore(home, order));
+    command.bookings().forEach(booking -> planRestore(home, booking));
     wanted.forEach((claim, quantity) -> checkPlace(home, claim, quantity));
-    wanted.keySet().forEach(this::checkRoom);
-    List<Claim> released = wanted.keySet().stream().filter(claim -> more(claim) < 0).toList();
-    List<Claim> booked = wanted.keySet().stream().filter(claim -> more(claim) > 0).toList();
+    wanted.keySet().forEach(this::checkCapacity);
+    List<Claim> released =
+        wanted.keySet().stream().filter(claim -> quantityDelta(claim) < 0).toList();
+    List<Claim> booked =
+        wanted.keySet().stream().filter(claim -> quantityDelta(claim) > 0).toList();
     int changes = released.size() + booked.size();
 
     if (changes > 0 || !changed.isEmpty()) {
-      shard.aboutToChange();
+      shard.beginChange();
     }
     released.forEach(this::release);
     booked.forEach(this::book);
     for (OrderView order : changed) {
-      shard.orders.remove(present(order));
+      shard.orders.remove(findExistingOrder(order));
       shard.orders.add(order);
-      shard.changed(events(order).getFirst().orderChanged(order));
+      shard.recordChange(events(order).getFirst().orderChanged(order));
     }
     return new Outcome.StatusChanged(changes);
   }
 
-  private void want(NaiveEvent home, RestoredOrder restored) {
+  private void planRestore(NaiveEvent home, RestoredOrder restored) {
     OrderView order;
     try {
-      order = OrderCodec.decode(restored.order()).payableUntil(shard.now);
+      order = OrderCodec.decode(restored.order()).withDeadline(shard.now);
     } catch (UnreadableException _) {
       throw ModelRejection.of(Rejection.MALFORMED_COMMAND, "order");
     }
-    ModelRejection.when(
+    ModelRejection.throwIf(
         List.of(OrderState.OPEN, OrderState.FAILED, OrderState.EXPIRED).contains(order.state())
             || !order.group().equals(home.group())
             || !order.workspace().equals(home.workspace())
             || buyers.put(order.reference(), order.buyer()) != null,
         Rejection.MALFORMED_COMMAND,
         "order");
-    OrderView before = present(order);
-    if (before != null && before.payableUntil(shard.now).equals(order)) {
+    OrderView before = findExistingOrder(order);
+    if (before != null && before.withDeadline(shard.now).equals(order)) {
       return;
     }
-    ModelRejection.when(
+    ModelRejection.throwIf(
         restored.replacesWallMillis() != (before == null ? 0 : before.changedWallMillis())
             || (before != null && before.state() == OrderState.OPEN),
         Rejection.ORDER_CORRECTED,
         order.reference());
     events(order).forEach(event -> shard.archiveRules.checkGroup(event.group()));
-    ModelRejection.when(events(order).isEmpty(), Rejection.EVENT_UNKNOWN, order.event());
-    ModelRejection.when(!keepsReceipts(before, order), Rejection.MALFORMED_COMMAND, "receipt");
+    ModelRejection.throwIf(events(order).isEmpty(), Rejection.EVENT_UNKNOWN, order.event());
+    ModelRejection.throwIf(!keepsReceipts(before, order), Rejection.MALFORMED_COMMAND, "receipt");
     changed.add(order);
     if (before != null) {
       claims(before).forEach(claim -> wanted.put(claim, 0));
@@ -113,7 +115,7 @@ final class RestoreRules {
                 wanted.put(
                     claim,
                     order.quantityOf(claim.event, claim.object)
-                        - order.marks().tickets().offeredOf(claim.event, claim.object)));
+                        - order.annotations().tickets().offeredCount(claim.event, claim.object)));
   }
 
   private boolean keepsReceipts(@Nullable OrderView before, OrderView order) {
@@ -123,7 +125,7 @@ final class RestoreRules {
     Stream<OrderView> issued =
         shard.events.containsKey(order.event()) ? shard.orders.stream() : Stream.of();
     return order.receipt() == 0
-        || (order.marks().receiptSeries() != shard.receiptSeries
+        || (order.annotations().receiptSeries() != shard.receiptSeries
             && Stream.concat(issued, changed.stream())
                 .noneMatch(other -> isSameReceipt(other, order)));
   }
@@ -131,17 +133,17 @@ final class RestoreRules {
   private static boolean isSameReceipt(OrderView one, OrderView other) {
     return one.event() == other.event()
         && one.receipt() == other.receipt()
-        && one.marks().receiptSeries() == other.marks().receiptSeries();
+        && one.annotations().receiptSeries() == other.annotations().receiptSeries();
   }
 
-  private void want(NaiveEvent home, RestoredBooking booking) {
+  private void planRestore(NaiveEvent home, RestoredBooking booking) {
     String reference = booking.reference();
-    ModelRejection.when(
+    ModelRejection.throwIf(
         reference.isEmpty() || reference.length() > 64 || booking.quantity() < 0,
         Rejection.MALFORMED_COMMAND,
         "booking");
-    ModelRejection.when(
-        buyers.containsKey(reference) || shard.isOrder(home, reference),
+    ModelRejection.throwIf(
+        buyers.containsKey(reference) || shard.hasOrder(home, reference),
         Rejection.ORDER_EXISTS,
         reference);
     wanted.put(new Claim(booking.event(), booking.object(), reference), booking.quantity());
@@ -149,22 +151,22 @@ final class RestoreRules {
 
   private void checkPlace(NaiveEvent home, Claim claim, int quantity) {
     NaiveEvent event = event(claim.event);
-    ModelRejection.when(
+    ModelRejection.throwIf(
         !event.group().equals(home.group()), Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key);
-    ModelRejection.when(!event.has(claim.object), Rejection.OBJECT_UNKNOWN, claim.object);
+    ModelRejection.throwIf(!event.hasObject(claim.object), Rejection.OBJECT_UNKNOWN, claim.object);
     NaiveObject object = object(claim);
-    ModelRejection.when(
-        quantity > 1 && !object.isArea(), Rejection.QUANTITY_INVALID, object.drawn.label());
+    ModelRejection.throwIf(
+        quantity > 1 && !object.isArea(), Rejection.QUANTITY_INVALID, object.definition.label());
   }
 
-  private void checkRoom(Claim claim) {
+  private void checkCapacity(Claim claim) {
     NaiveObject object = object(claim);
     int more = 0;
     for (Claim other : wanted.keySet()) {
-      more += other.event == claim.event && other.object == claim.object ? more(other) : 0;
+      more += other.event == claim.event && other.object == claim.object ? quantityDelta(other) : 0;
     }
-    ModelRejection.when(
-        more > 1 && !object.isArea(), Rejection.OBJECT_NOT_FREE, object.drawn.label());
+    ModelRejection.throwIf(
+        more > 1 && !object.isArea(), Rejection.OBJECT_NOT_FREE, object.definition.label());
     if (more > 0) {
       SelectionRules.checkFree(object, more, ChannelAccess.EVERY);
     }
@@ -172,33 +174,33 @@ final class RestoreRules {
 
   private void release(Claim claim) {
     NaiveObject object = object(claim);
-    int quantity = -more(claim);
+    int quantity = -quantityDelta(claim);
     String previous = object.status;
     if (object.isArea()) {
-      AreaRules.leave(object, quantity, share -> share.order.equals(claim.reference));
+      AreaRules.releasePlaces(object, quantity, share -> share.order.equals(claim.reference));
     } else {
       object.status = FREE;
       object.order = "";
       object.buyer = "";
     }
-    shard.changed(object, Change.Reason.RELEASED, previous, quantity, 0, claim.reference);
+    shard.recordChange(object, Change.Reason.RELEASED, previous, quantity, 0, claim.reference);
   }
 
   private void book(Claim claim) {
     NaiveObject object = object(claim);
-    int quantity = more(claim);
+    int quantity = quantityDelta(claim);
     String buyer = buyers.getOrDefault(claim.reference, "");
     if (object.isArea()) {
-      AreaRules.take(object, ChannelAccess.EVERY, quantity, 0, claim.reference, buyer);
+      AreaRules.takePlaces(object, ChannelAccess.EVERY, quantity, 0, claim.reference, buyer);
     } else {
       object.status = BOOKED;
       object.order = claim.reference;
       object.buyer = buyer;
     }
-    shard.changed(object, Change.Reason.BOOKED, FREE, quantity, 0, claim.reference);
+    shard.recordChange(object, Change.Reason.BOOKED, FREE, quantity, 0, claim.reference);
   }
 
-  private int more(Claim claim) {
+  private int quantityDelta(Claim claim) {
     return wanted.getOrDefault(claim, 0) - object(claim).bookedBy(claim.reference);
   }
 
@@ -212,7 +214,7 @@ final class RestoreRules {
     return claims;
   }
 
-  private @Nullable OrderView present(OrderView order) {
+  private @Nullable OrderView findExistingOrder(OrderView order) {
     return shard.orders.stream()
         .filter(each -> each.group().equals(order.group()))
         .filter(each -> each.reference().equals(order.reference()))
@@ -228,7 +230,7 @@ final class RestoreRules {
   }
 
   private NaiveEvent event(int number) {
-    return shard.toChange(number);
+    return shard.requireEvent(number);
   }
 
   private NaiveObject object(Claim claim) {

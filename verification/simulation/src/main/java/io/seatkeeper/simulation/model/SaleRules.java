@@ -27,7 +27,7 @@ import java.util.Set;
 
 /** Model rules for ticket prices and sale schedules. */
 final class SaleRules {
-  private static final long HIGHEST_AMOUNT = 1_000_000_000_000L;
+  private static final long MAX_AMOUNT = 1_000_000_000_000L;
   private static final String KEY = "[A-Za-z0-9_-]{1,64}";
 
   private final NaiveShard shard;
@@ -43,27 +43,28 @@ final class SaleRules {
   /** A buyer may take something of an event now; the organiser may unless the sale is stopped. */
   void checkOpen(NaiveEvent event, Caller caller) {
     if (!(caller instanceof Caller.Buyer buyer)) {
-      ModelRejection.when(event.sale.stopped(), Rejection.SALE_STOPPED, event.key);
+      ModelRejection.throwIf(event.sale.stopped(), Rejection.SALE_STOPPED, event.key);
       return;
     }
     SaleState state = event.sale.state();
-    ModelRejection.when(state == SaleState.DRAFT, Rejection.NOT_ON_SALE_YET, event.key);
-    ModelRejection.when(state == SaleState.PAUSED, Rejection.SALE_PAUSED, event.key);
-    ModelRejection.when(state == SaleState.CLOSED, Rejection.SALE_CLOSED, event.key);
+    ModelRejection.throwIf(state == SaleState.DRAFT, Rejection.NOT_ON_SALE_YET, event.key);
+    ModelRejection.throwIf(state == SaleState.PAUSED, Rejection.SALE_PAUSED, event.key);
+    ModelRejection.throwIf(state == SaleState.CLOSED, Rejection.SALE_CLOSED, event.key);
     if (state == SaleState.SCHEDULED
-        && NaiveSale.windows(event, shard.wallMillis, buyer.codeHash()).isEmpty()) {
-      boolean presale = !NaiveSale.running(event, shard.wallMillis).isEmpty();
+        && NaiveSale.presalesForCode(event, shard.wallMillis, buyer.codeHash()).isEmpty()) {
+      boolean presale = !NaiveSale.activePresales(event, shard.wallMillis).isEmpty();
       throw ModelRejection.of(
           presale ? Rejection.PRESALE_CODE_NEEDED : Rejection.NOT_ON_SALE_YET, event.key);
     }
   }
 
   /** With a waiting room, a buyer must have been admitted or have a presale code. */
-  void checkLetIn(NaiveEvent event, Caller caller, long token) {
+  void checkAdmitted(NaiveEvent event, Caller caller, long token) {
     if (event.room != null && event.room.plan.on() && caller instanceof Caller.Buyer buyer) {
-      boolean code = !NaiveSale.windows(event, shard.wallMillis, buyer.codeHash()).isEmpty();
-      ModelRejection.when(
-          !code && event.room.entryOf(token) == null, Rejection.ROOM_FIRST, event.key);
+      boolean code =
+          !NaiveSale.presalesForCode(event, shard.wallMillis, buyer.codeHash()).isEmpty();
+      ModelRejection.throwIf(
+          !code && event.room.admissionOf(token) == null, Rejection.ROOM_FIRST, event.key);
     }
   }
 
@@ -80,34 +81,35 @@ final class SaleRules {
       return new Outcome.PricesSet(event.number);
     }
 
-    shard.aboutToChange();
+    shard.beginChange();
     event.prices = prices;
-    shard.changed(event.eventChanged(EventFact.PRICED));
+    shard.recordChange(event.eventChanged(EventFact.PRICED));
     return new Outcome.PricesSet(event.number);
   }
 
   static void checkPrices(Prices prices, Venue venue) {
-    possible(prices.currency().matches("[A-Z]{3}"), "a currency that is not three capital letters");
-    possible(
-        isAmount(prices.feePerTicket()) && isAmount(prices.feePerOrder()),
-        "a fee below 0 or above " + HIGHEST_AMOUNT);
+    requireValidPrices(
+        prices.currency().matches("[A-Z]{3}"), "a currency that is not three capital letters");
+    requireValidPrices(
+        isValidAmount(prices.feePerTicket()) && isValidAmount(prices.feePerOrder()),
+        "a fee below 0 or above " + MAX_AMOUNT);
     int types = prices.ticketTypes().size();
-    possible(types >= 1 && types <= 32, "no ticket types, or more than 32");
+    requireValidPrices(types >= 1 && types <= 32, "no ticket types, or more than 32");
     Set<String> keys = new LinkedHashSet<>();
     for (TicketType type : prices.ticketTypes()) {
-      possible(
+      requireValidPrices(
           type.key().matches(KEY) && type.name().length() <= 128 && keys.add(type.key()),
           "the ticket type " + type.key());
       Tier tier = type.tier();
       boolean followsEarlier = keys.contains(tier.after()) && !tier.after().equals(type.key());
-      possible(
+      requireValidPrices(
           tier.quantity() >= 0
               && tier.fromWallMillis() >= 0
               && (tier.untilWallMillis() == 0 || tier.fromWallMillis() < tier.untilWallMillis())
               && (tier.after().isEmpty() || followsEarlier),
           "the tier of " + type.key());
     }
-    possible(prices.prices().size() <= 1024, "more than 1024 prices");
+    requireValidPrices(prices.prices().size() <= 1024, "more than 1024 prices");
     List<String> categories = venue.categories().stream().map(Category::key).toList();
     Set<List<String>> seen = new LinkedHashSet<>();
     boolean twice = false;
@@ -115,22 +117,22 @@ final class SaleRules {
       boolean again = !seen.add(List.of(price.category(), price.ticketType()));
       boolean sameAgain = again && price.equals(prices.price(price.category(), price.ticketType()));
       twice |= sameAgain;
-      possible(
-          isAmount(price.amount())
+      requireValidPrices(
+          isValidAmount(price.amount())
               && keys.contains(price.ticketType())
               && categories.contains(price.category())
               && (!again || sameAgain),
           "the price of " + price.ticketType() + " in category " + price.category());
     }
-    possible(!twice, "a price that is named twice");
+    requireValidPrices(!twice, "a price that is named twice");
   }
 
-  private static void possible(boolean possible, String what) {
-    ModelRejection.when(!possible, Rejection.PRICES_NOT_POSSIBLE, what);
+  private static void requireValidPrices(boolean possible, String what) {
+    ModelRejection.throwIf(!possible, Rejection.PRICES_NOT_POSSIBLE, what);
   }
 
-  private static boolean isAmount(long amount) {
-    return amount >= 0 && amount <= HIGHEST_AMOUNT;
+  private static boolean isValidAmount(long amount) {
+    return amount >= 0 && amount <= MAX_AMOUNT;
   }
 
   Outcome schedule(ScheduleSale command) {
@@ -140,7 +142,7 @@ final class SaleRules {
     checkSchedule(schedule);
     EventSale sale = event.sale;
     boolean announcedAfterwards = sale.opened() && schedule.onSaleWallMillis() > shard.wallMillis;
-    ModelRejection.when(
+    ModelRejection.throwIf(
         sale.state() == SaleState.CLOSED || announcedAfterwards,
         Rejection.SALE_STEP_NOT_POSSIBLE,
         sale.state());
@@ -150,31 +152,33 @@ final class SaleRules {
     }
     EventSale scheduled = new EventSale(next, sale.opened(), schedule, sale.stopped());
     if (!scheduled.equals(sale)) {
-      turn(event, scheduled);
+      updateSale(event, scheduled);
     }
     return new Outcome.SaleScheduled(event.number, next);
   }
 
   private static void checkSchedule(SaleSchedule schedule) {
-    announceable(schedule.onSaleWallMillis() >= 0, "a time before 1970");
-    announceable(
+    requireValidSchedule(schedule.onSaleWallMillis() >= 0, "a time before 1970");
+    requireValidSchedule(
         schedule.onSaleWallMillis() > 0 || !schedule.presales().isEmpty(),
         "neither a time nor a presale");
-    announceable(schedule.timeZone().matches("[A-Za-z0-9_+/-]{0,64}"), "the name of the time zone");
-    announceable(schedule.presales().size() <= 32, "more than 32 presales");
+    requireValidSchedule(
+        schedule.timeZone().matches("[A-Za-z0-9_+/-]{0,64}"), "the name of the time zone");
+    requireValidSchedule(schedule.presales().size() <= 32, "more than 32 presales");
     for (PresaleWindow window : schedule.presales()) {
-      announceable(window.channel().matches("[A-Za-z0-9_-]{0,64}"), "the channel of a presale");
-      announceable(
+      requireValidSchedule(
+          window.channel().matches("[A-Za-z0-9_-]{0,64}"), "the channel of a presale");
+      requireValidSchedule(
           window.codeHash().matches("[0-9a-f]{64}"),
           "a code's hash that is not 64 hexadecimal digits");
-      announceable(
+      requireValidSchedule(
           window.fromWallMillis() >= 0 && window.fromWallMillis() < window.untilWallMillis(),
           "a presale that ends before it begins");
     }
   }
 
-  private static void announceable(boolean possible, String what) {
-    ModelRejection.when(!possible, Rejection.SCHEDULE_NOT_POSSIBLE, what);
+  private static void requireValidSchedule(boolean possible, String what) {
+    ModelRejection.throwIf(!possible, Rejection.SCHEDULE_NOT_POSSIBLE, what);
   }
 
   Outcome setState(SetSaleState command) {
@@ -194,11 +198,11 @@ final class SaleRules {
                     || (next == SaleState.SCHEDULED && !event.sale.opened());
             case CLOSED -> false;
           };
-      ModelRejection.when(!possible, Rejection.SALE_STEP_NOT_POSSIBLE, now);
+      ModelRejection.throwIf(!possible, Rejection.SALE_STEP_NOT_POSSIBLE, now);
     }
     if (next != now || event.sale.stopped()) {
       boolean opened = event.sale.opened() || next == SaleState.ON_SALE;
-      turn(
+      updateSale(
           event,
           next == SaleState.DRAFT
               ? new EventSale(next, false, SaleSchedule.NONE, false)
@@ -214,42 +218,43 @@ final class SaleRules {
     boolean buying = sale.state() == SaleState.ON_SALE || sale.state() == SaleState.SCHEDULED;
     SaleState next = buying ? SaleState.PAUSED : sale.state();
     if (!sale.stopped()) {
-      turn(event, new EventSale(next, sale.opened(), sale.schedule(), true));
+      updateSale(event, new EventSale(next, sale.opened(), sale.schedule(), true));
     }
     return new Outcome.SaleStateSet(event.number, next);
   }
 
-  private void turn(NaiveEvent event, EventSale sale) {
-    shard.aboutToChange();
+  private void updateSale(NaiveEvent event, EventSale sale) {
+    shard.beginChange();
     event.sale = sale;
     String what = sale.stopped() ? "STOPPED" : sale.state().name();
-    shard.changed(event.eventChanged(EventFact.SALE_CHANGED, what));
-    drawRules.followSale(event);
+    shard.recordChange(event.eventChanged(EventFact.SALE_CHANGED, what));
+    drawRules.onSaleChanged(event);
   }
 
   /** Opens sales and closes draws whose time has come, the earliest first. */
-  void openWhatIsDue() {
+  void openDueSales() {
     while (true) {
       NaiveEvent next = null;
       for (NaiveEvent event : shard.allEvents()) {
-        if (next == null || QueueDrawRules.next(event) < QueueDrawRules.next(next)) {
+        if (next == null
+            || QueueDrawRules.nextDueWallMillis(event) < QueueDrawRules.nextDueWallMillis(next)) {
           next = event;
         }
       }
-      if (next == null || QueueDrawRules.next(next) > shard.wallMillis) {
+      if (next == null || QueueDrawRules.nextDueWallMillis(next) > shard.wallMillis) {
         return;
       }
-      if (next.room != null && QueueDrawRules.closing(next) <= shard.wallMillis) {
+      if (next.room != null && QueueDrawRules.closingWallMillis(next) <= shard.wallMillis) {
         drawRules.close(next, next.room);
       } else {
         next.sale = new EventSale(SaleState.ON_SALE, true, next.sale.schedule(), false);
-        shard.changed(next.eventChanged(EventFact.SALE_OPENED));
+        shard.recordChange(next.eventChanged(EventFact.SALE_OPENED));
       }
     }
   }
 
   /** Returns the scheduled opening; {@code Long.MAX_VALUE} if there is none. */
-  static long opening(NaiveEvent event) {
+  static long openingWallMillis(NaiveEvent event) {
     long announced = event.sale.schedule().onSaleWallMillis();
     return event.sale.state() == SaleState.SCHEDULED && announced > 0 ? announced : Long.MAX_VALUE;
   }
@@ -257,13 +262,13 @@ final class SaleRules {
   /** The parts of an event that are on sale to a caller at a given wall time. */
   record NaiveSale(boolean general, boolean everyChannel, List<String> channels) {
     /** The windows that are open to a code. */
-    static List<PresaleWindow> windows(NaiveEvent event, long wallMillis, String codeHash) {
-      return running(event, wallMillis).stream()
+    static List<PresaleWindow> presalesForCode(NaiveEvent event, long wallMillis, String codeHash) {
+      return activePresales(event, wallMillis).stream()
           .filter(window -> window.codeHash().equals(codeHash))
           .toList();
     }
 
-    static List<PresaleWindow> running(NaiveEvent event, long wallMillis) {
+    static List<PresaleWindow> activePresales(NaiveEvent event, long wallMillis) {
       return event.sale.schedule().presales().stream()
           .filter(
               window ->
@@ -279,7 +284,7 @@ final class SaleRules {
       }
       boolean general = everybody && unassigned;
       List<String> channels = new ArrayList<>(everybody ? access.channels() : List.of());
-      for (PresaleWindow window : windows(event, wallMillis, buyer.codeHash())) {
+      for (PresaleWindow window : presalesForCode(event, wallMillis, buyer.codeHash())) {
         if (window.channel().isEmpty()) {
           general = true;
         } else {
@@ -290,7 +295,7 @@ final class SaleRules {
     }
 
     /** Whether a seat, table or booth of a channel may be taken; the empty one is none. */
-    boolean opens(String channel) {
+    boolean allowsChannel(String channel) {
       return channel.isEmpty() ? general : everyChannel || channels.contains(channel);
     }
   }

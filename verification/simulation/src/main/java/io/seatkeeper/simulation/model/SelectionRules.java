@@ -24,11 +24,11 @@ final class SelectionRules {
   record Pick(NaiveEvent event, int index, int quantity) {
     /** The object, which must exist and be selected in a possible quantity. */
     NaiveObject object() {
-      boolean exists = event.has(index);
-      ModelRejection.when(!exists, Rejection.OBJECT_UNKNOWN, index);
+      boolean exists = event.hasObject(index);
+      ModelRejection.throwIf(!exists, Rejection.OBJECT_UNKNOWN, index);
       NaiveObject object = event.objects.get(index);
-      ModelRejection.when(
-          quantity != 1 && !object.isArea(), Rejection.QUANTITY_INVALID, object.drawn.label());
+      ModelRejection.throwIf(
+          quantity != 1 && !object.isArea(), Rejection.QUANTITY_INVALID, object.definition.label());
       return object;
     }
   }
@@ -37,8 +37,8 @@ final class SelectionRules {
 
   /** The object's label; its index when there is no such object in memory. */
   private static String label(@Nullable NaiveEvent event, int index) {
-    return event != null && !event.archived() && event.has(index)
-        ? event.objects.get(index).drawn.label()
+    return event != null && !event.archived() && event.hasObject(index)
+        ? event.objects.get(index).definition.label()
         : String.valueOf(index);
   }
 
@@ -52,8 +52,8 @@ final class SelectionRules {
     for (Selection selection : selections) {
       total += selection.size();
     }
-    ModelRejection.when(total == 0, Rejection.NOTHING_SELECTED, "");
-    ModelRejection.when(total > MAX_OBJECTS, Rejection.TOO_MANY_OBJECTS, MAX_OBJECTS);
+    ModelRejection.throwIf(total == 0, Rejection.NOTHING_SELECTED, "");
+    ModelRejection.throwIf(total > MAX_OBJECTS, Rejection.TOO_MANY_OBJECTS, MAX_OBJECTS);
     for (Selection selection : selections) {
       for (int position = 0; position < selection.size(); position++) {
         if (selection.quantity(position) < 1) {
@@ -70,7 +70,7 @@ final class SelectionRules {
    *
    * @param lease the token that wants to hold; null when no token does
    */
-  List<Pick> pick(List<Selection> selections, @Nullable TokenLease lease) {
+  List<Pick> resolveSelections(List<Selection> selections, @Nullable TokenLease lease) {
     List<Pick> picks = new ArrayList<>();
     Set<ObjectOfEvent> seen = new HashSet<>();
     NaiveEvent first = null;
@@ -80,7 +80,7 @@ final class SelectionRules {
       if (lease != null) {
         checkWorkspace(lease, event);
       }
-      ModelRejection.when(
+      ModelRejection.throwIf(
           !event.group().equals(first.group()), Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key);
       for (int position = 0; position < selection.size(); position++) {
         int object = selection.object(position);
@@ -97,50 +97,52 @@ final class SelectionRules {
   void checkWorkspace(TokenLease lease, NaiveEvent event) {
     NaiveToken known = shard.knownToken(lease.token());
     String workspace = known == null ? lease.workspace() : known.workspace;
-    ModelRejection.when(
+    ModelRejection.throwIf(
         !event.workspace.equals(workspace), Rejection.TOKEN_OF_ANOTHER_WORKSPACE, event.key);
   }
 
   NaiveEvent event(int number) {
-    return shard.livingToChange(number);
+    return shard.requireUndeletedEvent(number);
   }
 
   /** Step 5 for whoever takes an object: for sale, not blocked, in a channel the caller may use. */
   static void checkOnSale(NaiveObject object, ChannelAccess access) {
     checkNotWithdrawn(object);
-    ModelRejection.when(
-        !channelAllowed(object, access), Rejection.CHANNEL_NOT_ALLOWED, object.drawn.label());
+    ModelRejection.throwIf(
+        !channelAllowed(object, access), Rejection.CHANNEL_NOT_ALLOWED, object.definition.label());
   }
 
   static void checkNotWithdrawn(NaiveObject object) {
-    ModelRejection.when(!object.forSale, Rejection.OBJECT_NOT_FOR_SALE, object.drawn.label());
-    ModelRejection.when(object.blocked(), Rejection.OBJECT_BLOCKED, object.drawn.label());
+    ModelRejection.throwIf(
+        !object.forSale, Rejection.OBJECT_NOT_FOR_SALE, object.definition.label());
+    ModelRejection.throwIf(object.isBlocked(), Rejection.OBJECT_BLOCKED, object.definition.label());
   }
 
   static boolean channelAllowed(NaiveObject object, ChannelAccess access) {
-    return object.isArea() || object.event.openTo(access).opens(object.channel);
+    return object.isArea() || object.event.saleScopeFor(access).allowsChannel(object.channel);
   }
 
   /** Rejects a taken object, or an area without capacity for the quantity. */
   static void checkFree(NaiveObject object, int quantity, ChannelAccess access) {
-    String label = object.drawn.label();
+    String label = object.definition.label();
     if (object.isArea()) {
-      ModelRejection.when(AreaRules.room(object, access) < quantity, Rejection.AREA_FULL, label);
+      ModelRejection.throwIf(
+          AreaRules.availableCapacity(object, access) < quantity, Rejection.AREA_FULL, label);
     } else {
-      ModelRejection.when(!object.status.equals(FREE), Rejection.OBJECT_NOT_FREE, label);
+      ModelRejection.throwIf(!object.status.equals(FREE), Rejection.OBJECT_NOT_FREE, label);
     }
   }
 
   /** Step 7: people the buyer would have in each event. */
   static void checkPurchaseLimit(String buyer, List<NaiveEvent> events, List<Pick> picks) {
     for (NaiveEvent event : events) {
-      int most = event.settings.purchaseLimit();
-      if (most > 0 && !buyer.isEmpty()) {
+      int max = event.settings.purchaseLimit();
+      if (max > 0 && !buyer.isEmpty()) {
         long people =
-            (long) event.peopleOf(buyer)
-                + event.shard.ticketRules.offeredBy(event, buyer)
-                + peopleOf(picks, event);
-        ModelRejection.when(people > most, Rejection.PURCHASE_LIMIT_EXCEEDED, most);
+            (long) event.quantityOf(buyer)
+                + event.shard.ticketRules.quantityOfferedBy(event, buyer)
+                + quantityOf(picks, event);
+        ModelRejection.throwIf(people > max, Rejection.PURCHASE_LIMIT_EXCEEDED, max);
       }
     }
   }
@@ -154,12 +156,12 @@ final class SelectionRules {
     return List.copyOf(events);
   }
 
-  static int peopleOf(List<Pick> picks, NaiveEvent event) {
+  static int quantityOf(List<Pick> picks, NaiveEvent event) {
     int people = 0;
     for (Pick pick : picks) {
       if (pick.event() == event) {
         NaiveObject object = pick.object();
-        people += object.isArea() ? pick.quantity() : object.drawn.capacity();
+        people += object.isArea() ? pick.quantity() : object.definition.capacity();
       }
     }
     return people;

@@ -45,7 +45,7 @@ final class StatusRules {
   /**
    * The quantities that those steps take of an area: from a token, an order or its free capacity.
    */
-  private final Map<List<Object>, Long> people = new HashMap<>();
+  private final Map<List<Object>, Long> quantities = new HashMap<>();
 
   private final Map<NaiveEvent, Set<String>> custom = new HashMap<>();
 
@@ -62,20 +62,20 @@ final class StatusRules {
   Outcome changeStatus(ChangeObjectStatus command) {
     String status = command.status();
     selectionRules.checkShape(command.selections());
-    ModelRejection.when(
+    ModelRejection.throwIf(
         status.equals(HELD) || status.equals(BOOKED) || !status.matches(CUSTOM_STATUS),
         Rejection.STATUS_NOT_SETTABLE,
         status);
-    List<Pick> picks = selectionRules.pick(command.selections(), null);
+    List<Pick> picks = selectionRules.resolveSelections(command.selections(), null);
     for (Pick pick : picks) {
       NaiveObject object = pick.object();
-      String label = object.drawn.label();
-      ModelRejection.when(object.isArea(), Rejection.AREA_HAS_NO_STATUS, label);
+      String label = object.definition.label();
+      ModelRejection.throwIf(object.isArea(), Rejection.AREA_HAS_NO_STATUS, label);
       List<String> allowed = command.allowedPrevious();
       boolean wrong =
           (!allowed.isEmpty() && !allowed.contains(object.status))
               || command.rejectedPrevious().contains(object.status);
-      ModelRejection.when(wrong, Rejection.STATUS_NOT_ALLOWED, label);
+      ModelRejection.throwIf(wrong, Rejection.STATUS_NOT_ALLOWED, label);
       if (!object.status.equals(status)) {
         shard.tokenRules.checkInNoOrder(object);
         shard.ticketRules.checkLeavesReturns(object, status.equals(FREE) ? 0 : 1);
@@ -83,7 +83,7 @@ final class StatusRules {
     }
     for (NaiveEvent event : selectionRules.eventsOf(command.selections())) {
       boolean another = !status.equals(FREE) && !event.customStatuses.contains(status);
-      ModelRejection.when(
+      ModelRejection.throwIf(
           another && event.customStatuses.size() >= MAX_CUSTOM_STATUSES,
           Rejection.EVENT_NAMES_USED_UP,
           "custom statuses");
@@ -91,7 +91,7 @@ final class StatusRules {
     List<NaiveObject> needed = new ArrayList<>(picks.stream().map(Pick::object).toList());
     needed.removeIf(object -> object.status.equals(status));
     if (!needed.isEmpty()) {
-      shard.aboutToChange();
+      shard.beginChange();
     }
     for (NaiveObject object : needed) {
       releaseRules.setStatus(object, status, Change.Reason.STATUS_CHANGED);
@@ -100,15 +100,15 @@ final class StatusRules {
   }
 
   Outcome change(ChangePlaces command) {
-    ModelRejection.when(shard.behaviourVersion < 13, Rejection.BEHAVIOUR_TOO_OLD, 13);
-    ModelRejection.when(command.steps().isEmpty(), Rejection.NOTHING_SELECTED, "");
-    ModelRejection.when(command.steps().size() > 1000, Rejection.TOO_MANY_OBJECTS, 1000);
+    ModelRejection.throwIf(shard.behaviourVersion < 13, Rejection.BEHAVIOUR_TOO_OLD, 13);
+    ModelRejection.throwIf(command.steps().isEmpty(), Rejection.NOTHING_SELECTED, "");
+    ModelRejection.throwIf(command.steps().size() > 1000, Rejection.TOO_MANY_OBJECTS, 1000);
     String group = selectionRules.event(command.steps().getFirst().event()).group();
     for (ObjectStatusStep step : command.steps()) {
       NaiveEvent event = selectionRules.event(step.event());
-      ModelRejection.when(
+      ModelRejection.throwIf(
           !event.group().equals(group), Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key);
-      NaiveObject object = pick(step).object();
+      NaiveObject object = toPick(step).object();
       checkStep(step, object);
       if (object.isArea()) {
         checkArea(step, object);
@@ -116,29 +116,29 @@ final class StatusRules {
         checkSeat(step, object);
       }
     }
-    shard.aboutToChange();
-    return new Outcome.StatusChanged(command.steps().stream().mapToInt(this::take).sum());
+    shard.beginChange();
+    return new Outcome.StatusChanged(command.steps().stream().mapToInt(this::applyStep).sum());
   }
 
-  private Pick pick(ObjectStatusStep step) {
+  private Pick toPick(ObjectStatusStep step) {
     return new Pick(selectionRules.event(step.event()), step.object(), step.quantity());
   }
 
   private void checkStep(ObjectStatusStep step, NaiveObject object) {
-    String label = object.drawn.label();
+    String label = object.definition.label();
     String status = step.status();
-    ModelRejection.when(step.quantity() < 1, Rejection.QUANTITY_INVALID, label);
-    ModelRejection.when(
+    ModelRejection.throwIf(step.quantity() < 1, Rejection.QUANTITY_INVALID, label);
+    ModelRejection.throwIf(
         status.equals(HELD) || !status.matches(CUSTOM_STATUS),
         Rejection.STATUS_NOT_SETTABLE,
         status);
     if (status.equals(BOOKED)) {
       String order = step.order();
-      ModelRejection.when(
+      ModelRejection.throwIf(
           order.isEmpty() || order.length() > 64, Rejection.MALFORMED_COMMAND, "order");
-      ModelRejection.when(shard.isOrder(object.event, order), Rejection.ORDER_EXISTS, order);
+      ModelRejection.throwIf(shard.hasOrder(object.event, order), Rejection.ORDER_EXISTS, order);
     }
-    ModelRejection.when(
+    ModelRejection.throwIf(
         step.extraData() != null && step.extraData().getBytes(UTF_8).length > 1024,
         Rejection.EXTRA_DATA_TOO_LONG,
         label);
@@ -151,52 +151,58 @@ final class StatusRules {
   }
 
   private void checkSeat(ObjectStatusStep step, NaiveObject object) {
-    String label = object.drawn.label();
+    String label = object.definition.label();
     String now = statuses.getOrDefault(object, object.status);
     boolean wrong =
         (!step.allowedPrevious().isEmpty() && !step.allowedPrevious().contains(now))
             || step.rejectedPrevious().contains(now);
-    ModelRejection.when(wrong, Rejection.STATUS_NOT_ALLOWED, label);
+    ModelRejection.throwIf(wrong, Rejection.STATUS_NOT_ALLOWED, label);
     boolean held = now.equals(HELD) && object.token == step.token();
-    ModelRejection.when(step.token() != 0 && !held, Rejection.NOT_HELD_BY_TOKEN, label);
-    ModelRejection.when(step.books() && now.equals(BOOKED), Rejection.OBJECT_NOT_FREE, label);
-    if (step.token() == 0 && !step.frees()) {
-      SelectionRules.checkOnSale(object, access(step));
+    ModelRejection.throwIf(step.token() != 0 && !held, Rejection.NOT_HELD_BY_TOKEN, label);
+    ModelRejection.throwIf(
+        step.isBooking() && now.equals(BOOKED), Rejection.OBJECT_NOT_FREE, label);
+    if (step.token() == 0 && !step.isRelease()) {
+      SelectionRules.checkOnSale(object, organiserAccess(step));
     }
     shard.tokenRules.checkInNoOrder(object);
     shard.ticketRules.checkLeavesReturns(
-        object, step.frees() || (step.books() && step.token() != 0) ? 0 : 1);
+        object, step.isRelease() || (step.isBooking() && step.token() != 0) ? 0 : 1);
     statuses.put(object, step.status());
-    if (!step.books() && !step.frees()) {
+    if (!step.isBooking() && !step.isRelease()) {
       Set<String> names =
           custom.computeIfAbsent(object.event, event -> new HashSet<>(event.customStatuses));
       names.add(step.status());
-      ModelRejection.when(
+      ModelRejection.throwIf(
           names.size() > MAX_CUSTOM_STATUSES, Rejection.EVENT_NAMES_USED_UP, "custom statuses");
     }
   }
 
   private void checkArea(ObjectStatusStep step, NaiveObject area) {
-    String label = area.drawn.label();
-    ModelRejection.when(!step.books() && !step.frees(), Rejection.AREA_HAS_NO_STATUS, label);
-    Object source = step.token() != 0 ? step.token() : step.books() ? area : step.order();
-    long sum = people.merge(List.of(area, source), (long) step.quantity(), Long::sum);
+    String label = area.definition.label();
+    ModelRejection.throwIf(
+        !step.isBooking() && !step.isRelease(), Rejection.AREA_HAS_NO_STATUS, label);
+    Object source = step.token() != 0 ? step.token() : step.isBooking() ? area : step.order();
+    long sum = quantities.merge(List.of(area, source), (long) step.quantity(), Long::sum);
     if (step.token() != 0) {
-      ModelRejection.when(area.heldBy(step.token()) < sum, Rejection.NOT_HELD_BY_TOKEN, label);
-      shard.tokenRules.checkLeft(area, (int) sum, step.token());
-    } else if (step.books()) {
-      ModelRejection.when(AreaRules.room(area, access(step)) < sum, Rejection.AREA_FULL, label);
-      shard.ticketRules.checkBookable(area, (int) sum, access(step));
+      ModelRejection.throwIf(area.heldBy(step.token()) < sum, Rejection.NOT_HELD_BY_TOKEN, label);
+      shard.tokenRules.checkNotInOpenOrders(area, (int) sum, step.token());
+    } else if (step.isBooking()) {
+      ModelRejection.throwIf(
+          AreaRules.availableCapacity(area, organiserAccess(step)) < sum,
+          Rejection.AREA_FULL,
+          label);
+      shard.ticketRules.checkBookable(area, (int) sum, organiserAccess(step));
     } else {
-      ModelRejection.when(step.order().isEmpty(), Rejection.AREA_OWNER_NEEDED, label);
-      ModelRejection.when(area.bookedBy(step.order()) < sum, Rejection.NOT_BOOKED_BY_ORDER, label);
-      ModelRejection.when(
-          shard.isOrder(area.event, step.order()), Rejection.OBJECT_IN_ORDER, label);
+      ModelRejection.throwIf(step.order().isEmpty(), Rejection.AREA_OWNER_NEEDED, label);
+      ModelRejection.throwIf(
+          area.bookedBy(step.order()) < sum, Rejection.NOT_BOOKED_BY_ORDER, label);
+      ModelRejection.throwIf(
+          shard.hasOrder(area.event, step.order()), Rejection.OBJECT_IN_ORDER, label);
     }
   }
 
   /** A step is the organiser's, whoever its access names. */
-  private static ChannelAccess access(ObjectStatusStep step) {
+  private static ChannelAccess organiserAccess(ObjectStatusStep step) {
     return new ChannelAccess(
         step.access().everyChannel(),
         step.access().channels(),
@@ -205,29 +211,29 @@ final class StatusRules {
   }
 
   /** Applies a step and returns the number of changes. */
-  private int take(ObjectStatusStep step) {
-    Pick pick = pick(step);
+  private int applyStep(ObjectStatusStep step) {
+    Pick pick = toPick(step);
     NaiveObject object = pick.object();
     long before = object.event.version;
     boolean ofToken = step.token() != 0;
-    if (step.books()) {
+    if (step.isBooking()) {
       if (!ofToken && !object.isArea() && !object.status.equals(FREE)) {
         releaseRules.setStatus(object, FREE, Reason.RELEASED);
       }
       BookObjects booking =
-          new BookObjects(step.token(), step.order(), "", List.of(), access(step));
-      bookingRules.carryOutBooking(booking, ofToken ? shard.knownToken(step.token()) : null, pick);
+          new BookObjects(step.token(), step.order(), "", List.of(), organiserAccess(step));
+      bookingRules.applyBooking(booking, ofToken ? shard.knownToken(step.token()) : null, pick);
     } else if (object.isArea()) {
-      releaseRules.carryOutRelease(
+      releaseRules.applyRelease(
           new ReleaseObjects(step.token(), ofToken ? "" : step.order(), List.of()), pick);
     } else if (!object.status.equals(step.status())) {
-      Reason reason = step.frees() ? Reason.RELEASED : Reason.STATUS_CHANGED;
+      Reason reason = step.isRelease() ? Reason.RELEASED : Reason.STATUS_CHANGED;
       releaseRules.setStatus(object, step.status(), reason);
     }
     if (step.extraData() != null && !step.extraData().equals(object.extraData)) {
       object.extraData = step.extraData();
       if (object.event.version == before) {
-        shard.changed(object, Reason.UPDATED, object.status, 1, 0, "");
+        shard.recordChange(object, Reason.UPDATED, object.status, 1, 0, "");
       }
     }
     return (int) (object.event.version - before);

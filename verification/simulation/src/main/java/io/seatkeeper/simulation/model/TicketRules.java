@@ -47,7 +47,7 @@ final class TicketRules {
         .filter(order -> order.state().isBooked())
         .flatMap(
             order ->
-                order.marks().tickets().offered().stream()
+                order.annotations().tickets().offeredTickets().stream()
                     .map(ticket -> new Offer(order.reference(), ticket)))
         .filter(offer -> offer.ticket().event() == event)
         .sorted(
@@ -58,25 +58,25 @@ final class TicketRules {
 
   Outcome change(ChangeTicket command) {
     TicketAction action = command.action();
-    ModelRejection.when(!action.isCommand(), Rejection.MALFORMED_COMMAND, "action");
-    ModelRejection.when(command.ordinal() >>> 16 != 0, Rejection.MALFORMED_COMMAND, "ordinal");
-    ModelRejection.when(
+    ModelRejection.throwIf(!action.isCommand(), Rejection.MALFORMED_COMMAND, "action");
+    ModelRejection.throwIf(command.ordinal() >>> 16 != 0, Rejection.MALFORMED_COMMAND, "ordinal");
+    ModelRejection.throwIf(
         (action == TicketAction.TRANSFER) != (command.transfer() != 0),
         Rejection.MALFORMED_COMMAND,
         "transfer");
-    OrderView order = shard.orderToChange(command);
-    NaiveEvent event = shard.livingToChange(command.event());
-    TicketHistory history = order.marks().tickets();
+    OrderView order = shard.requireOrder(command);
+    NaiveEvent event = shard.requireUndeletedEvent(command.event());
+    TicketHistory history = order.annotations().tickets();
     if (history.transfers().stream().anyMatch(each -> each.transfer() == command.transfer())) {
       return new Outcome.OrderConfirmed(order.reference(), 0);
     }
-    ModelRejection.when(!hasTickets(order), Rejection.ORDER_STEP_NOT_POSSIBLE, order.state());
-    ModelRejection.when(
+    ModelRejection.throwIf(!hasTickets(order), Rejection.ORDER_STEP_NOT_POSSIBLE, order.state());
+    ModelRejection.throwIf(
         command.corrections() != order.corrections().count(),
         Rejection.ORDER_CORRECTED,
         order.reference());
     TicketChange offer = history.offerOf(command.event(), command.object(), command.ordinal());
-    ModelRejection.when(
+    ModelRejection.throwIf(
         offer != null && action == TicketAction.TRANSFER,
         Rejection.RETURN_PENDING,
         order.reference());
@@ -84,9 +84,9 @@ final class TicketRules {
     boolean withdraws =
         action == TicketAction.WITHDRAW_RETURN || action == TicketAction.EXPIRE_RETURN;
     if (withdraws && offer != null) {
-      objects = withdraw(event, order, offer, action);
+      objects = withdrawReturn(event, order, offer, action);
     } else if (!withdraws && offer == null) {
-      objects = add(event, order, command);
+      objects = offerOrTransfer(event, order, command);
     }
     return new Outcome.OrderConfirmed(order.reference(), objects);
   }
@@ -96,19 +96,19 @@ final class TicketRules {
         || (order.state() == OrderState.CONFIRMED && order.payment().isEmpty());
   }
 
-  private int add(NaiveEvent event, OrderView order, ChangeTicket command) {
-    TicketHistory history = order.marks().tickets();
+  private int offerOrTransfer(NaiveEvent event, OrderView order, ChangeTicket command) {
+    TicketHistory history = order.annotations().tickets();
     boolean returning = command.action() == TicketAction.OFFER_RETURN;
     for (TicketChange transfer : history.transfers()) {
       boolean from =
           transfer.corrections() == command.corrections()
-              && transfer.isOf(event.number, command.object(), command.ordinal());
+              && transfer.isForTicket(event.number, command.object(), command.ordinal());
       boolean to = returning && history.ordinalAfter(transfer.transfer()) == command.ordinal();
-      ModelRejection.when(from || to, Rejection.TICKET_TRANSFERRED, order.reference());
+      ModelRejection.throwIf(from || to, Rejection.TICKET_TRANSFERRED, order.reference());
     }
     Object label =
-        event.has(command.object())
-            ? event.objects.get(command.object()).drawn.label()
+        event.hasObject(command.object())
+            ? event.objects.get(command.object()).definition.label()
             : command.object();
     long tickets =
         order.lines().stream()
@@ -120,30 +120,30 @@ final class TicketRules {
             .mapToInt(OrderLine::quantity)
             .sum();
     long offered =
-        history.offered().stream()
+        history.offeredTickets().stream()
             .filter(
                 each ->
                     each.event() == event.number
                         && each.object() == command.object()
                         && each.ticketType().equals(command.ticketType()))
             .count();
-    ModelRejection.when(tickets <= offered, Rejection.NOT_BOOKED_BY_ORDER, label);
+    ModelRejection.throwIf(tickets <= offered, Rejection.NOT_BOOKED_BY_ORDER, label);
     NaiveObject object = event.objects.get(command.object());
     boolean general =
         object.shares.stream()
             .anyMatch(share -> share.channel.isEmpty() && share.order.equals(order.reference()));
-    ModelRejection.when(
+    ModelRejection.throwIf(
         returning && object.isArea() && !general, Rejection.RETURN_NOT_POSSIBLE, label);
-    ModelRejection.when(
-        returning && order.corrections().count() + history.offered().size() >= 50,
+    ModelRejection.throwIf(
+        returning && order.corrections().count() + history.offeredTickets().size() >= 50,
         Rejection.TOO_MUCH_STATE,
         "corrections of an order");
-    ModelRejection.when(
+    ModelRejection.throwIf(
         !returning && history.transfers().size() >= 200,
         Rejection.TOO_MUCH_STATE,
         "transfers of an order");
 
-    shard.aboutToChange();
+    shard.beginChange();
     if (returning) {
       releaseRules.release(object, 1, 0, order.reference());
     }
@@ -163,12 +163,14 @@ final class TicketRules {
         each ->
             returning
                 && each.action() == TicketAction.EXPIRE_RETURN
-                && each.isOf(event.number, command.object(), command.ordinal()));
-    shard.replace(order, with(order, new TicketHistory(kept).with(change)), command.action());
+                && each.isForTicket(event.number, command.object(), command.ordinal()));
+    shard.replaceOrder(
+        order, withHistory(order, new TicketHistory(kept).withChange(change)), command.action());
     return returning ? 1 : 0;
   }
 
-  private int withdraw(NaiveEvent event, OrderView order, TicketChange offer, TicketAction action) {
+  private int withdrawReturn(
+      NaiveEvent event, OrderView order, TicketChange offer, TicketAction action) {
     NaiveObject object = event.objects.get(offer.object());
     List<Long> holders =
         new ArrayList<>(event.waitingList.offers().stream().map(WaitingListEntry::token).toList());
@@ -181,74 +183,81 @@ final class TicketRules {
     }
     holders.removeIf(
         token -> token == 0 || object.heldBy(token) == 0 || !shard.openOrders(token).isEmpty());
-    boolean free = WaitingListOfferRules.room(object) > 0;
-    ModelRejection.when(
+    boolean free = WaitingListOfferRules.freeCapacity(object) > 0;
+    ModelRejection.throwIf(
         (!offer.buyerOrder().isEmpty() && action == TicketAction.WITHDRAW_RETURN)
             || (!free && holders.isEmpty()),
         Rejection.RETURN_RESERVED,
-        object.drawn.label());
+        object.definition.label());
 
-    shard.aboutToChange();
+    shard.beginChange();
     int objects = 1;
     WaitingListEntry entry = free ? null : event.waitingList.offerOf(holders.getLast());
     if (entry != null) {
-      objects += offerRules.end(event, entry, Status.WAITING);
+      objects += offerRules.releaseOffer(event, entry, Status.WAITING);
     } else if (!free) {
       offerRules.release(object, 1, holders.getLast());
       objects++;
     }
     correctionRules.book(new OrderLine(event.number, object.index, 1, "", 0, 0), order);
-    TicketHistory history = order.marks().tickets().without(offer);
+    TicketHistory history = order.annotations().tickets().withoutChange(offer);
     if (action == TicketAction.EXPIRE_RETURN) {
-      history = history.with(offer.then(action, order.corrections().count(), shard.wallMillis));
+      history =
+          history.withChange(
+              offer.followedBy(action, order.corrections().count(), shard.wallMillis));
     }
-    shard.replace(order, with(order, history), action);
+    shard.replaceOrder(order, withHistory(order, history), action);
     return objects;
   }
 
   /** An order whose lines are about to change. */
-  OrderView numbered(OrderView order) {
+  OrderView withTicketNumbers(OrderView order) {
     return shard.behaviourVersion < 24
         ? order
-        : with(
-            order, order.marks().tickets().numbering(order.lines(), order.corrections().count()));
+        : withHistory(
+            order,
+            order
+                .annotations()
+                .tickets()
+                .withNumbering(order.lines(), order.corrections().count()));
   }
 
   void checkBookable(NaiveObject object, int quantity, ChannelAccess access) {
     int inChannels =
         !object.isArea()
             ? 0
-            : AreaRules.usable(object, access).stream()
+            : AreaRules.usableAllotments(object, access).stream()
                 .takeWhile(part -> !part.channel().isEmpty())
-                .mapToInt(part -> part.capacity() - object.taken(part.channel()))
+                .mapToInt(part -> part.capacity() - object.takenInChannel(part.channel()))
                 .sum();
-    checkLeavesReturns(object, Math.min(quantity - inChannels, WaitingListOfferRules.room(object)));
+    checkLeavesReturns(
+        object, Math.min(quantity - inChannels, WaitingListOfferRules.freeCapacity(object)));
   }
 
   void checkLeavesReturns(NaiveObject object, int taken) {
-    ModelRejection.when(
+    ModelRejection.throwIf(
         shard.behaviourVersion >= 24
             && taken > 0
             && offers(object, false).size()
-                > Math.max(0, WaitingListOfferRules.room(object) - taken),
+                > Math.max(0, WaitingListOfferRules.freeCapacity(object) - taken),
         Rejection.PLACE_OFFERED,
-        object.drawn.label());
+        object.definition.label());
   }
 
   /** The people whose offered tickets count towards a buyer's limit. */
-  int offeredBy(NaiveEvent event, String buyer) {
-    return event.returns().stream()
+  int quantityOfferedBy(NaiveEvent event, String buyer) {
+    return event.returnOffers().stream()
         .filter(
             offer ->
                 shard.behaviourVersion >= 24
                     && Objects.requireNonNull(order(event, offer.order())).buyer().equals(buyer))
         .map(offer -> event.objects.get(offer.ticket().object()))
-        .mapToInt(object -> object.isArea() ? 1 : object.drawn.capacity())
+        .mapToInt(object -> object.isArea() ? 1 : object.definition.capacity())
         .sum();
   }
 
   /** The places of an object in the open order that claims an offer. */
-  private int inOpenOrder(NaiveObject object, Offer offer) {
+  private int quantityInOpenOrder(NaiveObject object, Offer offer) {
     OrderView buyer = order(object.event, offer.ticket().buyerOrder());
     return shard.behaviourVersion >= 24 && buyer != null && buyer.state() == OrderState.OPEN
         ? buyer.quantityOf(object.event.number, object.index)
@@ -256,27 +265,27 @@ final class TicketRules {
   }
 
   /** Looks at every offered ticket, whether its place has changed or not. */
-  void followUp(NaiveEvent event, List<Change> changes) {
+  void reconcileReturns(NaiveEvent event, List<Change> changes) {
     for (int index :
-        event.returns().stream().map(offer -> offer.ticket().object()).distinct().toList()) {
+        event.returnOffers().stream().map(offer -> offer.ticket().object()).distinct().toList()) {
       NaiveObject object = event.objects.get(index);
       List<String> buyers = new ArrayList<>();
       for (Offer offer : offers(object, true)) {
         String buyer = offer.ticket().buyerOrder();
         buyers.add(buyer);
         if (Collections.frequency(buyers, buyer)
-            > object.bookedBy(buyer) + inOpenOrder(object, offer)) {
-          assign(event, offer, "");
+            > object.bookedBy(buyer) + quantityInOpenOrder(object, offer)) {
+          assignBuyer(event, offer, "");
         }
       }
       for (Change change : changes) {
         if (change instanceof ObjectChanged booked
             && booked.object() == index
             && booked.reason() == Reason.BOOKED) {
-          claim(object, booked);
+          claimOffers(object, booked);
         }
       }
-      while (lacksPlace(object)) {
+      while (hasMoreOffersThanPlaces(object)) {
         resell(event, offers(object, false).getFirst());
       }
       for (Offer offer : offers(object, true)) {
@@ -288,30 +297,32 @@ final class TicketRules {
     }
   }
 
-  private void claim(NaiveObject object, ObjectChanged booked) {
-    for (int ticket = 0; ticket < booked.quantity() && lacksPlace(object); ticket++) {
+  private void claimOffers(NaiveObject object, ObjectChanged booked) {
+    for (int ticket = 0; ticket < booked.quantity() && hasMoreOffersThanPlaces(object); ticket++) {
       long claimed =
           offers(object, true).stream()
               .filter(offer -> offer.ticket().buyerOrder().equals(booked.order()))
               .count();
       if (claimed < object.bookedBy(booked.order())) {
-        assign(object.event, offers(object, false).getFirst(), booked.order());
+        assignBuyer(object.event, offers(object, false).getFirst(), booked.order());
       }
     }
   }
 
-  private boolean lacksPlace(NaiveObject object) {
-    int held = object.isArea() ? object.heldIn("") : object.token == 0 ? 0 : 1;
+  private boolean hasMoreOffersThanPlaces(NaiveObject object) {
+    int held = object.isArea() ? object.heldInChannel("") : object.token == 0 ? 0 : 1;
     long claimed =
-        offers(object, true).stream().filter(offer -> inOpenOrder(object, offer) > 0).count();
+        offers(object, true).stream()
+            .filter(offer -> quantityInOpenOrder(object, offer) > 0)
+            .count();
     return offers(object, false).size()
-        > (object.drawn.isGone()
+        > (object.definition.isRemoved()
             ? 0
-            : Math.max(0, WaitingListOfferRules.room(object) + held - claimed));
+            : Math.max(0, WaitingListOfferRules.freeCapacity(object) + held - claimed));
   }
 
   private static List<Offer> offers(NaiveObject object, boolean booked) {
-    return object.event.returns().stream()
+    return object.event.returnOffers().stream()
         .filter(
             offer ->
                 offer.ticket().object() == object.index
@@ -319,25 +330,31 @@ final class TicketRules {
         .toList();
   }
 
-  void assign(NaiveEvent event, Offer offer, String buyer) {
+  void assignBuyer(NaiveEvent event, Offer offer, String buyer) {
     OrderView seller = Objects.requireNonNull(order(event, offer.order()));
     TicketHistory history =
-        seller.marks().tickets().without(offer.ticket()).with(offer.ticket().bookedBy(buyer));
-    shard.orders.set(shard.orders.indexOf(seller), with(seller, history));
+        seller
+            .annotations()
+            .tickets()
+            .withoutChange(offer.ticket())
+            .withChange(offer.ticket().withBuyerOrder(buyer));
+    shard.orders.set(shard.orders.indexOf(seller), withHistory(seller, history));
   }
 
   private void resell(NaiveEvent event, Offer offer) {
     OrderView seller = Objects.requireNonNull(order(event, offer.order()));
-    TicketChange resold = offer.ticket().resold(seller.corrections().count(), shard.wallMillis);
-    OrderView after = correctionRules.without(resold, seller);
-    TicketHistory history = after.marks().tickets().without(offer.ticket()).with(resold);
+    TicketChange resold = offer.ticket().asResold(seller.corrections().count(), shard.wallMillis);
+    OrderView after = correctionRules.withoutTicket(resold, seller);
+    TicketHistory history =
+        after.annotations().tickets().withoutChange(offer.ticket()).withChange(resold);
     if (shard.behaviourVersion >= 24
         && seller.lines().stream().mapToInt(OrderLine::quantity).sum() == 1) {
       history =
-          history.with(
-              resold.then(TicketAction.END_BY_RESALE, resold.corrections(), shard.wallMillis));
+          history.withChange(
+              resold.followedBy(
+                  TicketAction.END_BY_RESALE, resold.corrections(), shard.wallMillis));
     }
-    shard.replace(seller, with(after, history), TicketAction.RESELL);
+    shard.replaceOrder(seller, withHistory(after, history), TicketAction.RESELL);
   }
 
   private @Nullable OrderView order(NaiveEvent event, String reference) {
@@ -347,7 +364,7 @@ final class TicketRules {
         .orElse(null);
   }
 
-  private static OrderView with(OrderView order, TicketHistory history) {
-    return OrderAnnotationRules.marked(order, order.marks().with(history));
+  private static OrderView withHistory(OrderView order, TicketHistory history) {
+    return OrderAnnotationRules.withAnnotations(order, order.annotations().withTickets(history));
   }
 }

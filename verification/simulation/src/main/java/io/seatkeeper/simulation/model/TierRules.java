@@ -29,11 +29,11 @@ final class TierRules {
     this.selectionRules = new SelectionRules(shard);
   }
 
-  private int ordered(int event, String type) {
-    return ordered(event, type, shard.behaviourVersion >= 24);
+  private int ticketsOrdered(int event, String type) {
+    return ticketsOrdered(event, type, shard.behaviourVersion >= 24);
   }
 
-  int ordered(int event, String type, boolean withOffered) {
+  int ticketsOrdered(int event, String type, boolean withOffered) {
     int tickets = 0;
     for (OrderView order : shard.orders) {
       boolean active =
@@ -41,26 +41,28 @@ final class TierRules {
               .contains(order.state());
       if (active && !order.code().equals(COMPLIMENTARY)) {
         tickets +=
-            inLines(
-                withOffered ? order.lines() : order.marks().tickets().withoutOffered(order.lines()),
+            countInLines(
+                withOffered
+                    ? order.lines()
+                    : order.annotations().tickets().withoutOffered(order.lines()),
                 event,
                 type);
-        tickets -= withOffered ? claimedAlike(order, event, type) : 0;
+        tickets -= withOffered ? countClaimsOfType(order, event, type) : 0;
       }
     }
     return tickets;
   }
 
   /** An order's tickets that will replace offered ones of the same type. */
-  private int claimedAlike(OrderView buyer, int event, String type) {
+  private int countClaimsOfType(OrderView buyer, int event, String type) {
     if ((buyer.state() != OrderState.OPEN && !buyer.awaitsPayment())
-        || inLines(buyer.lines(), event, type) == 0) {
+        || countInLines(buyer.lines(), event, type) == 0) {
       return 0;
     }
     List<Integer> claimed = new ArrayList<>();
     for (OrderView seller : shard.orders) {
       if (seller.state().isBooked() && !seller.code().equals(COMPLIMENTARY)) {
-        seller.marks().tickets().offered().stream()
+        seller.annotations().tickets().offeredTickets().stream()
             .filter(
                 ticket ->
                     ticket.event() == event
@@ -75,7 +77,7 @@ final class TierRules {
             object ->
                 Math.min(
                     Collections.frequency(claimed, object),
-                    inLines(
+                    countInLines(
                         buyer.lines().stream().filter(line -> line.object() == object).toList(),
                         event,
                         type)))
@@ -83,12 +85,14 @@ final class TierRules {
   }
 
   /** The room that returned tickets leave in their tiers: none for a claim that is given up. */
-  List<OrderLine> freed(OrderView order, List<OrderLine> returned, List<NewPlace> taken) {
+  List<OrderLine> freedLines(OrderView order, List<OrderLine> returned, List<NewPlace> taken) {
     List<OrderLine> freed = new ArrayList<>(returned);
     for (ReturnIndex.Offer offer :
-        shard.behaviourVersion < 24 ? List.<ReturnIndex.Offer>of() : shard.claimedBy(order)) {
+        shard.behaviourVersion < 24
+            ? List.<ReturnIndex.Offer>of()
+            : shard.returnsClaimedBy(order)) {
       returned.stream()
-          .filter(offer.ticket()::isIn)
+          .filter(offer.ticket()::matchesLine)
           .filter(
               line ->
                   taken.stream()
@@ -97,13 +101,13 @@ final class TierRules {
                               place.item().event() == line.event()
                                   && place.item().object() == line.object()))
           .findFirst()
-          .ifPresent(line -> freed.add(line.of(-1)));
+          .ifPresent(line -> freed.add(line.withQuantity(-1)));
     }
     return freed;
   }
 
   /** The name that a new line keeps of its type. */
-  String name(int event, String key) {
+  String typeName(int event, String key) {
     for (TicketType type : types(event)) {
       if (type.key().equals(key) && shard.behaviourVersion >= BEHAVIOUR) {
         return type.name();
@@ -128,7 +132,7 @@ final class TierRules {
       }
       List<String> chosen = new ArrayList<>();
       for (int ticket = 0; ticket < item.quantity(); ticket++) {
-        chosen.add(current(item.event(), types(item.event()).getFirst(), counted));
+        chosen.add(currentTier(item.event(), types(item.event()).getFirst(), counted));
         counted.add(new OrderItem(item.event(), item.object(), 1, chosen.getLast()));
       }
       for (String type : chosen.stream().distinct().toList()) {
@@ -137,14 +141,16 @@ final class TierRules {
       }
     }
     items.forEach(item -> check(item, items));
-    ModelRejection.when(items.size() > 100, Rejection.TOO_MANY_OBJECTS, 100);
+    ModelRejection.throwIf(items.size() > 100, Rejection.TOO_MANY_OBJECTS, 100);
     return items;
   }
 
-  private String current(int event, TicketType type, List<OrderItem> counted) {
+  private String currentTier(int event, TicketType type, List<OrderItem> counted) {
     for (TicketType next : types(event)) {
       if (next.tier().after().equals(type.key())) {
-        return isOver(event, type, counted) ? current(event, next, counted) : type.key();
+        return isEndedOrSoldOut(event, type, counted)
+            ? currentTier(event, next, counted)
+            : type.key();
       }
     }
     return type.key();
@@ -157,28 +163,31 @@ final class TierRules {
         continue;
       }
       Tier tier = type.tier();
-      int before = ordered(event, type.key());
-      ModelRejection.when(hasEnded(tier), Rejection.TICKET_TYPE_NOT_ON_SALE, type.key());
-      ModelRejection.when(
-          isOver(event, type, List.of()), Rejection.TICKET_TYPE_SOLD_OUT, type.key());
+      int before = ticketsOrdered(event, type.key());
+      ModelRejection.throwIf(hasEnded(tier), Rejection.TICKET_TYPE_NOT_ON_SALE, type.key());
+      ModelRejection.throwIf(
+          isEndedOrSoldOut(event, type, List.of()), Rejection.TICKET_TYPE_SOLD_OUT, type.key());
       boolean waits =
           before == 0
               && types(event).stream()
                   .anyMatch(
-                      other -> other.key().equals(tier.after()) && !isOver(event, other, items));
-      ModelRejection.when(
+                      other ->
+                          other.key().equals(tier.after())
+                              && !isEndedOrSoldOut(event, other, items));
+      ModelRejection.throwIf(
           waits || shard.wallMillis < tier.fromWallMillis(),
           Rejection.TICKET_TYPE_NOT_ON_SALE,
           type.key());
-      ModelRejection.when(
-          tier.quantity() > 0 && before + inItems(items, event, type.key()) > tier.quantity(),
+      ModelRejection.throwIf(
+          tier.quantity() > 0 && before + countInItems(items, event, type.key()) > tier.quantity(),
           Rejection.TICKET_TYPE_SOLD_OUT,
           type.key());
     }
   }
 
   /** The next ticket of a correction, with the current tier if it has no type. */
-  NewPlace typed(NewPlace place, OrderView order, List<OrderLine> returned, List<OrderLine> taken) {
+  NewPlace withCurrentTier(
+      NewPlace place, OrderView order, List<OrderLine> returned, List<OrderLine> taken) {
     OrderItem item = place.item();
     if (shard.behaviourVersion < 24
         || order.code().equals(COMPLIMENTARY)
@@ -189,14 +198,15 @@ final class TierRules {
     List<OrderItem> counted = new ArrayList<>();
     for (TicketType type : types(item.event())) {
       int more =
-          inLines(taken, item.event(), type.key()) - inLines(returned, item.event(), type.key());
+          countInLines(taken, item.event(), type.key())
+              - countInLines(returned, item.event(), type.key());
       counted.add(new OrderItem(item.event(), item.object(), more, type.key()));
     }
-    String type = current(item.event(), types(item.event()).getFirst(), counted);
+    String type = currentTier(item.event(), types(item.event()).getFirst(), counted);
     NaiveEvent event = selectionRules.event(item.event());
     String category =
         event.venue.categories().get(event.venue.object(item.object()).category()).key();
-    ModelRejection.when(
+    ModelRejection.throwIf(
         place.price() == -1
             && List.of("", event.prices.currency()).contains(order.currency())
             && types(item.event()).stream()
@@ -215,10 +225,12 @@ final class TierRules {
     for (OrderLine line : taken) {
       int event = line.event();
       for (TicketType type : types(event)) {
-        int more = inLines(taken, event, type.key()) - inLines(returned, event, type.key());
+        int more =
+            countInLines(taken, event, type.key()) - countInLines(returned, event, type.key());
         int quantity = type.tier().quantity();
-        boolean exceeds = quantity > 0 && more > 0 && ordered(event, type.key()) + more > quantity;
-        ModelRejection.when(
+        boolean exceeds =
+            quantity > 0 && more > 0 && ticketsOrdered(event, type.key()) + more > quantity;
+        ModelRejection.throwIf(
             exceeds && type.key().equals(line.ticketType()) && !order.code().equals(COMPLIMENTARY),
             Rejection.TICKET_TYPE_SOLD_OUT,
             type.key());
@@ -228,15 +240,18 @@ final class TierRules {
       new NaiveTierBudget(shard, selectionRules.event(line.event()), 0)
           .checkOffers(
               line.ticketType(),
-              type -> inLines(taken, line.event(), type) - inLines(returned, line.event(), type));
+              type ->
+                  countInLines(taken, line.event(), type)
+                      - countInLines(returned, line.event(), type));
     }
   }
 
-  private boolean isOver(int event, TicketType type, List<OrderItem> counted) {
+  private boolean isEndedOrSoldOut(int event, TicketType type, List<OrderItem> counted) {
     int quantity = type.tier().quantity();
     return hasEnded(type.tier())
         || (quantity > 0
-            && ordered(event, type.key()) + inItems(counted, event, type.key()) >= quantity);
+            && ticketsOrdered(event, type.key()) + countInItems(counted, event, type.key())
+                >= quantity);
   }
 
   private boolean hasEnded(Tier tier) {
@@ -247,14 +262,14 @@ final class TierRules {
     return selectionRules.event(event).prices.ticketTypes();
   }
 
-  private static int inLines(List<OrderLine> lines, int event, String type) {
+  private static int countInLines(List<OrderLine> lines, int event, String type) {
     return lines.stream()
         .filter(line -> line.event() == event && line.ticketType().equals(type))
         .mapToInt(OrderLine::quantity)
         .sum();
   }
 
-  private static int inItems(List<OrderItem> items, int event, String type) {
+  private static int countInItems(List<OrderItem> items, int event, String type) {
     return items.stream()
         .filter(item -> item.event() == event && item.ticketType().equals(type))
         .mapToInt(OrderItem::quantity)

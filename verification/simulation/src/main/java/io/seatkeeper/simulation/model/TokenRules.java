@@ -29,7 +29,7 @@ final class TokenRules {
 
   Outcome extend(ExtendToken command) {
     shard.checkBehaviour(3);
-    ModelRejection.when(command.token() == 0, Rejection.MALFORMED_COMMAND, "token");
+    ModelRejection.throwIf(command.token() == 0, Rejection.MALFORMED_COMMAND, "token");
     NaiveToken token = shard.knownToken(command.token());
     if (token == null || token.ended) {
       throw ModelRejection.of(Rejection.TOKEN_EXPIRED, "");
@@ -43,10 +43,10 @@ final class TokenRules {
         checkExtension(token, command, more, EventSettings.DEFAULT, "");
       }
 
-      shard.aboutToChange();
+      shard.beginChange();
       token.deadlineLogMillis = command.deadlineLogMillis();
-      TokenLifecycle use = token.use;
-      token.use =
+      TokenLifecycle use = token.lifecycle;
+      token.lifecycle =
           new TokenLifecycle(use.extensions() + 1, use.extendedMillis() + more, use.orders());
     }
     return new Outcome.TokenExtended(token.token, token.deadlineLogMillis);
@@ -54,19 +54,19 @@ final class TokenRules {
 
   Outcome setDeadline(TokenLease lease) {
     shard.checkBehaviour(21);
-    ModelRejection.when(lease.token() == 0, Rejection.MALFORMED_COMMAND, "token");
+    ModelRejection.throwIf(lease.token() == 0, Rejection.MALFORMED_COMMAND, "token");
     NaiveToken token = shard.knownToken(lease.token());
     long deadline = lease.deadlineLogMillis();
-    ModelRejection.when(
+    ModelRejection.throwIf(
         token != null && !token.workspace.equals(lease.workspace()),
         Rejection.TOKEN_OF_ANOTHER_WORKSPACE,
         lease.workspace());
-    ModelRejection.when(deadline <= shard.now, Rejection.TOKEN_EXPIRED, "");
-    ModelRejection.when(
+    ModelRejection.throwIf(deadline <= shard.now, Rejection.TOKEN_EXPIRED, "");
+    ModelRejection.throwIf(
         deadline - shard.now > Duration.ofDays(30).toMillis(), Rejection.TOKEN_LEASE_TOO_LONG, "");
-    ModelRejection.when(token != null && token.ended, Rejection.TOKEN_EXPIRED, "");
+    ModelRejection.throwIf(token != null && token.ended, Rejection.TOKEN_EXPIRED, "");
     if (token == null) {
-      shard.aboutToChange();
+      shard.beginChange();
       shard.tokens.add(new NaiveToken(lease.token(), lease.workspace(), lease.buyer(), deadline));
     } else if (!token.held.isEmpty() && deadline > token.deadlineLogMillis) {
       return extend(new ExtendToken(lease.token(), deadline));
@@ -74,7 +74,7 @@ final class TokenRules {
       for (OrderView open : shard.openOrders(lease.token())) {
         throw ModelRejection.of(Rejection.ORDER_STILL_OPEN, open.reference());
       }
-      shard.aboutToChange();
+      shard.beginChange();
       token.deadlineLogMillis = deadline;
     }
     return new Outcome.TokenExtended(lease.token(), deadline);
@@ -82,41 +82,42 @@ final class TokenRules {
 
   private void checkExtension(
       NaiveToken token, ExtendToken command, long more, EventSettings settings, String event) {
-    ModelRejection.when(
+    ModelRejection.throwIf(
         command.deadlineLogMillis() - shard.now > settings.maxHoldMillis(),
         Rejection.TOKEN_LEASE_TOO_LONG,
         event);
-    ModelRejection.when(
-        token.use.extensions() + 1 > settings.maxExtensions(),
+    ModelRejection.throwIf(
+        token.lifecycle.extensions() + 1 > settings.maxExtensions(),
         Rejection.TOKEN_EXTENSIONS_USED_UP,
         settings.maxExtensions());
-    ModelRejection.when(
-        token.use.extendedMillis() + more > settings.maxExtendedMillis(),
+    ModelRejection.throwIf(
+        token.lifecycle.extendedMillis() + more > settings.maxExtendedMillis(),
         Rejection.TOKEN_LIFE_USED_UP,
         settings.maxExtendedMillis());
   }
 
   /** Rejects taking held places that the token's open orders need. */
-  void checkLeft(NaiveObject object, int quantity, long token) {
+  void checkNotInOpenOrders(NaiveObject object, int quantity, long token) {
     int ordered = 0;
     for (OrderView order : shard.openOrders(token)) {
-      ordered += orderedOf(order, object);
+      ordered += quantityOrdered(order, object);
     }
-    ModelRejection.when(
+    ModelRejection.throwIf(
         ordered > 0 && object.heldBy(token) < ordered + quantity,
         Rejection.OBJECT_IN_ORDER,
-        object.drawn.label());
+        object.definition.label());
   }
 
   /** No order has the seat, table or booth. */
   void checkInNoOrder(NaiveObject object) {
     boolean ordered =
-        shard.openOrders(object.token).stream().anyMatch(order -> orderedOf(order, object) > 0)
-            || shard.isOrder(object.event, object.order);
-    ModelRejection.when(ordered, Rejection.OBJECT_IN_ORDER, object.drawn.label());
+        shard.openOrders(object.token).stream()
+                .anyMatch(order -> quantityOrdered(order, object) > 0)
+            || shard.hasOrder(object.event, object.order);
+    ModelRejection.throwIf(ordered, Rejection.OBJECT_IN_ORDER, object.definition.label());
   }
 
-  private static int orderedOf(OrderView order, NaiveObject object) {
+  private static int quantityOrdered(OrderView order, NaiveObject object) {
     int ordered = 0;
     for (OrderLine line : order.lines()) {
       boolean same = line.event() == object.event.number && line.object() == object.index;
@@ -126,7 +127,7 @@ final class TokenRules {
   }
 
   /** The token that ends first, at this time or before; null when there is none. */
-  @Nullable NaiveToken firstToEnd() {
+  @Nullable NaiveToken nextToExpire() {
     NaiveToken first = null;
     for (NaiveToken known : shard.tokens) {
       boolean ends = known.deadlineLogMillis <= shard.now;

@@ -49,12 +49,12 @@ final class WaitingListOfferRules {
   }
 
   /** Ends offers that were bought or lost, then allocates if anything has made room. */
-  void followUp(NaiveEvent event, List<Change> changes) {
+  void onChanges(NaiveEvent event, List<Change> changes) {
     Set<Integer> returned = new TreeSet<>();
     boolean reallocate = false;
     for (Change change : changes) {
       if (change instanceof ObjectChanged object) {
-        endOffer(event, object);
+        closeOfferIfOver(event, object);
         if (object.reason() != Reason.HELD && object.reason() != Reason.BOOKED) {
           returned.add(object.object());
         }
@@ -77,78 +77,81 @@ final class WaitingListOfferRules {
     }
   }
 
-  private void endOffer(NaiveEvent event, ObjectChanged change) {
+  private void closeOfferIfOver(NaiveEvent event, ObjectChanged change) {
     WaitingListEntry entry = event.waitingList.offerOf(change.token());
     if (entry != null && change.reason() == Reason.BOOKED) {
-      announce(event, entry.in(Status.PURCHASED));
-    } else if (entry != null && event.peopleHeldBy(entry.token()) == 0) {
+      updateEntry(event, entry.withStatus(Status.PURCHASED));
+    } else if (entry != null && event.quantityHeldBy(entry.token()) == 0) {
       Status next =
           switch (change.reason()) {
             case EXPIRED -> Status.EXPIRED;
             case STATUS_CHANGED -> Status.WAITING;
             default -> Status.DECLINED;
           };
-      announce(event, entry.in(entry.status() == Status.ALLOCATED ? Status.WAITING : next));
+      updateEntry(
+          event, entry.withStatus(entry.status() == Status.ALLOCATED ? Status.WAITING : next));
     }
   }
 
   private void allocate(NaiveEvent event, Set<Integer> returned) {
     NaiveWaitingList list = event.waitingList;
-    dropToken(event);
+    dropUnusedToken(event);
     boolean closed =
         list.header.mode() == Mode.CLOSED
             || event.sale.state() == SaleState.CLOSED
             || event.deleted();
     for (WaitingListEntry entry : closed ? list.offers() : List.<WaitingListEntry>of()) {
       if (shard.openOrders(entry.token()).isEmpty()) {
-        end(event, entry, Status.WAITING);
+        releaseOffer(event, entry, Status.WAITING);
       }
     }
     boolean offering =
         !closed && list.header.mode() == Mode.OPEN && event.sale.state() == SaleState.ON_SALE;
     while (offering) {
-      offering = offerOnce(event, false) || (event.prices.hasTiers() && offerOnce(event, true));
+      offering =
+          makeNextOffer(event, false) || (event.prices.hasTiers() && makeNextOffer(event, true));
     }
     Map<String, Integer> kept = new TreeMap<>();
-    for (NaiveObject object : held(event, list.header.holdToken())) {
+    for (NaiveObject object : heldObjects(event, list.header.holdToken())) {
       int quantity = object.heldBy(list.header.holdToken());
       release(
-          object, quantity - (closed ? 0 : keep(object, quantity, kept)), list.header.holdToken());
+          object,
+          quantity - (closed ? 0 : quantityToSetAside(object, quantity, kept)),
+          list.header.holdToken());
     }
     for (int index : closed ? Set.<Integer>of() : returned) {
       NaiveObject object = event.objects.get(index);
-      int quantity = keep(object, room(object), kept);
+      int quantity = quantityToSetAside(object, freeCapacity(object), kept);
       if (quantity > 0 && list.header.holdToken() == 0) {
         long token = issueToken(event);
-        list.header = list.header.holdingWith(token);
+        list.header = list.header.withHoldToken(token);
       }
       hold(object, quantity, list.header.holdToken());
     }
-    dropToken(event);
+    dropUnusedToken(event);
   }
 
-  private int keep(NaiveObject object, int most, Map<String, Integer> kept) {
+  private int quantityToSetAside(NaiveObject object, int max, Map<String, Integer> kept) {
     if (!isEligible(object)) {
       return 0;
     }
-    String category = categories(object.event).get(object.drawn.category());
+    String category = categories(object.event).get(object.definition.category());
     int quantity =
         Math.min(
-            most,
-            object.event.waitingList.ticketsWanted(category) - kept.getOrDefault(category, 0));
+            max, object.event.waitingList.ticketsWanted(category) - kept.getOrDefault(category, 0));
     kept.merge(category, quantity, Integer::sum);
     return quantity;
   }
 
-  private void dropToken(NaiveEvent event) {
+  private void dropUnusedToken(NaiveEvent event) {
     long token = event.waitingList.header.holdToken();
-    if (held(event, token).isEmpty() || !shard.openOrders(token).isEmpty()) {
-      event.waitingList.header = event.waitingList.header.holdingWith(0);
+    if (heldObjects(event, token).isEmpty() || !shard.openOrders(token).isEmpty()) {
+      event.waitingList.header = event.waitingList.header.withHoldToken(0);
     }
   }
 
   /** Serves the first entry of the whole list for which the entries before it leave enough. */
-  private boolean offerOnce(NaiveEvent event, boolean anyPlaces) {
+  private boolean makeNextOffer(NaiveEvent event, boolean anyPlaces) {
     NaiveWaitingList list = event.waitingList;
     long setAside = list.header.holdToken();
     Map<String, List<List<NaiveObject>>> left = new TreeMap<>();
@@ -159,25 +162,26 @@ final class WaitingListOfferRules {
           continue;
         }
         List<List<NaiveObject>> groups =
-            left.computeIfAbsent(category, _ -> groups(event, category, setAside, anyPlaces));
-        if (anyPlaces && entry.demand().quantity() > unsold(event, category)) {
+            left.computeIfAbsent(
+                category, _ -> adjacentGroups(event, category, setAside, anyPlaces));
+        if (anyPlaces && entry.demand().quantity() > unsoldTickets(event, category)) {
           groups.clear();
         }
-        List<NaiveObject> chosen = choose(entry.demand(), groups);
+        List<NaiveObject> chosen = choosePlaces(entry.demand(), groups);
         if (!chosen.isEmpty()) {
-          list.firstInLine(category).stream()
+          list.queueHeads(category).stream()
               .takeWhile(each -> WaitingListEntry.compareTurns(each, entry) < 0)
-              .forEach(each -> list.put(each.passedOnce()));
+              .forEach(each -> list.put(each.withOneMoreSkip()));
           long token = issueToken(event);
           for (NaiveObject object : chosen.stream().distinct().toList()) {
             int quantity = Collections.frequency(chosen, object);
             release(object, Math.min(quantity, object.heldBy(setAside)), setAside);
             hold(object, quantity, token);
           }
-          announce(event, entry.allocated(token));
+          updateEntry(event, entry.withOffer(token));
           return true;
         }
-        boolean saves = entry.passed() >= 5 && list.firstInLine(category).contains(entry);
+        boolean saves = entry.passed() >= 5 && list.queueHeads(category).contains(entry);
         if (saves && entry.demand().split()) {
           groups.clear();
         } else if (saves && !groups.isEmpty() && largestSaved.add(category)) {
@@ -189,7 +193,7 @@ final class WaitingListOfferRules {
   }
 
   /** One object for each ticket; none if the party does not fit. */
-  static List<NaiveObject> choose(Demand demand, List<List<NaiveObject>> groups) {
+  static List<NaiveObject> choosePlaces(Demand demand, List<List<NaiveObject>> groups) {
     for (List<NaiveObject> group : groups) {
       if (group.size() >= demand.quantity()) {
         return group.subList(0, demand.quantity());
@@ -202,15 +206,17 @@ final class WaitingListOfferRules {
   }
 
   /** Adjacent seats, or an area once for each place in it; the smallest first. */
-  List<List<NaiveObject>> groups(NaiveEvent event, String category, long token, boolean anyPlaces) {
+  List<List<NaiveObject>> adjacentGroups(
+      NaiveEvent event, String category, long token, boolean anyPlaces) {
     Map<NaiveObject, Integer> offerable =
-        offerable(event, category, token, anyPlaces ? Long.MAX_VALUE : unsold(event, category));
+        offerablePlaces(
+            event, category, token, anyPlaces ? Long.MAX_VALUE : unsoldTickets(event, category));
     List<List<NaiveObject>> groups = new ArrayList<>();
     for (int spot = 0; spot < event.venue.spotCount(); spot++) {
       NaiveObject object = event.objects.get(event.venue.objectAt(spot));
       int places = offerable.getOrDefault(object, 0);
       if (places > 0) {
-        if (groups.isEmpty() || !isBeside(groups.getLast().getLast(), object)) {
+        if (groups.isEmpty() || !isAdjacent(groups.getLast().getLast(), object)) {
           groups.add(new ArrayList<>());
         }
         groups.getLast().addAll(Collections.nCopies(places, object));
@@ -220,30 +226,30 @@ final class WaitingListOfferRules {
     return groups;
   }
 
-  long unsold(NaiveEvent event, String category) {
-    return new NaiveTierBudget(shard, event, 0).unsold(categories(event).indexOf(category));
+  long unsoldTickets(NaiveEvent event, String category) {
+    return new NaiveTierBudget(shard, event, 0).unsoldTickets(categories(event).indexOf(category));
   }
 
-  private Map<NaiveObject, Integer> offerable(
+  private Map<NaiveObject, Integer> offerablePlaces(
       NaiveEvent event, String category, long token, long unsold) {
     Map<NaiveObject, Integer> places = new HashMap<>();
     List<NaiveObject> objects =
         event.objects.stream()
             .filter(
                 object ->
-                    !object.drawn.isGone()
-                        && room(object) + object.heldBy(token) > 0
-                        && categories(event).get(object.drawn.category()).equals(category)
+                    !object.definition.isRemoved()
+                        && freeCapacity(object) + object.heldBy(token) > 0
+                        && categories(event).get(object.definition.category()).equals(category)
                         && isEligible(object))
             .sorted(Comparator.comparingInt(object -> object.isArea() ? -1 : object.spot()))
             .toList();
     long left = unsold;
     for (NaiveObject object : objects) {
-      int room = room(object) + object.heldBy(token);
+      int room = freeCapacity(object) + object.heldBy(token);
       int returned =
           unsold == Long.MAX_VALUE
               ? 0
-              : Math.min(room, new NaiveTierBudget(shard, event, 0).returned(object.index));
+              : Math.min(room, new NaiveTierBudget(shard, event, 0).availableReturns(object.index));
       int more = (int) Math.min(left, room - returned);
       left -= more;
       places.put(object, returned + more);
@@ -251,30 +257,32 @@ final class WaitingListOfferRules {
     return places;
   }
 
-  private static boolean isBeside(NaiveObject left, NaiveObject right) {
+  private static boolean isAdjacent(NaiveObject left, NaiveObject right) {
     Venue venue = left.event.venue;
     return !left.isArea()
         && !right.isArea()
         && left.spot() + 1 == right.spot()
         && venue.runAt(left.spot()) >= 0
         && venue.runAt(left.spot()) == venue.runAt(right.spot())
-        && left.drawn.section() == right.drawn.section();
+        && left.definition.section() == right.definition.section();
   }
 
   private boolean isEligible(NaiveObject object) {
     boolean offered =
-        object.event.returns().stream().anyMatch(offer -> offer.ticket().object() == object.index);
-    boolean seat = object.drawn.kind() == ObjectKind.SEAT && (object.channel.isEmpty() || offered);
+        object.event.returnOffers().stream()
+            .anyMatch(offer -> offer.ticket().object() == object.index);
+    boolean seat =
+        object.definition.kind() == ObjectKind.SEAT && (object.channel.isEmpty() || offered);
     return (seat || object.isArea())
         && object.forSale
-        && !object.blocked()
-        && !object.drawn.accessible()
-        && !object.drawn.companion();
+        && !object.isBlocked()
+        && !object.definition.accessible()
+        && !object.definition.companion();
   }
 
-  static int room(NaiveObject object) {
+  static int freeCapacity(NaiveObject object) {
     return object.isArea()
-        ? object.allotments().getFirst().capacity() - object.taken("")
+        ? object.allotments().getFirst().capacity() - object.takenInChannel("")
         : object.isFree() ? 1 : 0;
   }
 
@@ -283,7 +291,7 @@ final class WaitingListOfferRules {
   }
 
   private long issueToken(NaiveEvent event) {
-    event.waitingList.header = event.waitingList.header.issuedToken();
+    event.waitingList.header = event.waitingList.header.afterTokenIssued();
     long token = event.waitingList.header.latestToken(event.number, shard.wallMillis);
     shard.tokens.add(
         new NaiveToken(
@@ -294,7 +302,7 @@ final class WaitingListOfferRules {
     return token;
   }
 
-  List<NaiveObject> held(NaiveEvent event, long number) {
+  List<NaiveObject> heldObjects(NaiveEvent event, long number) {
     NaiveToken token = shard.knownToken(number);
     return token == null
         ? List.of()
@@ -303,7 +311,7 @@ final class WaitingListOfferRules {
 
   private void hold(NaiveObject object, int quantity, long token) {
     if (quantity > 0) {
-      HoldRules.take(
+      HoldRules.holdObject(
           shard,
           Objects.requireNonNull(shard.knownToken(token)),
           object,
@@ -318,15 +326,15 @@ final class WaitingListOfferRules {
     }
   }
 
-  int end(NaiveEvent event, WaitingListEntry entry, Status next) {
-    List<NaiveObject> held = held(event, entry.token());
+  int releaseOffer(NaiveEvent event, WaitingListEntry entry, Status next) {
+    List<NaiveObject> held = heldObjects(event, entry.token());
     held.forEach(object -> release(object, object.heldBy(entry.token()), entry.token()));
-    announce(event, entry.in(next));
+    updateEntry(event, entry.withStatus(next));
     return held.size();
   }
 
-  void announce(NaiveEvent event, WaitingListEntry entry) {
+  void updateEntry(NaiveEvent event, WaitingListEntry entry) {
     event.waitingList.put(entry);
-    shard.changed(event.eventChanged(EventFact.WAITING_LIST_ENTRY, entry.detail()));
+    shard.recordChange(event.eventChanged(EventFact.WAITING_LIST_ENTRY, entry.changeDetail()));
   }
 }

@@ -39,15 +39,15 @@ final class WaitingListRules {
   Outcome apply(WaitingListCommand command) {
     shard.checkBehaviour(
         command instanceof SuspendOffer || command instanceof HideTicketTypes ? 24 : 22);
-    NaiveEvent event = shard.livingToChange(command.event());
+    NaiveEvent event = shard.requireUndeletedEvent(command.event());
     NaiveWaitingList list = event.waitingList;
     int released = 0;
     switch (command) {
       case SetWaitingList(_, Mode mode) -> {
         if (mode != list.header.mode()) {
-          shard.aboutToChange();
-          list.header = list.header.in(mode);
-          shard.changed(event.eventChanged(EventFact.WAITING_LIST_CHANGED, mode.name()));
+          shard.beginChange();
+          list.header = list.header.withMode(mode);
+          shard.recordChange(event.eventChanged(EventFact.WAITING_LIST_CHANGED, mode.name()));
         }
       }
       case JoinWaitingList join -> join(event, join);
@@ -55,22 +55,23 @@ final class WaitingListRules {
         WaitingListEntry entry = list.entry(id);
         if (entry != null && entry.status().isActive()) {
           checkNoOrder(entry);
-          shard.aboutToChange();
+          shard.beginChange();
           released =
-              offerRules.end(event, entry, entry.token() == 0 ? Status.LEFT : Status.DECLINED);
+              offerRules.releaseOffer(
+                  event, entry, entry.token() == 0 ? Status.LEFT : Status.DECLINED);
         }
       }
       case HideTicketTypes(_, List<String> types) -> {
-        shard.aboutToChange();
-        list.header = list.header.hiding(types);
-        shard.changed(
+        shard.beginChange();
+        list.header = list.header.withHiddenTypes(types);
+        shard.recordChange(
             event.eventChanged(EventFact.WAITING_LIST_CHANGED, list.header.mode().name()));
       }
       case SuspendOffer(_, long token) -> {
-        return suspend(event, token);
+        return suspendOffer(event, token);
       }
       case StartOffer start -> {
-        return start(event, start);
+        return startOffer(event, start);
       }
     }
     return new Outcome.StatusChanged(released);
@@ -79,9 +80,9 @@ final class WaitingListRules {
   private void join(NaiveEvent event, JoinWaitingList command) {
     NaiveWaitingList list = event.waitingList;
     Demand demand = command.demand();
-    ModelRejection.when(
+    ModelRejection.throwIf(
         demand.quantity() < 1 || demand.quantity() > 20, Rejection.MALFORMED_COMMAND, "quantity");
-    ModelRejection.when(
+    ModelRejection.throwIf(
         demand.categories().stream().distinct().count() < demand.categories().size(),
         Rejection.MALFORMED_COMMAND,
         "categories");
@@ -89,43 +90,46 @@ final class WaitingListRules {
         .categories()
         .forEach(
             key ->
-                ModelRejection.when(
+                ModelRejection.throwIf(
                     !categories(event).contains(key), Rejection.CATEGORY_UNKNOWN, key));
     WaitingListEntry known = list.entry(command.entry());
     if (known != null && known.status().isActive()) {
       return;
     }
     boolean selling = List.of(SaleState.ON_SALE, SaleState.PAUSED).contains(event.sale.state());
-    ModelRejection.when(
+    ModelRejection.throwIf(
         !selling || list.header.mode() == Mode.CLOSED, Rejection.WAITING_LIST_CLOSED, event.key);
     for (String category :
         demand.categories().isEmpty() ? categories(event) : demand.categories()) {
-      ModelRejection.when(
-          !WaitingListOfferRules.choose(
+      ModelRejection.throwIf(
+          !WaitingListOfferRules.choosePlaces(
                   demand,
-                  offerRules.groups(
-                      event, category, 0, demand.quantity() <= offerRules.unsold(event, category)))
+                  offerRules.adjacentGroups(
+                      event,
+                      category,
+                      0,
+                      demand.quantity() <= offerRules.unsoldTickets(event, category)))
               .isEmpty(),
           Rejection.PLACES_AVAILABLE,
           event.key);
     }
 
-    shard.aboutToChange();
-    list.header = list.header.joined(event.room == null ? 0 : event.room.people());
-    Long position = WaitingRoomRules.positionInLine(event.room, command.slip(), command.proof());
+    shard.beginChange();
+    list.header = list.header.afterJoin(event.room == null ? 0 : event.room.joinedCount());
+    Long position = WaitingRoomRules.positionIfWaiting(event.room, command.slip(), command.proof());
     long rank = WaitingListEntry.AFTER_ROOM + list.header.joins();
     if (position != null
         && position < list.header.roomPeople()
         && list.usedSlips.add(ByteBuffer.wrap(command.slip().toArray()).getLong())) {
       rank = position;
     }
-    offerRules.announce(
+    offerRules.updateEntry(
         event,
         new WaitingListEntry(
             command.entry(), list.header.joins(), rank, demand, Status.WAITING, 0, 0));
   }
 
-  private Outcome start(NaiveEvent event, StartOffer command) {
+  private Outcome startOffer(NaiveEvent event, StartOffer command) {
     WaitingListEntry entry = event.waitingList.offerOf(command.token());
     if (entry == null || entry.id() != command.entry()) {
       throw ModelRejection.of(Rejection.OFFER_ENDED, event.key);
@@ -133,39 +137,39 @@ final class WaitingListRules {
     NaiveToken token = Objects.requireNonNull(shard.knownToken(entry.token()));
     if (entry.status() == Status.ALLOCATED) {
       long millis = command.deadlineLogMillis() - shard.now;
-      ModelRejection.when(
+      ModelRejection.throwIf(
           millis <= 0 || millis > THIRTY_DAYS_MILLIS,
           Rejection.MALFORMED_COMMAND,
           "deadlineLogMillis");
       checkNoOrder(entry);
 
-      shard.aboutToChange();
+      shard.beginChange();
       token.deadlineLogMillis = command.deadlineLogMillis();
-      offerRules.announce(event, entry.in(Status.OFFERED));
+      offerRules.updateEntry(event, entry.withStatus(Status.OFFERED));
     }
     return new Outcome.TokenExtended(token.token, token.deadlineLogMillis);
   }
 
-  private Outcome suspend(NaiveEvent event, long token) {
+  private Outcome suspendOffer(NaiveEvent event, long token) {
     WaitingListEntry entry = event.waitingList.offerOf(token);
     boolean withdrawn =
-        offerRules.held(event, token).stream()
+        offerRules.heldObjects(event, token).stream()
             .anyMatch(
                 object ->
                     !object.forSale
-                        || object.blocked()
+                        || object.isBlocked()
                         || new NaiveTierBudget(shard, event, 0).isOverdrawn(object.index));
     if (entry == null || (entry.status() == Status.ALLOCATED && !withdrawn)) {
       return new Outcome.StatusChanged(0);
     }
     checkNoOrder(entry);
-    shard.aboutToChange();
+    shard.beginChange();
     if (withdrawn) {
-      return new Outcome.StatusChanged(offerRules.end(event, entry, Status.WAITING));
+      return new Outcome.StatusChanged(offerRules.releaseOffer(event, entry, Status.WAITING));
     }
     Objects.requireNonNull(shard.knownToken(token)).deadlineLogMillis =
         shard.now + THIRTY_DAYS_MILLIS;
-    offerRules.announce(event, entry.in(Status.ALLOCATED));
+    offerRules.updateEntry(event, entry.withStatus(Status.ALLOCATED));
     return new Outcome.TokenExtended(token, shard.now + THIRTY_DAYS_MILLIS);
   }
 

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** Model rules for queueing for an event and for admission. */
 final class WaitingRoomRules {
   private static final long MONTH_MILLIS = 30L * 24 * 60 * 60 * 1000;
-  private static final int FAIR = 14;
+  private static final int FAIR_QUEUE_BEHAVIOUR = 14;
   private static final int HASH = 32;
   private static final int MILESTONES = 64 * HASH;
 
@@ -57,7 +57,7 @@ final class WaitingRoomRules {
         || command instanceof CallMore
         || (command instanceof SetRoom set && !set.plan().beacon().isEmpty())
         || (command instanceof RecordSeed seed && seed.beaconValue().length() > 0)) {
-      shard.checkBehaviour(FAIR);
+      shard.checkBehaviour(FAIR_QUEUE_BEHAVIOUR);
     }
     NaiveEvent event = selectionRules.event(command.event());
     Outcome outcome = apply(command, event);
@@ -69,77 +69,77 @@ final class WaitingRoomRules {
 
   private Outcome apply(RoomCommand command, NaiveEvent event) {
     return switch (command) {
-      case SetRoom set -> set(event, set.plan());
-      case SetDoor set -> set(event, set);
+      case SetRoom set -> configure(event, set.plan());
+      case SetDoor set -> configure(event, set);
       case LogSlips log -> join(event, log);
-      case RecordSeed seed -> drawRules.seed(event, seed);
-      case MoveDoor move -> move(event, move);
+      case RecordSeed seed -> drawRules.recordSeed(event, seed);
+      case MoveDoor move -> advanceAdmission(event, move);
       case Enter enter -> enter(event, enter);
-      case LetIn guest -> letIn(event, guest);
+      case LetIn guest -> admitGuest(event, guest);
       case AddTime more -> addTime(event, more);
-      case CallMore more -> call(event, more);
+      case CallMore more -> callMoreVisitors(event, more);
     };
   }
 
-  private Outcome set(NaiveEvent event, WaitingRoomSettings plan) {
+  private Outcome configure(NaiveEvent event, WaitingRoomSettings plan) {
     if (!plan.equals(WaitingRoomSettings.NONE)) {
       long opens = plan.opensBeforeMillis();
-      possible(
+      requireValid(
           opens >= 0 && opens <= MONTH_MILLIS,
           "an opening after the sale's, or more than 30 days before it");
-      possible(
+      requireValid(
           plan.drawBeforeMillis() >= 0 && plan.drawBeforeMillis() <= opens,
           "a draw that closes after the sale's opening, or before anybody can join");
-      possible(
+      requireValid(
           plan.insideMillis() >= 1000 && plan.insideMillis() <= MONTH_MILLIS,
           "a time to choose places of less than a second or more than 30 days");
-      possible(
+      requireValid(
           plan.puzzle().length() == 16 && plan.puzzleBits() >= 0 && plan.puzzleBits() <= 40,
           "a puzzle of another length");
-      possible(plan.beacon().length() <= 1000, "a beacon with too long a name");
-      possible(
+      requireValid(plan.beacon().length() <= 1000, "a beacon with too long a name");
+      requireValid(
           plan.chainSteps() >= 0 && plan.chainSteps() <= 2_000_000_000_000L,
           "a seed that takes too long");
     }
     NaiveWaitingRoom room = event.room;
     WaitingRoomSettings before = room == null ? WaitingRoomSettings.NONE : room.plan;
-    possible(
+    requireValid(
         room == null
-            || room.people() == 0
+            || room.joinedCount() == 0
             || (plan.puzzle().equals(before.puzzle()) && plan.chainSteps() == before.chainSteps()),
         "another puzzle or seed while people are in line");
     if (plan.equals(before)) {
       return new Outcome.RoomSet(event.number);
     }
 
-    shard.aboutToChange();
+    shard.beginChange();
     if (room == null) {
       room = new NaiveWaitingRoom();
       event.room = room;
     }
     room.plan = plan;
-    shard.changed(event.eventChanged(EventFact.ROOM_CHANGED, plan.on() ? "ON" : "OFF"));
-    drawRules.followSale(event);
+    shard.recordChange(event.eventChanged(EventFact.ROOM_CHANGED, plan.on() ? "ON" : "OFF"));
+    drawRules.onSaleChanged(event);
     return new Outcome.RoomSet(event.number);
   }
 
-  private static void possible(boolean possible, String what) {
-    ModelRejection.when(!possible, Rejection.ROOM_NOT_POSSIBLE, what);
+  private static void requireValid(boolean possible, String what) {
+    ModelRejection.throwIf(!possible, Rejection.ROOM_NOT_POSSIBLE, what);
   }
 
-  private Outcome set(NaiveEvent event, SetDoor command) {
-    possible(command.rule().perMinute() >= 0, "fewer than no people a minute");
-    NaiveWaitingRoom room = room(event);
+  private Outcome configure(NaiveEvent event, SetDoor command) {
+    requireValid(command.rule().perMinute() >= 0, "fewer than no people a minute");
+    NaiveWaitingRoom room = requireRoom(event);
     if (!command.rule().equals(room.rule)) {
-      shard.aboutToChange();
+      shard.beginChange();
       room.rule = command.rule();
       String what = command.rule().paused() ? "PAUSED" : "MOVING";
-      shard.changed(event.eventChanged(EventFact.ROOM_CHANGED, what));
+      shard.recordChange(event.eventChanged(EventFact.ROOM_CHANGED, what));
     }
     return new Outcome.RoomSet(event.number);
   }
 
-  private static NaiveWaitingRoom room(NaiveEvent event) {
+  private static NaiveWaitingRoom requireRoom(NaiveEvent event) {
     if (event.room == null) {
       throw ModelRejection.of(Rejection.ROOM_NOT_OPEN, event.key);
     }
@@ -147,50 +147,50 @@ final class WaitingRoomRules {
   }
 
   private Outcome join(NaiveEvent event, LogSlips command) {
-    ModelRejection.when(command.root().length() != HASH, Rejection.MALFORMED_COMMAND, "root");
-    ModelRejection.when(
+    ModelRejection.throwIf(command.root().length() != HASH, Rejection.MALFORMED_COMMAND, "root");
+    ModelRejection.throwIf(
         command.people() < 1 || command.people() > 1_000_000,
         Rejection.MALFORMED_COMMAND,
         "people");
-    NaiveWaitingRoom room = room(event);
+    NaiveWaitingRoom room = requireRoom(event);
     SaleState sale = event.sale.state();
-    long opensAt = SaleRules.opening(event);
+    long opensAt = SaleRules.openingWallMillis(event);
     boolean early =
         opensAt != Long.MAX_VALUE && shard.wallMillis < opensAt - room.plan.opensBeforeMillis();
-    ModelRejection.when(
+    ModelRejection.throwIf(
         !room.plan.on() || sale == SaleState.DRAFT || sale == SaleState.CLOSED || early,
         Rejection.ROOM_NOT_OPEN,
         event.key);
 
-    shard.aboutToChange();
-    long before = room.people();
+    shard.beginChange();
+    long before = room.joinedCount();
     room.batches.add(new JoinBatch(command.root(), command.people()));
     return new Outcome.SlipsLogged(
-        event.number, room.batches.size() - 1, before, room.draw().closed());
+        event.number, room.batches.size() - 1, before, room.latestDraw().closed());
   }
 
-  private Outcome move(NaiveEvent event, MoveDoor command) {
-    NaiveWaitingRoom room = room(event);
+  private Outcome advanceAdmission(NaiveEvent event, MoveDoor command) {
+    NaiveWaitingRoom room = requireRoom(event);
     long called = Math.max(room.called, command.called());
     long admitted = Math.max(room.admitted, command.admitted());
     boolean opens = isDrawn(room) && !room.rule.paused() && event.sale.state() == SaleState.ON_SALE;
     if (opens && (called != room.called || admitted != room.admitted)) {
-      shard.aboutToChange();
+      shard.beginChange();
       room.called = called;
       room.admitted = admitted;
     }
     return new Outcome.DoorMoved(event.number, room.called, room.admitted);
   }
 
-  private Outcome call(NaiveEvent event, CallMore command) {
-    ModelRejection.when(command.people() < 1, Rejection.MALFORMED_COMMAND, "people");
-    NaiveWaitingRoom room = openRoom(event);
-    possible(
+  private Outcome callMoreVisitors(NaiveEvent event, CallMore command) {
+    ModelRejection.throwIf(command.people() < 1, Rejection.MALFORMED_COMMAND, "people");
+    NaiveWaitingRoom room = requireOpenRoom(event);
+    requireValid(
         isDrawn(room) && event.sale.state() == SaleState.ON_SALE,
         "people who are called before the draw, or while nothing is on sale");
-    if (room.called < room.people()) {
-      shard.aboutToChange();
-      long called = Math.min(room.people(), room.called + command.people());
+    if (room.called < room.joinedCount()) {
+      shard.beginChange();
+      long called = Math.min(room.joinedCount(), room.called + command.people());
       room.admitted += called - room.called;
       room.called = called;
     }
@@ -198,19 +198,19 @@ final class WaitingRoomRules {
   }
 
   private Outcome addTime(NaiveEvent event, AddTime command) {
-    ModelRejection.when(
+    ModelRejection.throwIf(
         command.millis() < 1 || command.millis() > MONTH_MILLIS,
         Rejection.MALFORMED_COMMAND,
         "millis");
-    NaiveWaitingRoom room = openRoom(event);
-    shard.aboutToChange();
+    NaiveWaitingRoom room = requireOpenRoom(event);
+    shard.beginChange();
     long latest = shard.now + event.settings.maxHoldMillis();
     LongUnaryOperator later =
         end -> end <= shard.now ? end : Math.max(end, Math.min(latest, end + command.millis()));
     room.entries.replaceAll(
-        visitor -> visitor.until(later.applyAsLong(visitor.deadlineLogMillis())));
+        visitor -> visitor.withDeadline(later.applyAsLong(visitor.deadlineLogMillis())));
     for (NaiveToken token : shard.tokens) {
-      if (!token.ended && room.entryOf(token.token) != null) {
+      if (!token.ended && room.admissionOf(token.token) != null) {
         token.deadlineLogMillis = later.applyAsLong(token.deadlineLogMillis);
       }
     }
@@ -222,8 +222,8 @@ final class WaitingRoomRules {
         .allMatch(draw -> draw.closed() && (draw.people() == 0 || draw.milestones().length() > 0));
   }
 
-  private void learn(TokenLease lease) {
-    if (shard.behaviourVersion >= FAIR && shard.knownToken(lease.token()) == null) {
+  private void registerToken(TokenLease lease) {
+    if (shard.behaviourVersion >= FAIR_QUEUE_BEHAVIOUR && shard.knownToken(lease.token()) == null) {
       shard.tokens.add(
           new NaiveToken(
               lease.token(), lease.workspace(), lease.buyer(), lease.deadlineLogMillis()));
@@ -232,11 +232,11 @@ final class WaitingRoomRules {
 
   private Outcome enter(NaiveEvent event, Enter command) {
     selectionRules.checkWorkspace(command.lease(), event);
-    ModelRejection.when(command.slip().length() != HASH, Rejection.MALFORMED_COMMAND, "slip");
-    NaiveWaitingRoom room = openRoom(event);
+    ModelRejection.throwIf(command.slip().length() != HASH, Rejection.MALFORMED_COMMAND, "slip");
+    NaiveWaitingRoom room = requireOpenRoom(event);
     AdmittedVisitor last = null;
     for (AdmittedVisitor visitor : room.entries) {
-      last = visitor.slip().equals(command.slip()) ? visitor : last;
+      last = visitor.queueEntry().equals(command.slip()) ? visitor : last;
     }
     if (last != null && last.deadlineLogMillis() > shard.now) {
       return new Outcome.Entered(event.number, last.token(), last.deadlineLogMillis());
@@ -244,82 +244,87 @@ final class WaitingRoomRules {
     int again = command.proof().batch();
     String buyer = command.lease().buyer();
     boolean once =
-        shard.behaviourVersion >= FAIR && !buyer.isEmpty() && !buyer.startsWith("token:");
-    ModelRejection.when(
-        last != null && (once || again <= last.proof().batch() || again < room.draw().batches()),
+        shard.behaviourVersion >= FAIR_QUEUE_BEHAVIOUR
+            && !buyer.isEmpty()
+            && !buyer.startsWith("token:");
+    ModelRejection.throwIf(
+        last != null
+            && (once || again <= last.proof().batch() || again < room.latestDraw().batches()),
         Rejection.SLIP_USED,
         event.key);
     saleRules.checkOpen(event, new Caller.Buyer(""));
-    ModelRejection.when(!isDrawn(room), Rejection.NOT_YOUR_TURN, room.called);
-    Long position = position(room, command.slip(), command.proof());
+    ModelRejection.throwIf(!isDrawn(room), Rejection.NOT_YOUR_TURN, room.called);
+    Long position = queuePosition(room, command.slip(), command.proof());
     if (position == null) {
       throw ModelRejection.of(Rejection.SLIP_UNKNOWN, event.key);
     }
-    ModelRejection.when(position >= room.called, Rejection.NOT_YOUR_TURN, room.called);
+    ModelRejection.throwIf(position >= room.called, Rejection.NOT_YOUR_TURN, room.called);
     checkLease(room, command.lease());
-    ModelRejection.when(
-        room.entries() - room.guests() >= room.admitted, Rejection.ROOM_FULL, event.key);
+    ModelRejection.throwIf(
+        room.admissionCount() - room.guestCount() >= room.admitted, Rejection.ROOM_FULL, event.key);
 
-    shard.aboutToChange();
+    shard.beginChange();
     AdmittedVisitor visitor =
         new AdmittedVisitor(
             command.slip(),
             command.proof(),
             position,
             command.lease().token(),
-            deadline(room, command.lease()));
+            admissionDeadline(room, command.lease()));
     room.entries.add(visitor);
-    learn(command.lease());
+    registerToken(command.lease());
     return new Outcome.Entered(event.number, visitor.token(), visitor.deadlineLogMillis());
   }
 
-  private Outcome letIn(NaiveEvent event, LetIn command) {
+  private Outcome admitGuest(NaiveEvent event, LetIn command) {
     selectionRules.checkWorkspace(command.lease(), event);
-    NaiveWaitingRoom room = openRoom(event);
-    AdmittedVisitor known = room.entryOf(command.lease().token());
+    NaiveWaitingRoom room = requireOpenRoom(event);
+    AdmittedVisitor known = room.admissionOf(command.lease().token());
     if (known == null) {
       checkLease(room, command.lease());
 
-      shard.aboutToChange();
-      known = AdmittedVisitor.guest(command.lease().token(), deadline(room, command.lease()));
+      shard.beginChange();
+      known =
+          AdmittedVisitor.guest(command.lease().token(), admissionDeadline(room, command.lease()));
       room.entries.add(known);
-      learn(command.lease());
+      registerToken(command.lease());
     }
     return new Outcome.Entered(event.number, known.token(), known.deadlineLogMillis());
   }
 
-  private static NaiveWaitingRoom openRoom(NaiveEvent event) {
-    NaiveWaitingRoom room = room(event);
-    ModelRejection.when(!room.plan.on(), Rejection.ROOM_NOT_OPEN, event.key);
+  private static NaiveWaitingRoom requireOpenRoom(NaiveEvent event) {
+    NaiveWaitingRoom room = requireRoom(event);
+    ModelRejection.throwIf(!room.plan.on(), Rejection.ROOM_NOT_OPEN, event.key);
     return room;
   }
 
   private void checkLease(NaiveWaitingRoom room, TokenLease lease) {
-    ModelRejection.when(
-        lease.token() == 0 || room.entryOf(lease.token()) != null,
+    ModelRejection.throwIf(
+        lease.token() == 0 || room.admissionOf(lease.token()) != null,
         Rejection.MALFORMED_COMMAND,
         "token");
     NaiveToken token = shard.knownToken(lease.token());
     long deadline = token == null ? lease.deadlineLogMillis() : token.deadlineLogMillis;
     boolean ended = token != null && token.ended;
-    ModelRejection.when(ended || deadline <= shard.now, Rejection.TOKEN_EXPIRED, "");
+    ModelRejection.throwIf(ended || deadline <= shard.now, Rejection.TOKEN_EXPIRED, "");
   }
 
-  private long deadline(NaiveWaitingRoom room, TokenLease lease) {
+  private long admissionDeadline(NaiveWaitingRoom room, TokenLease lease) {
     return Math.min(lease.deadlineLogMillis(), shard.now + room.plan.insideMillis());
   }
 
   /** Returns an entry's position in the queue; null if it is not in the queue. */
-  private static @Nullable Long position(NaiveWaitingRoom room, Bytes entry, MerkleProof proof) {
+  private static @Nullable Long queuePosition(
+      NaiveWaitingRoom room, Bytes entry, MerkleProof proof) {
     int number = proof.batch();
-    if (number < 0 || number >= room.batches()) {
+    if (number < 0 || number >= room.batchCount()) {
       return null;
     }
     JoinBatch batch = room.batch(number);
     QueueDrawHasher hashes = new QueueDrawHasher();
     byte[] slip = entry.toArray();
     byte[] path = proof.path().toArray();
-    byte[] root = hashes.root(slip, proof.leaf(), batch.people(), path);
+    byte[] root = hashes.rootFromProof(slip, proof.leaf(), batch.people(), path);
     if (root == null || !Bytes.copyOf(root).equals(batch.root())) {
       return null;
     }
@@ -327,21 +332,21 @@ final class WaitingRoomRules {
       if (number >= draw.firstBatch() && number < draw.batches()) {
         byte[] seed =
             Arrays.copyOfRange(draw.milestones().toArray(), MILESTONES - HASH, MILESTONES);
-        return room.peopleBefore(draw.firstBatch()) + position(seed, slip, draw.people());
+        return room.joinedBefore(draw.firstBatch()) + queuePosition(seed, slip, draw.people());
       }
     }
-    return room.peopleBefore(number) + proof.leaf();
+    return room.joinedBefore(number) + proof.leaf();
   }
 
   /** The position of a visitor who has not been admitted; null for anybody else. */
-  static @Nullable Long positionInLine(
+  static @Nullable Long positionIfWaiting(
       @Nullable NaiveWaitingRoom room, Bytes slip, MerkleProof proof) {
     boolean waits =
         room != null
             && slip.length() == HASH
             && room.isDrawn()
-            && room.entries.stream().noneMatch(entry -> entry.slip().equals(slip));
-    return room != null && waits ? position(room, slip, proof) : null;
+            && room.entries.stream().noneMatch(entry -> entry.queueEntry().equals(slip));
+    return room != null && waits ? queuePosition(room, slip, proof) : null;
   }
 
   private static byte[] sha256(byte[] bytes) {
@@ -353,7 +358,7 @@ final class WaitingRoomRules {
   }
 
   /** The first 64 bits of the hash as a fraction of one, times the people. */
-  private static long position(byte[] seed, byte[] slip, long people) {
+  private static long queuePosition(byte[] seed, byte[] slip, long people) {
     byte[] both = Arrays.copyOf(seed, 2 * HASH);
     System.arraycopy(slip, 0, both, HASH, HASH);
     byte[] hash = sha256(both);

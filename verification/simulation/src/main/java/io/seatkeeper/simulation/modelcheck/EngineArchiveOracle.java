@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Takes content hashes from an engine, and bytes from the files that it wrote. */
 record EngineArchiveOracle(SeatEngine engine, ArchiveFiles files) implements ArchiveOracle {
   @Override
-  public ArchiveCommand fillIn(ArchiveCommand command) {
+  public ArchiveCommand fillPlaceholders(ArchiveCommand command) {
     boolean stale = command.contentHash() == STALE_HASH;
     Archive current = stale || command.contentHash() == CURRENT_HASH ? summary(command) : null;
     if (current == null) {
@@ -31,11 +31,11 @@ record EngineArchiveOracle(SeatEngine engine, ArchiveFiles files) implements Arc
               chunk.upload(),
               chunk.chunk(),
               chunk.chunks(),
-              bytes(chunk, files.file(chunk.archive(), hash)));
+              chunkBytes(chunk, files.file(chunk.archive(), hash)));
     };
   }
 
-  private static Bytes bytes(UnarchiveChunk chunk, byte @Nullable [] file) {
+  private static Bytes chunkBytes(UnarchiveChunk chunk, byte @Nullable [] file) {
     if (file == null
         || chunk.bytes().length() == 0
         || chunk.chunk() < 0
@@ -60,7 +60,7 @@ record EngineArchiveOracle(SeatEngine engine, ArchiveFiles files) implements Arc
   }
 
   @Override
-  public boolean isFile(String archive, long contentHash, byte[] bytes) {
+  public boolean matchesFile(String archive, long contentHash, byte[] bytes) {
     return Arrays.equals(files.file(archive, contentHash), bytes);
   }
 

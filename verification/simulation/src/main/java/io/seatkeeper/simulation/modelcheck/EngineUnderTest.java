@@ -26,7 +26,7 @@ public record EngineUnderTest(SeatEngine engine, ArchiveFiles files) implements 
 
   @Override
   public ApplyResult apply(long index, long logMillis, long wallMillis, Request request) {
-    Refused taken = engine.whyTaken(logMillis, request);
+    Refused taken = engine.precheckTaken(logMillis, request);
     ApplyResult applied = engine.apply(index, logMillis, wallMillis, request);
     if (taken != null && !applied.outcome().equals(taken)) {
       throw new InvariantBrokenException(
@@ -60,7 +60,7 @@ public record EngineUnderTest(SeatEngine engine, ArchiveFiles files) implements 
     return () -> {
       try {
         List<byte[]> frames = new ArrayList<>();
-        snapshot.frames(frames::add);
+        snapshot.writeFrames(frames::add);
         Iterator<byte[]> source = frames.iterator();
         return new EngineUnderTest(
             SnapshotCodec.restore(() -> source.hasNext() ? source.next() : null), files);

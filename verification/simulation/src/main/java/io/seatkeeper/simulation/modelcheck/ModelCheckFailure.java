@@ -16,7 +16,7 @@ public record ModelCheckFailure(int step, List<SimulationStep> steps, List<Strin
     faults = List.copyOf(faults);
   }
 
-  public SimulationStep failed() {
+  public SimulationStep failedStep() {
     return steps.get(step);
   }
 }

@@ -27,28 +27,28 @@ public final class ModelComparisonRun {
   private final NaiveShard model;
   private final InvariantChecker invariants = new InvariantChecker();
   private final RecentIdentifiers names = new RecentIdentifiers();
-  private final List<SimulationStep> wishes = new ArrayList<>();
+  private final List<SimulationStep> unresolvedSteps = new ArrayList<>();
   private final List<SimulationStep> steps = new ArrayList<>();
-  private final List<ApplyResult> answers = new ArrayList<>();
+  private final List<ApplyResult> results = new ArrayList<>();
   private final List<Long> hashes = new ArrayList<>();
-  private final long hashOfNothing;
+  private final long initialHash;
 
   /** The engine must be empty. */
   public ModelComparisonRun(SystemUnderTest systemUnderTest, NaiveShard model) {
     this.systemUnderTest = systemUnderTest;
     this.model = model;
-    model.consult(systemUnderTest.archives());
-    this.hashOfNothing = systemUnderTest.view().stateHash();
+    model.setArchiveOracle(systemUnderTest.archives());
+    this.initialHash = systemUnderTest.view().stateHash();
   }
 
   /** Runs a seed's workload; returns null if it passes. */
   public @Nullable ModelCheckFailure run(long seed, int commands) {
-    WorkloadGenerator world = new WorkloadGenerator(seed, model);
+    WorkloadGenerator workload = new WorkloadGenerator(seed, model);
     if (seed % ONLY_SELLING == 2) {
-      world.leaveOutArchives();
+      workload.disableArchives();
     }
     for (int command = 0; command < commands; command++) {
-      ModelCheckFailure failure = take(world.next());
+      ModelCheckFailure failure = applyStep(workload.nextStep());
       if (failure != null) {
         return failure;
       }
@@ -59,7 +59,7 @@ public final class ModelComparisonRun {
   /** Runs given steps; null when all is well. */
   public @Nullable ModelCheckFailure run(List<SimulationStep> given) {
     for (SimulationStep step : given) {
-      ModelCheckFailure failure = take(step);
+      ModelCheckFailure failure = applyStep(step);
       if (failure != null) {
         return failure;
       }
@@ -67,17 +67,19 @@ public final class ModelComparisonRun {
     return null;
   }
 
-  private @Nullable ModelCheckFailure take(SimulationStep wished) {
-    SimulationStep step = withRealHash(wished);
+  private @Nullable ModelCheckFailure applyStep(SimulationStep unresolved) {
+    SimulationStep step = withRealHash(unresolved);
     List<String> faults = new ArrayList<>();
     try {
       check(step, faults);
     } catch (RuntimeException e) {
-      faults.add(describe(e));
+      faults.add(describeException(e));
     }
-    wishes.add(wished);
+    unresolvedSteps.add(unresolved);
     steps.add(step);
-    return faults.isEmpty() ? null : new ModelCheckFailure(steps.size() - 1, wishes, faults);
+    return faults.isEmpty()
+        ? null
+        : new ModelCheckFailure(steps.size() - 1, unresolvedSteps, faults);
   }
 
   private void check(SimulationStep step, List<String> faults) {
@@ -85,31 +87,32 @@ public final class ModelComparisonRun {
         systemUnderTest.apply(step.index(), step.logMillis(), step.wallMillis(), step.request());
     ApplyResult expected =
         model.apply(step.index(), step.logMillis(), step.wallMillis(), step.request());
-    answers.add(actual);
+    results.add(actual);
     hashes.add(systemUnderTest.view().stateHash());
     OutcomeComparison.compare(expected, actual, faults);
     names.add(step.request());
-    faults.addAll(ViewComparison.differences(model, systemUnderTest.view(), names.known()));
+    faults.addAll(ViewComparison.differences(model, systemUnderTest.view(), names.identifiers()));
     faults.addAll(invariants.check(step.request(), actual, systemUnderTest.view()));
     faults.addAll(
         invariants.checkEverything(systemUnderTest.view(), systemUnderTest.computeStateHash()));
   }
 
   /** An exception with the place it came from. */
-  public static String describe(RuntimeException e) {
+  public static String describeException(RuntimeException e) {
     StackTraceElement[] trace = e.getStackTrace();
     return e + (trace.length == 0 ? "" : " at " + trace[0]);
   }
 
   /** Fills in the placeholders of a checkpoint or an archive command. */
   private SimulationStep withRealHash(SimulationStep step) {
-    if (!(step.request().command() instanceof Checkpoint wish) || wish.position() > 0) {
-      Request filled = systemUnderTest.archives().fillIn(step.request());
+    if (!(step.request().command() instanceof Checkpoint placeholder)
+        || placeholder.position() > 0) {
+      Request filled = systemUnderTest.archives().fillPlaceholders(step.request());
       return new SimulationStep(step.index(), step.logMillis(), step.wallMillis(), filled);
     }
-    int back = (int) Math.min(-wish.position(), hashes.size());
+    int back = (int) Math.min(-placeholder.position(), hashes.size());
     int position = hashes.size() - back;
-    long hash = position == 0 ? hashOfNothing : hashes.get(position - 1);
+    long hash = position == 0 ? initialHash : hashes.get(position - 1);
     Checkpoint checkpoint = new Checkpoint(position, hash);
     return new SimulationStep(
         step.index(),
@@ -119,7 +122,7 @@ public final class ModelComparisonRun {
   }
 
   List<String> differences(ShardView other) {
-    return ViewComparison.differences(systemUnderTest.view(), other, names.known());
+    return ViewComparison.differences(systemUnderTest.view(), other, names.identifiers());
   }
 
   /** The steps taken, with the checkpoints' real hashes. */
@@ -128,12 +131,12 @@ public final class ModelComparisonRun {
   }
 
   /** Returns the steps with their placeholders, for replay in another run. */
-  public List<SimulationStep> wishes() {
-    return Collections.unmodifiableList(wishes);
+  public List<SimulationStep> unresolvedSteps() {
+    return Collections.unmodifiableList(unresolvedSteps);
   }
 
   public List<ApplyResult> answers() {
-    return Collections.unmodifiableList(answers);
+    return Collections.unmodifiableList(results);
   }
 
   /** The engine's state hash after each step. */

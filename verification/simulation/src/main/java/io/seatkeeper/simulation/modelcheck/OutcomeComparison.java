@@ -11,7 +11,7 @@ public final class OutcomeComparison {
   private OutcomeComparison() {}
 
   public static void compare(ApplyResult expected, ApplyResult actual, List<String> faults) {
-    if (!same(expected.outcome(), actual.outcome())) {
+    if (!areEquivalent(expected.outcome(), actual.outcome())) {
       faults.add(
           "outcome: the model says " + expected.outcome() + ", the engine " + actual.outcome());
     }
@@ -30,7 +30,7 @@ public final class OutcomeComparison {
   }
 
   /** The detail of a malformed command's rejection is left to the engine. */
-  private static boolean same(Outcome expected, Outcome actual) {
+  private static boolean areEquivalent(Outcome expected, Outcome actual) {
     if (expected instanceof Refused(Rejection wanted, String _)
         && wanted == Rejection.MALFORMED_COMMAND) {
       return actual instanceof Refused refused

@@ -62,7 +62,7 @@ public final class ParallelSeedRunner {
     ModelCheckFailure smallest = run.shrink(failed.failure());
     StringBuilder text = new StringBuilder();
     text.append("seed ").append(failed.seed()).append(", step ").append(failed.failure().step());
-    text.append(": ").append(failed.failure().failed()).append('\n');
+    text.append(": ").append(failed.failure().failedStep()).append('\n');
     failed.failure().faults().forEach(fault -> text.append("  ").append(fault).append('\n'));
     text.append("run it again: ").append(replay).append('\n');
     List<SimulationStep> steps = smallest.steps();

@@ -9,7 +9,7 @@ import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.TokenLease;
-import io.seatkeeper.simulation.check.ViewComparison.Names;
+import io.seatkeeper.simulation.check.ViewComparison.Identifiers;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -17,18 +17,18 @@ import java.util.Set;
 
 /** The tokens, keys and buyers named in recent requests, used to query views. */
 public final class RecentIdentifiers {
-  private final Set<Long> tokens = newest(40);
-  private final Set<RequestKey> keys = newest(40);
-  private final Set<String> buyers = newest(8);
+  private final Set<Long> tokens = newBoundedSet(40);
+  private final Set<RequestKey> keys = newBoundedSet(40);
+  private final Set<String> buyers = newBoundedSet(8);
 
-  private static <T> Set<T> newest(int most) {
+  private static <T> Set<T> newBoundedSet(int maxSize) {
     Map<T, Boolean> bounded =
         new LinkedHashMap<>() {
           private static final long serialVersionUID = 1L;
 
           @Override
           protected boolean removeEldestEntry(Map.Entry<T, Boolean> eldest) {
-            return size() > most;
+            return size() > maxSize;
           }
         };
     return Collections.newSetFromMap(bounded);
@@ -56,7 +56,7 @@ public final class RecentIdentifiers {
     buyers.add(lease.buyer());
   }
 
-  public Names known() {
-    return new Names(tokens, keys, buyers);
+  public Identifiers identifiers() {
+    return new Identifiers(tokens, keys, buyers);
   }
 }

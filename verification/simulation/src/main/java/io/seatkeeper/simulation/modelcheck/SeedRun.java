@@ -57,32 +57,32 @@ public final class SeedRun {
     int steps = trial.steps().size();
     int middle = steps * (1 + Math.floorMod(seed, 7)) / 8;
     Replica second = new Replica("a replica that replayed the log", newSubject.get(), trial);
-    ModelCheckFailure failure = second.follow(0, middle);
+    ModelCheckFailure failure = second.replaySteps(0, middle);
     if (failure != null) {
       return failure;
     }
     Supplier<SystemUnderTest> snapshot = second.subject.snapshot();
-    failure = second.follow(middle, steps);
+    failure = second.replaySteps(middle, steps);
     if (failure != null) {
       return failure;
     }
     Replica third = new Replica("a replica restored at step " + middle, snapshot.get(), trial);
-    failure = third.follow(middle, steps);
+    failure = third.replaySteps(middle, steps);
     return failure != null ? failure : third.compareAtTheEnd();
   }
 
   /** A replica that must answer as the first one did, with the same hash after each step. */
-  private record Replica(String name, SystemUnderTest subject, ModelComparisonRun trial) {
-    @Nullable ModelCheckFailure follow(int from, int to) {
-      if (from > 0 && subject.view().stateHash() != trial.hashes().get(from - 1)) {
+  private record Replica(String name, SystemUnderTest subject, ModelComparisonRun original) {
+    @Nullable ModelCheckFailure replaySteps(int from, int to) {
+      if (from > 0 && subject.view().stateHash() != original.hashes().get(from - 1)) {
         return failure(from - 1, List.of("I6: " + name + " has another hash"));
       }
       for (int at = from; at < to; at++) {
         List<String> faults = new ArrayList<>();
         try {
-          take(at, faults);
+          applyStep(at, faults);
         } catch (RuntimeException e) {
-          faults.add(name + ": " + ModelComparisonRun.describe(e));
+          faults.add(name + ": " + ModelComparisonRun.describeException(e));
         }
         if (!faults.isEmpty()) {
           return failure(at, faults);
@@ -92,24 +92,24 @@ public final class SeedRun {
     }
 
     @Nullable ModelCheckFailure compareAtTheEnd() {
-      List<String> differences = trial.differences(subject.view());
-      return differences.isEmpty() ? null : failure(trial.steps().size() - 1, differences);
+      List<String> differences = original.differences(subject.view());
+      return differences.isEmpty() ? null : failure(original.steps().size() - 1, differences);
     }
 
-    private void take(int at, List<String> faults) {
-      SimulationStep step = trial.steps().get(at);
+    private void applyStep(int at, List<String> faults) {
+      SimulationStep step = original.steps().get(at);
       byte[] bytes = CommandCodec.encode(step.request());
       Request request = CommandCodec.decode(bytes, 0, bytes.length);
-      ApplyResult expected = trial.answers().get(at);
+      ApplyResult expected = original.answers().get(at);
       ApplyResult actual =
           subject.apply(step.index(), step.logMillis(), step.wallMillis(), request);
       if (!actual.equals(expected)) {
         faults.add("I6: " + name + " answered " + actual + " instead of " + expected);
       }
       if (at % 10 == 0) {
-        checkBytes(actual, faults);
+        checkCodecRoundTrip(actual, faults);
       }
-      if (subject.view().stateHash() != trial.hashes().get(at)) {
+      if (subject.view().stateHash() != original.hashes().get(at)) {
         faults.add("I6: " + name + " has another hash");
       }
       if (at % 100 == 0 && subject.computeStateHash() != subject.view().stateHash()) {
@@ -118,7 +118,7 @@ public final class SeedRun {
     }
 
     /** Outcomes and changes survive encoding and decoding. */
-    private static void checkBytes(ApplyResult answer, List<String> faults) {
+    private static void checkCodecRoundTrip(ApplyResult answer, List<String> faults) {
       byte[] outcome = OutcomeCodec.encode(answer.outcome());
       if (!OutcomeCodec.decode(outcome, 0, outcome.length).equals(answer.outcome())) {
         faults.add("the bytes of an outcome read otherwise: " + answer.outcome());
@@ -132,7 +132,7 @@ public final class SeedRun {
     }
 
     private ModelCheckFailure failure(int step, List<String> faults) {
-      return new ModelCheckFailure(step, trial.wishes(), faults);
+      return new ModelCheckFailure(step, original.unresolvedSteps(), faults);
     }
   }
 }

@@ -30,18 +30,18 @@ public final class Shrinker {
   public ModelCheckFailure shrink(ModelCheckFailure failure) {
     ModelCheckFailure smallest = failure;
     for (int length = failure.steps().size() / 2; length >= 1; length /= 2) {
-      smallest = leaveOut(smallest, length);
+      smallest = removeStepRuns(smallest, length);
     }
     int before;
     do {
       before = smallest.steps().size();
-      smallest = leaveOut(smallest, 1);
+      smallest = removeStepRuns(smallest, 1);
     } while (smallest.steps().size() < before);
     return smallest;
   }
 
   /** Leaves out as many runs of {@code length} steps as it can, from the end to the beginning. */
-  private ModelCheckFailure leaveOut(ModelCheckFailure failure, int length) {
+  private ModelCheckFailure removeStepRuns(ModelCheckFailure failure, int length) {
     ModelCheckFailure smallest = failure;
     int start = smallest.steps().size() - 1 - length;
     while (start >= 0 && attemptsLeft > 0) {

@@ -13,12 +13,12 @@ public final class BalanceRules {
   private BalanceRules() {}
 
   /** The amount of an order's own payment. */
-  public static long price(OrderView order) {
+  public static long chargedAmount(OrderView order) {
     return isCorrected(order) ? order.ledger().corrections().charged() : order.total();
   }
 
   public static boolean takesAnyAmount(OrderView order) {
-    return isCorrected(order) && !order.isTaken();
+    return isCorrected(order) && !order.wasCaptured();
   }
 
   public static boolean isCorrected(OrderView order) {
@@ -29,20 +29,20 @@ public final class BalanceRules {
    * The refund that a corrected order is due, without duplicate payments; negative if it owes
    * money.
    */
-  public static long counted(OrderView order) {
-    if (!order.isTaken()) {
+  public static long netBalance(OrderView order) {
+    if (!order.wasCaptured()) {
       return 0;
     }
     OrderCorrectionHistory corrections = order.ledger().corrections();
     long left = corrections.charged();
     for (OrderCorrectionHistory.FurtherPayment payment : corrections.payments()) {
-      left += payment.amount() - returned(order, payment.payment());
+      left += payment.amount() - refundedAmount(order, payment.payment());
     }
-    left -= order.payment().isEmpty() ? 0 : returned(order, order.payment());
+    left -= order.payment().isEmpty() ? 0 : refundedAmount(order, order.payment());
     if (order.state() == OrderState.CAPTURED || order.state() == OrderState.CONFIRMED) {
       return left - order.total();
     }
-    long kept = corrections.keptAtEnd();
+    long kept = corrections.retainedAtEnd();
     for (Adjustment adjustment : corrections.adjustments()) {
       kept += Math.max(0, adjustment.amount());
     }
@@ -52,14 +52,14 @@ public final class BalanceRules {
   /** The refund due of one payment. Earlier payments are refunded first. */
   private static long dueAfterCorrection(OrderView order, String payment) {
     OrderCorrectionHistory corrections = order.ledger().corrections();
-    long due = Math.max(0, counted(order));
-    long ofOwn = Math.min(due, corrections.charged() - returned(order, order.payment()));
+    long due = Math.max(0, netBalance(order));
+    long ofOwn = Math.min(due, corrections.charged() - refundedAmount(order, order.payment()));
     if (payment.equals(order.payment())) {
       return ofOwn;
     }
     due -= ofOwn;
     for (OrderCorrectionHistory.FurtherPayment each : corrections.payments()) {
-      long here = Math.min(due, each.amount() - returned(order, each.payment()));
+      long here = Math.min(due, each.amount() - refundedAmount(order, each.payment()));
       if (each.payment().equals(payment)) {
         return here;
       }
@@ -68,7 +68,7 @@ public final class BalanceRules {
     return 0;
   }
 
-  private static long returned(OrderView order, String payment) {
+  private static long refundedAmount(OrderView order, String payment) {
     long returned = 0;
     for (OrderLedger.Refund refund : order.ledger().refunds()) {
       returned += refund.payment().equals(payment) ? refund.amount() : 0;
@@ -77,14 +77,14 @@ public final class BalanceRules {
   }
 
   /** The refund due of one payment. */
-  public static long due(OrderView order, String payment) {
+  public static long refundDue(OrderView order, String payment) {
     if (isCorrected(order)) {
-      return isSecond(order, payment)
-          ? price(order) - returned(order, payment)
+      return isSecondPayment(order, payment)
+          ? chargedAmount(order) - refundedAmount(order, payment)
           : dueAfterCorrection(order, payment);
     }
     boolean own = payment.equals(order.payment());
-    if (own ? order.state() != OrderState.REFUND_DUE : !isSecond(order, payment)) {
+    if (own ? order.state() != OrderState.REFUND_DUE : !isSecondPayment(order, payment)) {
       return 0;
     }
     long due = order.total();
@@ -94,18 +94,18 @@ public final class BalanceRules {
     return due;
   }
 
-  public static boolean isSecond(OrderView order, String payment) {
+  public static boolean isSecondPayment(OrderView order, String payment) {
     return order.ledger().secondPayments().contains(payment);
   }
 
   /** The refund due of all payments. */
-  public static long due(OrderView order) {
-    long due = due(order, order.payment());
+  public static long refundDue(OrderView order) {
+    long due = refundDue(order, order.payment());
     for (FurtherPayment payment : order.ledger().corrections().payments()) {
-      due += due(order, payment.payment());
+      due += refundDue(order, payment.payment());
     }
     for (String payment : order.ledger().secondPayments()) {
-      due += due(order, payment);
+      due += refundDue(order, payment);
     }
     return due;
   }

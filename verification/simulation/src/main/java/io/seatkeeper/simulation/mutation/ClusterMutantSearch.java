@@ -12,11 +12,11 @@ public final class ClusterMutantSearch implements MutantSearch {
   public ClusterMutantSearch() {}
 
   @Override
-  public @Nullable Catch run(long first, int seeds) {
+  public @Nullable Detection run(long first, int seeds) {
     for (long seed = first; seed < first + seeds; seed++) {
-      Result result = SimulatedCluster.once(Options.USUAL, seed);
-      if (!result.isWell()) {
-        return new Catch(seed, result.steps(), result.faults().getFirst());
+      Result result = SimulatedCluster.runOnce(Options.USUAL, seed);
+      if (!result.passed()) {
+        return new Detection(seed, result.steps(), result.faults().getFirst());
       }
     }
     return null;

@@ -19,11 +19,11 @@ import javax.tools.ToolProvider;
  * replaced text must occur exactly once. Core itself has no knowledge of mutants.
  *
  * @param name how it is asked for
- * @param what the fault, in one sentence
+ * @param description the fault, in one sentence
  * @param seeds within how many seeds of the simulation it must be caught
  * @param edits what is replaced, mostly one text
  */
-public record EngineMutant(String name, String what, int seeds, List<Edit> edits) {
+public record EngineMutant(String name, String description, int seeds, List<Edit> edits) {
   /** Core's root package, relative to its source directory. */
   private static final String ROOT = "io/seatkeeper/core/";
 
@@ -71,7 +71,7 @@ public record EngineMutant(String name, String what, int seeds, List<Edit> edits
    * @throws IllegalStateException when it was not built from a checkout that is still there
    */
   public static Path coreSources() {
-    Path place = MutantClassLoader.placeOf(EngineMutant.class);
+    Path place = MutantClassLoader.codeLocationOf(EngineMutant.class);
     for (Path folder = place; folder != null; folder = folder.getParent()) {
       Path sources = folder.resolve("engine/core/src/main/java");
       if (Files.isDirectory(sources.resolve(ROOT))) {
@@ -106,9 +106,9 @@ public record EngineMutant(String name, String what, int seeds, List<Edit> edits
       List<JavaFileObject> sources = new ArrayList<>();
       for (String source : edits.stream().map(Edit::source).distinct().toList()) {
         String text = Files.readString(coreSources.resolve(ROOT + source));
-        sources.add(new Source(source, broken(source, text)));
+        sources.add(new Source(source, applyEdits(source, text)));
       }
-      StringWriter said = new StringWriter();
+      StringWriter output = new StringWriter();
       List<String> options =
           List.of(
               "-d",
@@ -118,9 +118,10 @@ public record EngineMutant(String name, String what, int seeds, List<Edit> edits
               "-proc:none",
               "-nowarn",
               "-parameters");
-      boolean compiled = compiler.getTask(said, null, null, options, null, sources).call();
+      boolean compiled = compiler.getTask(output, null, null, options, null, sources).call();
       if (!compiled) {
-        throw new IllegalStateException("The broken engine " + name + " does not compile: " + said);
+        throw new IllegalStateException(
+            "The broken engine " + name + " does not compile: " + output);
       }
       return intoFolder;
     } catch (IOException e) {
@@ -128,7 +129,7 @@ public record EngineMutant(String name, String what, int seeds, List<Edit> edits
     }
   }
 
-  String broken(String source, String text) {
+  String applyEdits(String source, String text) {
     String broken = text;
     for (Edit edit : edits) {
       if (edit.source().equals(source)) {
@@ -148,9 +149,9 @@ public record EngineMutant(String name, String what, int seeds, List<Edit> edits
   public static String ownClassPath() {
     return System.getProperty("java.class.path")
         + File.pathSeparator
-        + MutantClassLoader.placeOf(EngineMutant.class)
+        + MutantClassLoader.codeLocationOf(EngineMutant.class)
         + File.pathSeparator
-        + MutantClassLoader.placeOf(io.seatkeeper.core.engine.SeatEngine.class);
+        + MutantClassLoader.codeLocationOf(io.seatkeeper.core.engine.SeatEngine.class);
   }
 
   private static final class Source extends SimpleJavaFileObject {

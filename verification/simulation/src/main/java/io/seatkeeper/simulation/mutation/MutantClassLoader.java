@@ -21,12 +21,16 @@ final class MutantClassLoader extends URLClassLoader {
 
   private MutantClassLoader(Path broken) {
     super(
-        new URL[] {url(broken), url(placeOf(SeatEngine.class)), url(placeOf(EngineMutant.class))},
+        new URL[] {
+          url(broken),
+          url(codeLocationOf(SeatEngine.class)),
+          url(codeLocationOf(EngineMutant.class))
+        },
         EngineMutant.class.getClassLoader());
   }
 
   /** Passes a search on the mutated classes in a folder to a function, then closes their loader. */
-  static <T extends @Nullable Object> T with(Path broken, Function<MutantSearch, T> use) {
+  static <T extends @Nullable Object> T withSearch(Path broken, Function<MutantSearch, T> use) {
     try (MutantClassLoader loader = new MutantClassLoader(broken)) {
       MutantSearch mutantSearch =
           ServiceLoader.load(MutantSearch.class, loader).stream()
@@ -44,7 +48,7 @@ final class MutantClassLoader extends URLClassLoader {
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
     boolean shared =
         name.equals(MutantSearch.class.getName())
-            || name.equals(MutantSearch.Catch.class.getName());
+            || name.equals(MutantSearch.Detection.class.getName());
     boolean own = name.startsWith(OWN) && !shared;
     if (!own) {
       return super.loadClass(name, resolve);
@@ -60,7 +64,7 @@ final class MutantClassLoader extends URLClassLoader {
   }
 
   /** The folder or archive that a class of ours was loaded from. */
-  static Path placeOf(Class<?> type) {
+  static Path codeLocationOf(Class<?> type) {
     try {
       return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException e) {

@@ -1,6 +1,6 @@
 package io.seatkeeper.simulation.mutation;
 
-import io.seatkeeper.simulation.mutation.MutantSearch.Catch;
+import io.seatkeeper.simulation.mutation.MutantSearch.Detection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,23 +20,23 @@ public final class MutantRunner {
    *
    * @return the first failure, or null if the mutant survived
    */
-  public static @Nullable Catch hunt(EngineMutant mutant, int seeds) {
-    return with(mutant, hunt -> hunt.run(1, seeds));
+  public static @Nullable Detection findFailure(EngineMutant mutant, int seeds) {
+    return withMutant(mutant, search -> search.run(1, seeds));
   }
 
   /** Explains how a broken engine fails in a seed that catches it. */
   public static String explain(EngineMutant mutant, long seed) {
     String replay = "./seatkeeper simulate --broken " + mutant.name();
-    return with(mutant, hunt -> hunt.explain(seed, replay));
+    return withMutant(mutant, search -> search.explain(seed, replay));
   }
 
-  private static <T extends @Nullable Object> T with(
+  private static <T extends @Nullable Object> T withMutant(
       EngineMutant mutant, Function<MutantSearch, T> use) {
     try {
       Path folder = Files.createTempDirectory("seatkeeper-broken-");
       try {
         mutant.compile(EngineMutant.coreSources(), EngineMutant.ownClassPath(), folder);
-        return MutantClassLoader.with(folder, use);
+        return MutantClassLoader.withSearch(folder, use);
       } finally {
         delete(folder);
       }

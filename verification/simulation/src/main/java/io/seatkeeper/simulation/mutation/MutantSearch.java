@@ -14,7 +14,7 @@ public interface MutantSearch {
    * @param seeds how many at most
    * @return what was found, or null when every seed passes
    */
-  @Nullable Catch run(long first, int seeds);
+  @Nullable Detection run(long first, int seeds);
 
   /**
    * Returns the report of a failing seed, with minimised steps.
@@ -24,5 +24,5 @@ public interface MutantSearch {
   String explain(long seed, String replay);
 
   /** A failing seed, with its failing step and first violation. */
-  record Catch(long seed, int step, String fault) {}
+  record Detection(long seed, int step, String fault) {}
 }

@@ -19,10 +19,10 @@ final class OversellMutants {
                     "return event.objects().status(object) == EventView.FREE\n        ? null",
                     "return event.objects().status(object) <= EventView.BOOKED\n        ? null"),
                 new Edit(
-                    "state/EventState.java",
-                    "objects.move(object, EventView.FREE, 0, EventView.HELD, token);",
-                    "objects.move(object, objects.status(object), objects.owner(object),"
-                        + " EventView.HELD, token);"))),
+                    "state/EventOwnership.java",
+                    "changeOwner(object, EventView.FREE, 0, EventView.HELD, token);",
+                    "changeOwner(object, event.objects().status(object),"
+                        + " event.objects().owner(object), EventView.HELD, token);"))),
         new EngineMutant(
             "area-off-by-one",
             "An area takes one person more than its capacity.",
@@ -57,21 +57,21 @@ final class OversellMutants {
             List.of(
                 new Edit(
                     "engine/LeaseCheck.java",
-                    "int most = event.settings().purchaseLimit();",
+                    "int max = event.settings().purchaseLimit();",
                     """
-                    int most = event.settings().purchaseLimit();
+                    int max = event.settings().purchaseLimit();
                     int heldPeople = 0;
                     for (int object = 0; object < event.objects().size(); object++) {
                       long holder = event.tokenOf(object);
                       if (holder != 0 && tokens.buyer(tokens.slotOf(holder)).equals(buyer)) {
-                        heldPeople += event.people(object);
+                        heldPeople += event.quantityFor(object);
                       }
                     }\
                     """),
                 new Edit(
                     "engine/LeaseCheck.java",
-                    "event.peopleOf(buyer) + people > most",
-                    "event.peopleOf(buyer) - heldPeople + people > most"))),
+                    "event.quantityOf(buyer)",
+                    "event.quantityOf(buyer) - heldPeople"))),
         new EngineMutant(
             "half-done",
             "A booking takes its first seat before it finds that it cannot have the second.",
@@ -88,7 +88,7 @@ final class OversellMutants {
                         return null;
                       }
 
-                      private @Nullable Refused free(\
+                      private @Nullable Refused checkFree(\
                     """,
                     """
                     if (refused != null) {
@@ -98,7 +98,7 @@ final class OversellMutants {
                                         selection.event(),
                                         new int[] {selection.object(0)},
                                         new int[] {selection.quantity(0)});
-                                carryOut(
+                                apply(
                                     new BookObjects(
                                         command.token(),
                                         command.order(),
@@ -113,7 +113,7 @@ final class OversellMutants {
                         return null;
                       }
 
-                      private @Nullable Refused free(\
+                      private @Nullable Refused checkFree(\
                     """))),
         new EngineMutant(
             "foreign-release",
@@ -142,7 +142,8 @@ final class OversellMutants {
             List.of(
                 new Edit(
                     "engine/OrderHandler.java",
-                    "transfers.turn(charging(payment, order), OrderState.REFUND_DUE,"
+                    "transitions.setState(\n"
+                        + "            withCapturedAmount(payment, order), OrderState.REFUND_DUE,"
                         + " payment.payment(), \"\");",
                     ""))));
   }

@@ -19,7 +19,7 @@ final class StateLossMutants {
             List.of(
                 new Edit(
                     "engine/SeatEngine.java",
-                    "requests.remember(",
+                    "requests.put(",
                     "java.util.Objects.requireNonNull("))),
         new EngineMutant(
             "forgets-bookings",
@@ -28,8 +28,8 @@ final class StateLossMutants {
             List.of(
                 new Edit(
                     "state/OutcomeCache.java",
-                    "forget(rows.walk(true).next());",
-                    "forget(rows.walk(rows.firmSize() == 0).next());"))),
+                    "evict(rows.cursor(true).next());",
+                    "evict(rows.cursor(rows.pinnedCount() == 0).next());"))),
         new EngineMutant(
             "short-memory",
             "Answers are forgotten after half of the time they are promised for.",
@@ -46,7 +46,8 @@ final class StateLossMutants {
             List.of(
                 new Edit(
                     "state/OutcomeCache.java",
-                    "return rows.chunk(number).hasDigestOf(IdempotencyEntrySequence.in(number),"
+                    "return"
+                        + " rows.chunk(number).hasDigestOf(IdempotencyEntrySequence.indexInChunk(number),"
                         + " key);",
                     "return number == number || key == null;"))),
         new EngineMutant(
@@ -65,7 +66,7 @@ final class StateLossMutants {
             List.of(
                 new Edit(
                     "state/PlacementGroupStateTransfer.java",
-                    "state.requests().merge(content.requests(), state.logMillis(), keepOwn);",
+                    "state.outcomeCache().merge(content.requests(), state.logMillis(), keepOwn);",
                     "content.requests();"))),
         new EngineMutant(
             "snapshot-forgets-uses",
@@ -74,8 +75,8 @@ final class StateLossMutants {
             List.of(
                 new Edit(
                     "codec/SnapshotWriter.java",
-                    "boolean used = isUsed(tokens, from, to);",
-                    "boolean used = false && isUsed(tokens, from, to);"))),
+                    "boolean used = hasLifecycles(tokens, from, to);",
+                    "boolean used = false && hasLifecycles(tokens, from, to);"))),
         new EngineMutant(
             "hash-ignores-deadlines",
             "The state hash says the same of tokens that end at different times.",
@@ -89,7 +90,7 @@ final class StateLossMutants {
             8,
             List.of(
                 new Edit(
-                    "state/StateHashTerms.java",
+                    "state/EventHashTerms.java",
                     "StateHash.fold(StateHash.fold(salt + object * SPREAD, properties), ownerHash)",
                     "StateHash.fold(salt + object * SPREAD, properties)"))));
   }

@@ -34,7 +34,7 @@ public final class ShardPlacementRules {
       this.on = on;
     }
 
-    boolean movesAt(long wanted) {
+    boolean isMovingAtEpoch(long wanted) {
       return movingTo != null && lastEpoch == wanted;
     }
   }
@@ -47,9 +47,9 @@ public final class ShardPlacementRules {
   public Outcome apply(PlacementCommand command) {
     return switch (command) {
       case PlaceGroup place -> place(place);
-      case BeginMove begin -> begin(begin);
-      case FinishMove finish -> finish(finish);
-      case AbandonMove abandon -> abandon(abandon);
+      case BeginMove begin -> beginMove(begin);
+      case FinishMove finish -> finishMove(finish);
+      case AbandonMove abandon -> abandonMove(abandon);
     };
   }
 
@@ -64,12 +64,12 @@ public final class ShardPlacementRules {
     return new Outcome.GroupPlaced(command.group(), placement.on, placement.epoch);
   }
 
-  private Outcome begin(BeginMove command) {
+  private Outcome beginMove(BeginMove command) {
     checkNames(command.group(), command.toShard());
-    Placement placement = placed(command.group());
+    Placement placement = requirePlacement(command.group());
     if (!command.toShard().equals(placement.movingTo)) {
-      ModelRejection.when(placement.movingTo != null, Rejection.MOVE_UNDER_WAY, command.group());
-      ModelRejection.when(
+      ModelRejection.throwIf(placement.movingTo != null, Rejection.MOVE_UNDER_WAY, command.group());
+      ModelRejection.throwIf(
           placement.on.equals(command.toShard()), Rejection.GROUP_THERE_ALREADY, command.group());
 
       beginChange.run();
@@ -80,38 +80,38 @@ public final class ShardPlacementRules {
         command.group(), placement.on, command.toShard(), placement.lastEpoch);
   }
 
-  private Outcome finish(FinishMove command) {
-    Placement placement = placed(command.group());
+  private Outcome finishMove(FinishMove command) {
+    Placement placement = requirePlacement(command.group());
     String to = placement.movingTo;
-    if (to != null && placement.movesAt(command.epoch())) {
+    if (to != null && placement.isMovingAtEpoch(command.epoch())) {
       beginChange.run();
       placement.on = to;
       placement.epoch = command.epoch();
       placement.movingTo = null;
     }
-    ModelRejection.when(
+    ModelRejection.throwIf(
         placement.movingTo != null || placement.epoch != command.epoch(),
         Rejection.EPOCH_STALE,
         command.group());
     return new Outcome.MoveFinished(command.group(), placement.on, placement.epoch);
   }
 
-  private Outcome abandon(AbandonMove command) {
-    Placement placement = placed(command.group());
-    if (placement.movesAt(command.epoch())) {
+  private Outcome abandonMove(AbandonMove command) {
+    Placement placement = requirePlacement(command.group());
+    if (placement.isMovingAtEpoch(command.epoch())) {
       beginChange.run();
       placement.movingTo = null;
     }
-    ModelRejection.when(
+    ModelRejection.throwIf(
         placement.epoch == command.epoch(), Rejection.MOVE_FINISHED, command.group());
-    ModelRejection.when(
+    ModelRejection.throwIf(
         placement.movingTo != null || placement.lastEpoch != command.epoch(),
         Rejection.EPOCH_STALE,
         command.group());
     return new Outcome.MoveAbandoned(command.group(), command.epoch());
   }
 
-  private Placement placed(String group) {
+  private Placement requirePlacement(String group) {
     Placement placement = placements.get(group);
     if (placement == null) {
       throw ModelRejection.of(Rejection.GROUP_UNKNOWN, group);
@@ -120,8 +120,8 @@ public final class ShardPlacementRules {
   }
 
   private static void checkNames(String group, String shard) {
-    ModelRejection.when(!group.matches(GROUP), Rejection.MALFORMED_COMMAND, "group");
-    ModelRejection.when(!shard.matches(SHARD), Rejection.MALFORMED_COMMAND, "shard");
+    ModelRejection.throwIf(!group.matches(GROUP), Rejection.MALFORMED_COMMAND, "group");
+    ModelRejection.throwIf(!shard.matches(SHARD), Rejection.MALFORMED_COMMAND, "shard");
   }
 
   public @Nullable ShardPlacementView view(String group) {

@@ -74,7 +74,7 @@ public final class NaiveWaitingList implements WaitingListView {
   }
 
   @Override
-  public List<WaitingListEntry> firstInLine(String category) {
+  public List<WaitingListEntry> queueHeads(String category) {
     Set<Demand> seen = new HashSet<>();
     return waitingFor(category).stream()
         .filter(

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** A waiting room in the reference model. Every count is recomputed on demand. */
 public final class NaiveWaitingRoom implements WaitingRoomView {
   public WaitingRoomSettings plan = WaitingRoomSettings.NONE;
-  public AdmissionPolicy rule = AdmissionPolicy.MEASURED;
+  public AdmissionPolicy rule = AdmissionPolicy.ADAPTIVE;
   public final List<QueueDraw> draws = new ArrayList<>(List.of(QueueDraw.OPEN));
   public long called;
   public long admitted;
@@ -22,7 +22,7 @@ public final class NaiveWaitingRoom implements WaitingRoomView {
 
   public boolean isUnused() {
     return plan.equals(WaitingRoomSettings.NONE)
-        && rule.equals(AdmissionPolicy.MEASURED)
+        && rule.equals(AdmissionPolicy.ADAPTIVE)
         && draws.equals(List.of(QueueDraw.OPEN))
         && called == 0
         && admitted == 0
@@ -31,12 +31,12 @@ public final class NaiveWaitingRoom implements WaitingRoomView {
   }
 
   @Override
-  public WaitingRoomSettings plan() {
+  public WaitingRoomSettings settings() {
     return plan;
   }
 
   @Override
-  public AdmissionPolicy rule() {
+  public AdmissionPolicy policy() {
     return rule;
   }
 
@@ -46,22 +46,22 @@ public final class NaiveWaitingRoom implements WaitingRoomView {
   }
 
   @Override
-  public long called() {
+  public long calledCount() {
     return called;
   }
 
   @Override
-  public long admitted() {
+  public long admissionLimit() {
     return admitted;
   }
 
   @Override
-  public long people() {
-    return peopleBefore(batches.size());
+  public long joinedCount() {
+    return joinedBefore(batches.size());
   }
 
   @Override
-  public int batches() {
+  public int batchCount() {
     return batches.size();
   }
 
@@ -71,27 +71,27 @@ public final class NaiveWaitingRoom implements WaitingRoomView {
   }
 
   @Override
-  public long peopleBefore(int batch) {
+  public long joinedBefore(int batch) {
     return batches.subList(0, batch).stream().mapToLong(JoinBatch::people).sum();
   }
 
   @Override
-  public int entries() {
+  public int admissionCount() {
     return entries.size();
   }
 
   @Override
-  public AdmittedVisitor entry(int number) {
+  public AdmittedVisitor admission(int number) {
     return entries.get(number);
   }
 
   @Override
-  public int guests() {
+  public int guestCount() {
     return (int) entries.stream().filter(AdmittedVisitor::isGuest).count();
   }
 
   @Override
-  public @Nullable AdmittedVisitor entryOf(long token) {
+  public @Nullable AdmittedVisitor admissionOf(long token) {
     return entries.stream().filter(entry -> entry.token() == token).findFirst().orElse(null);
   }
 }

@@ -37,50 +37,50 @@ public record ClaimRules(
    * @param listed the lines at list prices, before the order's code
    * @param returned one line for each ticket at its seller's price
    */
-  public record Priced(List<OrderLine> listed, List<OrderLine> returned, List<Offer> claims) {}
+  public record PricedOrder(List<OrderLine> listed, List<OrderLine> returned, List<Offer> claims) {}
 
-  public Priced price(List<OrderItem> items) {
+  public PricedOrder price(List<OrderItem> items) {
     if (view.behaviourVersion() < 24) {
-      return new Priced(listPrices.apply(items), List.of(), List.of());
+      return new PricedOrder(listPrices.apply(items), List.of(), List.of());
     }
     List<Offer> needed = claims(items, false);
     boolean complimentary = command.code().code().equals("-");
     try {
       List<OrderLine> lines = listPrices.apply(items);
-      checkCovered(lines, needed, List.of());
-      checkPromises(complimentary ? List.of() : lines);
-      return new Priced(lines, List.of(), needed);
+      checkRefundsCovered(lines, needed, List.of());
+      checkOffersCovered(complimentary ? List.of() : lines);
+      return new PricedOrder(lines, List.of(), needed);
     } catch (ModelRejection rejected) {
       if (complimentary
           || !List.of(
                   Rejection.PLACE_OFFERED,
                   Rejection.TICKET_TYPE_SOLD_OUT,
                   Rejection.TICKET_TYPE_NOT_ON_SALE)
-              .contains(rejected.refused().rejection())) {
+              .contains(rejected.outcome().rejection())) {
         throw rejected;
       }
     }
-    Priced priced;
+    PricedOrder priced;
     try {
-      priced = atSellersPrices(items, needed, !isOffer(items));
+      priced = atSellersPrices(items, needed, !isWaitingListOffer(items));
     } catch (ModelRejection _) {
-      priced = atSellersPrices(items, claims(items, true), !isOffer(items));
+      priced = atSellersPrices(items, claims(items, true), !isWaitingListOffer(items));
     }
     for (Offer offer : priced.claims.reversed()) {
       priced = atListPriceIfPossible(offer, priced, items, needed);
     }
     Set<Offer> claims = new LinkedHashSet<>(needed);
     claims.addAll(priced.claims);
-    return new Priced(priced.listed, priced.returned, List.copyOf(claims));
+    return new PricedOrder(priced.listed, priced.returned, List.copyOf(claims));
   }
 
-  private Priced atListPriceIfPossible(
-      Offer offer, Priced priced, List<OrderItem> items, List<Offer> needed) {
+  private PricedOrder atListPriceIfPossible(
+      Offer offer, PricedOrder priced, List<OrderItem> items, List<Offer> needed) {
     List<Offer> others = new ArrayList<>(priced.claims);
     others.remove(offer);
     try {
-      Priced next = atSellersPrices(items, others, true);
-      checkCovered(next.listed, needed, others);
+      PricedOrder next = atSellersPrices(items, others, true);
+      checkRefundsCovered(next.listed, needed, others);
       return next;
     } catch (ModelRejection _) {
       return priced;
@@ -88,17 +88,18 @@ public record ClaimRules(
   }
 
   /** Each claim that is not at its seller's price needs a listed ticket that pays for it. */
-  private void checkCovered(List<OrderLine> listed, List<Offer> needed, List<Offer> returned) {
+  private void checkRefundsCovered(
+      List<OrderLine> listed, List<Offer> needed, List<Offer> returned) {
     List<OrderLine> open =
-        needed.stream().filter(offer -> !returned.contains(offer)).map(this::sold).toList();
+        needed.stream().filter(offer -> !returned.contains(offer)).map(this::sellersLine).toList();
     for (OrderLine sold : open) {
       long refund = withFee(sold.price(), sold);
       Predicate<OrderLine> there =
           line -> line.event() == sold.event() && line.object() == sold.object();
-      ModelRejection.when(
+      ModelRejection.throwIf(
           listed.stream()
                   .filter(there)
-                  .filter(line -> withFee(reduced(line), line) >= refund)
+                  .filter(line -> withFee(discountedPrice(line), line) >= refund)
                   .mapToInt(OrderLine::quantity)
                   .sum()
               < open.stream()
@@ -114,13 +115,14 @@ public record ClaimRules(
     return command.withoutFees() || price == 0 ? price : price + line.fee();
   }
 
-  private long reduced(OrderLine line) {
+  private long discountedPrice(OrderLine line) {
     return line.event() == command.event()
-        ? command.code().reduced(line.price(), line.ticketType())
+        ? command.code().discountedPrice(line.price(), line.ticketType())
         : line.price();
   }
 
-  private Priced atSellersPrices(List<OrderItem> items, List<Offer> claims, boolean sparesOffers) {
+  private PricedOrder atSellersPrices(
+      List<OrderItem> items, List<Offer> claims, boolean sparesOffers) {
     List<OrderItem> others = new ArrayList<>(items);
     for (Offer offer : claims) {
       List<OrderItem> there =
@@ -142,7 +144,7 @@ public record ClaimRules(
       others.removeIf(each -> each.quantity() == 0);
     }
     List<OrderLine> lines = listPrices.apply(others);
-    ModelRejection.when(lines.size() + claims.size() > 100, Rejection.TOO_MANY_OBJECTS, 100);
+    ModelRejection.throwIf(lines.size() + claims.size() > 100, Rejection.TOO_MANY_OBJECTS, 100);
     Set<String> currencies =
         lines.stream()
             .map(line -> event(line.event()).prices().currency())
@@ -152,13 +154,13 @@ public record ClaimRules(
       currencies.remove("");
       currencies.add(event.prices().currency());
       currencies.add(seller(offer).currency());
-      ModelRejection.when(currencies.size() > 1, Rejection.CURRENCIES_DIFFER, event.key());
+      ModelRejection.throwIf(currencies.size() > 1, Rejection.CURRENCIES_DIFFER, event.key());
     }
-    checkPromises(sparesOffers ? lines : List.of());
-    return new Priced(lines, claims.stream().map(this::sold).toList(), claims);
+    checkOffersCovered(sparesOffers ? lines : List.of());
+    return new PricedOrder(lines, claims.stream().map(this::sellersLine).toList(), claims);
   }
 
-  private void checkPromises(List<OrderLine> lines) {
+  private void checkOffersCovered(List<OrderLine> lines) {
     for (OrderLine line : lines) {
       new NaiveTierBudget(view, event(line.event()), command.token())
           .checkOffers(
@@ -189,19 +191,19 @@ public record ClaimRules(
         (place, quantity) -> {
           EventView event = event(place.getFirst());
           int object = place.getLast();
-          List<Offer> left = new ArrayList<>(event.returns(object, false));
+          List<Offer> left = new ArrayList<>(event.returnOffers(object, false));
           int promised =
-              beforeUnsold && isOffer(items)
+              beforeUnsold && isWaitingListOffer(items)
                   ? 0
                   : left.size()
-                      - new NaiveTierBudget(view, event, command.token()).returned(object);
+                      - new NaiveTierBudget(view, event, command.token()).availableReturns(object);
           int most =
               event.venue().areaOf(object) < 0
                   ? 1
                   : Math.min(quantity, event.heldInGeneral(object, command.token()));
           for (int ticket = 0;
               ticket < most
-                  && left.size() > promised + (beforeUnsold ? 0 : event.freeToAll(object));
+                  && left.size() > promised + (beforeUnsold ? 0 : event.freeToPublic(object));
               ticket++) {
             claims.add(left.removeFirst());
           }
@@ -209,19 +211,19 @@ public record ClaimRules(
     return claims;
   }
 
-  private boolean isOffer(List<OrderItem> items) {
+  private boolean isWaitingListOffer(List<OrderItem> items) {
     WaitingListEntry entry = event(command.event()).waitingList().offerOf(command.token());
     return entry != null
         && entry.demand().quantity() >= items.stream().mapToInt(OrderItem::quantity).sum();
   }
 
-  private OrderLine sold(Offer offer) {
+  private OrderLine sellersLine(Offer offer) {
     return seller(offer).lines().stream()
-        .filter(offer.ticket()::isIn)
+        .filter(offer.ticket()::matchesLine)
         .sorted(Comparator.comparingLong(line -> -line.price()))
         .toList()
         .getFirst()
-        .of(1);
+        .withQuantity(1);
   }
 
   private OrderView seller(Offer offer) {

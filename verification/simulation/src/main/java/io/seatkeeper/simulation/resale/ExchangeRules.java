@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ExchangeRules(
     ShardView view, String currency, BiFunction<NewPlace, List<OrderLine>, OrderLine> pricer) {
-  public List<OrderLine> taken(List<NewPlace> places, List<OrderLine> returned) {
+  public List<OrderLine> priceNewPlaces(List<NewPlace> places, List<OrderLine> returned) {
     List<OrderLine> moving = new ArrayList<>();
     if (view.behaviourVersion() >= 24) {
       returned.forEach(line -> moving.addAll(Collections.nCopies(line.quantity(), line)));
@@ -48,10 +48,10 @@ public record ExchangeRules(
         tickets.add(
             replaced == null || !place.item().ticketType().isEmpty()
                 ? new Ticket(place, null)
-                : replacing(replaced, place));
+                : replacementTicket(replaced, place));
       }
     }
-    return priced(tickets);
+    return priceTickets(tickets);
   }
 
   /** One ticket, with its line if it keeps its price. */
@@ -61,20 +61,22 @@ public record ExchangeRules(
     }
   }
 
-  private List<OrderLine> priced(List<Ticket> tickets) {
+  private List<OrderLine> priceTickets(List<Ticket> tickets) {
     List<OrderLine> typed = new ArrayList<>();
     tickets.forEach(
         each -> typed.add(new OrderLine(each.place.item().event(), 0, 1, each.type(), 0, 0)));
     List<OrderLine> taken = new ArrayList<>();
     for (int at = 0; at < tickets.size(); at++) {
       Ticket ticket = tickets.get(at);
-      typed.set(at, ticket.kept == null ? pricer.apply(ticket.place, typed).of(1) : ticket.kept);
+      typed.set(
+          at,
+          ticket.kept == null ? pricer.apply(ticket.place, typed).withQuantity(1) : ticket.kept);
       typed.get(at).appendTo(taken);
     }
     return taken;
   }
 
-  private Ticket replacing(OrderLine old, NewPlace place) {
+  private Ticket replacementTicket(OrderLine old, NewPlace place) {
     OrderItem item = place.item();
     EventView from = Objects.requireNonNull(view.event(old.event()));
     EventView to = Objects.requireNonNull(view.event(item.event()));

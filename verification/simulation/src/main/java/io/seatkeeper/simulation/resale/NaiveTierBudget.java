@@ -18,17 +18,18 @@ import java.util.stream.IntStream;
  */
 public record NaiveTierBudget(ShardView view, EventView event, long ownToken) {
 
-  public long unsold(int category) {
+  public long unsoldTickets(int category) {
     return Math.max(0, balance(category));
   }
 
   public boolean isOverdrawn(int object) {
     int category = event.venue().object(object).category();
-    List<TicketType> own = types(category);
+    List<TicketType> own = typesOnSale(category);
     return balance(category) != Long.MAX_VALUE
-        && inOffers(object) > event.returns(object, false).size()
+        && quantityInOffers(object) > event.returnOffers(object, false).size()
         && (own.isEmpty()
-            || choices().stream().anyMatch(pool -> pool.containsAll(own) && lacks(pool, _ -> 0)));
+            || typesPerOfferedPlace().stream()
+                .anyMatch(pool -> pool.containsAll(own) && lacksTickets(pool, _ -> 0)));
   }
 
   /** Rejects more tickets of a type if offers would then lack theirs. */
@@ -36,18 +37,19 @@ public record NaiveTierBudget(ShardView view, EventView event, long ownToken) {
     if (view.behaviourVersion() < 24 || !event.prices().hasTiers() || added.applyAsInt(type) <= 0) {
       return;
     }
-    List<List<TicketType>> pools = choices();
+    List<List<TicketType>> pools = typesPerOfferedPlace();
     pools.add(pools.stream().flatMap(List::stream).distinct().toList());
-    ModelRejection.when(
+    ModelRejection.throwIf(
         pools.stream()
             .anyMatch(
                 pool ->
-                    pool.stream().anyMatch(each -> each.key().equals(type)) && lacks(pool, added)),
+                    pool.stream().anyMatch(each -> each.key().equals(type))
+                        && lacksTickets(pool, added)),
         Rejection.TICKET_TYPE_SOLD_OUT,
         type);
   }
 
-  private boolean lacks(List<TicketType> pool, ToIntFunction<String> added) {
+  private boolean lacksTickets(List<TicketType> pool, ToIntFunction<String> added) {
     return pool.stream().allMatch(type -> type.tier().quantity() > 0)
         && pool.stream()
                 .mapToLong(
@@ -56,26 +58,26 @@ public record NaiveTierBudget(ShardView view, EventView event, long ownToken) {
                             - event.ticketsOrdered(type.key())
                             - added.applyAsInt(type.key()))
                 .sum()
-            < choices().stream()
+            < typesPerOfferedPlace().stream()
                 .filter(types -> !types.isEmpty() && pool.containsAll(types))
                 .count();
   }
 
   /** The possible types of each unsold place in an offer. */
-  private List<List<TicketType>> choices() {
+  private List<List<TicketType>> typesPerOfferedPlace() {
     List<List<TicketType>> choices = new ArrayList<>();
     for (int object = 0; object < event.venue().objectCount(); object++) {
-      for (int place = inOffers(object);
-          place > 0 && place > event.returns(object, false).size();
+      for (int place = quantityInOffers(object);
+          place > 0 && place > event.returnOffers(object, false).size();
           place--) {
-        choices.add(types(event.venue().object(object).category()));
+        choices.add(typesOnSale(event.venue().object(object).category()));
       }
     }
     return choices;
   }
 
   private long balance(int category) {
-    List<TicketType> types = types(category);
+    List<TicketType> types = typesOnSale(category);
     if (view.behaviourVersion() < 24
         || !event.prices().hasTiers()
         || types.stream().anyMatch(type -> type.tier().quantity() == 0)) {
@@ -84,25 +86,27 @@ public record NaiveTierBudget(ShardView view, EventView event, long ownToken) {
     return types.stream()
             .mapToLong(type -> type.tier().quantity() - event.ticketsOrdered(type.key()))
             .sum()
-        - promised(category);
+        - promisedTickets(category);
   }
 
-  public int returned(int object) {
-    return Math.max(0, event.returns(object, false).size() - inOffers(object));
+  public int availableReturns(int object) {
+    return Math.max(0, event.returnOffers(object, false).size() - quantityInOffers(object));
   }
 
-  private int promised(int category) {
+  private int promisedTickets(int category) {
     return IntStream.range(0, event.venue().objectCount())
         .filter(
             object ->
-                inOffers(object) > 0
-                    && types(event.venue().object(object).category()).stream()
-                        .anyMatch(types(category)::contains))
-        .map(object -> Math.max(0, inOffers(object) - event.returns(object, false).size()))
+                quantityInOffers(object) > 0
+                    && typesOnSale(event.venue().object(object).category()).stream()
+                        .anyMatch(typesOnSale(category)::contains))
+        .map(
+            object ->
+                Math.max(0, quantityInOffers(object) - event.returnOffers(object, false).size()))
         .sum();
   }
 
-  private int inOffers(int object) {
+  private int quantityInOffers(int object) {
     if (event.venue().areaOf(object) < 0) {
       return isOffer(event.token(object)) ? 1 : 0;
     }
@@ -119,25 +123,25 @@ public record NaiveTierBudget(ShardView view, EventView event, long ownToken) {
         && view.openOrders(token).isEmpty();
   }
 
-  private List<TicketType> types(int category) {
+  private List<TicketType> typesOnSale(int category) {
     return event.prices().ticketTypes().stream()
-        .filter(type -> sells(type, event.venue().categories().get(category).key()))
+        .filter(type -> isOnSale(type, event.venue().categories().get(category).key()))
         .toList();
   }
 
-  private boolean sells(TicketType type, String category) {
+  private boolean isOnSale(TicketType type, String category) {
     TicketType before = event.prices().ticketType(type.tier().after());
-    return !isOver(type)
+    return !isEndedOrSoldOut(type)
         && type.tier().fromWallMillis() <= view.wallMillis()
         && event.prices().price(category, type.key()) != null
         && !event.waitingList().header().hiddenTypes().contains(type.key())
         && (before == null
-            || isOver(before)
+            || isEndedOrSoldOut(before)
             || event.ticketsOrdered(type.key()) > 0
-            || sells(before, category));
+            || isOnSale(before, category));
   }
 
-  private boolean isOver(TicketType type) {
+  private boolean isEndedOrSoldOut(TicketType type) {
     Prices.Tier tier = type.tier();
     return (tier.untilWallMillis() > 0 && tier.untilWallMillis() <= view.wallMillis())
         || (tier.quantity() > 0 && event.ticketsOrdered(type.key()) >= tier.quantity());

@@ -23,7 +23,7 @@ public interface ArchiveOracle {
   ArchiveOracle PLACEHOLDERS =
       new ArchiveOracle() {
         @Override
-        public ArchiveCommand fillIn(ArchiveCommand command) {
+        public ArchiveCommand fillPlaceholders(ArchiveCommand command) {
           return command;
         }
 
@@ -33,18 +33,18 @@ public interface ArchiveOracle {
         }
 
         @Override
-        public boolean isFile(String archive, long contentHash, byte[] bytes) {
+        public boolean matchesFile(String archive, long contentHash, byte[] bytes) {
           return Arrays.equals(bytes, new byte[bytes.length]);
         }
       };
 
   /** The command with real values for its placeholders. */
-  ArchiveCommand fillIn(ArchiveCommand command);
+  ArchiveCommand fillPlaceholders(ArchiveCommand command);
 
   /** The same for any request. */
-  default Request fillIn(Request request) {
+  default Request fillPlaceholders(Request request) {
     return request.command() instanceof ArchiveCommand command
-        ? new Request(fillIn(command), request.key(), request.by())
+        ? new Request(fillPlaceholders(command), request.key(), request.by())
         : request;
   }
 
@@ -52,5 +52,5 @@ public interface ArchiveOracle {
   boolean hasCurrentHash(Drop command);
 
   /** Whether some bytes are an archive's file. */
-  boolean isFile(String archive, long contentHash, byte[] bytes);
+  boolean matchesFile(String archive, long contentHash, byte[] bytes);
 }

@@ -19,11 +19,11 @@ public final class CacheEvictionRules {
   public static final int BEHAVIOUR = 6;
 
   /** The maximum number of responses that one new response evicts. */
-  public static final int AT_ONCE = 16;
+  public static final int MAX_EVICTIONS = 16;
 
   private CacheEvictionRules() {}
 
-  public static boolean isLight(Command command) {
+  public static boolean isEvictable(Command command) {
     return command instanceof HoldObjects
         || command instanceof HoldBestAvailable
         || (command instanceof ReleaseObjects release && release.token() != 0)
@@ -34,9 +34,9 @@ public final class CacheEvictionRules {
   }
 
   /** Evicts responses so that one more fits. */
-  public static <T> void makeRoom(List<T> requestLog, Predicate<T> light, int capacity) {
-    for (int time = 0; time < AT_ONCE && requestLog.size() >= capacity; time++) {
-      requestLog.stream().filter(light).findFirst().ifPresent(requestLog::remove);
+  public static <T> void evictIfFull(List<T> requestLog, Predicate<T> evictable, int capacity) {
+    for (int time = 0; time < MAX_EVICTIONS && requestLog.size() >= capacity; time++) {
+      requestLog.stream().filter(evictable).findFirst().ifPresent(requestLog::remove);
     }
   }
 }

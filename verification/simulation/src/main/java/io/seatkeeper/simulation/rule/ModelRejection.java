@@ -9,14 +9,14 @@ import io.seatkeeper.core.outcome.Rejection;
  */
 public final class ModelRejection extends RuntimeException {
   private static final long serialVersionUID = 1L;
-  private final transient Refused refused;
+  private final transient Refused outcome;
 
-  private ModelRejection(Refused refused) {
+  private ModelRejection(Refused outcome) {
     super(null, null, false, false);
-    this.refused = refused;
+    this.outcome = outcome;
   }
 
-  public static void when(boolean broken, Rejection rejection, Object subject) {
+  public static void throwIf(boolean broken, Rejection rejection, Object subject) {
     if (broken) {
       throw of(rejection, subject);
     }
@@ -29,10 +29,10 @@ public final class ModelRejection extends RuntimeException {
   /** Built on demand: the model catches nearly every rejection. */
   @Override
   public String getMessage() {
-    return refused.explanation();
+    return outcome.explanation();
   }
 
-  public Refused refused() {
-    return refused;
+  public Refused outcome() {
+    return outcome;
   }
 }

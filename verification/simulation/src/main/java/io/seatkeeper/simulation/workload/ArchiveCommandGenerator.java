@@ -35,7 +35,7 @@ import java.util.stream.IntStream;
 final class ArchiveCommandGenerator {
   private static final List<String> WORKSPACES = List.of("alpha", "alpha", "alpha", "beta");
   private static final List<String> SUBJECTS = List.of("gig", "gig", "gig.", "gig.late", "hall");
-  private static final List<String> FOLDERS = List.of("scan/", "show/", "drawing/");
+  private static final List<String> PREFIXES = List.of("scan/", "show/", "drawing/");
 
   private final SeededRandom random;
   private final GeneratorContext context;
@@ -46,7 +46,7 @@ final class ArchiveCommandGenerator {
   }
 
   /** Commands that belong together; usually none. There must be an event. */
-  List<Command> next() {
+  List<Command> nextCommands() {
     List<? extends EventView> archived =
         context.events().stream().filter(EventView::archived).toList();
     // Long enough for other commands to meet the archive, but most of the time is for selling.
@@ -58,14 +58,14 @@ final class ArchiveCommandGenerator {
     }
     return switch (random.between(1, 10)) {
       case 1, 2, 3, 4 -> archiveGroup();
-      case 5, 6, 7, 8 -> documents();
+      case 5, 6, 7, 8 -> archiveDocuments();
       case 9 -> List.of(removeChartVersion());
       default ->
           upload(random.oneOf("group/season", "group/nobody", "documents/alpha/gig", "gig", ""));
     };
   }
 
-  private long hash() {
+  private long randomHash() {
     return random.chance(90) ? CURRENT_HASH : STALE_HASH;
   }
 
@@ -78,23 +78,23 @@ final class ArchiveCommandGenerator {
     if (random.chance(60)) {
       for (EventView event : context.events()) {
         if (event.group().equals(group)) {
-          settle(event, commands);
+          settleOrders(event, commands);
         }
       }
     }
-    commands.add(new ArchiveGroup(group, hash()));
+    commands.add(new ArchiveGroup(group, randomHash()));
     if (random.chance(15)) {
-      commands.add(new ArchiveGroup(group, hash()));
+      commands.add(new ArchiveGroup(group, randomHash()));
     }
     return commands;
   }
 
   /** A busy group is seldom at rest by chance, so that few archives would have orders. */
-  private void settle(EventView event, List<Command> commands) {
+  private void settleOrders(EventView event, List<Command> commands) {
     int number = event.event();
     for (OrderView order : context.orders(number)) {
       if (order.event() == number && order.isUnsettled()) {
-        commands.add(settle(order));
+        commands.add(settleOrders(order));
       }
     }
     int[] held =
@@ -106,7 +106,7 @@ final class ArchiveCommandGenerator {
     }
   }
 
-  private static Command settle(OrderView order) {
+  private static Command settleOrders(OrderView order) {
     if (order.state() == OrderState.OPEN) {
       return new FailOrder(order.event(), order.reference());
     }
@@ -116,21 +116,23 @@ final class ArchiveCommandGenerator {
   }
 
   /** Stores and archives a subject's documents, tries to change them, and brings them back. */
-  private List<Command> documents() {
+  private List<Command> archiveDocuments() {
     String workspace = random.oneOf(WORKSPACES);
     String subject = random.oneOf(SUBJECTS);
     List<Command> commands = new ArrayList<>();
     for (int left = random.between(0, 3); left > 0; left--) {
-      commands.add(store(workspace, document(subject)));
+      commands.add(storeDocument(workspace, randomDocumentName(subject)));
     }
-    List<String> folders = new ArrayList<>(FOLDERS);
+    List<String> folders = new ArrayList<>(PREFIXES);
     if (random.chance(40)) {
-      folders.set(random.position(folders.size()), random.oneOf("scan/", "other/", "sh"));
+      folders.set(random.nextIndex(folders.size()), random.oneOf("scan/", "other/", "sh"));
     }
     String named = random.chance(95) ? subject : random.oneOf(subject + ".P1", "gi", "");
-    commands.add(new ArchiveDocuments(workspace, named, folders, hash()));
+    commands.add(new ArchiveDocuments(workspace, named, folders, randomHash()));
     if (random.chance(60)) {
-      commands.add(change(workspace, document(subject), document(random.oneOf(SUBJECTS))));
+      commands.add(
+          changeDocument(
+              workspace, randomDocumentName(subject), randomDocumentName(random.oneOf(SUBJECTS))));
     }
     if (random.chance(60)) {
       commands.addAll(upload(ArchiveCommand.nameOfDocuments(workspace, subject)));
@@ -138,18 +140,18 @@ final class ArchiveCommandGenerator {
     return commands;
   }
 
-  private String document(String subject) {
-    return random.oneOf(FOLDERS) + subject + random.oneOf("", "", ".P1", ".P2.Px");
+  private String randomDocumentName(String subject) {
+    return random.oneOf(PREFIXES) + subject + random.oneOf("", "", ".P1", ".P2.Px");
   }
 
-  private Command store(String workspace, String name) {
+  private Command storeDocument(String workspace, String name) {
     Bytes bytes = Bytes.copyOf(new byte[random.between(1, 40)]);
     return new StorePaper(workspace, name, PaperCommand.ANY_REVISION, bytes);
   }
 
-  private Command change(String workspace, String name, String other) {
+  private Command changeDocument(String workspace, String name, String other) {
     return random.oneOf(
-        store(workspace, name),
+        storeDocument(workspace, name),
         new RemovePaper(workspace, name, PaperCommand.ANY_REVISION),
         new RenamePaper(workspace, name, PaperCommand.ANY_REVISION, other),
         new RenamePaper(workspace, other, PaperCommand.ANY_REVISION, name));
@@ -157,19 +159,19 @@ final class ArchiveCommandGenerator {
 
   /** A file in one to three chunks; sometimes one is missing, repeated, misplaced or damaged. */
   private List<Command> upload(String archive) {
-    long hash = hash();
+    long hash = randomHash();
     // Nodes derive the number from the file, so different uploads often share it.
     long upload = random.chance(50) ? 1 : random.anyLong();
     int chunks = random.between(1, 3);
-    int damaged = random.chance(15) ? random.position(chunks) : -1;
+    int damaged = random.chance(15) ? random.nextIndex(chunks) : -1;
     List<Command> commands = new ArrayList<>();
     for (int chunk = 0; chunk < chunks; chunk++) {
       byte[] damage = {(byte) (chunk == damaged ? random.between(1, 255) : 0)};
       commands.add(new UnarchiveChunk(archive, hash, upload, chunk, chunks, Bytes.copyOf(damage)));
     }
     switch (random.between(1, 12)) {
-      case 1 -> commands.remove(random.position(chunks));
-      case 2, 3 -> commands.add(random.position(chunks), commands.getFirst());
+      case 1 -> commands.remove(random.nextIndex(chunks));
+      case 2, 3 -> commands.add(random.nextIndex(chunks), commands.getFirst());
       case 4 -> Collections.reverse(commands);
       case 5 -> {
         Bytes bytes = Bytes.copyOf(new byte[random.between(0, 1)]);

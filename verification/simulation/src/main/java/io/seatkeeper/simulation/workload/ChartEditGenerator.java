@@ -16,7 +16,7 @@ final class ChartEditGenerator {
   private final Venue before;
   private final VenueBuilder venue;
   private final Set<String> labels = new HashSet<>();
-  private int drawn;
+  private int objectCount;
 
   private ChartEditGenerator(SeededRandom random, Venue before) {
     this.random = random;
@@ -28,71 +28,71 @@ final class ChartEditGenerator {
   }
 
   /** Returns an edited copy of a venue, with at least one object. */
-  static Venue of(SeededRandom random, Venue before) {
-    return new ChartEditGenerator(random, before).draw();
+  static Venue editVenue(SeededRandom random, Venue before) {
+    return new ChartEditGenerator(random, before).generate();
   }
 
-  private Venue draw() {
+  private Venue generate() {
     before.categories().forEach(venue::category);
     before.zones().forEach(venue::zone);
     before.sections().forEach(venue::section);
-    int most = random.chance(60) ? 3 : 15;
+    int percent = random.chance(60) ? 3 : 15;
     for (int spot = 0; spot < before.spotCount(); ) {
       int run = before.runAt(spot);
       int end = run < 0 ? spot + 1 : before.runEnd(run);
-      if (!random.chance(most)) {
-        copy(spot, end, run >= 0, most);
+      if (!random.chance(percent)) {
+        copyWithEdits(spot, end, run >= 0, percent);
       }
       spot = end;
     }
-    if (drawn == 0 || random.chance(30)) {
+    if (objectCount == 0 || random.chance(30)) {
       List<VenueObject> row = new ArrayList<>();
       for (int seat = random.between(1, 4); seat > 0; seat--) {
-        row.add(fresh(before.drawn(0)));
+        row.add(newSeat(before.objectAtSpot(0)));
       }
       add(row, true);
     }
     return venue.build();
   }
 
-  private void copy(int start, int end, boolean row, int most) {
+  private void copyWithEdits(int start, int end, boolean row, int percent) {
     List<VenueObject> objects = new ArrayList<>();
     for (int spot = start; spot < end; spot++) {
-      VenueObject object = before.drawn(spot);
-      if (!random.chance(most)) {
-        objects.add(changed(object, most));
+      VenueObject object = before.objectAtSpot(spot);
+      if (!random.chance(percent)) {
+        objects.add(editObject(object, percent));
       }
-      if (row && random.chance(most)) {
-        objects.add(fresh(object));
+      if (row && random.chance(percent)) {
+        objects.add(newSeat(object));
       }
     }
-    if (random.chance(most)) {
+    if (random.chance(percent)) {
       Collections.reverse(objects);
     }
     add(objects, row);
   }
 
   private void add(List<VenueObject> objects, boolean row) {
-    drawn += objects.size();
+    objectCount += objects.size();
     if (row) {
-      venue.run(objects);
+      venue.addRun(objects);
     } else {
       objects.forEach(venue::object);
     }
   }
 
-  private VenueObject changed(VenueObject object, int most) {
+  private VenueObject editObject(VenueObject object, int percent) {
     boolean several = object.kind() == ObjectKind.TABLE || object.kind() == ObjectKind.AREA;
     int capacity =
-        several && random.chance(5 * most)
+        several && random.chance(5 * percent)
             ? random.between(1, 2 * object.capacity())
             : object.capacity();
     return new VenueObject(
-        random.chance(most) ? freshLabel() : object.label(),
+        random.chance(percent) ? freshLabel() : object.label(),
         object.kind(),
-        random.chance(most) ? random.position(before.categories().size()) : object.category(),
+        random.chance(percent) ? random.nextIndex(before.categories().size()) : object.category(),
         object.section(),
-        random.chance(most) ? object.x() + random.between(1, 9) : object.x(),
+        random.chance(percent) ? object.x() + random.between(1, 9) : object.x(),
         object.y(),
         object.distance(),
         object.accessible(),
@@ -102,7 +102,7 @@ final class ChartEditGenerator {
         object.restrictedView());
   }
 
-  private VenueObject fresh(VenueObject beside) {
+  private VenueObject newSeat(VenueObject beside) {
     return new VenueObject(
         freshLabel(),
         ObjectKind.SEAT,

@@ -22,20 +22,20 @@ final class CorrectionCommandGenerator {
     this.context = context;
   }
 
-  Command next(int event, OrderView order) {
+  Command nextCommand(int event, OrderView order) {
     if (order.owed() > 0 && random.chance(60)) {
       long amount = random.chance(70) ? order.owed() : random.between(0, 9000);
       return new RecordPayment(
           event, order.reference(), "till-" + random.between(1, 9), random.chance(95), amount);
     }
-    if (order.isCorrected() && !order.isTaken() && random.chance(50)) {
+    if (order.isCorrected() && !order.wasCaptured() && random.chance(50)) {
       String payment = random.chance(50) ? order.payment() : "transfer";
       return new RecordPayment(
           event, order.reference(), payment, random.chance(95), random.between(0, 9000));
     }
     int kind = random.between(1, 10);
-    List<OrderItem> returned = kind <= 8 ? returned(order) : List.of();
-    List<NewPlace> taken = kind >= 5 && kind <= 9 ? taken(order) : List.of();
+    List<OrderItem> returned = kind <= 8 ? randomReturnedItems(order) : List.of();
+    List<NewPlace> taken = kind >= 5 && kind <= 9 ? randomNewPlaces(order) : List.of();
     long kept = random.chance(60) ? 0 : random.between(random.onceIn(40) ? -1 : 0, 1500);
     long allowance = kind == 10 || random.onceIn(20) ? random.between(0, 2000) : 0;
     int corrections = order.corrections().count() - (random.onceIn(25) ? 1 : 0);
@@ -43,7 +43,7 @@ final class CorrectionCommandGenerator {
         event, order.reference(), corrections, returned, taken, kept, allowance);
   }
 
-  private List<OrderItem> returned(OrderView order) {
+  private List<OrderItem> randomReturnedItems(OrderView order) {
     List<OrderItem> items = new ArrayList<>();
     boolean all = random.onceIn(8);
     for (OrderLine line : order.lines()) {
@@ -59,16 +59,16 @@ final class CorrectionCommandGenerator {
     return items;
   }
 
-  private List<NewPlace> taken(OrderView order) {
+  private List<NewPlace> randomNewPlaces(OrderView order) {
     List<NewPlace> places = new ArrayList<>();
     for (EventView event : context.events()) {
       boolean near = event.group().equals(order.group());
-      if (near ? random.chance(order.isIn(event.event()) ? 90 : 30) : random.onceIn(60)) {
+      if (near ? random.chance(order.hasEvent(event.event()) ? 90 : 30) : random.onceIn(60)) {
         int wanted = random.between(1, 2);
         for (int tries = 0; tries < 8 && wanted > 0; tries++) {
           int object = random.between(0, event.venue().objectCount() - 1);
           if (ObjectOwners.isFree(event, object) || random.onceIn(12)) {
-            places.add(place(event, object));
+            places.add(randomNewPlace(event, object));
             wanted--;
           }
         }
@@ -77,7 +77,7 @@ final class CorrectionCommandGenerator {
     return places;
   }
 
-  private NewPlace place(EventView event, int object) {
+  private NewPlace randomNewPlace(EventView event, int object) {
     List<TicketType> types = event.prices().ticketTypes();
     String type = types.isEmpty() || random.chance(50) ? "" : random.oneOf(types).key();
     int quantity = ObjectOwners.isArea(event, object) ? random.between(1, 2) : 1;

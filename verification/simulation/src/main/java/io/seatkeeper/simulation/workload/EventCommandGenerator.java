@@ -67,67 +67,70 @@ final class EventCommandGenerator {
    *
    * @param newest whether the shard takes charts with everything that they can have today
    */
-  List<Command> opening(boolean newest) {
+  List<Command> setupCommands(boolean newest) {
     List<Command> commands = new ArrayList<>();
     List<Command> newer = new ArrayList<>();
     for (String workspace : WORKSPACES) {
-      commands.add(workspace(workspace));
-      Venue hall = VenueGenerator.make(random, "hall", venueObjects, newest);
-      commands.addAll(pieces(workspace, "hall", hall));
+      commands.add(createWorkspace(workspace));
+      Venue hall = VenueGenerator.generate(random, "hall", venueObjects, newest);
+      commands.addAll(storeChartInChunks(workspace, "hall", hall));
       for (int version = newest ? random.between(0, 3) : 0; version > 0; version--) {
-        Venue next = IndexPreservingVenueRevision.of(hall, ChartEditGenerator.of(random, hall));
-        if (next.objectCount() <= mostObjects()) {
+        Venue next =
+            IndexPreservingVenueRevision.of(hall, ChartEditGenerator.editVenue(random, hall));
+        if (next.objectCount() <= maxObjectsPerEvent()) {
           hall = next;
-          newer.add(whole(workspace, "hall", hall));
+          newer.add(storeWholeChart(workspace, "hall", hall));
         }
       }
     }
-    commands.add(event("alpha", "season.first"));
-    commands.add(event("alpha", "season.second"));
-    commands.add(event("beta", "gig"));
+    commands.add(createEvent("alpha", "season.first"));
+    commands.add(createEvent("alpha", "season.second"));
+    commands.add(createEvent("beta", "gig"));
     commands.addAll(newer);
     return commands;
   }
 
   /** One or several commands that belong together. */
-  List<Command> next() {
+  List<Command> nextCommands() {
     int kind = random.between(1, 100);
     if (kind == 1) {
       String workspace = random.chance(95) ? random.oneOf(WORKSPACES) : "gamma";
-      return random.chance(50) ? List.of(key(workspace)) : papers(workspace);
+      return random.chance(50) ? List.of(addOrRevokeKey(workspace)) : documentCommands(workspace);
     }
     if (kind == 2) {
-      return List.of(workspace(random.oneOf("alpha", "beta", "Not Possible", "", "x".repeat(33))));
+      return List.of(
+          createWorkspace(random.oneOf("alpha", "beta", "Not Possible", "", "x".repeat(33))));
     }
     if (kind <= 6) {
-      return chart(
+      return storeRandomChart(
           random.chance(95) ? random.oneOf(WORKSPACES) : "gamma", random.oneOf(CHARTS), true);
     }
     List<EventView> deleted = context.deletedEvents();
-    if (objects(deleted) > MAX_OBJECTS) {
+    if (countObjects(deleted) > MAX_OBJECTS) {
       return List.of(new ForgetEvent(deleted.getFirst().event()));
     }
     List<? extends EventView> events = context.events();
     if (kind <= 20 || events.isEmpty()) {
-      return create();
+      return createOrDeleteEvent();
     }
     EventView event = random.oneOf(events);
     int number = random.chance(97) ? event.event() : random.oneOf(0, -1, event.event() + 40);
     if (kind <= 33) {
       String name = random.chance(50) ? null : "Name " + random.between(1, 9);
       return List.of(
-          new UpdateEvent(number, name, random.chance(60) ? change() : SettingsChange.NONE));
+          new UpdateEvent(
+              number, name, random.chance(60) ? randomSettingsChange() : SettingsChange.NONE));
     }
     if (kind <= 38) {
       return List.of(deletion(deleted, number));
     }
     if (kind <= 62) {
-      return List.of(saleRuleCommandGenerator.next(event, number));
+      return List.of(saleRuleCommandGenerator.nextCommand(event, number));
     }
     if (kind <= 70) {
-      return redraw(event, number);
+      return changeChart(event, number);
     }
-    return List.of(new UpdateObjects(number, updates(event)));
+    return List.of(new UpdateObjects(number, randomObjectUpdates(event)));
   }
 
   /** Deletes an event, or restores, purges or deletes again one that is deleted. */
@@ -139,11 +142,11 @@ final class EventCommandGenerator {
     return switch (random.between(1, 10)) {
       case 1 -> new DeleteEvent(about, random.chance(50));
       case 2, 3 -> new ForgetEvent(about);
-      default -> hasRoom() ? new BringEventBack(about) : new ForgetEvent(about);
+      default -> canAddEvent() ? new BringEventBack(about) : new ForgetEvent(about);
     };
   }
 
-  private Command workspace(String name) {
+  private Command createWorkspace(String name) {
     byte[] secret = name.getBytes(UTF_8);
     return new CreateWorkspace(
         name,
@@ -154,7 +157,7 @@ final class EventCommandGenerator {
   }
 
   /** Stores a document, and sometimes renames or removes it. */
-  private List<Command> papers(String workspace) {
+  private List<Command> documentCommands(String workspace) {
     String name = random.chance(95) ? random.oneOf("drawing/hall", "show/gig") : "Not possible";
     long revision = random.chance(80) ? PaperCommand.ANY_REVISION : random.oneOf(0L, 7L);
     Bytes bytes = Bytes.copyOf(new byte[random.between(0, 40)]);
@@ -168,7 +171,7 @@ final class EventCommandGenerator {
         : List.of(store, new RemovePaper(workspace, name, -1));
   }
 
-  private Command key(String workspace) {
+  private Command addOrRevokeKey(String workspace) {
     String name = random.oneOf("shop", "office", "door", "secret", "public", "Not Possible", "");
     if (random.chance(45)) {
       return new RevokeKey(workspace, name);
@@ -182,34 +185,36 @@ final class EventCommandGenerator {
   }
 
   /** Another version of its chart for an event: one that is there, or one that is drawn now. */
-  private List<Command> redraw(EventView event, int number) {
+  private List<Command> changeChart(EventView event, int number) {
     ChartView newest = context.chart(event.workspace(), event.chart());
     int version = newest == null ? 1 : newest.version();
-    if (objects() - event.venue().objectCount() + mostObjects() > MAX_OBJECTS) {
-      return List.of(saleRuleCommandGenerator.next(event, number));
+    if (countObjects() - event.venue().objectCount() + maxObjectsPerEvent() > MAX_OBJECTS) {
+      return List.of(saleRuleCommandGenerator.nextCommand(event, number));
     }
-    Venue drawing = ChartEditGenerator.of(random, event.venue());
+    Venue drawing = ChartEditGenerator.editVenue(random, event.venue());
     Venue next =
         random.chance(95) ? IndexPreservingVenueRevision.of(event.venue(), drawing) : drawing;
-    if (random.chance(50) || next.objectCount() > mostObjects()) {
+    if (random.chance(50) || next.objectCount() > maxObjectsPerEvent()) {
       return List.of(
           new ChangeChart(number, random.between(random.chance(95) ? 1 : -1, version + 1)));
     }
     return List.of(
-        whole(event.workspace(), event.chart(), next), new ChangeChart(number, version + 1));
+        storeWholeChart(event.workspace(), event.chart(), next),
+        new ChangeChart(number, version + 1));
   }
 
-  private Command whole(String workspace, String chart, Venue venue) {
+  private Command storeWholeChart(String workspace, String chart, Venue venue) {
     Bytes bytes = Bytes.copyOf(VenueCodec.encode(venue));
     return new StoreChartChunk(workspace, chart, random.anyLong(), 0, 1, bytes);
   }
 
   /** A chart in one to three pieces; sometimes one is missing, repeated or damaged. */
-  private List<Command> chart(String workspace, String chart, boolean newest) {
-    return pieces(workspace, chart, VenueGenerator.make(random, chart, venueObjects, newest));
+  private List<Command> storeRandomChart(String workspace, String chart, boolean newest) {
+    return storeChartInChunks(
+        workspace, chart, VenueGenerator.generate(random, chart, venueObjects, newest));
   }
 
-  private List<Command> pieces(String workspace, String chart, Venue venue) {
+  private List<Command> storeChartInChunks(String workspace, String chart, Venue venue) {
     byte[] bytes = VenueCodec.encode(venue);
     int chunks = random.between(1, 3);
     long upload = random.anyLong();
@@ -250,25 +255,25 @@ final class EventCommandGenerator {
   }
 
   /** Whether another event fits within the object limit. */
-  boolean hasRoom() {
-    return objects() + mostObjects() <= MAX_OBJECTS;
+  boolean canAddEvent() {
+    return countObjects() + maxObjectsPerEvent() <= MAX_OBJECTS;
   }
 
-  private int objects() {
-    return objects(context.events());
+  private int countObjects() {
+    return countObjects(context.events());
   }
 
-  private static int objects(List<? extends EventView> events) {
+  private static int countObjects(List<? extends EventView> events) {
     return events.stream().mapToInt(event -> event.venue().objectCount()).sum();
   }
 
   /** Returns the limit on one event's objects, across all chart edits. */
-  private int mostObjects() {
+  private int maxObjectsPerEvent() {
     return venueObjects + VenueGenerator.MAX_ABOVE;
   }
 
-  private List<Command> create() {
-    if (!hasRoom()) {
+  private List<Command> createOrDeleteEvent() {
+    if (!canAddEvent()) {
       int number = random.oneOf(context.events()).event();
       Command delete = new DeleteEvent(number, random.chance(50));
       return random.chance(30)
@@ -279,10 +284,10 @@ final class EventCommandGenerator {
         random.chance(92)
             ? random.oneOf(KEYS)
             : random.oneOf("", "Upper", "a.b.c", "a.", ".a", "a b");
-    return List.of(event(random.chance(97) ? random.oneOf(WORKSPACES) : "gamma", key));
+    return List.of(createEvent(random.chance(97) ? random.oneOf(WORKSPACES) : "gamma", key));
   }
 
-  private Command event(String workspace, String key) {
+  private Command createEvent(String workspace, String key) {
     boolean opening = context.events().isEmpty();
     return new CreateEvent(
         workspace,
@@ -290,12 +295,12 @@ final class EventCommandGenerator {
         "The " + key,
         opening || random.chance(75) ? "hall" : random.oneOf("Club_1", "nowhere"),
         opening || random.chance(80) ? 0 : random.oneOf(1, 2, 9, -1),
-        settings(),
+        randomSettings(),
         !opening && random.chance(20));
   }
 
-  private SettingsChange change() {
-    EventSettings wanted = settings();
+  private SettingsChange randomSettingsChange() {
+    EventSettings wanted = randomSettings();
     return new SettingsChange(
         random.chance(60) ? wanted.purchaseLimit() : null,
         random.chance(60) ? wanted.objectsPerToken() : null,
@@ -305,7 +310,7 @@ final class EventCommandGenerator {
         random.chance(30) ? random.chance(50) : null);
   }
 
-  private EventSettings settings() {
+  private EventSettings randomSettings() {
     if (random.chance(4)) {
       return new EventSettings(
           random.oneOf(-1, 0), random.oneOf(0, 1, -5), random.oneOf(999L, 0L, 1000L, -1L));
@@ -319,23 +324,24 @@ final class EventCommandGenerator {
         random.chance(20));
   }
 
-  private List<ObjectUpdate> updates(EventView event) {
+  private List<ObjectUpdate> randomObjectUpdates(EventView event) {
     List<ObjectUpdate> updates = new ArrayList<>();
     if (random.onceIn(50)) {
       return updates;
     }
     boolean areas = random.chance(30);
     Selection chosen =
-        selectionGenerator.of(event, (at, object) -> ObjectOwners.isArea(at, object) || !areas);
+        selectionGenerator.generate(
+            event, (at, object) -> ObjectOwners.isArea(at, object) || !areas);
     for (int position = 0; position < chosen.size(); position++) {
       int index = chosen.object(position);
       boolean known = index >= 0 && index < event.venue().objectCount();
-      updates.add(update(index, known ? event.venue().object(index) : null));
+      updates.add(randomObjectUpdate(index, known ? event.venue().object(index) : null));
     }
     return updates;
   }
 
-  private ObjectUpdate update(int index, @Nullable VenueObject object) {
+  private ObjectUpdate randomObjectUpdate(int index, @Nullable VenueObject object) {
     boolean area = object != null && object.kind() == ObjectKind.AREA;
     boolean mismatched = random.chance(3);
     return new ObjectUpdate(
@@ -345,11 +351,11 @@ final class EventCommandGenerator {
         area == mismatched && random.chance(50)
             ? random.chance(40) ? "" : random.oneOf(SaleCommandGenerator.CHANNELS.subList(0, 3))
             : null,
-        area != mismatched && random.chance(80) ? capacities(object) : null,
+        area != mismatched && random.chance(80) ? randomCapacities(object) : null,
         random.chance(80) ? null : extraData());
   }
 
-  private List<ChannelCapacity> capacities(@Nullable VenueObject object) {
+  private List<ChannelCapacity> randomCapacities(@Nullable VenueObject object) {
     int capacity = object == null ? 5 : object.capacity();
     List<ChannelCapacity> capacities = new ArrayList<>();
     for (String channel : SaleCommandGenerator.CHANNELS.subList(0, 3)) {

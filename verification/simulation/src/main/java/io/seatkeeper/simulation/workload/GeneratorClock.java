@@ -6,5 +6,5 @@ public interface GeneratorClock {
   long logMillis();
 
   /** Returns the wall time from which organisers schedule sales. */
-  long announcedMillis();
+  long trueWallMillis();
 }

@@ -18,7 +18,7 @@ final class IdempotencyKeyGenerator {
   }
 
   /** The command under a new key, or now and then without one. */
-  Request fresh(Command command) {
+  Request withNewKey(Command command) {
     if (random.chance(20)) {
       return Request.unkeyed(command);
     }
@@ -32,12 +32,12 @@ final class IdempotencyKeyGenerator {
   }
 
   /** The same request once more, as after a lost answer. */
-  Request again() {
+  Request repeatRequest() {
     return random.oneOf(sent);
   }
 
   /** Another command under the key of an earlier request. */
-  Request misused(Command command) {
+  Request withReusedKey(Command command) {
     RequestKey earlier = keyOf(random.oneOf(sent));
     long digestHigh = earlier.digestHigh() + (random.chance(50) ? 1 : 0);
     return new Request(
@@ -47,7 +47,7 @@ final class IdempotencyKeyGenerator {
   }
 
   /** A key that shares one half of its identity with an earlier one: another request. */
-  Request nearlySame(Command command) {
+  Request withSimilarKey(Command command) {
     RequestKey earlier = keyOf(random.oneOf(sent));
     return remember(
         new Request(

@@ -11,7 +11,7 @@ import java.util.Set;
 final class ObjectOwners {
   private ObjectOwners() {}
 
-  interface Wanted {
+  interface ObjectFilter {
     boolean test(EventView event, int object);
   }
 

@@ -19,7 +19,7 @@ final class OrderAnnotationCommandGenerator {
     this.random = random;
   }
 
-  OrderCode code(EventView event) {
+  OrderCode randomPromoCode(EventView event) {
     if (random.chance(65)) {
       return OrderCode.NONE;
     }
@@ -39,14 +39,14 @@ final class OrderAnnotationCommandGenerator {
   }
 
   /** A later deadline, counted from the order's opening; at times an earlier one. */
-  Command extension(int event, OrderView order) {
+  Command extendReservation(int event, OrderView order) {
     long original = order.openedWallMillis() + random.oneOf(0, 5_000, 600_000);
     return new ExtendReservation(
         event, order.reference(), original, original + random.oneOf(-1, 0, 60_000, 120_000));
   }
 
   /** More time for an open order, or the end of a refund that had succeeded. */
-  Command next(int event, OrderView order) {
+  Command nextCommand(int event, OrderView order) {
     if (order.state() == OrderState.OPEN || random.onceIn(12)) {
       long more = random.chance(85) ? random.between(0, 20_000) : random.oneOf(-300, 100_000_000);
       return new ProlongOrder(event, order.reference(), order.payByLogMillis() + more);

@@ -30,7 +30,7 @@ final class OrderCommandGenerator {
   private final GeneratorContext context;
   private final GeneratorClock clock;
   private final CorrectionCommandGenerator corrections;
-  private final OrderAnnotationCommandGenerator marks;
+  private final OrderAnnotationCommandGenerator annotations;
   private final List<OpenOrder> opened = new ArrayList<>();
   private int orders;
 
@@ -39,23 +39,23 @@ final class OrderCommandGenerator {
     this.context = context;
     this.clock = clock;
     this.corrections = new CorrectionCommandGenerator(random, context);
-    this.marks = new OrderAnnotationCommandGenerator(random);
+    this.annotations = new OrderAnnotationCommandGenerator(random);
   }
 
   /** A command about an order or a token's life; the shard must have an event. */
-  Command next() {
+  Command nextCommand() {
     List<EventView> deleted = context.deletedEvents();
     if (!deleted.isEmpty() && random.chance(15)) {
       EventView event = random.oneOf(deleted);
       List<OrderView> left = context.orders(event.event());
       if (!left.isEmpty()) {
-        return step(event.event(), random.oneOf(left));
+        return advanceOrder(event.event(), random.oneOf(left));
       }
     }
     EventView event = random.oneOf(context.events());
     int kind = random.between(1, 100);
     if (kind <= 8) {
-      return extend(event);
+      return extendToken(event);
     }
     List<OrderView> known = context.orders(event.event());
     if (kind <= 40 || known.isEmpty()) {
@@ -63,16 +63,17 @@ final class OrderCommandGenerator {
     }
     if (random.chance(25) && !context.refundsDue(event.workspace()).isEmpty()) {
       OrderView due = random.oneOf(context.refundsDue(event.workspace()));
-      return step(due.event(), due);
+      return advanceOrder(due.event(), due);
     }
     List<OrderView> open =
         known.stream().filter(order -> order.state() == OrderState.OPEN).toList();
     OrderView order =
         !open.isEmpty() && random.chance(60) ? random.oneOf(open) : random.oneOf(known);
-    return step(random.chance(97) ? event.event() : random.oneOf(0, event.event() + 1), order);
+    return advanceOrder(
+        random.chance(97) ? event.event() : random.oneOf(0, event.event() + 1), order);
   }
 
-  private Command extend(EventView event) {
+  private Command extendToken(EventView event) {
     long token = tokenOf(event);
     TokenView known = context.token(token);
     long from = known == null ? clock.logMillis() : known.deadlineLogMillis();
@@ -82,7 +83,7 @@ final class OrderCommandGenerator {
 
   private Command open(EventView event) {
     if (!opened.isEmpty() && random.chance(12)) {
-      return again(random.oneOf(opened));
+      return repeatOpenOrder(random.oneOf(opened));
     }
     orders++;
     String reference =
@@ -102,10 +103,10 @@ final class OrderCommandGenerator {
             payBy,
             random.chance(99) ? "idem-" + orders : "x".repeat(129),
             caller(),
-            marks.code(event),
+            annotations.randomPromoCode(event),
             // By the count, so that the dice fall as they did for older seeds.
             orders % 7 == 0,
-            note());
+            shopNote());
     if (opened.size() == REMEMBERED) {
       opened.remove(random.between(0, REMEMBERED - 1));
     }
@@ -114,7 +115,7 @@ final class OrderCommandGenerator {
   }
 
   /** An earlier opening once more, as after a lost answer, or with something changed. */
-  private Command again(OpenOrder earlier) {
+  private Command repeatOpenOrder(OpenOrder earlier) {
     int kind = random.between(1, 4);
     return new OpenOrder(
         earlier.event(),
@@ -130,8 +131,8 @@ final class OrderCommandGenerator {
   }
 
   /** Of the newest order; most are of one basket, so that tokens have several open. */
-  private ShopNote note() {
-    if (!VersionedFeature.NOTING.isIn(context.behaviourVersion()) && orders % 23 != 0) {
+  private ShopNote shopNote() {
+    if (!VersionedFeature.SHOP_NOTES.isEnabledAt(context.behaviourVersion()) && orders % 23 != 0) {
       return ShopNote.NONE;
     }
     return switch (orders % 9) {
@@ -180,20 +181,20 @@ final class OrderCommandGenerator {
   }
 
   /** Returns the next command for an order, valid or not. */
-  private Command step(int event, OrderView order) {
+  private Command advanceOrder(int event, OrderView order) {
     boolean isStable = order.state() == OrderState.CAPTURED || order.isFree();
     if (random.chance(isStable || order.isCorrected() ? 45 : order.awaitsPayment() ? 12 : 4)) {
-      return corrections.next(event, order);
+      return corrections.nextCommand(event, order);
     }
     if (random.onceIn(order.awaitsPayment() ? 12 : 300)) {
-      return marks.extension(event, order);
+      return annotations.extendReservation(event, order);
     }
     boolean mayChange = order.state() == OrderState.OPEN || !order.refunds().isEmpty();
     if (random.onceIn(mayChange ? 7 : 200)) {
-      return marks.next(event, order);
+      return annotations.nextCommand(event, order);
     }
     String reference = random.onceIn(60) ? "unknown" : order.reference();
-    String payment = payment(order);
+    String payment = randomPaymentReference(order);
     int kind = random.between(1, 100);
     if (random.chance(55)) {
       kind =
@@ -217,7 +218,7 @@ final class OrderCommandGenerator {
     } else if (kind <= 84) {
       return new VoidOrder(event, reference);
     }
-    int failed = random.chance(80) ? order.marks().failedRefunds().size() : 0;
+    int failed = random.chance(80) ? order.annotations().failedRefunds().size() : 0;
     String refund = "refund-" + order.reference() + (failed == 0 ? "" : "-" + failed);
     if (random.chance(60)) {
       return new RecordRefund(
@@ -233,7 +234,7 @@ final class OrderCommandGenerator {
         part);
   }
 
-  private String payment(OrderView order) {
+  private String randomPaymentReference(OrderView order) {
     return random.chance(90)
         ? "pay-" + order.reference()
         : random.oneOf("", "", "another", "x".repeat(129));

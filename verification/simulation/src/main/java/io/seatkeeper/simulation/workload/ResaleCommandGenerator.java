@@ -54,7 +54,7 @@ final class ResaleCommandGenerator {
   }
 
   /** The commands of one person, at least one; the shard must have an event. */
-  List<Command> next() {
+  List<Command> nextCommands() {
     EventView event =
         random.chance(85) ? context.events().getFirst() : random.oneOf(context.events());
     int kind = random.between(1, 100);
@@ -78,16 +78,16 @@ final class ResaleCommandGenerator {
     }
     List<WaitingListEntry> offers = event.waitingList().offers();
     if (kind <= 45 && !offers.isEmpty()) {
-      return answer(event, random.oneOf(offers));
+      return respondToOffer(event, random.oneOf(offers));
     }
     List<OrderView> booked =
         context.orders(event.event()).stream().filter(order -> order.state().isBooked()).toList();
     if (kind > 65 && !booked.isEmpty()) {
-      return List.of(change(event, random.oneOf(booked)));
+      return List.of(changeTicketOrOrder(event, random.oneOf(booked)));
     }
     return List.of(
         random.chance(90)
-            ? join(event)
+            ? joinWaitingList(event)
             : new LeaveWaitingList(event.event(), random.between(1, 40)));
   }
 
@@ -127,10 +127,10 @@ final class ResaleCommandGenerator {
   }
 
   private static boolean isForSale(EventView event, int object) {
-    return event.stateByte(object) == EventView.FREE && room(event, object) > 0;
+    return event.stateByte(object) == EventView.FREE && freeCapacity(event, object) > 0;
   }
 
-  private static int room(EventView event, int object) {
+  private static int freeCapacity(EventView event, int object) {
     return event.venue().areaOf(object) < 0
         ? 1
         : event.venue().object(object).capacity()
@@ -141,7 +141,7 @@ final class ResaleCommandGenerator {
   /** A purchase, or a booking of most that is left. */
   private List<Command> buy(EventView event, List<Integer> free) {
     boolean all = free.size() > 8 && random.chance(30);
-    int first = all ? 0 : random.position(free.size());
+    int first = all ? 0 : random.nextIndex(free.size());
     int[] objects =
         free.stream()
             .skip(first)
@@ -153,8 +153,8 @@ final class ResaleCommandGenerator {
             .map(
                 object ->
                     all || random.chance(30)
-                        ? room(event, object)
-                        : Math.min(3, room(event, object)))
+                        ? freeCapacity(event, object)
+                        : Math.min(3, freeCapacity(event, object)))
             .toArray();
     List<Selection> selections =
         List.of(Selection.withQuantities(event.event(), objects, quantities));
@@ -193,7 +193,7 @@ final class ResaleCommandGenerator {
     return commands;
   }
 
-  private List<Command> answer(EventView event, WaitingListEntry entry) {
+  private List<Command> respondToOffer(EventView event, WaitingListEntry entry) {
     if (random.chance(10)) {
       return List.of(new SuspendOffer(event.event(), entry.token()));
     }
@@ -210,7 +210,7 @@ final class ResaleCommandGenerator {
         : List.of(new LeaveWaitingList(event.event(), entry.id()));
   }
 
-  private Command join(EventView event) {
+  private Command joinWaitingList(EventView event) {
     List<String> categories = new ArrayList<>();
     while (random.chance(40)) {
       categories.add(
@@ -219,14 +219,14 @@ final class ResaleCommandGenerator {
     Demand demand =
         new Demand(
             random.oneOf(1, 1, 1, 1, 2, 2, 2, 3, 6, 6, 0, 20), categories, random.chance(25));
-    RoomCommand.Enter visitor = random.chance(50) ? rooms.visitor(event) : null;
+    RoomCommand.Enter visitor = random.chance(50) ? rooms.randomQueueEntry(event) : null;
     long entry = random.between(1, 40);
     return visitor == null
         ? new JoinWaitingList(event.event(), entry, demand)
         : new JoinWaitingList(event.event(), entry, demand, visitor.slip(), visitor.proof());
   }
 
-  private Command change(EventView event, OrderView order) {
+  private Command changeTicketOrOrder(EventView event, OrderView order) {
     if (order.awaitsPayment() && random.chance(90)) {
       return random.chance(60)
           ? new RecordPayment(event.event(), order.reference(), order.payment())
@@ -241,7 +241,7 @@ final class ResaleCommandGenerator {
         random.chance(60)
             ? TicketAction.OFFER_RETURN
             : random.oneOf(List.of(TicketAction.values()));
-    List<TicketChange> offered = order.marks().tickets().offered();
+    List<TicketChange> offered = order.annotations().tickets().offeredTickets();
     if (!offered.isEmpty() && random.chance(40)) {
       TicketChange ticket = random.oneOf(offered);
       return new ChangeTicket(
@@ -256,8 +256,8 @@ final class ResaleCommandGenerator {
     }
     int ordinal =
         random.chance(90)
-            ? random.position(line.quantity())
-            : TicketHistory.HIGHEST_ORDINAL + random.between(-1, 1);
+            ? random.nextIndex(line.quantity())
+            : TicketHistory.MAX_ORDINAL + random.between(-1, 1);
     return new ChangeTicket(
         line.event(),
         order.reference(),

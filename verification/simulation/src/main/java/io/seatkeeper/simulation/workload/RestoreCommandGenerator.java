@@ -19,7 +19,7 @@ public final class RestoreCommandGenerator {
 
   private final SeededRandom random;
   private final GeneratorContext context;
-  private final List<OrderView> seen = new ArrayList<>();
+  private final List<OrderView> earlierOrders = new ArrayList<>();
   private int copies;
 
   RestoreCommandGenerator(SeededRandom random, GeneratorContext context) {
@@ -28,7 +28,7 @@ public final class RestoreCommandGenerator {
   }
 
   /** The shard must have an event. */
-  Command next() {
+  Command nextCommand() {
     if (random.chance(8)) {
       return new StartReceiptSeries(random.between(0, 3));
     }
@@ -38,28 +38,29 @@ public final class RestoreCommandGenerator {
         context.orders(event.event()).stream()
             .filter(order -> !order.reference().startsWith("order-"))
             .toList();
-    seen.addAll(present);
-    seen.subList(0, Math.max(0, seen.size() - 200)).clear();
-    List<OrderView> known = seen.stream().filter(order -> order.isIn(event.event())).toList();
+    earlierOrders.addAll(present);
+    earlierOrders.subList(0, Math.max(0, earlierOrders.size() - 200)).clear();
+    List<OrderView> known =
+        earlierOrders.stream().filter(order -> order.hasEvent(event.event())).toList();
     List<RestoredOrder> orders = new ArrayList<>();
     for (int left = known.isEmpty() ? 0 : random.oneOf(0, 1, 1, 1, 2); left > 0; left--) {
-      orders.add(order(random.oneOf(known), present));
+      orders.add(restoredOrder(random.oneOf(known), present));
     }
     List<RestoredBooking> bookings = new ArrayList<>();
     for (int left = orders.isEmpty() ? random.between(0, 3) : random.oneOf(0, 0, 1);
         left > 0;
         left--) {
-      bookings.add(booking(event));
+      bookings.add(restoredBooking(event));
     }
     return new RestoreBookings(random.onceIn(40) ? 0 : event.event(), orders, bookings);
   }
 
-  private RestoredOrder order(OrderView earlier, List<OrderView> present) {
+  private RestoredOrder restoredOrder(OrderView earlier, List<OrderView> present) {
     if (random.onceIn(30)) {
       return new RestoredOrder(Bytes.copyOf(new byte[] {1, 7}), 0);
     }
     if (random.chance(40)) {
-      return new RestoredOrder(OrderCodec.encode(copy(earlier)), random.onceIn(20) ? 1 : 0);
+      return new RestoredOrder(OrderCodec.encode(copyOrder(earlier)), random.onceIn(20) ? 1 : 0);
     }
     long replaces =
         present.stream()
@@ -70,7 +71,7 @@ public final class RestoreCommandGenerator {
     return new RestoredOrder(OrderCodec.encode(earlier), random.onceIn(10) ? 0 : replaces);
   }
 
-  private OrderView copy(OrderView order) {
+  private OrderView copyOrder(OrderView order) {
     OrderView copy =
         new OrderView(
             order.workspace(),
@@ -90,11 +91,11 @@ public final class RestoreCommandGenerator {
             order.payment(),
             order.refund(),
             order.ledger(),
-            order.marks());
+            order.annotations());
     return order.receipt() == 0 ? copy : copy.withReceipt(ABANDONED_SERIES, random.between(1, 4));
   }
 
-  private RestoredBooking booking(EventView event) {
+  private RestoredBooking restoredBooking(EventView event) {
     int object = random.between(0, event.venue().objectCount() - 1);
     String reference =
         event.order(object).isEmpty() || random.chance(30)

@@ -42,40 +42,41 @@ final class SaleCommandGenerator {
   }
 
   /** A sale command about an event of the shard, which must have one. */
-  Command next() {
+  Command nextCommand() {
     EventView event = random.oneOf(context.events());
     int kind = random.between(1, 100);
     if (kind <= 34) {
       return hold(event);
     } else if (kind <= 50) {
-      return best(event);
+      return holdBestAvailable(event);
     } else if (kind <= 76) {
       return book(event);
     } else if (kind <= 89) {
       return release(event);
     } else if (kind <= 97) {
-      boolean known = VersionedFeature.STEPPING.isIn(context.behaviourVersion());
+      boolean known = VersionedFeature.STATUS_BATCHES.isEnabledAt(context.behaviourVersion());
       // By the count, so that the dice fall as they did for worlds of older versions.
       return (known ? kind <= 92 : kind == 90 && orders % 9 == 0)
           ? changePlaces(event)
           : changeStatus(event);
     }
-    TokenLease lease = random.chance(40) ? lease(event) : leaseThatIsNew(event);
-    return VersionedFeature.TOKEN_DEADLINES.isIn(context.behaviourVersion()) && random.chance(40)
+    TokenLease lease = random.chance(40) ? lease(event) : newLease(event);
+    return VersionedFeature.TOKEN_DEADLINES.isEnabledAt(context.behaviourVersion())
+            && random.chance(40)
         ? new Command.SetTokenDeadline(lease)
         : new EndToken(lease);
   }
 
   private Command hold(EventView event) {
     TokenLease lease = lease(event);
-    ObjectOwners.Wanted wanted =
+    ObjectOwners.ObjectFilter wanted =
         random.chance(85)
             ? (at, object) -> ObjectOwners.isArea(at, object) || ObjectOwners.isFree(at, object)
             : (at, object) -> true;
-    return new HoldObjects(lease, inOneOrTwoEvents(event, wanted), access());
+    return new HoldObjects(lease, randomSelections(event, wanted), randomChannelAccess());
   }
 
-  private Command best(EventView event) {
+  private Command holdBestAvailable(EventView event) {
     List<String> categories = new ArrayList<>();
     for (int wish = random.chance(50) ? 0 : random.between(1, 3); wish > 0; wish--) {
       categories.add(random.chance(4) ? "unknown" : oneOfCategories(event));
@@ -95,7 +96,7 @@ final class SaleCommandGenerator {
         random.chance(40),
         random.chance(40),
         random.chance(40),
-        access());
+        randomChannelAccess());
   }
 
   private String oneOfCategories(EventView event) {
@@ -108,9 +109,9 @@ final class SaleCommandGenerator {
 
   private Command book(EventView event) {
     if (!bookings.isEmpty() && random.chance(12)) {
-      return againUnderItsOrder();
+      return repeatBooking();
     }
-    String order = random.chance(60) || orders == 0 ? "order-" + ++orders : anOrder();
+    String order = random.chance(60) || orders == 0 ? "order-" + ++orders : randomRecentOrder();
     if (random.onceIn(60)) {
       order = random.oneOf("", "x".repeat(64), "x".repeat(65), "ordre-\u00e9\u20ac");
     }
@@ -123,12 +124,16 @@ final class SaleCommandGenerator {
               token,
               order,
               buyer(),
-              inOneOrTwoEvents(event, (at, object) -> ObjectOwners.heldBy(at, object, token) > 0),
-              access());
+              randomSelections(event, (at, object) -> ObjectOwners.heldBy(at, object, token) > 0),
+              randomChannelAccess());
     } else {
       book =
           new BookObjects(
-              0, order, buyer(), inOneOrTwoEvents(event, ObjectOwners::isFree), access());
+              0,
+              order,
+              buyer(),
+              randomSelections(event, ObjectOwners::isFree),
+              randomChannelAccess());
     }
     if (bookings.size() == 30) {
       bookings.remove(random.between(0, 29));
@@ -138,7 +143,7 @@ final class SaleCommandGenerator {
   }
 
   /** An earlier booking once more: the same, by another token, or with one object changed. */
-  private Command againUnderItsOrder() {
+  private Command repeatBooking() {
     BookObjects earlier = random.oneOf(bookings);
     int kind = random.between(1, 4);
     if (kind == 1) {
@@ -147,13 +152,13 @@ final class SaleCommandGenerator {
           earlier.order(),
           buyer(),
           earlier.selections(),
-          access());
+          randomChannelAccess());
     }
     if (kind == 2) {
       EventView event = random.oneOf(context.events());
       List<Selection> more = new ArrayList<>(earlier.selections());
       more.add(
-          selectionGenerator.of(
+          selectionGenerator.generate(
               event, (at, object) -> ObjectOwners.bookedBy(at, object, earlier.order()) > 0));
       return new BookObjects(
           earlier.token(), earlier.order(), earlier.buyer(), more, earlier.access());
@@ -168,19 +173,19 @@ final class SaleCommandGenerator {
       return new ReleaseObjects(
           token,
           random.onceIn(40) ? "order-1" : "",
-          inOneOrTwoEvents(event, (at, object) -> ObjectOwners.heldBy(at, object, token) > 0));
+          randomSelections(event, (at, object) -> ObjectOwners.heldBy(at, object, token) > 0));
     }
     if (kind <= 10) {
       String order = orders == 0 ? "order-0" : orderBookedIn(event);
       return new ReleaseObjects(
           0,
           order,
-          inOneOrTwoEvents(event, (at, object) -> ObjectOwners.bookedBy(at, object, order) > 0));
+          randomSelections(event, (at, object) -> ObjectOwners.bookedBy(at, object, order) > 0));
     }
     return new ReleaseObjects(
         0,
         "",
-        inOneOrTwoEvents(
+        randomSelections(
             event,
             (at, object) -> ObjectOwners.isArea(at, object) || !ObjectOwners.isFree(at, object)));
   }
@@ -199,7 +204,7 @@ final class SaleCommandGenerator {
     List<String> rejected =
         random.chance(70) ? List.of() : List.of(random.oneOf("booked", "held", "free", "Lost_1"));
     return new ChangeObjectStatus(
-        inOneOrTwoEvents(
+        randomSelections(
             event, (at, object) -> !ObjectOwners.isArea(at, object) || random.onceIn(6)),
         status,
         allowed,
@@ -210,9 +215,9 @@ final class SaleCommandGenerator {
   private Command changePlaces(EventView event) {
     List<ObjectStatusStep> steps = new ArrayList<>();
     long holder = isAnyHeld(event) && random.chance(35) ? tokenThatHolds(event) : 0;
-    ObjectOwners.Wanted wanted =
+    ObjectOwners.ObjectFilter wanted =
         (at, object) -> holder == 0 || ObjectOwners.heldBy(at, object, holder) > 0;
-    for (Selection selection : inOneOrTwoEvents(event, wanted)) {
+    for (Selection selection : randomSelections(event, wanted)) {
       for (int at = 0; at < selection.size(); at++) {
         for (int times = random.chance(70) ? 1 : 2; times > 0; times--) {
           steps.add(
@@ -225,7 +230,7 @@ final class SaleCommandGenerator {
                       : random.oneOf("booked", "booked", "free", "free", "press"),
                   times == 1 && random.chance(10) ? 0 : holder,
                   random.onceIn(30) ? random.oneOf("", "paid-1") : orderBookedOrNew(event),
-                  access(),
+                  randomChannelAccess(),
                   random.chance(90) ? List.of() : List.of("free", random.oneOf("held", "booked")),
                   random.chance(90) ? List.of() : List.of(random.oneOf("booked", "press")),
                   random.chance(50)
@@ -242,25 +247,25 @@ final class SaleCommandGenerator {
   }
 
   /** More custom statuses than an event may have, one after the other. */
-  List<Command> manyStatuses() {
+  List<Command> exceedStatusLimit() {
     EventView event = random.oneOf(context.events());
     int wanted = random.between(50, 70);
     List<Command> commands = new ArrayList<>();
     for (int status = 0; status < wanted; status++) {
       Selection selection =
-          selectionGenerator.of(event, (at, object) -> !ObjectOwners.isArea(at, object));
+          selectionGenerator.generate(event, (at, object) -> !ObjectOwners.isArea(at, object));
       commands.add(
           new ChangeObjectStatus(List.of(selection), "many" + status, List.of(), List.of()));
     }
     return commands;
   }
 
-  private List<Selection> inOneOrTwoEvents(EventView event, ObjectOwners.Wanted wanted) {
+  private List<Selection> randomSelections(EventView event, ObjectOwners.ObjectFilter wanted) {
     if (random.onceIn(100)) {
       return List.of();
     }
     List<Selection> chosen = new ArrayList<>();
-    chosen.add(selectionGenerator.of(event, wanted));
+    chosen.add(selectionGenerator.generate(event, wanted));
     if (random.chance(15)) {
       List<EventView> others = new ArrayList<>(context.events());
       if (random.chance(85)) {
@@ -268,7 +273,7 @@ final class SaleCommandGenerator {
             other -> other.event() == event.event() || !other.group().equals(event.group()));
       }
       if (!others.isEmpty()) {
-        chosen.add(selectionGenerator.of(random.oneOf(others), wanted));
+        chosen.add(selectionGenerator.generate(random.oneOf(others), wanted));
       }
     }
     return chosen;
@@ -276,18 +281,18 @@ final class SaleCommandGenerator {
 
   /** A lease somebody has already, or a new one; sometimes one that cannot hold. */
   TokenLease lease(EventView event) {
-    List<TokenLease> usable = leases.stream().filter(lease -> usable(lease, event)).toList();
+    List<TokenLease> usable = leases.stream().filter(lease -> isUsable(lease, event)).toList();
     if (!usable.isEmpty() && random.chance(85)) {
       TokenLease lease = random.oneOf(usable);
-      return random.chance(95) ? lease : altered(lease);
+      return random.chance(95) ? lease : alterLease(lease);
     }
     if (!leases.isEmpty() && random.chance(8)) {
       return random.oneOf(leases);
     }
-    return leaseThatIsNew(event);
+    return newLease(event);
   }
 
-  private TokenLease leaseThatIsNew(EventView event) {
+  private TokenLease newLease(EventView event) {
     long deadline = clock.logMillis() + random.between(800, 30_000);
     if (random.chance(10)) {
       deadline = clock.logMillis() + random.oneOf(0, -1, 1, 60_000, 200_000_000);
@@ -308,7 +313,7 @@ final class SaleCommandGenerator {
     return lease;
   }
 
-  private boolean usable(TokenLease lease, EventView event) {
+  private boolean isUsable(TokenLease lease, EventView event) {
     TokenView known = context.token(lease.token());
     return lease.workspace().equals(event.workspace())
         && lease.deadlineLogMillis() > clock.logMillis()
@@ -316,7 +321,7 @@ final class SaleCommandGenerator {
   }
 
   /** The lease with one fact changed: a shard that knows the token must not believe it. */
-  private TokenLease altered(TokenLease lease) {
+  private TokenLease alterLease(TokenLease lease) {
     return switch (random.between(1, 3)) {
       case 1 ->
           new TokenLease(
@@ -357,10 +362,10 @@ final class SaleCommandGenerator {
 
   private String orderBookedIn(EventView event) {
     List<String> booked = ObjectOwners.orders(event);
-    return booked.isEmpty() || random.chance(10) ? anOrder() : random.oneOf(booked);
+    return booked.isEmpty() || random.chance(10) ? randomRecentOrder() : random.oneOf(booked);
   }
 
-  private String anOrder() {
+  private String randomRecentOrder() {
     return "order-" + random.between(Math.max(1, orders - 15), orders);
   }
 
@@ -368,7 +373,7 @@ final class SaleCommandGenerator {
     return random.oneOf("ann", "ben", "cem", "dee", "eve", "");
   }
 
-  private ChannelAccess access() {
+  private ChannelAccess randomChannelAccess() {
     int kind = random.between(1, 10);
     if (kind <= 5) {
       return ChannelAccess.GENERAL;
@@ -386,7 +391,8 @@ final class SaleCommandGenerator {
       channels.add(random.chance(3) ? "" : random.oneOf(CHANNELS));
     }
     boolean channelsOnly =
-        VersionedFeature.TOKEN_DEADLINES.isIn(context.behaviourVersion()) && random.chance(12);
+        VersionedFeature.TOKEN_DEADLINES.isEnabledAt(context.behaviourVersion())
+            && random.chance(12);
     return new ChannelAccess(random.chance(5), channels, Caller.ORGANISER, channelsOnly);
   }
 }

@@ -36,7 +36,7 @@ final class SaleRuleCommandGenerator {
     return random.oneOf(CODES);
   }
 
-  Command next(EventView event, int number) {
+  Command nextCommand(EventView event, int number) {
     int kind = random.between(1, 10);
     if (kind <= 3) {
       return new SetPrices(number, prices(event));
@@ -72,7 +72,7 @@ final class SaleRuleCommandGenerator {
     if (random.onceIn(30)) {
       types.add(new TicketType(random.oneOf("adult", "", "no key"), "Odd"));
     }
-    if (VersionedFeature.PRICE_TIERS.isIn(context.behaviourVersion())
+    if (VersionedFeature.PRICE_TIERS.isEnabledAt(context.behaviourVersion())
         ? random.chance(30)
         : random.onceIn(100)) {
       addTiers(types);
@@ -115,7 +115,7 @@ final class SaleRuleCommandGenerator {
   }
 
   private Tier tier(String after) {
-    long now = clock.announcedMillis();
+    long now = clock.trueWallMillis();
     return new Tier(
         random.chance(80) ? random.between(1, 4) : random.onceIn(15) ? -1 : 0,
         random.chance(85) ? 0 : now + random.between(-5000, 5000),
@@ -124,7 +124,7 @@ final class SaleRuleCommandGenerator {
   }
 
   private SaleSchedule schedule() {
-    long now = clock.announcedMillis();
+    long now = clock.trueWallMillis();
     List<PresaleWindow> windows = new ArrayList<>();
     for (int window = random.between(0, 3); window > 0; window--) {
       long from = now + random.between(-5000, 8000);

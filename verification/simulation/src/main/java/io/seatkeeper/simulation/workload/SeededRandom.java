@@ -27,7 +27,7 @@ public final class SeededRandom {
   }
 
   /** A position in something that has {@code size} of them. */
-  public int position(int size) {
+  public int nextIndex(int size) {
     return random.nextInt(size);
   }
 

@@ -16,7 +16,7 @@ final class SelectionGenerator {
   }
 
   /** Up to five objects of one event, most of which are {@code wanted}. */
-  Selection of(EventView event, ObjectOwners.Wanted wanted) {
+  Selection generate(EventView event, ObjectOwners.ObjectFilter wanted) {
     int all = event.venue().objectCount();
     int[] matching = new int[all];
     int matches = 0;
@@ -29,12 +29,12 @@ final class SelectionGenerator {
     List<Integer> objects = new ArrayList<>();
     for (int pick = 0; pick < count; pick++) {
       boolean any = matches == 0 || random.chance(6);
-      int object = any ? random.position(all) : matching[random.position(matches)];
+      int object = any ? random.nextIndex(all) : matching[random.nextIndex(matches)];
       if (!objects.contains(object)) {
         objects.add(object);
       }
     }
-    return random.chance(4) ? malformed(event, objects) : withQuantities(event, objects);
+    return random.chance(4) ? malformedSelection(event, objects) : withQuantities(event, objects);
   }
 
   private Selection withQuantities(EventView event, List<Integer> objects) {
@@ -55,7 +55,7 @@ final class SelectionGenerator {
         : random.between(1, capacity + 1);
   }
 
-  private Selection malformed(EventView event, List<Integer> objects) {
+  private Selection malformedSelection(EventView event, List<Integer> objects) {
     int size = event.venue().objectCount();
     return switch (random.between(1, 6)) {
       case 1 -> {

@@ -17,7 +17,7 @@ final class ShardPlacementCommandGenerator {
     this.context = context;
   }
 
-  Command next() {
+  Command nextCommand() {
     String group = random.oneOf("season", "season", "opera", "gig", "Not Possible");
     String to = random.chance(97) ? random.oneOf("s1", "s2", "s3") : random.oneOf("", "S 1");
     ShardPlacementView placed = context.placement(group);

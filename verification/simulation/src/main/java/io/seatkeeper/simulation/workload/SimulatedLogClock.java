@@ -15,7 +15,7 @@ final class SimulatedLogClock implements GeneratorClock {
     this.random = random;
   }
 
-  void pass() {
+  void advance() {
     int kind = random.between(1, 1000);
     if (kind <= 600) {
       logMillis += random.between(0, 40);
@@ -39,7 +39,7 @@ final class SimulatedLogClock implements GeneratorClock {
   }
 
   /** The time an entry states: now and then an earlier one. */
-  long statedLogMillis() {
+  long entryLogMillis() {
     return random.chance(3) ? Math.max(0, logMillis - random.between(1, 10_000)) : logMillis;
   }
 
@@ -48,7 +48,7 @@ final class SimulatedLogClock implements GeneratorClock {
   }
 
   @Override
-  public long announcedMillis() {
+  public long trueWallMillis() {
     return 1_800_000_000_000L + logMillis;
   }
 

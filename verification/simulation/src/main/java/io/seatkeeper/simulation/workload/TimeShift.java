@@ -24,18 +24,18 @@ import io.seatkeeper.core.outcome.Outcome.TokenExtended;
 public final class TimeShift {
   private TimeShift() {}
 
-  public static Command later(Command command, long millis) {
+  public static Command shift(Command command, long millis) {
     if (millis == 0) {
       return command;
     }
     return switch (command) {
       case HoldObjects hold ->
-          new HoldObjects(later(hold.lease(), millis), hold.selections(), hold.access());
-      case HoldBestAvailable best -> withLease(best, later(best.lease(), millis));
-      case EndToken end -> new EndToken(later(end.lease(), millis));
-      case Command.SetTokenDeadline set -> new Command.SetTokenDeadline(later(set.lease(), millis));
-      case Enter enter -> withLease(enter, later(enter.lease(), millis));
-      case LetIn guest -> new LetIn(guest.event(), later(guest.lease(), millis));
+          new HoldObjects(shift(hold.lease(), millis), hold.selections(), hold.access());
+      case HoldBestAvailable best -> withLease(best, shift(best.lease(), millis));
+      case EndToken end -> new EndToken(shift(end.lease(), millis));
+      case Command.SetTokenDeadline set -> new Command.SetTokenDeadline(shift(set.lease(), millis));
+      case Enter enter -> withLease(enter, shift(enter.lease(), millis));
+      case LetIn guest -> new LetIn(guest.event(), shift(guest.lease(), millis));
       case ExtendToken extend ->
           new ExtendToken(extend.token(), extend.deadlineLogMillis() + millis);
       case OpenOrder open ->
@@ -58,7 +58,7 @@ public final class TimeShift {
     };
   }
 
-  public static Outcome later(Outcome outcome, long millis) {
+  public static Outcome shift(Outcome outcome, long millis) {
     return switch (outcome) {
       case ObjectsHeld held ->
           new ObjectsHeld(held.token(), held.deadlineLogMillis() + millis, held.selections());
@@ -92,7 +92,7 @@ public final class TimeShift {
         best.access());
   }
 
-  private static TokenLease later(TokenLease lease, long millis) {
+  private static TokenLease shift(TokenLease lease, long millis) {
     return new TokenLease(
         lease.token(), lease.workspace(), lease.deadlineLogMillis() + millis, lease.buyer());
   }

@@ -25,7 +25,7 @@ final class VenueGenerator {
   private final boolean newest;
   private int categories;
   private int sections;
-  private int made;
+  private int objectCount;
   private int rows;
 
   private VenueGenerator(SeededRandom random, String name, int objects, boolean newest) {
@@ -41,8 +41,8 @@ final class VenueGenerator {
    * @param newest whether the seat after a wheelchair place in a row is a companion's, and some
    *     seats have a restricted view
    */
-  static Venue make(SeededRandom random, String name, int objects, boolean newest) {
-    return new VenueGenerator(random, name, objects, newest).make();
+  static Venue generate(SeededRandom random, String name, int objects, boolean newest) {
+    return new VenueGenerator(random, name, objects, newest).generate();
   }
 
   /** A venue that has too much of one thing. */
@@ -61,7 +61,7 @@ final class VenueGenerator {
     return generator.venue.build();
   }
 
-  private Venue make() {
+  private Venue generate() {
     categories = random.between(1, 4);
     for (int category = 0; category < categories; category++) {
       boolean accessible = category > 0 && random.chance(20);
@@ -76,13 +76,13 @@ final class VenueGenerator {
       String zone = zones > 0 && random.chance(70) ? "zone" + random.between(0, zones - 1) : "";
       venue.section(new Section(section == 0 ? "" : "section" + section, zone, ""));
     }
-    while (made < objects) {
-      addSomething();
+    while (objectCount < objects) {
+      addRandomObjects();
     }
     return venue.build();
   }
 
-  private void addSomething() {
+  private void addRandomObjects() {
     int category = random.between(0, categories - 1);
     int section = random.between(0, sections - 1);
     int kind = random.between(1, 100);
@@ -91,11 +91,11 @@ final class VenueGenerator {
     } else if (kind <= 75) {
       addChairs(category, section);
     } else if (kind <= 83) {
-      add("T" + made, ObjectKind.TABLE, category, section, random.between(1, 8));
+      add("T" + objectCount, ObjectKind.TABLE, category, section, random.between(1, 8));
     } else if (kind <= 90) {
-      add("B" + made, ObjectKind.BOOTH, category, section, 1);
+      add("B" + objectCount, ObjectKind.BOOTH, category, section, 1);
     } else {
-      add("GA" + made, ObjectKind.AREA, category, section, random.between(1, 30));
+      add("GA" + objectCount, ObjectKind.AREA, category, section, random.between(1, 30));
     }
   }
 
@@ -113,40 +113,40 @@ final class VenueGenerator {
       for (int seat = 0; seat < length; seat++) {
         seats.add(
             new VenueObject(
-                "R" + rows + "-" + ++made,
+                "R" + rows + "-" + ++objectCount,
                 ObjectKind.SEAT,
                 mixed ? random.between(0, categories - 1) : category,
                 across ? random.between(0, sections - 1) : section,
-                made * 10,
+                objectCount * 10,
                 y,
                 nearest + Math.abs(seat - length / 2) * random.between(0, 2),
                 random.chance(10),
                 1,
                 "",
                 newest && seat > 0 && seats.getLast().accessible(),
-                newest && made % 7 == 0));
+                newest && objectCount % 7 == 0));
       }
-      venue.run(seats);
+      venue.addRun(seats);
     }
   }
 
   private void addChairs(int category, int section) {
     int chairs = random.between(2, 5);
-    int table = made;
+    int table = objectCount;
     for (int chair = 1; chair <= chairs; chair++) {
       add("T" + table + "-" + chair, ObjectKind.SEAT, category, section, 1);
     }
   }
 
   private void add(String label, ObjectKind kind, int category, int section, int capacity) {
-    made++;
+    objectCount++;
     venue.object(
         new VenueObject(
             label,
             kind,
             category,
             section,
-            made * 10,
+            objectCount * 10,
             0,
             random.between(0, 15),
             random.chance(10),

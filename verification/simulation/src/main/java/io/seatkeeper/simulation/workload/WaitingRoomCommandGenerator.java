@@ -54,13 +54,13 @@ final class WaitingRoomCommandGenerator {
   }
 
   /** A command about a waiting room; the shard must have an event. */
-  Command next() {
+  Command nextCommand() {
     EventView event = random.oneOf(context.events());
     int number = random.chance(99) ? event.event() : event.event() + 40;
     WaitingRoomView room = event.room();
     int kind = random.between(1, 100);
     if (room == null || kind <= 5) {
-      return new SetRoom(number, plan(room));
+      return new SetRoom(number, randomSettings(room));
     }
     if (kind <= 10) {
       return new SetDoor(number, new AdmissionPolicy(random.chance(30), random.between(-1, 9)));
@@ -74,11 +74,11 @@ final class WaitingRoomCommandGenerator {
             .findFirst()
             .orElse(null);
     if (kind <= (undrawn == null ? 38 : 70)) {
-      return seed(undrawn == null ? room.draw() : undrawn, room.plan(), number);
+      return recordSeed(undrawn == null ? room.latestDraw() : undrawn, room.settings(), number);
     }
-    if (room.draw().closed() && !event.sale().opened() && random.chance(60)) {
+    if (room.latestDraw().closed() && !event.sale().opened() && random.chance(60)) {
       long later =
-          clock.announcedMillis() + room.plan().drawBeforeMillis() + random.between(0, 3000);
+          clock.trueWallMillis() + room.settings().drawBeforeMillis() + random.between(0, 3000);
       return new Command.ScheduleSale(number, new SaleSchedule(later, List.of()));
     }
     if (kind <= 43) {
@@ -88,23 +88,23 @@ final class WaitingRoomCommandGenerator {
       return new RoomCommand.CallMore(number, random.between(0, 6));
     }
     if (kind <= 60) {
-      int people = (int) room.people();
+      int people = (int) room.joinedCount();
       return new MoveDoor(
-          number, random.between(0, people + 1), room.admitted() + random.oneOf(0, 1, 2, 5));
+          number, random.between(0, people + 1), room.admissionLimit() + random.oneOf(0, 1, 2, 5));
     }
     TokenLease lease = buyers.lease(event);
     return batches.isEmpty() || kind <= 65 ? new LetIn(number, lease) : enter(event, number, lease);
   }
 
-  private WaitingRoomSettings plan(@Nullable WaitingRoomView room) {
+  private WaitingRoomSettings randomSettings(@Nullable WaitingRoomView room) {
     if (random.chance(4)) {
       return WaitingRoomSettings.NONE;
     }
     boolean odd = random.chance(5);
     int opens = random.between(odd ? -1 : 0, 20_000);
     long steps = random.oneOf(0L, 3L, 100L, odd ? -1L : 7L);
-    if (room != null && room.people() > 0 && random.chance(90)) {
-      steps = room.plan().chainSteps();
+    if (room != null && room.joinedCount() > 0 && random.chance(90)) {
+      steps = room.settings().chainSteps();
     }
     return new WaitingRoomSettings(
         random.chance(80),
@@ -125,7 +125,7 @@ final class WaitingRoomCommandGenerator {
       secret[0] = (byte) named;
       secret[1] = (byte) (named >> 8);
       secret[2] = (byte) (named >> 16);
-      slips.add(hashes.slip(event.key(), secret));
+      slips.add(hashes.entryHash(event.key(), secret));
     }
     MerkleTree tree = new MerkleTree(hashes, slips);
     if (batches.size() == BATCHES_AT_ONCE) {
@@ -136,9 +136,9 @@ final class WaitingRoomCommandGenerator {
     return new LogSlips(number, root, random.chance(99) ? slips.size() : 0);
   }
 
-  private Command seed(QueueDraw draw, WaitingRoomSettings settings, int number) {
-    if (draw.line().length() == 0 || random.chance(4)) {
-      return new RecordSeed(number, draw.line(), Bytes.EMPTY);
+  private Command recordSeed(QueueDraw draw, WaitingRoomSettings settings, int number) {
+    if (draw.queueHash().length() == 0 || random.chance(4)) {
+      return new RecordSeed(number, draw.queueHash(), Bytes.EMPTY);
     }
     long steps = random.chance(95) ? settings.chainSteps() : settings.chainSteps() + 1;
     byte[] value =
@@ -146,13 +146,16 @@ final class WaitingRoomCommandGenerator {
             [random.chance(draw.beacon().isEmpty() ? 5 : 80) ? random.oneOf(48, 48, 48, 1001) : 0];
     byte[] milestones =
         DrawSeedChain.milestones(
-            DrawSeedChain.start(draw.line().toArray(), value), steps, () -> true);
+            DrawSeedChain.startHash(draw.queueHash().toArray(), value), steps, () -> true);
     return new RecordSeed(
-        number, draw.line(), Bytes.copyOf(Objects.requireNonNull(milestones)), Bytes.copyOf(value));
+        number,
+        draw.queueHash(),
+        Bytes.copyOf(Objects.requireNonNull(milestones)),
+        Bytes.copyOf(value));
   }
 
   /** A queue entry with its proof, mostly of this event; null if nobody has joined any room. */
-  @Nullable Enter visitor(EventView event) {
+  @Nullable Enter randomQueueEntry(EventView event) {
     return batches.isEmpty() || event.room() == null
         ? null
         : enter(event, event.event(), buyers.lease(event));
@@ -162,7 +165,7 @@ final class WaitingRoomCommandGenerator {
     List<Batch> ofEvent = batches.stream().filter(batch -> batch.event() == event.event()).toList();
     Batch batch =
         ofEvent.isEmpty() || random.chance(3) ? random.oneOf(batches) : random.oneOf(ofEvent);
-    int leaf = random.position(batch.slips().size());
+    int leaf = random.nextIndex(batch.slips().size());
     Bytes path = Bytes.copyOf(batch.tree().path(leaf));
     return new Enter(
         number,
@@ -173,20 +176,20 @@ final class WaitingRoomCommandGenerator {
             random.chance(50) ? lease.buyer() : TokenLease.UNNAMED + lease.token()),
         Bytes.copyOf(batch.slips().get(leaf)),
         new MerkleProof(
-            numberOf(batch, event),
+            batchNumber(batch, event),
             random.chance(97) ? leaf : leaf + 1,
             random.chance(98) ? path : Bytes.EMPTY));
   }
 
   /** The number that the log gave to a batch; some other one when it never got there. */
-  private int numberOf(Batch batch, EventView event) {
+  private int batchNumber(Batch batch, EventView event) {
     WaitingRoomView room = Objects.requireNonNull(event.room());
     Bytes root = Bytes.copyOf(batch.tree().root());
-    for (int number = 0; number < room.batches(); number++) {
+    for (int number = 0; number < room.batchCount(); number++) {
       if (room.batch(number).root().equals(root)) {
         return number;
       }
     }
-    return random.between(-1, room.batches());
+    return random.between(-1, room.batchCount());
   }
 }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class WorkloadGenerator {
   private final SeededRandom random;
   private final GeneratorContext context;
-  private final IdempotencyKeyGenerator generator;
+  private final IdempotencyKeyGenerator keys;
   private final EventCommandGenerator eventCommandGenerator;
   private final SaleCommandGenerator saleCommandGenerator;
   private final WaitingRoomCommandGenerator waitingRoomCommandGenerator;
@@ -53,14 +53,14 @@ public final class WorkloadGenerator {
     if (random.chance(30)) {
       waiting.add(new NumberEvents(1000, random.oneOf(9999, 2000)));
     }
-    waiting.addAll(eventCommandGenerator.opening(newest));
+    waiting.addAll(eventCommandGenerator.setupCommands(newest));
   }
 
   private WorkloadGenerator(SeededRandom random, GeneratorContext context) {
     this.random = random;
     this.context = context;
     this.clock = new SimulatedLogClock(random);
-    this.generator = new IdempotencyKeyGenerator(random);
+    this.keys = new IdempotencyKeyGenerator(random);
     int objects = random.chance(70) ? random.between(4, 40) : random.between(40, 80);
     this.eventCommandGenerator = new EventCommandGenerator(random, context, clock, objects);
     this.saleCommandGenerator = new SaleCommandGenerator(random, context, clock);
@@ -70,11 +70,11 @@ public final class WorkloadGenerator {
     this.placements = new ShardPlacementCommandGenerator(random, context);
     this.restores = new RestoreCommandGenerator(random, context);
     this.archives = new ArchiveCommandGenerator(random, context);
-    this.resales = resales(objects, clock);
+    this.resales = newResaleGenerator(objects, clock);
   }
 
   /**
-   * Creates a workload for an external log and clock; {@link #opening} comes first.
+   * Creates a workload for an external log and clock; {@link #setupCommands} comes first.
    *
    * @param objects about how many objects each event has
    */
@@ -83,7 +83,7 @@ public final class WorkloadGenerator {
     this.random = random;
     this.context = context;
     this.clock = null;
-    this.generator = new IdempotencyKeyGenerator(random);
+    this.keys = new IdempotencyKeyGenerator(random);
     this.eventCommandGenerator = new EventCommandGenerator(random, context, time, objects);
     this.saleCommandGenerator = new SaleCommandGenerator(random, context, time);
     this.orderCommandGenerator = new OrderCommandGenerator(random, context, time);
@@ -92,7 +92,7 @@ public final class WorkloadGenerator {
     this.placements = new ShardPlacementCommandGenerator(random, context);
     this.restores = new RestoreCommandGenerator(random, context);
     this.archives = new ArchiveCommandGenerator(random, context);
-    this.resales = resales(objects, time);
+    this.resales = newResaleGenerator(objects, time);
   }
 
   /**
@@ -100,88 +100,91 @@ public final class WorkloadGenerator {
    *
    * @param newest whether it begins with the newest behaviour version
    */
-  public List<Command> opening(boolean newest) {
-    return eventCommandGenerator.opening(newest);
+  public List<Command> setupCommands(boolean newest) {
+    return eventCommandGenerator.setupCommands(newest);
   }
 
   /** Leaves archives out, which gives a seed the steps that it had before they existed. */
-  public void leaveOutArchives() {
+  public void disableArchives() {
     archiving = false;
   }
 
   /** Requires a workload with its own clock. The previous step must have been applied. */
-  public SimulationStep next() {
+  public SimulationStep nextStep() {
     if (clock == null) {
       throw new IllegalStateException("this world's time is somebody else's");
     }
-    clock.pass();
+    clock.advance();
     return new SimulationStep(
-        clock.index(), clock.statedLogMillis(), clock.wallMillis(), nextRequest());
+        clock.index(), clock.entryLogMillis(), clock.wallMillis(), nextRequest());
   }
 
   public Request nextRequest() {
     boolean opening = context.events().isEmpty();
     if (archiving && !opening && waiting.isEmpty()) {
-      waiting.addAll(archives.next());
+      waiting.addAll(archives.nextCommands());
     }
     if (!waiting.isEmpty() && (opening || random.chance(60))) {
       Command command = waiting.removeFirst();
-      return opening ? Request.unkeyed(command) : generator.fresh(command);
+      return opening ? Request.unkeyed(command) : keys.withNewKey(command);
     }
     if (resales != null
         && !opening
-        && context.behaviourVersion() >= VersionedFeature.RESALE.since()
+        && context.behaviourVersion() >= VersionedFeature.RESALE.sinceVersion()
         && random.chance(50)) {
-      waiting.addAll(resales.next());
-      return generator.fresh(waiting.removeFirst());
+      waiting.addAll(resales.nextCommands());
+      return keys.withNewKey(waiting.removeFirst());
     }
     int kind = random.between(1, 1000);
     if (kind <= 12) {
       return Request.unkeyed(shardCommand(kind));
     }
     if (kind <= 20) {
-      Command placement = placements.next();
-      return random.chance(50) ? generator.fresh(placement) : Request.unkeyed(placement);
+      Command placement = placements.nextCommand();
+      return random.chance(50) ? keys.withNewKey(placement) : Request.unkeyed(placement);
     }
     if (kind <= 35 && !opening) {
-      return generator.fresh(restores.next());
+      return keys.withNewKey(restores.nextCommand());
     }
     if (kind <= 60) {
       return Request.unkeyed(new Tick());
     }
     if (kind <= 140 || context.events().isEmpty()) {
-      List<Command> commands = eventCommandGenerator.next();
+      List<Command> commands = eventCommandGenerator.nextCommands();
       if (commands.size() == 1) {
-        return generator.fresh(commands.getFirst());
+        return keys.withNewKey(commands.getFirst());
       }
       waiting.addAll(commands);
       return waiting.isEmpty()
           ? Request.unkeyed(new Tick())
-          : generator.fresh(waiting.removeFirst());
+          : keys.withNewKey(waiting.removeFirst());
     }
-    if (kind <= 190 && generator.anySent()) {
-      Request again = generator.again();
+    if (kind <= 190 && keys.anySent()) {
+      Request again = keys.repeatRequest();
       // What was refused when it was first sent may be done now.
-      boolean tooMuch = again.command() instanceof CreateEvent && !eventCommandGenerator.hasRoom();
+      boolean tooMuch =
+          again.command() instanceof CreateEvent && !eventCommandGenerator.canAddEvent();
       return tooMuch ? Request.unkeyed(new Tick()) : again;
     }
     if (kind > 205 && kind <= 252) {
-      return generator.fresh(waitingRoomCommandGenerator.next());
+      return keys.withNewKey(waitingRoomCommandGenerator.nextCommand());
     }
     if (kind == 1000 && random.chance(40)) {
-      waiting.addAll(saleCommandGenerator.manyStatuses());
-      return generator.fresh(waiting.removeFirst());
+      waiting.addAll(saleCommandGenerator.exceedStatusLimit());
+      return keys.withNewKey(waiting.removeFirst());
     }
     Command command =
-        random.chance(35) ? orderCommandGenerator.next() : saleCommandGenerator.next();
-    if (kind <= 205 && generator.anySent()) {
-      return random.chance(70) ? generator.misused(command) : generator.nearlySame(command);
+        random.chance(35)
+            ? orderCommandGenerator.nextCommand()
+            : saleCommandGenerator.nextCommand();
+    if (kind <= 205 && keys.anySent()) {
+      return random.chance(70) ? keys.withReusedKey(command) : keys.withSimilarKey(command);
     }
-    return generator.fresh(command);
+    return keys.withNewKey(command);
   }
 
   /** One workload in three includes resales; null for the others. */
-  private @Nullable ResaleCommandGenerator resales(int objects, GeneratorClock time) {
+  private @Nullable ResaleCommandGenerator newResaleGenerator(int objects, GeneratorClock time) {
     return objects % 3 == 0
         ? new ResaleCommandGenerator(random, context, time, waitingRoomCommandGenerator)
         : null;

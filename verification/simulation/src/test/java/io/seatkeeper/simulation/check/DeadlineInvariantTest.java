@@ -27,45 +27,45 @@ class DeadlineInvariantTest {
 
   @Test
   void shouldNotBlameAddTimeForWhatAMoveDid() {
-    deadlineInvariant.learn(live(10_000));
+    deadlineInvariant.registerToken(live(10_000));
 
-    deadlineInvariant.arrive(EXACT, ended(14_000), 5000, faults);
-    deadlineInvariant.addTime(ended(14_000), 1000, faults);
+    deadlineInvariant.importTombstone(EXACT, ended(14_000), 5000, faults);
+    deadlineInvariant.recordAddedTime(ended(14_000), 1000, faults);
 
     assertThat(faults).isEmpty();
-    assertThat(deadlineInvariant.remaining(TOKEN, 5000)).isEqualTo(9000);
+    assertThat(deadlineInvariant.remainingMillis(TOKEN, 5000)).isEqualTo(9000);
   }
 
   @ParameterizedTest
   @ValueSource(longs = {13_999, 14_001})
   void shouldRejectATombstoneThatArrivesWithAnotherDeadline(long deadline) {
-    deadlineInvariant.arrive(EXACT, ended(deadline), 5000, faults);
+    deadlineInvariant.importTombstone(EXACT, ended(deadline), 5000, faults);
 
     assertThat(faults).singleElement().asString().contains("outside 14000 to 14000");
   }
 
   @Test
   void shouldKeepALaterDeadlineOfTheTargetShard() {
-    deadlineInvariant.learn(live(20_000));
+    deadlineInvariant.registerToken(live(20_000));
 
-    deadlineInvariant.arrive(EXACT, ended(20_000), 5000, faults);
+    deadlineInvariant.importTombstone(EXACT, ended(20_000), 5000, faults);
     assertThat(faults).isEmpty();
 
-    deadlineInvariant.arrive(EXACT, ended(14_000), 5000, faults);
+    deadlineInvariant.importTombstone(EXACT, ended(14_000), 5000, faults);
     assertThat(faults).singleElement().asString().contains("outside 20000 to 20000");
   }
 
   @Test
   void shouldRejectAMoveThatLosesATombstone() {
-    deadlineInvariant.arrive(EXACT, null, 5000, faults);
-    deadlineInvariant.arrive(EXACT, live(14_000), 5000, faults);
+    deadlineInvariant.importTombstone(EXACT, null, 5000, faults);
+    deadlineInvariant.importTombstone(EXACT, live(14_000), 5000, faults);
 
     assertThat(faults).hasSize(2).allMatch(fault -> fault.contains("forgot that token 7"));
   }
 
   @Test
   void shouldRequireATombstoneThatEveryExportHas() {
-    deadlineInvariant.end(ended(10_000), faults);
+    deadlineInvariant.recordTokenEnd(ended(10_000), faults);
 
     assertThat(deadlineInvariant.leavingTombstones(deadlineInvariant.tombstones(), 1000, 9999))
         .containsExactly(EXACT);
@@ -74,58 +74,58 @@ class DeadlineInvariantTest {
   @Test
   void shouldOnlyAllowATombstoneThatAnExportMayHaveMissed() {
     Tombstone optional = new Tombstone(TOKEN, 0, 9000);
-    deadlineInvariant.end(ended(10_000), faults);
+    deadlineInvariant.recordTokenEnd(ended(10_000), faults);
     Map<Long, Long> atFreeze = deadlineInvariant.tombstones();
 
     assertThat(deadlineInvariant.leavingTombstones(Map.of(), 1000, 2000))
         .as("ended after the freeze")
         .containsExactly(optional);
-    deadlineInvariant.pass(10_000);
+    deadlineInvariant.expireDeadlines(10_000);
     assertThat(deadlineInvariant.leavingTombstones(atFreeze, 1000, 10_000))
         .as("expired after the freeze")
         .containsExactly(optional);
     assertThat(deadlineInvariant.leavingTombstones(Map.of(), 10_000, 10_000))
         .as("expired before the freeze")
         .isEmpty();
-    deadlineInvariant.arrive(optional, null, 10_000, faults);
+    deadlineInvariant.importTombstone(optional, null, 10_000, faults);
     assertThat(faults).isEmpty();
   }
 
   @Test
   void shouldRejectMoreTimeThanWasAskedFor() {
-    deadlineInvariant.learn(live(10_000));
+    deadlineInvariant.registerToken(live(10_000));
 
-    deadlineInvariant.addTime(live(14_000), 4000, faults);
-    deadlineInvariant.addTime(live(18_001), 4000, faults);
+    deadlineInvariant.recordAddedTime(live(14_000), 4000, faults);
+    deadlineInvariant.recordAddedTime(live(18_001), 4000, faults);
 
     assertThat(faults).containsExactly("I4: 4000 more moved a deadline from 14000 to 18001");
   }
 
   @Test
   void shouldRejectMoreTimeForAnEndedToken() {
-    deadlineInvariant.end(ended(10_000), faults);
+    deadlineInvariant.recordTokenEnd(ended(10_000), faults);
 
-    deadlineInvariant.addTime(ended(10_001), 4000, faults);
+    deadlineInvariant.recordAddedTime(ended(10_001), 4000, faults);
 
     assertThat(faults).containsExactly("I4: 4000 more moved a deadline from 10000 to 10001");
   }
 
   @Test
   void shouldRejectAnEndThatMovesTheDeadline() {
-    deadlineInvariant.learn(live(10_000));
+    deadlineInvariant.registerToken(live(10_000));
 
-    deadlineInvariant.end(ended(10_001), faults);
+    deadlineInvariant.recordTokenEnd(ended(10_001), faults);
 
     assertThat(faults).singleElement().asString().contains("moved its deadline from 10000");
   }
 
   @Test
   void shouldRejectABookingWithAnEndedToken() {
-    deadlineInvariant.end(ended(10_000), faults);
+    deadlineInvariant.recordTokenEnd(ended(10_000), faults);
     BookObjects book = new BookObjects(TOKEN, "order", "", List.of(), ChannelAccess.GENERAL);
     ApplyResult booked = new ApplyResult(new ObjectsBooked("order", 1), false, List.of());
 
-    deadlineInvariant.note(Request.unkeyed(book), booked, "", 5000, faults);
+    deadlineInvariant.recordResponse(Request.unkeyed(book), booked, "", 5000, faults);
 
     assertThat(faults).singleElement().asString().startsWith("I4: booked after");
   }

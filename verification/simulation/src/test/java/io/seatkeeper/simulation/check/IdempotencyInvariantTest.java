@@ -9,7 +9,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.outcome.Outcome.TokenEnded;
-import io.seatkeeper.simulation.check.IdempotencyInvariant.Answer;
+import io.seatkeeper.simulation.check.IdempotencyInvariant.Response;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,13 +28,13 @@ class IdempotencyInvariantTest {
     SeatEngine engine = new SeatEngine();
     engine.apply(1, 0, 0, Request.unkeyed(new SwitchBehaviour(version)));
     Request request = new Request(new ConfigureShard(100, 10_000), KEY);
-    invariant.note(request, engine.apply(2, 0, 0, request), "", engine.view(), faults);
+    invariant.recordResponse(request, engine.apply(2, 0, 0, request), "", engine.view(), faults);
 
-    invariant.give(List.of(new Answer(KEY, new TokenEnded(0), 0, "", true)), 100);
+    invariant.importResponses(List.of(new Response(KEY, new TokenEnded(0), 0, "", true)), 100);
 
-    invariant.compare(engine.view(), faults);
+    invariant.checkStillCached(engine.view(), faults);
     assertThat(faults).as("where the outcome is kept").isEmpty();
-    invariant.compare(new SeatEngine().view(), faults);
+    invariant.checkStillCached(new SeatEngine().view(), faults);
     assertThat(faults).as("where it is lost").hasSize(violations);
   }
 
@@ -44,12 +44,12 @@ class IdempotencyInvariantTest {
     SeatEngine engine = new SeatEngine();
     engine.apply(1, 0, 0, Request.unkeyed(new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR)));
     Request request = new Request(new ConfigureShard(100, 10_000), KEY);
-    invariant.note(request, engine.apply(2, 0, 0, request), group, engine.view(), faults);
+    invariant.recordResponse(request, engine.apply(2, 0, 0, request), group, engine.view(), faults);
     Request tick = Request.unkeyed(new Tick());
 
-    invariant.note(tick, engine.apply(3, 20_000, 0, tick), "", engine.view(), faults);
+    invariant.recordResponse(tick, engine.apply(3, 20_000, 0, tick), "", engine.view(), faults);
 
     assertThat(faults).isEmpty();
-    assertThat(invariant.take(group, 0)).hasSize(leaving);
+    assertThat(invariant.extractGroup(group, 0)).hasSize(leaving);
   }
 }

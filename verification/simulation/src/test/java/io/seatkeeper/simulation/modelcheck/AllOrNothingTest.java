@@ -34,7 +34,7 @@ class AllOrNothingTest {
       EngineUnderTest asked = new EngineUnderTest();
       EngineUnderTest ticked = new EngineUnderTest();
       for (int command = 0; command < COMMANDS; command++) {
-        SimulationStep step = world.next();
+        SimulationStep step = world.nextStep();
         model.apply(step.index(), step.logMillis(), step.wallMillis(), step.request());
 
         ApplyResult answer = apply(asked, step, step.request());
@@ -60,7 +60,10 @@ class AllOrNothingTest {
   private static ApplyResult apply(EngineUnderTest engine, SimulationStep step, Request request) {
     Request asTaken = isWishedCheckpoint(request) ? Request.unkeyed(new Tick()) : request;
     return engine.apply(
-        step.index(), step.logMillis(), step.wallMillis(), engine.archives().fillIn(asTaken));
+        step.index(),
+        step.logMillis(),
+        step.wallMillis(),
+        engine.archives().fillPlaceholders(asTaken));
   }
 
   /** The world wishes for a checkpoint by a position that is not above zero. */

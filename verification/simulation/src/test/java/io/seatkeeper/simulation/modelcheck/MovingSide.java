@@ -39,13 +39,13 @@ final class MovingSide {
   }
 
   ApplyResult apply(long index, long worldMillis, long wallMillis, Request request) {
-    Request here = new Request(TimeShift.later(request.command(), ahead), request.key());
+    Request here = new Request(TimeShift.shift(request.command(), ahead), request.key());
     return engine.apply(index, worldMillis + ahead, wallMillis, here);
   }
 
   /** An outcome of this side, with deadlines in the world's time. */
   @Nullable Outcome inTimeOfTheWorld(@Nullable Outcome outcome) {
-    return outcome == null ? null : TimeShift.later(outcome, -ahead);
+    return outcome == null ? null : TimeShift.shift(outcome, -ahead);
   }
 
   /** The same side, restored from a snapshot. */
@@ -56,7 +56,7 @@ final class MovingSide {
   MovingSide restored(Snapshot snapshot) {
     try {
       List<byte[]> frames = new ArrayList<>();
-      snapshot.frames(frames::add);
+      snapshot.writeFrames(frames::add);
       Iterator<byte[]> source = frames.iterator();
       SeatEngine copy = SnapshotCodec.restore(() -> source.hasNext() ? source.next() : null);
       assertThat(copy.view().stateHash()).isEqualTo(snapshot.stateHash());

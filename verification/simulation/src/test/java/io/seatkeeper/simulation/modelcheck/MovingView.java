@@ -45,7 +45,7 @@ final class MovingView {
       case "workspaces" -> subject.home().engine.view().workspaces();
       case "nextDeadlineLogMillis" -> nextDeadline((long) requireNonNull(truth));
       case "token" -> token((long) requireNonNull(call.about()), (TokenView) truth);
-      case "choosing" -> choosing((int) requireNonNull(call.about()));
+      case "activeBuyers" -> choosing((int) requireNonNull(call.about()));
       case "order" -> inTimeOfTheWorld((OrderView) truth);
       case "outcomeOf" -> owner.inTimeOfTheWorld((Outcome) truth);
       default ->
@@ -63,8 +63,10 @@ final class MovingView {
     EventView found = view.event(event);
     WaitingRoomView room = found == null ? null : found.room();
     int choosing = 0;
-    for (int number = 0; found != null && room != null && number < room.entries(); number++) {
-      AdmittedVisitor visitor = room.entry(number);
+    for (int number = 0;
+        found != null && room != null && number < room.admissionCount();
+        number++) {
+      AdmittedVisitor visitor = room.admission(number);
       TokenView token = token(visitor.token(), view.token(visitor.token()));
       boolean lives = visitor.deadlineLogMillis() - owner.ahead > subject.worldMillis();
       choosing += (token == null ? lives : isChoosing(token, found)) ? 1 : 0;
@@ -73,8 +75,8 @@ final class MovingView {
   }
 
   private static boolean isChoosing(TokenView token, EventView event) {
-    boolean booked = token.selections().isEmpty() && event.peopleOf(token.buyer()) > 0;
-    return !token.ended() && token.use().orders() == 0 && !booked;
+    boolean booked = token.selections().isEmpty() && event.quantityOf(token.buyer()) > 0;
+    return !token.ended() && token.lifecycle().orders() == 0 && !booked;
   }
 
   private @Nullable Object ofList(Object one) {
@@ -86,7 +88,7 @@ final class MovingView {
   }
 
   private @Nullable OrderView inTimeOfTheWorld(@Nullable OrderView order) {
-    return order == null ? null : order.payableUntil(order.payByLogMillis() - owner.ahead);
+    return order == null ? null : order.withDeadline(order.payByLogMillis() - owner.ahead);
   }
 
   private long nextDeadline(long deadline) {
@@ -114,7 +116,7 @@ final class MovingView {
         token.buyer(),
         token.deadlineLogMillis() - side.ahead,
         token.ended(),
-        token.use(),
+        token.lifecycle(),
         token.selections());
   }
 
@@ -127,7 +129,7 @@ final class MovingView {
             switch (call.method()) {
               case "version" -> (long) requireNonNull(truth) - moves;
               case "room" -> truth == null ? null : room((WaitingRoomView) truth);
-              case "deletion" -> ((Deletion) requireNonNull(truth)).delayed(-owner.ahead);
+              case "deletion" -> ((Deletion) requireNonNull(truth)).delayedBy(-owner.ahead);
               default -> truth;
             });
   }
@@ -138,7 +140,7 @@ final class MovingView {
         room,
         (_, truth) ->
             truth instanceof AdmittedVisitor visitor
-                ? visitor.until(visitor.deadlineLogMillis() - owner.ahead)
+                ? visitor.withDeadline(visitor.deadlineLogMillis() - owner.ahead)
                 : truth);
   }
 

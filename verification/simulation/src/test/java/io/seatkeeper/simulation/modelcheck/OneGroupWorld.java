@@ -53,12 +53,12 @@ final class OneGroupWorld {
   private List<SimulationStep> run(long seed, int commands) {
     WorkloadGenerator world = new WorkloadGenerator(seed, model);
     // An archived group cannot move. The cluster simulation covers that.
-    world.leaveOutArchives();
+    world.disableArchives();
     List<SimulationStep> steps = new ArrayList<>();
-    Request begin = Request.unkeyed(new SwitchBehaviour(VersionedFeature.MOVING.since()));
+    Request begin = Request.unkeyed(new SwitchBehaviour(VersionedFeature.MOVING.sinceVersion()));
     steps.add(new SimulationStep(0, 0, 0, begin));
     while (steps.size() < commands) {
-      SimulationStep wished = world.next();
+      SimulationStep wished = world.nextStep();
       Command command = inOneGroup(wished.request().command());
       steps.add(apply(wished, new Request(command, wished.request().key())));
       if (hasOverdueDraw(model)) {
@@ -133,7 +133,7 @@ final class OneGroupWorld {
     TokenLease lease = signed.get(token);
     return isIdle(token)
         && known != null
-        && (!known.use().equals(TokenLifecycle.NONE)
+        && (!known.lifecycle().equals(TokenLifecycle.NONE)
             || (lease != null && lease.deadlineLogMillis() != known.deadlineLogMillis()));
   }
 
@@ -141,7 +141,8 @@ final class OneGroupWorld {
     EventView event = model.event(number);
     WaitingRoomView room = event == null ? null : event.room();
     return room != null
-        && IntStream.range(0, room.entries()).anyMatch(entry -> isIdle(room.entry(entry).token()));
+        && IntStream.range(0, room.admissionCount())
+            .anyMatch(entry -> isIdle(room.admission(entry).token()));
   }
 
   /** What a token's signature vouches for stays the same for as long as the token lives. */

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EngineMutantTest {
   @Test
   void shouldBeFoundByName() {
-    assertThat(EngineMutant.named("no-expiry").what()).contains("never end");
+    assertThat(EngineMutant.named("no-expiry").description()).contains("never end");
     assertThat(EngineMutant.all().stream().map(EngineMutant::name))
         .doesNotHaveDuplicates()
         .hasSizeGreaterThanOrEqualTo(12);

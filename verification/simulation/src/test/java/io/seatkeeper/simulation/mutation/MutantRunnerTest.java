@@ -3,7 +3,7 @@ package io.seatkeeper.simulation.mutation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.simulation.mutation.EngineMutant.Edit;
-import io.seatkeeper.simulation.mutation.MutantSearch.Catch;
+import io.seatkeeper.simulation.mutation.MutantSearch.Detection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,11 +22,12 @@ class MutantRunnerTest {
   void shouldCatchEveryBrokenEngine() throws InterruptedException, ExecutionException {
     int cores = Runtime.getRuntime().availableProcessors();
     try (ExecutorService workers = Executors.newFixedThreadPool(cores)) {
-      Map<String, Future<@Nullable Catch>> hunts = new LinkedHashMap<>();
+      Map<String, Future<@Nullable Detection>> hunts = new LinkedHashMap<>();
       for (EngineMutant mutant : EngineMutant.all()) {
-        hunts.put(mutant.name(), workers.submit(() -> MutantRunner.hunt(mutant, mutant.seeds())));
+        hunts.put(
+            mutant.name(), workers.submit(() -> MutantRunner.findFailure(mutant, mutant.seeds())));
       }
-      for (Map.Entry<String, Future<@Nullable Catch>> hunt : hunts.entrySet()) {
+      for (Map.Entry<String, Future<@Nullable Detection>> hunt : hunts.entrySet()) {
         assertThat(hunt.getValue().get()).as(hunt.getKey()).isNotNull();
       }
     }
@@ -38,7 +39,9 @@ class MutantRunnerTest {
     String same = "class SeatEngine";
     Edit none = new Edit("engine/SeatEngine.java", same, same);
 
-    assertThat(MutantRunner.hunt(new EngineMutant("sound", "none", seeds, List.of(none)), seeds))
+    assertThat(
+            MutantRunner.findFailure(
+                new EngineMutant("sound", "none", seeds, List.of(none)), seeds))
         .isNull();
   }
 

@@ -48,7 +48,7 @@ class WorkloadGeneratorTest {
       NaiveShard shard = new NaiveShard();
       WorkloadGenerator world = new WorkloadGenerator(seed, shard);
       for (int command = 0; command < COMMANDS; command++) {
-        SimulationStep step = world.next();
+        SimulationStep step = world.nextStep();
         timesFallen += step.logMillis() < shard.logMillis() ? 1 : 0;
         ApplyResult answer =
             shard.apply(step.index(), step.logMillis(), step.wallMillis(), step.request());
@@ -75,7 +75,7 @@ class WorkloadGeneratorTest {
     mostObjects = Math.max(mostObjects, objects);
     int ofOneGroup = (int) events.stream().filter(event -> event.group().equals("season")).count();
     mostEventsOfOneGroup = Math.max(mostEventsOfOneGroup, ofOneGroup);
-    stepsWithArchivedOrders += shard.archived().orders() > 0 ? 1 : 0;
+    stepsWithArchivedOrders += shard.archiveTotals().orders() > 0 ? 1 : 0;
     events.forEach(event -> VENUES.add(event.venue()));
   }
 
@@ -89,7 +89,7 @@ class WorkloadGeneratorTest {
     WorkloadGenerator world = new WorkloadGenerator(seed, shard);
     List<SimulationStep> steps = new ArrayList<>();
     for (int command = 0; command < 500; command++) {
-      SimulationStep step = world.next();
+      SimulationStep step = world.nextStep();
       shard.apply(step.index(), step.logMillis(), step.wallMillis(), step.request());
       steps.add(step);
     }
@@ -193,9 +193,9 @@ class WorkloadGeneratorTest {
     for (long seed = 1; seed <= SEEDS; seed++) {
       NaiveShard shard = new NaiveShard();
       WorkloadGenerator world = new WorkloadGenerator(seed, shard);
-      world.leaveOutArchives();
+      world.disableArchives();
       for (int command = 0; command < COMMANDS; command++) {
-        SimulationStep step = world.next();
+        SimulationStep step = world.nextStep();
         ApplyResult answer =
             shard.apply(step.index(), step.logMillis(), step.wallMillis(), step.request());
         sold += sells(answer) ? 1 : 0;

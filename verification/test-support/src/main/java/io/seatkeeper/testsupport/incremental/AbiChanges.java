@@ -22,11 +22,11 @@ final class AbiChanges {
 
   /** Compares the same classes at two times. */
   void compare(Map<String, ClassAbi> before, Map<String, ClassAbi> after) {
-    before.forEach((type, face) -> compare(type, face, after.get(type)));
+    before.forEach((type, abi) -> compare(type, abi, after.get(type)));
     after.forEach(
-        (type, face) -> {
-          if (!before.containsKey(type) && !face.ownOnly()) {
-            named(type);
+        (type, abi) -> {
+          if (!before.containsKey(type) && !abi.ownOnly()) {
+            addTypeName(type);
           }
         });
   }
@@ -35,7 +35,7 @@ final class AbiChanges {
     if (after == null) {
       types.add(type);
       if (!before.ownOnly()) {
-        named(type);
+        addTypeName(type);
       }
       return;
     }
@@ -56,18 +56,18 @@ final class AbiChanges {
   }
 
   /** A type came or went: the same name may now mean another one. */
-  void named(String type) {
+  void addTypeName(String type) {
     words.add(type.substring(Math.max(type.lastIndexOf('/'), type.lastIndexOf('$')) + 1));
   }
 
   /** Adds the types that inherit what has changed. */
-  void spread(Iterable<Map<String, ClassAbi>> faces) {
+  void addSubtypes(Iterable<Map<String, ClassAbi>> abis) {
     for (int before = -1; before != types.size(); ) {
       before = types.size();
-      for (Map<String, ClassAbi> some : faces) {
+      for (Map<String, ClassAbi> some : abis) {
         some.forEach(
-            (type, face) -> {
-              if (face.above().stream().anyMatch(types::contains)) {
+            (type, abi) -> {
+              if (abi.above().stream().anyMatch(types::contains)) {
                 types.add(type);
               }
             });
@@ -79,16 +79,16 @@ final class AbiChanges {
     return !everything && types.isEmpty() && words.isEmpty();
   }
 
-  boolean concernsAll() {
+  boolean affectsAll() {
     return everything;
   }
 
-  boolean concernsClass(String classFile) {
+  boolean affectsClass(String classFile) {
     return !types.isEmpty()
         && OURS.matcher(classFile).results().map(MatchResult::group).anyMatch(types::contains);
   }
 
-  boolean concernsSource(String source) {
+  boolean affectsSource(String source) {
     return !words.isEmpty()
         && WORD.matcher(source).results().map(MatchResult::group).anyMatch(words::contains);
   }

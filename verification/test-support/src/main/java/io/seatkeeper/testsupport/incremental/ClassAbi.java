@@ -46,7 +46,7 @@ record ClassAbi(
     List<String> members = new ArrayList<>();
     for (FieldModel field : type.fields()) {
       if ((field.flags().flagsMask() & UNSEEN) == 0) {
-        members.add(face(field));
+        members.add(signatureOf(field));
         field
             .findAttribute(Attributes.constantValue())
             .map(ConstantValueAttribute::constant)
@@ -55,7 +55,7 @@ record ClassAbi(
     }
     for (MethodModel method : type.methods()) {
       if ((method.flags().flagsMask() & UNSEEN) == 0) {
-        members.add(face(method));
+        members.add(signatureOf(method));
       }
     }
     type.findAttribute(Attributes.permittedSubclasses())
@@ -84,16 +84,16 @@ record ClassAbi(
     return new ClassAbi(
         List.copyOf(above),
         (nested & ACC_PRIVATE) != 0,
-        inShort(flags + " " + above + types),
-        inShort(String.join("\n", members)),
+        digest(flags + " " + above + types),
+        digest(String.join("\n", members)),
         constants);
   }
 
-  private static String inShort(String text) {
+  private static String digest(String text) {
     return UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString();
   }
 
-  private static String face(FieldModel field) {
+  private static String signatureOf(FieldModel field) {
     return field.flags().flagsMask()
         + " "
         + name(field)
@@ -105,7 +105,7 @@ record ClassAbi(
             .orElse("");
   }
 
-  private static String face(MethodModel method) {
+  private static String signatureOf(MethodModel method) {
     return method.flags().flagsMask()
         + " "
         + method.methodName().stringValue()

@@ -58,12 +58,12 @@ record IncrementalModule(String name, Path folder) {
 
   void copyResources() throws IOException {
     PomFile file = new PomFile(folder);
-    copy(file.resources(), classes(), folder.resolve(WORK).resolve("resources"));
-    copy(file.testResources(), testClasses(), folder.resolve(WORK).resolve("test-resources"));
+    syncFiles(file.resources(), classes(), folder.resolve(WORK).resolve("resources"));
+    syncFiles(file.testResources(), testClasses(), folder.resolve(WORK).resolve("test-resources"));
   }
 
   /** Copies what has changed, and takes away what was copied once and is gone. */
-  private static void copy(Map<Path, Path> files, Path to, Path list) throws IOException {
+  private static void syncFiles(Map<Path, Path> files, Path to, Path list) throws IOException {
     Set<String> gone =
         new HashSet<>(Files.exists(list) ? Files.readAllLines(list, UTF_8) : List.of());
     for (Map.Entry<Path, Path> file : files.entrySet()) {

@@ -37,11 +37,11 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
   /** Classes that only the code around them can name. */
   private static final Pattern LOCAL = Pattern.compile("\\$\\d");
 
-  static final class Refused extends Exception {
+  static final class CompilationException extends Exception {
     private static final long serialVersionUID = 1;
     private final List<String> errors;
 
-    Refused(List<String> errors) {
+    CompilationException(List<String> errors) {
       super(String.join("\n", errors));
       this.errors = List.copyOf(errors);
     }
@@ -57,33 +57,34 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
    * @param used the ABIs of the classes that these sources may use
    * @param made identifies the compiler and libraries; a change recompiles everything
    */
-  Compiled compile(Map<String, ClassAbi> used, String made) throws IOException, Refused {
-    CompiledSources kept = CompiledSources.read(keptFile());
-    Map<String, String> stamps = stamps();
+  CompileResult compile(Map<String, ClassAbi> used, String made)
+      throws IOException, CompilationException {
+    CompiledSources kept = CompiledSources.read(stateFile());
+    Map<String, String> stamps = sourceStamps();
     boolean all = !kept.libraries().equals(made);
     if (!all) {
       Run run = new Run(kept, stamps, used);
       try {
-        return run.changed(made);
-      } catch (OldClasses _) {
+        return run.compileChanged(made);
+      } catch (StaleClassesException _) {
         // The compiler met classes that are gone: only all sources together tell what is wrong.
       }
     }
-    return new Run(CompiledSources.NONE, stamps, used).everything(made);
+    return new Run(CompiledSources.NONE, stamps, used).compileAll(made);
   }
 
   /** The ABIs of the classes, and the number of sources compiled. */
-  record Compiled(Map<String, ClassAbi> faces, int sources) {}
+  record CompileResult(Map<String, ClassAbi> abis, int sources) {}
 
-  private static final class OldClasses extends Exception {
+  private static final class StaleClassesException extends Exception {
     private static final long serialVersionUID = 1;
   }
 
-  private Path keptFile() {
+  private Path stateFile() {
     return work.resolve("compiled");
   }
 
-  private Map<String, String> stamps() throws IOException {
+  private Map<String, String> sourceStamps() throws IOException {
     Map<String, String> stamps = new TreeMap<>();
     for (Path root : roots) {
       if (!Files.isDirectory(root)) {
@@ -101,28 +102,28 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
 
   /** One run over the sources. The folder's classes stay as they are until all is compiled. */
   private final class Run {
-    private final CompiledSources kept;
+    private final CompiledSources previous;
     private final Map<String, String> stamps;
     private final Map<String, ClassAbi> used;
     private final JavaCompilation compilation =
         new JavaCompilation(
             classes, work.resolve("new-classes"), work.resolve("new-sources"), libraries);
     private final Map<String, Source> sources;
-    private final Map<String, ClassAbi> faces;
+    private final Map<String, ClassAbi> abis;
     private final Set<String> old = new HashSet<>();
     private final Set<String> done = new HashSet<>();
 
-    Run(CompiledSources kept, Map<String, String> stamps, Map<String, ClassAbi> used)
+    Run(CompiledSources previous, Map<String, String> stamps, Map<String, ClassAbi> used)
         throws IOException {
-      this.kept = kept;
+      this.previous = previous;
       this.stamps = stamps;
       this.used = used;
-      sources = new TreeMap<>(kept.sources());
-      faces = new HashMap<>(kept.faces());
-      clear(compilation.made());
+      sources = new TreeMap<>(previous.sources());
+      abis = new HashMap<>(previous.faces());
+      deleteRecursively(compilation.output());
     }
 
-    Compiled everything(String made) throws IOException, Refused {
+    CompileResult compileAll(String made) throws IOException, CompilationException {
       try (Stream<Path> files = Files.exists(classes) ? Files.walk(classes) : Stream.empty()) {
         files
             .filter(file -> file.toString().endsWith(".class"))
@@ -130,27 +131,28 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
       }
       try {
         compile(new TreeSet<>(stamps.keySet()));
-      } catch (OldClasses e) {
+      } catch (StaleClassesException e) {
         throw new IllegalStateException("no old classes are shown", e);
       }
       return finish(made);
     }
 
-    Compiled changed(String made) throws IOException, Refused, OldClasses {
+    CompileResult compileChanged(String made)
+        throws IOException, CompilationException, StaleClassesException {
       AbiChanges changes = new AbiChanges();
-      changes.compare(kept.used(), used);
+      changes.compare(previous.used(), used);
       Set<String> round = new TreeSet<>();
       for (Map.Entry<String, String> source : stamps.entrySet()) {
-        Source before = kept.sources().get(source.getKey());
+        Source before = previous.sources().get(source.getKey());
         if (before == null) {
-          changes.named(nameOf(source.getKey()));
+          changes.addTypeName(nameOf(source.getKey()));
         }
         if (before == null || !before.stamp().equals(source.getValue())) {
           round.add(source.getKey());
         }
       }
-      Map<String, ClassAbi> left = new HashMap<>(faces);
-      for (String source : kept.sources().keySet()) {
+      Map<String, ClassAbi> left = new HashMap<>(abis);
+      for (String source : previous.sources().keySet()) {
         if (!stamps.containsKey(source) && !source.equals(JavaCompilation.PROCESSORS)) {
           Set<String> gone = classesOf(source);
           old.addAll(gone);
@@ -158,15 +160,15 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
           sources.remove(source);
         }
       }
-      changes.compare(faces, left);
-      faces.keySet().retainAll(left.keySet());
-      round.addAll(concerned(changes, round));
+      changes.compare(abis, left);
+      abis.keySet().retainAll(left.keySet());
+      round.addAll(affectedSources(changes, round));
       boolean isSame = round.isEmpty() && old.isEmpty() && changes.isEmpty();
       while (!round.isEmpty()) {
         AbiChanges next = compile(round);
-        round = concerned(next, round);
+        round = affectedSources(next, round);
       }
-      return isSame && kept.used().equals(used) ? new Compiled(faces, 0) : finish(made);
+      return isSame && previous.used().equals(used) ? new CompileResult(abis, 0) : finish(made);
     }
 
     private Set<String> classesOf(String source) {
@@ -175,44 +177,45 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
     }
 
     /** Compiles sources together, and returns their ABI changes. */
-    private AbiChanges compile(Set<String> round) throws IOException, Refused, OldClasses {
+    private AbiChanges compile(Set<String> round)
+        throws IOException, CompilationException, StaleClassesException {
       boolean processed = false;
       for (String source : round) {
         Source before = sources.get(source);
-        processed |= (before != null && before.processed()) || isProcessed(source);
+        processed |= (before != null && before.processed()) || usesAnnotationProcessor(source);
       }
       Set<String> together = new TreeSet<>(round);
       if (processed) {
         // The processors also write what names all that they have read.
-        together.addAll(processed());
+        together.addAll(annotatedSources());
         old.addAll(classesOf(JavaCompilation.PROCESSORS));
       }
       together.forEach(source -> old.addAll(classesOf(source)));
       JavaCompilation.Result result =
           compilation.compile(together.stream().map(Path::of).toList(), old, processed);
       if (!result.errors().isEmpty()) {
-        if (result.oldClasses() && !kept.sources().isEmpty()) {
-          throw new OldClasses();
+        if (result.oldClasses() && !previous.sources().isEmpty()) {
+          throw new StaleClassesException();
         }
-        throw new Refused(result.errors());
+        throw new CompilationException(result.errors());
       }
       if (processed) {
         together.add(JavaCompilation.PROCESSORS);
       }
       done.addAll(together);
       round.addAll(together);
-      return note(together, result.classes(), processed);
+      return recordClasses(together, result.classes(), processed);
     }
 
     /** Records the classes of each source, and returns their ABI changes. */
-    private AbiChanges note(
+    private AbiChanges recordClasses(
         Set<String> together, Map<String, Set<String>> classes, boolean processed)
         throws IOException {
       Map<String, ClassAbi> before = new HashMap<>();
       Map<String, ClassAbi> after = new HashMap<>();
       for (String source : together) {
         for (String type : classesOf(source)) {
-          ClassAbi abi = faces.remove(type);
+          ClassAbi abi = abis.remove(type);
           if (abi != null) {
             before.put(type, abi);
           }
@@ -220,7 +223,7 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
         Set<String> became = classes.getOrDefault(source, Set.of());
         for (String type : became) {
           if (!LOCAL.matcher(type).find()) {
-            after.put(type, ClassAbi.of(Files.readAllBytes(file(compilation.made(), type))));
+            after.put(type, ClassAbi.of(Files.readAllBytes(classFile(compilation.output(), type))));
           }
         }
         boolean isSource = !source.equals(JavaCompilation.PROCESSORS);
@@ -228,33 +231,33 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
             source,
             new Source(
                 stamps.getOrDefault(source, ""),
-                isSource && processed && isProcessed(source),
+                isSource && processed && usesAnnotationProcessor(source),
                 Set.copyOf(became)));
       }
-      faces.putAll(after);
+      abis.putAll(after);
       AbiChanges changes = new AbiChanges();
       changes.compare(before, after);
       return changes;
     }
 
     /** The sources that changes may concern, but for those that were compiled with them. */
-    private Set<String> concerned(AbiChanges changes, Set<String> except) throws IOException {
+    private Set<String> affectedSources(AbiChanges changes, Set<String> except) throws IOException {
       Set<String> found = new TreeSet<>();
       if (changes.isEmpty()) {
         return found;
       }
-      changes.spread(List.of(used, faces));
+      changes.addSubtypes(List.of(used, abis));
       for (String source : sources.keySet()) {
         if (except.contains(source)) {
           continue;
         }
         if (source.equals(JavaCompilation.PROCESSORS)) {
-          if (changes.concernsAll() || concernsClass(changes, source)) {
-            found.addAll(processed());
+          if (changes.affectsAll() || affectsClass(changes, source)) {
+            found.addAll(annotatedSources());
           }
-        } else if (changes.concernsAll()
-            || changes.concernsSource(read(source))
-            || concernsClass(changes, source)) {
+        } else if (changes.affectsAll()
+            || changes.affectsSource(read(source))
+            || affectsClass(changes, source)) {
           found.add(source);
         }
       }
@@ -262,21 +265,21 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
       return found;
     }
 
-    private boolean concernsClass(AbiChanges changes, String source) throws IOException {
+    private boolean affectsClass(AbiChanges changes, String source) throws IOException {
       for (String type : classesOf(source)) {
-        Path made = file(compilation.made(), type);
-        Path file = Files.exists(made) ? made : file(classes, type);
-        if (changes.concernsClass(new String(Files.readAllBytes(file), ISO_8859_1))) {
+        Path made = classFile(compilation.output(), type);
+        Path file = Files.exists(made) ? made : classFile(classes, type);
+        if (changes.affectsClass(new String(Files.readAllBytes(file), ISO_8859_1))) {
           return true;
         }
       }
       return false;
     }
 
-    private Set<String> processed() throws IOException {
+    private Set<String> annotatedSources() throws IOException {
       Set<String> found = new TreeSet<>();
       for (String source : stamps.keySet()) {
-        if (isProcessed(source)) {
+        if (usesAnnotationProcessor(source)) {
           found.add(source);
         }
       }
@@ -286,12 +289,12 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
     /**
      * Moves the new classes into place. Without the state file, the next run compiles everything.
      */
-    private Compiled finish(String made) throws IOException {
-      Files.deleteIfExists(keptFile());
+    private CompileResult finish(String made) throws IOException {
+      Files.deleteIfExists(stateFile());
       for (String type : old) {
-        Files.deleteIfExists(file(classes, type));
+        Files.deleteIfExists(classFile(classes, type));
       }
-      Path from = compilation.made();
+      Path from = compilation.output();
       if (Files.exists(from)) {
         List<Path> files;
         try (Stream<Path> all = Files.walk(from)) {
@@ -303,13 +306,13 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
           Files.move(file, to, StandardCopyOption.REPLACE_EXISTING);
         }
       }
-      new CompiledSources(made, sources, faces, used).write(keptFile());
+      new CompiledSources(made, sources, abis, used).write(stateFile());
       done.remove(JavaCompilation.PROCESSORS);
-      return new Compiled(faces, done.size());
+      return new CompileResult(abis, done.size());
     }
   }
 
-  private static boolean isProcessed(String source) throws IOException {
+  private static boolean usesAnnotationProcessor(String source) throws IOException {
     return PROCESSED.matcher(read(source)).find();
   }
 
@@ -322,11 +325,11 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
     return file.substring(0, file.length() - ".java".length());
   }
 
-  private static Path file(Path folder, String type) {
+  private static Path classFile(Path folder, String type) {
     return folder.resolve(type + ".class");
   }
 
-  private static void clear(Path folder) throws IOException {
+  private static void deleteRecursively(Path folder) throws IOException {
     if (Files.exists(folder)) {
       List<Path> files;
       try (Stream<Path> all = Files.walk(folder)) {

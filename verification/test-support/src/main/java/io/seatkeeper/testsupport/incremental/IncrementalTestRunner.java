@@ -52,30 +52,30 @@ final class IncrementalTestRunner {
     System.exit(testRunner.run(List.of(arguments[1].split(",", -1))));
   }
 
-  private record Named(IncrementalModule module, Path source, String method) {
+  private record TestSelection(IncrementalModule module, Path source, String method) {
     /** The class, and the method if there is one. */
-    String test() {
+    String qualifiedName() {
       Path file = module.folder().resolve("src/test/java").relativize(source);
       return file.toString().replace(File.separatorChar, '.').replaceFirst("\\.java$", "") + method;
     }
   }
 
   private int run(List<String> names) throws IOException, InterruptedException {
-    Map<IncrementalModule, List<Named>> tests = new LinkedHashMap<>();
-    Map<String, List<Named>> known = known();
+    Map<IncrementalModule, List<TestSelection>> tests = new LinkedHashMap<>();
+    Map<String, List<TestSelection>> known = findTestClasses();
     for (String name : names) {
       String type = name.strip().replaceFirst("#.*", "");
-      List<Named> found = known.get(type.substring(type.lastIndexOf('.') + 1));
+      List<TestSelection> found = known.get(type.substring(type.lastIndexOf('.') + 1));
       if (found == null) {
         OUT.println("There is no test " + type + ". Close to it:");
-        NameSuggestions.to(type, known.keySet()).forEach(close -> OUT.println("  " + close));
+        NameSuggestions.closestTo(type, known.keySet()).forEach(close -> OUT.println("  " + close));
         return USAGE;
       }
       String method = name.strip().substring(type.length());
-      for (Named one : found) {
+      for (TestSelection one : found) {
         tests
             .computeIfAbsent(one.module(), _ -> new ArrayList<>())
-            .add(new Named(one.module(), one.source(), method));
+            .add(new TestSelection(one.module(), one.source(), method));
       }
     }
     if (!compile(tests.keySet())) {
@@ -85,17 +85,17 @@ final class IncrementalTestRunner {
         new StaleJarWarning(
             root, modules.values().stream().map(IncrementalModule::folder).toList());
     boolean right = true;
-    for (Map.Entry<IncrementalModule, List<Named>> some : tests.entrySet()) {
-      for (Named one : some.getValue()) {
+    for (Map.Entry<IncrementalModule, List<TestSelection>> some : tests.entrySet()) {
+      for (TestSelection one : some.getValue()) {
         warning.warning(one.source()).ifPresent(OUT::println);
       }
-      right &= test(some.getKey(), some.getValue());
+      right &= runTests(some.getKey(), some.getValue());
     }
     return right ? 0 : 1;
   }
 
-  private Map<String, List<Named>> known() throws IOException {
-    Map<String, List<Named>> known = new TreeMap<>();
+  private Map<String, List<TestSelection>> findTestClasses() throws IOException {
+    Map<String, List<TestSelection>> known = new TreeMap<>();
     for (IncrementalModule module : modules.values()) {
       Path folder = module.folder().resolve("src/test/java");
       if (!Files.isDirectory(folder)) {
@@ -110,7 +110,7 @@ final class IncrementalTestRunner {
                         .computeIfAbsent(
                             String.valueOf(file.getFileName()).replaceFirst("\\.java$", ""),
                             _ -> new ArrayList<>())
-                        .add(new Named(module, file, "")));
+                        .add(new TestSelection(module, file, "")));
       }
     }
     return known;
@@ -125,21 +125,21 @@ final class IncrementalTestRunner {
         FileLock _ = file.lock()) {
       Set<Path> needed = new HashSet<>();
       for (IncrementalModule module : tested) {
-        need(module.testClasses(), needed);
+        collectRequiredFolders(module.testClasses(), needed);
       }
       String made = Runtime.version() + " " + Files.getLastModifiedTime(work.resolve("program"));
-      Map<Path, Map<String, ClassAbi>> faces = new HashMap<>();
+      Map<Path, Map<String, ClassAbi>> abis = new HashMap<>();
       for (IncrementalModule module : modules.values()) {
         if (needed.contains(module.classes())) {
           module.copyResources();
-          compile(module.name(), module.sources(), made, faces);
+          compile(module.name(), module.sources(), made, abis);
         }
         if (needed.contains(module.testClasses())) {
-          compile(module.name() + " (tests)", module.tests(), made, faces);
+          compile(module.name() + " (tests)", module.tests(), made, abis);
         }
       }
       return true;
-    } catch (IncrementalSourceSet.Refused e) {
+    } catch (IncrementalSourceSet.CompilationException e) {
       List<String> errors = e.errors();
       errors.stream()
           .limit(MAX_ERRORS)
@@ -152,25 +152,26 @@ final class IncrementalTestRunner {
     }
   }
 
-  private void need(Path folder, Set<Path> needed) throws IOException {
+  private void collectRequiredFolders(Path folder, Set<Path> needed) throws IOException {
     for (IncrementalModule module : modules.values()) {
       boolean own = folder.equals(module.classes()) || folder.equals(module.testClasses());
       if (own && needed.add(folder)) {
         needed.add(module.classes());
         for (Path library : module.libraries()) {
-          need(library, needed);
+          collectRequiredFolders(library, needed);
         }
       }
     }
   }
 
   private static void compile(
-      String name, IncrementalSourceSet folder, String made, Map<Path, Map<String, ClassAbi>> faces)
-      throws IOException, IncrementalSourceSet.Refused {
+      String name, IncrementalSourceSet folder, String made, Map<Path, Map<String, ClassAbi>> abis)
+      throws IOException, IncrementalSourceSet.CompilationException {
     Map<String, ClassAbi> used = new HashMap<>();
-    folder.libraries().forEach(library -> used.putAll(faces.getOrDefault(library, Map.of())));
-    IncrementalSourceSet.Compiled compiled = folder.compile(used, made + " " + folder.libraries());
-    faces.put(folder.classes(), compiled.faces());
+    folder.libraries().forEach(library -> used.putAll(abis.getOrDefault(library, Map.of())));
+    IncrementalSourceSet.CompileResult compiled =
+        folder.compile(used, made + " " + folder.libraries());
+    abis.put(folder.classes(), compiled.abis());
     if (compiled.sources() > 0) {
       OUT.println(
           "compiled "
@@ -180,7 +181,7 @@ final class IncrementalTestRunner {
     }
   }
 
-  private boolean test(IncrementalModule module, List<Named> tests)
+  private boolean runTests(IncrementalModule module, List<TestSelection> tests)
       throws IOException, InterruptedException {
     Path results = work.resolve("results.txt");
     Path log = work.resolve("tests.log");
@@ -193,13 +194,13 @@ final class IncrementalTestRunner {
         Stream.of(
                 Stream.of(module.testClasses(), module.classes()),
                 module.libraries().stream(),
-                launcher())
+                launcherClassPath())
             .flatMap(paths -> paths)
             .map(Path::toString)
             .collect(Collectors.joining(File.pathSeparator)));
     command.add(TestProcess.class.getName());
     command.add(results.toString());
-    tests.forEach(test -> command.add(test.test()));
+    tests.forEach(test -> command.add(test.qualifiedName()));
     Process process =
         new ProcessBuilder(command)
             .directory(module.folder().toFile())
@@ -220,7 +221,7 @@ final class IncrementalTestRunner {
   }
 
   /** Not every module has the JUnit launcher among its dependencies. */
-  private Stream<Path> launcher() throws IOException {
+  private Stream<Path> launcherClassPath() throws IOException {
     IncrementalModule own =
         new IncrementalModule("test-support", root.resolve("verification/test-support"));
     return Stream.concat(

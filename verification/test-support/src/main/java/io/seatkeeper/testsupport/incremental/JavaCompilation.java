@@ -29,11 +29,11 @@ import javax.tools.ToolProvider;
  * Compiles some of a directory's sources against the compiled classes of the rest.
  *
  * @param classes the folder's classes, which stay as they are
- * @param made where the new classes go
+ * @param output where the new classes go
  * @param generated where annotation processors write sources
  * @param libraries what else the sources use
  */
-record JavaCompilation(Path classes, Path made, Path generated, List<Path> libraries) {
+record JavaCompilation(Path classes, Path output, Path generated, List<Path> libraries) {
   /** The source of classes that an annotation processor wrote. */
   static final String PROCESSORS = "";
 
@@ -54,7 +54,7 @@ record JavaCompilation(Path classes, Path made, Path generated, List<Path> libra
    */
   Result compile(Collection<Path> sources, Set<String> hidden, boolean processed)
       throws IOException {
-    Files.createDirectories(made);
+    Files.createDirectories(output);
     Files.createDirectories(generated);
     Files.createDirectories(classes);
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
@@ -62,12 +62,12 @@ record JavaCompilation(Path classes, Path made, Path generated, List<Path> libra
     Map<String, Set<String>> became = new TreeMap<>();
     try (StandardJavaFileManager files =
         compiler.getStandardFileManager(found, Locale.ROOT, UTF_8)) {
-      files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(made));
+      files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(output));
       files.setLocationFromPaths(StandardLocation.SOURCE_OUTPUT, List.of(generated));
       files.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of());
       files.setLocationFromPaths(
           StandardLocation.CLASS_PATH,
-          Stream.concat(Stream.of(made, classes), libraries.stream()).toList());
+          Stream.concat(Stream.of(output, classes), libraries.stream()).toList());
       List<String> options =
           List.of(
               "-g",

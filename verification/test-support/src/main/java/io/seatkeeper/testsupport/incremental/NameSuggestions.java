@@ -7,18 +7,18 @@ import java.util.Locale;
 
 /** Suggests similar names for a mistyped one. */
 final class NameSuggestions {
-  private static final int MOST = 5;
+  private static final int MAX_SUGGESTIONS = 5;
 
   private NameSuggestions() {}
 
-  static List<String> to(String name, Collection<String> names) {
+  static List<String> closestTo(String name, Collection<String> names) {
     String wanted = name.toLowerCase(Locale.ROOT);
     return names.stream()
         .distinct()
         .sorted(
             Comparator.comparingInt((String one) -> distance(wanted, one.toLowerCase(Locale.ROOT)))
                 .thenComparing(Comparator.naturalOrder()))
-        .limit(MOST)
+        .limit(MAX_SUGGESTIONS)
         .toList();
   }
 

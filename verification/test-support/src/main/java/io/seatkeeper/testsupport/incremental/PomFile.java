@@ -42,7 +42,7 @@ final class PomFile {
 
   /** The modules, each after those it uses. */
   List<String> modules() {
-    return below(project, "modules").map(Element::getTextContent).toList();
+    return elementsIn(project, "modules").map(Element::getTextContent).toList();
   }
 
   /** The options of the tests' JVM, as the build has them. */
@@ -59,7 +59,7 @@ final class PomFile {
 
   private Map<String, String> properties() {
     Map<String, String> properties = new TreeMap<>();
-    below(project, "properties")
+    elementsIn(project, "properties")
         .forEach(one -> properties.put(one.getTagName(), one.getTextContent().strip()));
     return properties;
   }
@@ -73,20 +73,20 @@ final class PomFile {
   Map<Path, Path> resources() throws IOException {
     Map<Path, Path> files = new TreeMap<>();
     List<Element> entries =
-        below(project, "build").filter(one -> one.getTagName().equals("resources")).toList();
+        elementsIn(project, "build").filter(one -> one.getTagName().equals("resources")).toList();
     if (entries.isEmpty()) {
-      add(files, folder.resolve("src/main/resources"), Path.of(""), List.of("**"));
+      addMatchingFiles(files, folder.resolve("src/main/resources"), Path.of(""), List.of("**"));
     }
     for (Element entry : entries.stream().flatMap(PomFile::children).toList()) {
-      if (text(entry, "filtering").equals("true")) {
+      if (childText(entry, "filtering").equals("true")) {
         continue;
       }
-      String from = text(entry, "directory").replace("${project.basedir}/", "");
-      List<String> included = below(entry, "includes").map(Element::getTextContent).toList();
-      add(
+      String from = childText(entry, "directory").replace("${project.basedir}/", "");
+      List<String> included = elementsIn(entry, "includes").map(Element::getTextContent).toList();
+      addMatchingFiles(
           files,
           folder.resolve(from).normalize(),
-          Path.of(text(entry, "targetPath")),
+          Path.of(childText(entry, "targetPath")),
           included.isEmpty() ? List.of("**") : included);
     }
     return files;
@@ -94,12 +94,12 @@ final class PomFile {
 
   Map<Path, Path> testResources() throws IOException {
     Map<Path, Path> files = new TreeMap<>();
-    add(files, folder.resolve("src/test/resources"), Path.of(""), List.of("**"));
+    addMatchingFiles(files, folder.resolve("src/test/resources"), Path.of(""), List.of("**"));
     return files;
   }
 
-  private static void add(Map<Path, Path> files, Path from, Path to, List<String> included)
-      throws IOException {
+  private static void addMatchingFiles(
+      Map<Path, Path> files, Path from, Path to, List<String> included) throws IOException {
     if (!Files.isDirectory(from)) {
       return;
     }
@@ -117,11 +117,11 @@ final class PomFile {
     }
   }
 
-  private static Stream<Element> below(Element parent, String name) {
+  private static Stream<Element> elementsIn(Element parent, String name) {
     return children(parent).filter(one -> one.getTagName().equals(name)).flatMap(PomFile::children);
   }
 
-  private static String text(Element parent, String name) {
+  private static String childText(Element parent, String name) {
     return children(parent)
         .filter(one -> one.getTagName().equals(name))
         .map(one -> one.getTextContent().strip())

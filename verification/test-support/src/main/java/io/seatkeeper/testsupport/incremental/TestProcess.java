@@ -59,16 +59,16 @@ final class TestProcess {
     String time =
         String.format(Locale.ROOT, "%.1f s", (System.nanoTime() - start) / NANOS_PER_SECOND);
     String name = test.substring(type.lastIndexOf('.') + 1);
-    if (results.areNone()) {
+    if (results.isEmpty()) {
       report.add(
           methods.isEmpty()
               ? name + " has no tests"
               : name
                   + " is no test; close to it: "
-                  + String.join(", ", NameSuggestions.to(method, methods)));
+                  + String.join(", ", NameSuggestions.closestTo(method, methods)));
     } else {
-      report.addAll(results.lines(name, time));
+      report.addAll(results.reportLines(name, time));
     }
-    return results.areRight();
+    return results.allPassed();
   }
 }

@@ -49,7 +49,7 @@ final class TestResults implements TestExecutionListener {
               "FAILED "
                   + name(test)
                   + "\n"
-                  + result.getThrowable().map(TestResults::why).orElse(""));
+                  + result.getThrowable().map(TestResults::describeFailure).orElse(""));
     }
   }
 
@@ -64,7 +64,7 @@ final class TestResults implements TestExecutionListener {
     return String.join(" ", names.reversed());
   }
 
-  private static String why(Throwable thrown) {
+  private static String describeFailure(Throwable thrown) {
     List<String> lines = new ArrayList<>();
     for (Throwable one = thrown; one != null; one = one.getCause()) {
       String said =
@@ -75,7 +75,7 @@ final class TestResults implements TestExecutionListener {
           (lines.isEmpty() ? said : "caused by " + said)
               .strip()
               .lines()
-              .map(TestResults::inShort)
+              .map(TestResults::truncate)
               .toList();
       int left = all.size() - FIRST_LINES - LAST_LINES;
       if (left > 0) {
@@ -96,20 +96,20 @@ final class TestResults implements TestExecutionListener {
     return String.join("\n", lines).indent(4).stripTrailing();
   }
 
-  private static String inShort(String line) {
+  private static String truncate(String line) {
     return line.length() <= MAX_LETTERS ? line : line.substring(0, MAX_LETTERS) + "…";
   }
 
-  boolean areRight() {
+  boolean allPassed() {
     return failures.isEmpty() && passed > 0;
   }
 
-  boolean areNone() {
+  boolean isEmpty() {
     return failures.isEmpty() && passed + skipped == 0;
   }
 
   /** The failures, then the counts. */
-  List<String> lines(String test, String time) {
+  List<String> reportLines(String test, String time) {
     List<String> lines = new ArrayList<>(failures);
     String left =
         skipped == 0 ? "" : ", " + skipped + " skipped (" + String.join("; ", reasons) + ")";

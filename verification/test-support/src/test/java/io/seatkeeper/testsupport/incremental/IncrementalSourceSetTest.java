@@ -3,7 +3,7 @@ package io.seatkeeper.testsupport.incremental;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.seatkeeper.testsupport.incremental.IncrementalSourceSet.Refused;
+import io.seatkeeper.testsupport.incremental.IncrementalSourceSet.CompilationException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,16 +50,16 @@ class IncrementalSourceSetTest {
     write(lower, "Seat", "public class Seat { public int line() { return 1; } }");
 
     assertThatThrownBy(this::compile)
-        .isInstanceOf(Refused.class)
+        .isInstanceOf(CompilationException.class)
         .hasMessageContainingAll("Usher.java:2", "row()");
   }
 
   @Test
   void shouldRefuseThemAgainUntilTheyAreRight() throws Exception {
     write(lower, "Seat", "public class Seat { public int line() { return 1; } }");
-    assertThatThrownBy(this::compile).isInstanceOf(Refused.class);
+    assertThatThrownBy(this::compile).isInstanceOf(CompilationException.class);
 
-    assertThatThrownBy(this::compile).isInstanceOf(Refused.class);
+    assertThatThrownBy(this::compile).isInstanceOf(CompilationException.class);
 
     write(upper, "Usher", "class Usher { int find(Chair chair) { return chair.line(); } }");
     assertThat(compile()).isEqualTo(1);
@@ -77,7 +77,7 @@ class IncrementalSourceSetTest {
     Files.delete(source(lower, "Most"));
 
     assertThatThrownBy(this::compile)
-        .isInstanceOf(Refused.class)
+        .isInstanceOf(CompilationException.class)
         .hasMessageContainingAll("Alone.java", "Most");
   }
 
@@ -106,7 +106,7 @@ class IncrementalSourceSetTest {
     write(lower, "Seat", "public class Seat { public int row() { return 1; } }");
 
     assertThatThrownBy(this::compile)
-        .isInstanceOf(Refused.class)
+        .isInstanceOf(CompilationException.class)
         .hasMessageContainingAll("Idle.java", "Row");
   }
 
@@ -122,7 +122,7 @@ class IncrementalSourceSetTest {
     write(lower, "Kind", "public enum Kind { SEAT, TABLE }");
 
     assertThatThrownBy(this::compile)
-        .isInstanceOf(Refused.class)
+        .isInstanceOf(CompilationException.class)
         .hasMessageContainingAll("Idle.java", "switch");
   }
 
@@ -140,12 +140,14 @@ class IncrementalSourceSetTest {
 
     write(lower, "Chair", "public class Chair { public int row() { return 1; } }");
 
-    assertThatThrownBy(this::compile).isInstanceOf(Refused.class).hasMessageContaining("Idle.java");
+    assertThatThrownBy(this::compile)
+        .isInstanceOf(CompilationException.class)
+        .hasMessageContaining("Idle.java");
   }
 
-  private int compile() throws IOException, Refused {
-    IncrementalSourceSet.Compiled below = lower.compile(Map.of(), "");
-    return below.sources() + upper.compile(below.faces(), "").sources();
+  private int compile() throws IOException, CompilationException {
+    IncrementalSourceSet.CompileResult below = lower.compile(Map.of(), "");
+    return below.sources() + upper.compile(below.abis(), "").sources();
   }
 
   private IncrementalSourceSet folder(String name, List<Path> libraries) {

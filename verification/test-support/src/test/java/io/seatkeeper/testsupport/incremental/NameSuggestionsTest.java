@@ -10,12 +10,14 @@ class NameSuggestionsTest {
   void shouldNameWhatDiffersByTheFewestLettersFirst() {
     List<String> names = List.of("OrderTest", "HoldTokensTest", "SaleTest");
 
-    assertThat(NameSuggestions.to("HoldTokenTest", names)).first().isEqualTo("HoldTokensTest");
+    assertThat(NameSuggestions.closestTo("HoldTokenTest", names))
+        .first()
+        .isEqualTo("HoldTokensTest");
   }
 
   @Test
   void shouldNameWhatContainsAPartOfAName() {
-    assertThat(NameSuggestions.to("tokens", List.of("SaleTest", "HoldTokensTest")))
+    assertThat(NameSuggestions.closestTo("tokens", List.of("SaleTest", "HoldTokensTest")))
         .first()
         .isEqualTo("HoldTokensTest");
   }

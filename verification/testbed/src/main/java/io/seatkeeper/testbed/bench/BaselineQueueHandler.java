@@ -12,15 +12,15 @@ final class BaselineQueueHandler {
 
   /** Takes a port, and the files with a node's responses to a poll and to a join. */
   public static void main(String[] arguments) throws IOException {
-    RecordedResponse line = RecordedResponse.of(Files.readAllBytes(Path.of(arguments[1])));
-    RecordedResponse joined = RecordedResponse.of(Files.readAllBytes(Path.of(arguments[2])));
+    RecordedResponse line = RecordedResponse.parse(Files.readAllBytes(Path.of(arguments[1])));
+    RecordedResponse joined = RecordedResponse.parse(Files.readAllBytes(Path.of(arguments[2])));
     BaselineHttpPeer.serve(
         Integer.parseInt(arguments[0]),
         request -> {
           if (request.method().equals(HttpMethod.GET)) {
-            line.give(request.response());
+            line.replayTo(request.response());
           } else {
-            request.body().onSuccess(_ -> joined.give(request.response()));
+            request.body().onSuccess(_ -> joined.replayTo(request.response()));
           }
         });
   }

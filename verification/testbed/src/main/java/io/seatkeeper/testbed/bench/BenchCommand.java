@@ -96,7 +96,7 @@ public final class BenchCommand implements Callable<Integer> {
               figures.requests(),
               seconds,
               connections));
-      return ExitCode.WELL;
+      return ExitCode.OK;
     } catch (OnSaleException | IllegalArgumentException e) {
       throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
     }

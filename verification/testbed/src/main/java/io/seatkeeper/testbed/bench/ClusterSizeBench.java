@@ -31,7 +31,7 @@ final class ClusterSizeBench {
   private static final String SHARD = "main";
   private static final String NAME = "nodes";
   private static final int CONNECTIONS = 128;
-  private static final long LOOK_MILLIS = 20;
+  private static final long POLL_MILLIS = 20;
 
   private final List<LocalCluster> clusters;
   private final byte[] drawing;
@@ -41,7 +41,7 @@ final class ClusterSizeBench {
   private int events;
 
   /** Turns and warm-up are per cluster; the time limit is per sale. */
-  record Options(int fans, int turns, long warmSeconds, long mostSeconds) {}
+  record Options(int fans, int turns, long warmSeconds, long maxSeconds) {}
 
   /**
    * The clusters must be running, with one shard each.
@@ -74,12 +74,12 @@ final class ClusterSizeBench {
       try (EventSetup setup = new EventSetup(cluster.urls(), cluster.secretKey())) {
         setup.importDrawing(NAME, drawing);
       }
-      warm(cluster);
+      warmUp(cluster);
     }
     List<ClusterSizeReport.Turn> turns = new ArrayList<>();
     for (int turn = 0; turn < options.turns(); turn++) {
       for (LocalCluster cluster : clusters) {
-        ClusterSizeReport.Turn measured = sell(cluster);
+        ClusterSizeReport.Turn measured = measureSale(cluster);
         progress.accept(measured.text());
         turns.add(measured);
       }
@@ -88,22 +88,23 @@ final class ClusterSizeBench {
         Runtime.getRuntime().availableProcessors(), diskWritesPerSecond, turns);
   }
 
-  private void warm(LocalCluster cluster)
+  private void warmUp(LocalCluster cluster)
       throws OnSaleException, IOException, InterruptedException {
-    progress.accept("Warming up " + nodes(cluster) + " for " + options.warmSeconds() + " s ...");
+    progress.accept(
+        "Warming up " + formatNodeCount(cluster) + " for " + options.warmSeconds() + " s ...");
     long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(options.warmSeconds());
-    for (long left = left(endNanos); left > 0; left = left(endNanos)) {
-      try (MultiEventLoadRun multiEventLoadRun = open(cluster, left)) {
+    for (long left = secondsLeft(endNanos); left > 0; left = secondsLeft(endNanos)) {
+      try (MultiEventLoadRun multiEventLoadRun = openSale(cluster, left)) {
         multiEventLoadRun.run();
       }
     }
   }
 
-  private static long left(long endNanos) {
+  private static long secondsLeft(long endNanos) {
     return Math.ceilDiv(endNanos - System.nanoTime(), TimeUnit.SECONDS.toNanos(1));
   }
 
-  private MultiEventLoadRun open(LocalCluster cluster, long mostSeconds)
+  private MultiEventLoadRun openSale(LocalCluster cluster, long mostSeconds)
       throws OnSaleException, IOException, InterruptedException {
     String event = NAME + "-" + ++events;
     String key = cluster.secretKey();
@@ -117,25 +118,25 @@ final class ClusterSizeBench {
     return MultiEventLoadRun.open(sale, List.of(event));
   }
 
-  private ClusterSizeReport.Turn sell(LocalCluster cluster)
+  private ClusterSizeReport.Turn measureSale(LocalCluster cluster)
       throws OnSaleException, IOException, InterruptedException {
-    try (MultiEventLoadRun multiEventLoadRun = open(cluster, options.mostSeconds())) {
-      Map<String, Duration> before = taken(cluster);
-      Duration idleBefore = takenByOthers(cluster);
+    try (MultiEventLoadRun multiEventLoadRun = openSale(cluster, options.maxSeconds())) {
+      Map<String, Duration> before = cpuTimeByProcess(cluster);
+      Duration idleBefore = cpuTimeOfOtherClusters(cluster);
       CompletableFuture<MultiEventLoadRun.Result> selling = multiEventLoadRun.start();
-      while (!selling.isDone() && hasSome(multiEventLoadRun.progress())) {
-        Thread.sleep(LOOK_MILLIS);
+      while (!selling.isDone() && hasUnsoldSeats(multiEventLoadRun.progress())) {
+        Thread.sleep(POLL_MILLIS);
       }
       // Not what the count from the outside takes afterwards.
-      Map<String, Duration> after = taken(cluster);
-      Duration idle = takenByOthers(cluster).minus(idleBefore);
+      Map<String, Duration> after = cpuTimeByProcess(cluster);
+      Duration idle = cpuTimeOfOtherClusters(cluster).minus(idleBefore);
       LoadReport report = selling.get().total();
       Map<String, Double> spent = new LinkedHashMap<>();
       after.forEach(
           (name, time) ->
               spent.put(name, seconds(time.minus(before.getOrDefault(name, Duration.ZERO)))));
       String leader =
-          cluster.view().leader(SHARD).map(LocalClusterStatus.Member::name).orElse("nobody");
+          cluster.status().leader(SHARD).map(LocalClusterStatus.Member::name).orElse("nobody");
       return new ClusterSizeReport.Turn(
           cluster.urls().size(), leader, report, spent, seconds(idle));
     } catch (ExecutionException e) {
@@ -143,24 +144,24 @@ final class ClusterSizeBench {
     }
   }
 
-  private static boolean hasSome(SaleProgress now) {
+  private static boolean hasUnsoldSeats(SaleProgress now) {
     return now.free() + now.held() > 0;
   }
 
-  private Map<String, Duration> taken(LocalCluster cluster) {
+  private Map<String, Duration> cpuTimeByProcess(LocalCluster cluster) {
     Map<String, Duration> taken = new LinkedHashMap<>();
-    for (LocalClusterStatus.Member member : cluster.view().members()) {
+    for (LocalClusterStatus.Member member : cluster.status().members()) {
       taken.put(member.name(), processorTime.apply(member.process().pid()));
     }
     taken.put(ClusterSizeReport.FANS, processorTime.apply(ProcessHandle.current().pid()));
     return taken;
   }
 
-  private Duration takenByOthers(LocalCluster measured) {
+  private Duration cpuTimeOfOtherClusters(LocalCluster measured) {
     Duration taken = Duration.ZERO;
     for (LocalCluster cluster : clusters) {
       if (cluster != measured) {
-        for (LocalClusterStatus.Member member : cluster.view().members()) {
+        for (LocalClusterStatus.Member member : cluster.status().members()) {
           taken = taken.plus(processorTime.apply(member.process().pid()));
         }
       }
@@ -172,7 +173,7 @@ final class ClusterSizeBench {
     return time.toMillis() / 1000.0;
   }
 
-  private static String nodes(LocalCluster cluster) {
+  private static String formatNodeCount(LocalCluster cluster) {
     int count = cluster.urls().size();
     return count == 1 ? "1 node" : count + " nodes";
   }

@@ -85,22 +85,22 @@ public final class ClusterSizeBenchCommand implements Callable<Integer> {
 
   private int measure(NodeLauncher launcher)
       throws OnSaleException, IOException, InterruptedException {
-    byte[] drawing = drawing();
+    byte[] drawing = loadChart();
     ClusterSizeBench.Options options =
         new ClusterSizeBench.Options(fans, turns, warmSeconds, seconds);
     long diskWritesPerSecond = FsyncProbe.durableWritesPerSecond(launcher.folder());
-    List<LocalCluster> clusters = List.of(start(launcher, 1), start(launcher, nodes));
+    List<LocalCluster> clusters = List.of(startCluster(launcher, 1), startCluster(launcher, nodes));
     ClusterSizeReport report =
         new ClusterSizeBench(
                 clusters, drawing, options, ClusterSizeBench::processorTime, System.out::println)
             .measure(diskWritesPerSecond);
     System.out.println(report.text());
     System.out.println(report.json());
-    return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
+    return report.ok() ? ExitCode.OK : ExitCode.NOT_VERIFIED;
   }
 
   /** Clusters must start in sequence, so that each finds the earlier ones' ports taken. */
-  private static LocalCluster start(NodeLauncher launcher, int count)
+  private static LocalCluster startCluster(NodeLauncher launcher, int count)
       throws IOException, InterruptedException {
     System.out.println("Starting " + count + (count == 1 ? " node ..." : " nodes ..."));
     LocalCluster cluster =
@@ -111,7 +111,7 @@ public final class ClusterSizeBenchCommand implements Callable<Integer> {
     return cluster;
   }
 
-  private byte[] drawing() throws IOException {
+  private byte[] loadChart() throws IOException {
     return chart == null ? DemoArena.drawing() : Files.readAllBytes(chart);
   }
 }

@@ -158,7 +158,7 @@ public final class ComparisonBenchCommand implements Callable<Integer> {
           if (json != null) {
             Files.writeString(json, report.json() + "\n", UTF_8);
           }
-          return ExitCode.WELL;
+          return ExitCode.OK;
         });
   }
 }

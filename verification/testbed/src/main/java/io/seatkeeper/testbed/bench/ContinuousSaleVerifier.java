@@ -11,30 +11,30 @@ import org.jspecify.annotations.Nullable;
 public final class ContinuousSaleVerifier {
   private static final long EVERY_NANOS = Duration.ofSeconds(3).toNanos();
 
-  private final Counting counting;
+  private final SaleCheck counting;
   private CompletableFuture<SaleConsistencyCount> running = new CompletableFuture<>();
   private @Nullable SaleConsistencyCount last;
   private long nextNanos = System.nanoTime() + EVERY_NANOS;
 
   @FunctionalInterface
-  public interface Counting {
+  public interface SaleCheck {
     SaleConsistencyCount count() throws OnSaleException, InterruptedException;
   }
 
-  public ContinuousSaleVerifier(Counting counting) {
+  public ContinuousSaleVerifier(SaleCheck counting) {
     this.counting = counting;
     running.cancel(false);
   }
 
   /** Formats the last result, and starts the next check if it is due. Does not block. */
-  public String line() {
+  public String pollStatusLine() {
     if (running.isDone()) {
       if (!running.isCompletedExceptionally()) {
         last = running.join();
       }
       if (System.nanoTime() - nextNanos > 0) {
         nextNanos = System.nanoTime() + EVERY_NANOS;
-        running = start();
+        running = startCheck();
       }
     }
     SaleConsistencyCount count = last;
@@ -49,7 +49,7 @@ public final class ContinuousSaleVerifier {
   }
 
   /** A check that fails while the node is down is repeated in the next round. */
-  private CompletableFuture<SaleConsistencyCount> start() {
+  private CompletableFuture<SaleConsistencyCount> startCheck() {
     CompletableFuture<SaleConsistencyCount> result = new CompletableFuture<>();
     Thread.startVirtualThread(
         () -> {

@@ -23,7 +23,7 @@ final class CpuLoadProcess implements ShutdownCleanup.Part {
   private static final int THREADS = 4;
 
   private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-  private static final long GLANCE_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
+  private static final long SPIN_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
   private static final long END_SECONDS = 10;
 
   private final Process process;
@@ -53,7 +53,7 @@ final class CpuLoadProcess implements ShutdownCleanup.Part {
   }
 
   /** Returns the share of the core used so far, about one half. */
-  double share() {
+  double coreShare() {
     long nanos = process.info().totalCpuDuration().map(Duration::toNanos).orElse(0L);
     return (double) nanos / (System.nanoTime() - startNanos);
   }
@@ -72,9 +72,9 @@ final class CpuLoadProcess implements ShutdownCleanup.Part {
   }
 
   public static void main(String[] arguments) throws IOException {
-    Half half = new Half();
+    CpuBudget half = new CpuBudget();
     for (int number = 0; number < THREADS; number++) {
-      Thread.ofPlatform().daemon().start(() -> compete(half));
+      Thread.ofPlatform().daemon().start(() -> burnCpu(half));
     }
     int said;
     do {
@@ -83,27 +83,27 @@ final class CpuLoadProcess implements ShutdownCleanup.Part {
     } while (said >= 0);
   }
 
-  private static void compete(Half half) {
+  private static void burnCpu(CpuBudget half) {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     long beforeNanos = threads.getCurrentThreadCpuTime();
     while (true) {
-      long untilNanos = System.nanoTime() + GLANCE_NANOS;
+      long untilNanos = System.nanoTime() + SPIN_NANOS;
       while (System.nanoTime() - untilNanos < 0) {
         Thread.onSpinWait();
       }
       long nowNanos = threads.getCurrentThreadCpuTime();
-      LockSupport.parkNanos(half.take(nowNanos - beforeNanos));
+      LockSupport.parkNanos(half.charge(nowNanos - beforeNanos));
       beforeNanos = nowNanos;
     }
   }
 
   /** Half of each period. Unused time does not carry over. */
-  private static final class Half {
+  private static final class CpuBudget {
     private long period;
     private long leftNanos;
 
     /** Charges used CPU time, and returns the nanoseconds to sleep. */
-    synchronized long take(long nanos) {
+    synchronized long charge(long nanos) {
       long nowNanos = System.nanoTime();
       long now = Math.floorDiv(nowNanos, PERIOD_NANOS);
       if (now != period) {

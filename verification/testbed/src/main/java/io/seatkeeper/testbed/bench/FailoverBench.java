@@ -28,7 +28,7 @@ final class FailoverBench {
   private static final String NAME = "failover";
   private static final int CLIENTS = 6;
   private static final long PAUSE_MILLIS = 5;
-  private static final long BACK_MILLIS = 60_000;
+  private static final long RECOVERY_MILLIS = 60_000;
   private static final long CALM_MILLIS = 1_000;
   private static final long FROZEN_MILLIS = 5_000;
   private static final long CAUGHT_UP_MILLIS = 120_000;
@@ -70,10 +70,13 @@ final class FailoverBench {
       List<Double> kills = new ArrayList<>();
       List<Double> transfers = new ArrayList<>();
       for (int run = 1; run <= runs; run++) {
-        kills.add(freeze ? bench.freeze(workload, run, runs) : bench.kill(workload, run, runs));
+        kills.add(
+            freeze
+                ? bench.measureFreeze(workload, run, runs)
+                : bench.measureKill(workload, run, runs));
       }
       for (int run = 1; run <= runs; run++) {
-        transfers.add(bench.transfer(workload, run, runs));
+        transfers.add(bench.measureTransfer(workload, run, runs));
       }
       return new FailoverReport(
           cluster.urls().size(),
@@ -85,68 +88,68 @@ final class FailoverBench {
     }
   }
 
-  private double kill(SteadyHoldWorkload workload, int run, int runs)
+  private double measureKill(SteadyHoldWorkload workload, int run, int runs)
       throws OnSaleException, IOException, InterruptedException {
-    String leader = leader();
+    String leader = awaitLeader();
     ProcessSupervisor supervisor = cluster.supervisor(leader);
     workload.mark();
     supervisor.killAndHold();
-    double gapMillis = gap(workload);
+    double gapMillis = measureGapMillis(workload);
     supervisor.resume();
     awaitCaughtUp(leader);
-    tell(run, runs, "killed " + leader, gapMillis);
+    reportRun(run, runs, "killed " + leader, gapMillis);
     return gapMillis;
   }
 
-  private double freeze(SteadyHoldWorkload workload, int run, int runs)
+  private double measureFreeze(SteadyHoldWorkload workload, int run, int runs)
       throws OnSaleException, IOException, InterruptedException {
-    String leader = leader();
+    String leader = awaitLeader();
     workload.mark();
     try (var _ = PausedProcess.pause(cluster.supervisor(leader).status().pid())) {
       Thread.sleep(FROZEN_MILLIS);
     }
-    double gapMillis = gap(workload);
+    double gapMillis = measureGapMillis(workload);
     awaitCaughtUp(leader);
-    tell(run, runs, "froze " + leader, gapMillis);
+    reportRun(run, runs, "froze " + leader, gapMillis);
     return gapMillis;
   }
 
-  private double transfer(SteadyHoldWorkload workload, int run, int runs)
+  private double measureTransfer(SteadyHoldWorkload workload, int run, int runs)
       throws OnSaleException, IOException, InterruptedException {
-    String from = leader();
-    String to = next(from);
+    String from = awaitLeader();
+    String to = nextNodeAfter(from);
     workload.mark();
-    cluster.transfer(SHARD, to);
-    double gapMillis = gap(workload);
+    cluster.transferLeadership(SHARD, to);
+    double gapMillis = measureGapMillis(workload);
     boolean moved =
         cluster.await(
-            BACK_MILLIS,
+            RECOVERY_MILLIS,
             status -> status.leader(SHARD).filter(m -> m.name().equals(to)).isPresent());
     if (!moved) {
       throw new IOException("The leadership of " + SHARD + " did not move to " + to + ".");
     }
-    tell(run, runs, from + " gave up to " + to, gapMillis);
+    reportRun(run, runs, from + " gave up to " + to, gapMillis);
     return gapMillis;
   }
 
   /** Returns the longest gap between holds in milliseconds, once all clients have recovered. */
-  private static double gap(SteadyHoldWorkload workload)
+  private static double measureGapMillis(SteadyHoldWorkload workload)
       throws OnSaleException, InterruptedException {
-    workload.awaitEveryClient(BACK_MILLIS);
+    workload.awaitEveryClient(RECOVERY_MILLIS);
     Thread.sleep(CALM_MILLIS);
-    workload.awaitEveryClient(BACK_MILLIS);
+    workload.awaitEveryClient(RECOVERY_MILLIS);
     return workload.longestGapMillis();
   }
 
-  private String leader() throws IOException, InterruptedException {
-    if (!cluster.await(BACK_MILLIS, status -> status.leader(SHARD).isPresent())) {
+  private String awaitLeader() throws IOException, InterruptedException {
+    if (!cluster.await(RECOVERY_MILLIS, status -> status.leader(SHARD).isPresent())) {
       throw new IOException("Nobody leads " + SHARD + ".");
     }
-    return cluster.view().leader(SHARD).map(LocalClusterStatus.Member::name).orElseThrow();
+    return cluster.status().leader(SHARD).map(LocalClusterStatus.Member::name).orElseThrow();
   }
 
-  private String next(String name) {
-    List<LocalClusterStatus.Member> members = cluster.view().members();
+  private String nextNodeAfter(String name) {
+    List<LocalClusterStatus.Member> members = cluster.status().members();
     for (int position = 0; position < members.size(); position++) {
       if (members.get(position).name().equals(name)) {
         return members.get((position + 1) % members.size()).name();
@@ -159,21 +162,21 @@ final class FailoverBench {
   private void awaitCaughtUp(String name) throws IOException, InterruptedException {
     long wanted =
         cluster
-            .view()
+            .status()
             .leader(SHARD)
             .flatMap(member -> member.replica(SHARD))
             .map(NodeReadiness.ShardHealth::index)
             .orElse(0L);
     boolean caughtUp =
         cluster.await(
-            CAUGHT_UP_MILLIS, status -> status.ready() && hasComeTo(status, name, wanted));
+            CAUGHT_UP_MILLIS, status -> status.ready() && hasReachedIndex(status, name, wanted));
     if (!caughtUp) {
       throw new IOException(
-          name + " did not catch up. " + cluster.supervisor(name).status().lastWords());
+          name + " did not catch up. " + cluster.supervisor(name).status().lastOutput());
     }
   }
 
-  private static boolean hasComeTo(LocalClusterStatus status, String name, long index) {
+  private static boolean hasReachedIndex(LocalClusterStatus status, String name, long index) {
     return status
         .member(name)
         .flatMap(member -> member.replica(SHARD))
@@ -181,7 +184,7 @@ final class FailoverBench {
         .isPresent();
   }
 
-  private void tell(int run, int runs, String what, double gapMillis) {
+  private void reportRun(int run, int runs, String what, double gapMillis) {
     progress.accept(
         String.format(
             Locale.ROOT, "%2d of %d  %s: %.0f ms without a hold", run, runs, what, gapMillis));

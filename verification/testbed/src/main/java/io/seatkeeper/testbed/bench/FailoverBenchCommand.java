@@ -85,6 +85,6 @@ public final class FailoverBenchCommand implements Callable<Integer> {
     FailoverReport report =
         FailoverBench.measure(cluster, runs, freeze, warmSeconds, diskWritesPerSecond, progress);
     System.out.println(json ? report.json() : report.text());
-    return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
+    return report.ok() ? ExitCode.OK : ExitCode.NOT_VERIFIED;
   }
 }

@@ -24,7 +24,7 @@ record FailoverReport(
     List<Double> kills,
     List<Double> transfers) {
   private static final double KILL_MEDIAN_MILLIS = 1_500;
-  private static final double KILL_MOST_MILLIS = 4_000;
+  private static final double KILL_MAX_MILLIS = 4_000;
   private static final double TRANSFER_MEDIAN_MILLIS = 500;
 
   FailoverReport {
@@ -34,7 +34,7 @@ record FailoverReport(
 
   boolean ok() {
     return Median.of(kills) < KILL_MEDIAN_MILLIS
-        && most(kills) <= KILL_MOST_MILLIS
+        && max(kills) <= KILL_MAX_MILLIS
         && Median.of(transfers) < TRANSFER_MEDIAN_MILLIS;
   }
 
@@ -49,12 +49,12 @@ record FailoverReport(
         frozen ? "frozen" : "killed",
         Median.of(kills),
         KILL_MEDIAN_MILLIS,
-        most(kills),
-        KILL_MOST_MILLIS,
+        max(kills),
+        KILL_MAX_MILLIS,
         transfers.size(),
         Median.of(transfers),
         TRANSFER_MEDIAN_MILLIS,
-        most(transfers),
+        max(transfers),
         nodes,
         cores,
         diskWritesPerSecond,
@@ -66,18 +66,18 @@ record FailoverReport(
         .put("nodes", nodes)
         .put("cores", cores)
         .put("diskWritesPerSecond", diskWritesPerSecond)
-        .put("kills", gaps(kills))
-        .put("transfers", gaps(transfers))
+        .put("kills", gapsJson(kills))
+        .put("transfers", gapsJson(transfers))
         .put("ok", ok())
         .encode();
   }
 
-  private static JsonObject gaps(List<Double> millis) {
+  private static JsonObject gapsJson(List<Double> millis) {
     JsonArray all = new JsonArray();
     millis.forEach(gap -> all.add(rounded(gap)));
     return new JsonObject()
         .put("medianMs", rounded(Median.of(millis)))
-        .put("maxMs", rounded(most(millis)))
+        .put("maxMs", rounded(max(millis)))
         .put("gapsMs", all);
   }
 
@@ -85,7 +85,7 @@ record FailoverReport(
     return Math.round(millis * 10) / 10.0;
   }
 
-  private static double most(List<Double> values) {
+  private static double max(List<Double> values) {
     return values.stream().mapToDouble(Double::doubleValue).max().orElse(0);
   }
 }

@@ -70,7 +70,7 @@ public final class MetricsBenchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    NumberBounds.check("--pairs", pairs, MetricsOverheadReport.FEWEST_PAIRS, 1_000);
+    NumberBounds.check("--pairs", pairs, MetricsOverheadReport.MIN_PAIRS, 1_000);
     NumberBounds.check("--seconds", seconds, 1, 3_600);
     NumberBounds.check("--warm", warmSeconds, 1, 3_600);
     NumberBounds.check("--connections", connections, 1, 5_000);
@@ -84,21 +84,21 @@ public final class MetricsBenchCommand implements Callable<Integer> {
     Consumer<String> progress = System.out::println;
     int cores = Runtime.getRuntime().availableProcessors();
     long diskWritesPerSecond = FsyncProbe.durableWritesPerSecond(launcher.folder());
-    new PinnedCpuCore(loadCore).keepThisProcess();
-    MetricsBenchNode on = start(launcher.inSubfolder("on"), true);
-    MetricsBenchNode off = start(launcher.inSubfolder("off"), false);
+    new PinnedCpuCore(loadCore).pinThisProcess();
+    MetricsBenchNode on = startNode(launcher.inSubfolder("on"), true);
+    MetricsBenchNode off = startNode(launcher.inSubfolder("off"), false);
     for (MetricsBenchNode each : List.of(on, off)) {
       progress.accept("Warming up for " + warmSeconds + " s ...");
-      each.warm(warmSeconds);
+      each.warmUp(warmSeconds);
     }
     List<MetricsOverheadReport.Pair> measured = new MetricsBench(on, off, progress).measure(pairs);
     MetricsOverheadReport report = new MetricsOverheadReport(cores, diskWritesPerSecond, measured);
     System.out.println(report.text());
     System.out.println(report.json());
-    return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
+    return report.ok() ? ExitCode.OK : ExitCode.NOT_VERIFIED;
   }
 
-  private MetricsBenchNode start(NodeLauncher launcher, boolean metered)
+  private MetricsBenchNode startNode(NodeLauncher launcher, boolean metered)
       throws OnSaleException, IOException, InterruptedException {
     return MetricsBenchNode.start(
         launcher, metered, new PinnedCpuCore(nodeCore), connections, seconds);

@@ -34,7 +34,7 @@ record MetricsBenchNode(BenchNode node, HttpClient client, int connections, long
       throws OnSaleException, IOException, InterruptedException {
     String settings =
         "metrics:\n  enabled: " + metered + "\nretries:\n  window-millis: " + RETRY_MILLIS + "\n";
-    BenchNode node = launcher.startNode(core.prefix(), "-Xmx1024m", settings);
+    BenchNode node = launcher.startNode(core.commandPrefix(), "-Xmx1024m", settings);
     try (EventSetup setup = node.openSetup()) {
       setup.importDrawing(EVENT, DemoArena.drawing());
       setup.createEvent(EVENT, EVENT, "What meters cost");
@@ -44,8 +44,8 @@ record MetricsBenchNode(BenchNode node, HttpClient client, int connections, long
     return new MetricsBenchNode(node, client, connections, runSeconds);
   }
 
-  void warm(long seconds) throws OnSaleException, InterruptedException {
-    hold(0, seconds);
+  void warmUp(long seconds) throws OnSaleException, InterruptedException {
+    measureHoldRate(0, seconds);
   }
 
   @Override
@@ -53,14 +53,15 @@ record MetricsBenchNode(BenchNode node, HttpClient client, int connections, long
     CountDownLatch done = new CountDownLatch(1);
     Thread scraper = Thread.ofVirtual().name("scraper").start(() -> scrapeUntil(done));
     try {
-      return hold(1, runSeconds);
+      return measureHoldRate(1, runSeconds);
     } finally {
       done.countDown();
       scraper.join();
     }
   }
 
-  private double hold(long warmSeconds, long seconds) throws OnSaleException, InterruptedException {
+  private double measureHoldRate(long warmSeconds, long seconds)
+      throws OnSaleException, InterruptedException {
     List<URI> urls = List.of(node.process().url());
     return HoldBench.measure(
             new HoldBench.Options(urls, EVENT, node.secretKey(), connections, warmSeconds, seconds))

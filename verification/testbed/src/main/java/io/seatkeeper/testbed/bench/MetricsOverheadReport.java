@@ -14,7 +14,7 @@ import java.util.Locale;
  * @param pairs in the order they were measured
  */
 record MetricsOverheadReport(int cores, long diskWritesPerSecond, List<Pair> pairs) {
-  static final int FEWEST_PAIRS = 3;
+  static final int MIN_PAIRS = 3;
 
   private static final double MAX_COST = 0.05;
 
@@ -29,8 +29,8 @@ record MetricsOverheadReport(int cores, long diskWritesPerSecond, List<Pair> pai
 
   MetricsOverheadReport {
     pairs = List.copyOf(pairs);
-    if (pairs.size() < FEWEST_PAIRS) {
-      throw new IllegalArgumentException("fewer pairs than " + FEWEST_PAIRS + " say nothing");
+    if (pairs.size() < MIN_PAIRS) {
+      throw new IllegalArgumentException("fewer pairs than " + MIN_PAIRS + " say nothing");
     }
   }
 

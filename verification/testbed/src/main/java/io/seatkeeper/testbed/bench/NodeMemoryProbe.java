@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /** Measures the memory usage of a node's process from outside the process. */
 final class NodeMemoryProbe {
-  private static final long ANSWER_SECONDS = 30;
+  private static final long TIMEOUT_SECONDS = 30;
   private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s+(\\d+) kB");
 
   /** The one heap of some collectors, the two generations of others. */
@@ -22,13 +22,14 @@ final class NodeMemoryProbe {
   private NodeMemoryProbe() {}
 
   static long residentBytes(long pid) throws IOException {
-    return number(RESIDENT, Files.readString(Path.of("/proc", String.valueOf(pid), "status")));
+    return sumMatchedBytes(
+        RESIDENT, Files.readString(Path.of("/proc", String.valueOf(pid), "status")));
   }
 
   /** Forces a collection with {@code jcmd}. */
   static long liveHeapBytes(long pid) throws IOException, InterruptedException {
     jcmd(pid, "GC.run");
-    return number(USED, jcmd(pid, "GC.heap_info"));
+    return sumMatchedBytes(USED, jcmd(pid, "GC.heap_info"));
   }
 
   private static String jcmd(long pid, String command) throws IOException, InterruptedException {
@@ -38,13 +39,13 @@ final class NodeMemoryProbe {
     words.add(command);
     Process asking = new ProcessBuilder(words).redirectErrorStream(true).start();
     String said = new String(asking.getInputStream().readAllBytes(), UTF_8);
-    if (!asking.waitFor(ANSWER_SECONDS, TimeUnit.SECONDS) || asking.exitValue() != 0) {
+    if (!asking.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) || asking.exitValue() != 0) {
       throw new IOException("jcmd " + command + " failed: " + said);
     }
     return said;
   }
 
-  private static long number(Pattern pattern, String text) throws IOException {
+  private static long sumMatchedBytes(Pattern pattern, String text) throws IOException {
     Matcher found = pattern.matcher(text);
     if (!found.find()) {
       throw new IOException("no '" + pattern + "' in: " + text);

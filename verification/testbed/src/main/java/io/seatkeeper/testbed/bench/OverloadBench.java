@@ -2,7 +2,7 @@ package io.seatkeeper.testbed.bench;
 
 import io.seatkeeper.server.charts.BenchmarkVenue;
 import io.seatkeeper.server.cli.NodeProcess;
-import io.seatkeeper.testbed.bench.OverloadReport.Storm;
+import io.seatkeeper.testbed.bench.OverloadReport.Phase;
 import io.seatkeeper.testbed.harness.BenchNode;
 import io.seatkeeper.testbed.harness.CpuMeter;
 import io.seatkeeper.testbed.harness.NodeLauncher;
@@ -72,12 +72,12 @@ final class OverloadBench {
 
   OverloadReport measure() throws OnSaleException, IOException, InterruptedException {
     int cores = Runtime.getRuntime().availableProcessors();
-    new PinnedCpuCore(options.loadCore()).keepThisProcess();
-    List<String> onNodeCore = new PinnedCpuCore(options.nodeCore()).prefix();
+    new PinnedCpuCore(options.loadCore()).pinThisProcess();
+    List<String> onNodeCore = new PinnedCpuCore(options.nodeCore()).commandPrefix();
     BenchNode node = launcher.startNode(onNodeCore, "-Xmx2048m", "");
     DoubleSupplier competingShare = () -> 0;
     if (options.compete()) {
-      competingShare = launcher.cleanup().add(CpuLoadProcess.start(onNodeCore))::share;
+      competingShare = launcher.cleanup().add(CpuLoadProcess.start(onNodeCore))::coreShare;
     }
     return measure(cores, node.process(), node.secretKey(), competingShare);
   }
@@ -90,73 +90,76 @@ final class OverloadBench {
     }
     try (OpenLoopLoadGenerator generator =
         OpenLoopLoadGenerator.open(node.url(), CHART, key, options.connections())) {
-      warm(node, generator);
+      warmUp(node, generator);
       int atOnce = 0;
       double best = 0;
       for (int people : AT_ONCE) {
-        double seats = best(generator, people);
+        double seats = measurePeakRate(generator, people);
         progress.accept(
             String.format(Locale.ROOT, "%,d people at once: %,.0f seats/s", people, seats));
         atOnce = seats > best ? people : atOnce;
         best = Math.max(best, seats);
       }
-      List<Storm> three = new ArrayList<>();
-      List<Storm> ten = new ArrayList<>();
+      List<Phase> three = new ArrayList<>();
+      List<Phase> ten = new ArrayList<>();
       for (int turn = 0; turn < options.turns(); turn++) {
-        three.add(storm(node, generator, atOnce, 3));
-        ten.add(storm(node, generator, atOnce, 10));
+        three.add(measureOverload(node, generator, atOnce, 3));
+        ten.add(measureOverload(node, generator, atOnce, 10));
       }
       return new OverloadReport(
-          cores, competingShare.getAsDouble(), Storm.median(three), Storm.median(ten));
+          cores, competingShare.getAsDouble(), Phase.median(three), Phase.median(ten));
     }
   }
 
   /** Includes overload: its first occurrence makes the JIT compilers redo much of their work. */
-  private void warm(NodeProcess node, OpenLoopLoadGenerator generator)
+  private void warmUp(NodeProcess node, OpenLoopLoadGenerator generator)
       throws OnSaleException, IOException, InterruptedException {
     progress.accept("Warming up for at most " + options.warmSeconds() + " s ...");
     long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(options.warmSeconds());
     double compiling = 1;
     while (compiling > WARM_SHARE && System.nanoTime() - endNanos < 0) {
       CpuMeter meter = new CpuMeter(List.of(node.pid()));
-      generator.serve(FEW_AT_ONCE, WARM_SECONDS);
-      double best = generator.serve(WARM_AT_ONCE, WARM_SECONDS).seatsPerSecond();
-      generator.come(3 * best / SEATS_EACH, WARM_SECONDS, seats(best, WARM_SECONDS));
-      generator.settle();
-      generator.endShows();
+      generator.runClosedLoop(FEW_AT_ONCE, WARM_SECONDS);
+      double best = generator.runClosedLoop(WARM_AT_ONCE, WARM_SECONDS).seatsPerSecond();
+      generator.runAtRate(3 * best / SEATS_EACH, WARM_SECONDS, expectedSeats(best, WARM_SECONDS));
+      generator.drain();
+      generator.deleteUsedEvents();
       compiling = meter.compilingShare();
     }
     progress.accept(
         "The JIT compilers last took " + Math.round(100 * compiling) + " % of the node's core.");
   }
 
-  private static double best(OpenLoopLoadGenerator generator, int atOnce) throws IOException {
-    return generator.serve(atOnce, BEST_SECONDS).seatsPerSecond();
+  private static double measurePeakRate(OpenLoopLoadGenerator generator, int atOnce)
+      throws IOException {
+    return generator.runClosedLoop(atOnce, BEST_SECONDS).seatsPerSecond();
   }
 
   /** The peak is measured before and after, because the machine's speed varies. */
-  private Storm storm(NodeProcess node, OpenLoopLoadGenerator generator, int atOnce, int times)
+  private Phase measureOverload(
+      NodeProcess node, OpenLoopLoadGenerator generator, int atOnce, int times)
       throws OnSaleException, IOException, InterruptedException {
-    double best = best(generator, atOnce);
+    double best = measurePeakRate(generator, atOnce);
     double people = best / SEATS_EACH;
     OpenLoopStatistics before =
-        generator.come(people * CALM, CALM_SECONDS, seats(best * CALM, CALM_SECONDS));
-    generator.settle();
-    generator.endShows();
+        generator.runAtRate(people * CALM, CALM_SECONDS, expectedSeats(best * CALM, CALM_SECONDS));
+    generator.drain();
+    generator.deleteUsedEvents();
     long heapBefore = NodeMemoryProbe.liveHeapBytes(node.pid());
     long rssBefore = NodeMemoryProbe.residentBytes(node.pid());
     progress.accept(
         String.format(Locale.ROOT, "%d times as many people: %,.0f/s ...", times, people * times));
     OpenLoopStatistics during =
-        generator.come(people * times, options.seconds(), seats(best, options.seconds()));
+        generator.runAtRate(
+            people * times, options.seconds(), expectedSeats(best, options.seconds()));
     long rssAfter = NodeMemoryProbe.residentBytes(node.pid());
-    OpenLoopStatistics after = generator.come(people * CALM, CALM_SECONDS, 0);
-    generator.settle();
-    generator.endShows();
+    OpenLoopStatistics after = generator.runAtRate(people * CALM, CALM_SECONDS, 0);
+    generator.drain();
+    generator.deleteUsedEvents();
     long heapAfter = NodeMemoryProbe.liveHeapBytes(node.pid());
-    Storm storm =
-        new Storm(
-            (best + best(generator, atOnce)) / 2,
+    Phase storm =
+        new Phase(
+            (best + measurePeakRate(generator, atOnce)) / 2,
             before,
             during,
             after,
@@ -165,7 +168,7 @@ final class OverloadBench {
     return storm;
   }
 
-  private static long seats(double perSecond, int seconds) {
+  private static long expectedSeats(double perSecond, int seconds) {
     return (long) (perSecond * seconds);
   }
 }

@@ -106,6 +106,6 @@ public final class OverloadBenchCommand implements Callable<Integer> {
             nodeCore, loadCore, warmSeconds, seconds, turns, connections, compete);
     OverloadReport report = new OverloadBench(options, launcher, progress).measure();
     System.out.println(json ? report.json() : report.text());
-    return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
+    return report.ok() ? ExitCode.OK : ExitCode.NOT_VERIFIED;
   }
 }

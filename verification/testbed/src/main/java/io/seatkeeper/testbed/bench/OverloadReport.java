@@ -14,10 +14,10 @@ import java.util.Locale;
  * @param three three times as many people as buy the most seats
  * @param ten ten times as many
  */
-record OverloadReport(int cores, double competingShare, Storm three, Storm ten) {
+record OverloadReport(int cores, double competingShare, Phase three, Phase ten) {
   private static final double OF_BEST = 0.9;
   private static final double HELD_MILLIS = 1_000;
-  private static final double REFUSED_MILLIS = 100;
+  private static final double REJECTED_MILLIS = 100;
   private static final int NORMAL_SECONDS = 5;
 
   /** The heap allowed for one retained outcome and its audit record, with a margin. */
@@ -32,10 +32,10 @@ record OverloadReport(int cores, double competingShare, Storm three, Storm ten) 
   /**
    * One overload phase, between two periods of normal load.
    *
-   * @param best the mean of the peak seats per second before and after
+   * @param peak the mean of the peak seats per second before and after
    */
-  record Storm(
-      double best,
+  record Phase(
+      double peak,
       OpenLoopStatistics before,
       OpenLoopStatistics during,
       OpenLoopStatistics after,
@@ -46,9 +46,9 @@ record OverloadReport(int cores, double competingShare, Storm three, Storm ten) 
     private static final double AS_MANY = 0.9;
 
     /** The one with the median share of the peak; of an even number, the lower one. */
-    static Storm median(List<Storm> turns) {
+    static Phase median(List<Phase> turns) {
       return turns.stream()
-          .sorted(Comparator.comparingDouble(Storm::share))
+          .sorted(Comparator.comparingDouble(Phase::shareOfPeak))
           .toList()
           .get((turns.size() - 1) / 2);
     }
@@ -57,10 +57,10 @@ record OverloadReport(int cores, double competingShare, Storm three, Storm ten) 
       return String.format(
           Locale.ROOT,
           "  sold %.0f %% of %,.0f seats/s, rejected %,.0f/s (p99 %,.0f ms)",
-          100 * share(),
-          best,
-          during.refusals().perSecond(),
-          during.refusals().p99Millis());
+          100 * shareOfPeak(),
+          peak,
+          during.rejections().perSecond(),
+          during.rejections().p99Millis());
     }
 
     /**
@@ -71,7 +71,7 @@ record OverloadReport(int cores, double competingShare, Storm three, Storm ten) 
       List<OpenLoopStatistics.Second> seconds = after.seconds();
       int normal = 0;
       for (int second = 0; second < seconds.size(); second++) {
-        normal = asBefore(seconds.get(second)) ? normal + 1 : 0;
+        normal = isBackToNormal(seconds.get(second)) ? normal + 1 : 0;
         if (normal == IN_A_ROW) {
           return second + 1 - IN_A_ROW;
         }
@@ -79,7 +79,7 @@ record OverloadReport(int cores, double competingShare, Storm three, Storm ten) 
       return seconds.size();
     }
 
-    private boolean asBefore(OpenLoopStatistics.Second second) {
+    private boolean isBackToNormal(OpenLoopStatistics.Second second) {
       double p99Millis = before.holds().p99Millis();
       return second.refused() == 0
           && second.holds() >= AS_MANY * before.holds().perSecond()
@@ -88,44 +88,44 @@ record OverloadReport(int cores, double competingShare, Storm three, Storm ten) 
 
     /** Whether the heap grew by no more than the retained outcomes need. */
     boolean memoryFlat() {
-      long changes = 2 * (during.people().gotThrough() + after.people().gotThrough());
+      long changes = 2 * (during.buyers().completed() + after.buyers().completed());
       return memory.heapBytesAfter() - memory.heapBytesBefore()
           <= changes * REMEMBERED_BYTES + SLACK_BYTES;
     }
 
-    private boolean kept() {
-      return during.seatsPerSecond() >= OF_BEST * best
+    private boolean meetsTargets() {
+      return during.seatsPerSecond() >= OF_BEST * peak
           && during.holds().p99Millis() <= HELD_MILLIS
-          && during.refusals().p99Millis() <= REFUSED_MILLIS
-          && during.refusals().silent() == 0
-          && during.otherwise() == 0
+          && during.rejections().p99Millis() <= REJECTED_MILLIS
+          && during.rejections().withoutRetryAfter() == 0
+          && during.errors() == 0
           && normalAfterSeconds() <= NORMAL_SECONDS
           && memoryFlat();
     }
 
     private JsonObject json() {
-      OpenLoopStatistics.People people = during.people();
+      OpenLoopStatistics.Buyers people = during.buyers();
       return new JsonObject()
           .put("limitHoldsPerSecond", 0)
           .put("offeredPerSecond", Math.round(people.offeredPerSecond()))
-          .put("sentPerSecond", Math.round(people.camePerSecond()))
+          .put("sentPerSecond", Math.round(people.arrivedPerSecond()))
           .put("donePerSecond", Math.round(during.seatsPerSecond()))
-          .put("ofBest", Math.round(100 * share()) / 100.0)
-          .put("gotThrough", people.gotThrough())
+          .put("ofBest", Math.round(100 * shareOfPeak()) / 100.0)
+          .put("gotThrough", people.completed())
           .put("gaveUp", people.gaveUp())
           .put("holdsEnded", people.holdsEnded())
-          .put("stillInLine", people.stillInLine())
-          .put("refusedPerSecond", Math.round(during.refusals().perSecond()))
-          .put("refusedSilently", during.refusals().silent())
-          .put("bookingsRefused", during.refusals().ofBookings())
-          .put("otherwise", during.otherwise())
+          .put("stillInLine", people.stillQueued())
+          .put("refusedPerSecond", Math.round(during.rejections().perSecond()))
+          .put("refusedSilently", during.rejections().withoutRetryAfter())
+          .put("bookingsRefused", during.rejections().ofBookings())
+          .put("otherwise", during.errors())
           .put("calmP99Ms", before.holds().p99Millis())
           .put("doneP50Ms", during.holds().p50Millis())
           .put("doneP99Ms", during.holds().p99Millis())
           .put("preparedP99Ms", during.preparedHoldP99Millis())
           .put("bookingP99Ms", during.bookings().p99Millis())
-          .put("refusedP99Ms", during.refusals().p99Millis())
-          .put("refusedOnceSentP99Ms", during.refusals().onceSentP99Millis())
+          .put("refusedP99Ms", during.rejections().p99Millis())
+          .put("refusedOnceSentP99Ms", during.rejections().onceSentP99Millis())
           .put("normalAfterSeconds", normalAfterSeconds())
           .put("heapMegabytesBefore", megabytes(memory.heapBytesBefore()))
           .put("heapMegabytesAfter", megabytes(memory.heapBytesAfter()))
@@ -136,13 +136,13 @@ record OverloadReport(int cores, double competingShare, Storm three, Storm ten) 
           .put("loadWasLimit", during.senderWasLimit());
     }
 
-    private double share() {
-      return during.seatsPerSecond() / Math.max(1, best);
+    private double shareOfPeak() {
+      return during.seatsPerSecond() / Math.max(1, peak);
     }
 
     private String text() {
-      OpenLoopStatistics.People people = during.people();
-      OpenLoopStatistics.Refusals refusals = during.refusals();
+      OpenLoopStatistics.Buyers people = during.buyers();
+      OpenLoopStatistics.Rejections refusals = during.rejections();
       String text =
           String.format(
               Locale.ROOT,
@@ -159,14 +159,14 @@ record OverloadReport(int cores, double competingShare, Storm three, Storm ten) 
                 the load took %.0f %% of its core and was %.1f ms late (p99)\
               """,
               during.seatsPerSecond(),
-              100 * share(),
-              best,
+              100 * shareOfPeak(),
+              peak,
               people.offeredPerSecond(),
-              people.camePerSecond(),
-              people.gotThrough(),
+              people.arrivedPerSecond(),
+              people.completed(),
               people.gaveUp(),
               people.holdsEnded(),
-              people.stillInLine(),
+              people.stillQueued(),
               during.holds().perSecond(),
               during.holds().p50Millis(),
               during.holds().p99Millis(),
@@ -176,9 +176,9 @@ record OverloadReport(int cores, double competingShare, Storm three, Storm ten) 
               refusals.perSecond(),
               refusals.p99Millis(),
               refusals.onceSentP99Millis(),
-              refusals.silent(),
+              refusals.withoutRetryAfter(),
               refusals.ofBookings(),
-              during.otherwise(),
+              during.errors(),
               before.holds().p99Millis(),
               normalAfterSeconds(),
               megabytes(memory.heapBytesBefore()),
@@ -196,11 +196,11 @@ record OverloadReport(int cores, double competingShare, Storm three, Storm ten) 
   }
 
   private double bestSeatsPerSecond() {
-    return Math.max(three.best(), ten.best());
+    return Math.max(three.peak(), ten.peak());
   }
 
   boolean ok() {
-    return three.kept() && ten.kept();
+    return three.meetsTargets() && ten.meetsTargets();
   }
 
   String text() {

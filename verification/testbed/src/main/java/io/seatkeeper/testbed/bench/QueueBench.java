@@ -59,7 +59,7 @@ final class QueueBench {
       setup.importDrawing(EVENT, DemoArena.drawing());
       setup.createEvent(EVENT, EVENT, "Line", true);
       setup.openWaitingRoom(EVENT, UNTIL_SALE.multipliedBy(2), Duration.ofMinutes(2), SESSION);
-      setup.announce(EVENT, Instant.now().plus(UNTIL_SALE));
+      setup.scheduleSale(EVENT, Instant.now().plus(UNTIL_SALE));
     }
     URI url = node.process().url();
     Path folder = launcher.folder();
@@ -72,7 +72,7 @@ final class QueueBench {
             options.clients(),
             options.joiners())) {
       atNode.run(true, options.warmSeconds());
-      byte[] joined = atNode.lastAnswer();
+      byte[] joined = atNode.lastResponse();
       atNode.run(false, options.warmSeconds());
       int port = FreePort.any();
       AttachedProcess bare =
@@ -81,7 +81,7 @@ final class QueueBench {
                   BaselineQueueHandler.class,
                   port,
                   folder.resolve("bare.log"),
-                  Files.write(folder.resolve("line"), atNode.lastAnswer()),
+                  Files.write(folder.resolve("line"), atNode.lastResponse()),
                   Files.write(folder.resolve("joined"), joined)));
       try (QueueLoadGenerator atBare =
           new QueueLoadGenerator(
@@ -102,22 +102,22 @@ final class QueueBench {
       throws IOException, InterruptedException {
     long heapBytes = NodeMemoryProbe.liveHeapBytes(node.process().pid());
     long logEntries = readLogIndex(node);
-    long joinedBefore = atNode.joined();
-    QueueBenchReport.Pair looks = inTurn("look", false, atNode, atBare);
-    QueueBenchReport.Pair joins = inTurn("join", true, atNode, atBare);
+    long joinedBefore = atNode.joinCount();
+    QueueBenchReport.Pair polls = measureAlternately("look", false, atNode, atBare);
+    QueueBenchReport.Pair joins = measureAlternately("join", true, atNode, atBare);
     progress.accept("Until " + options.people() + " have joined ...");
     atNode.joinUpTo(joinedBefore + options.people());
     return new QueueBenchReport(
         options.clients(),
         joins,
-        looks,
+        polls,
         new QueueBenchReport.Growth(
-            atNode.joined() - joinedBefore,
+            atNode.joinCount() - joinedBefore,
             NodeMemoryProbe.liveHeapBytes(node.process().pid()) - heapBytes,
             readLogIndex(node) - logEntries));
   }
 
-  private QueueBenchReport.Pair inTurn(
+  private QueueBenchReport.Pair measureAlternately(
       String what, boolean join, QueueLoadGenerator atNode, QueueLoadGenerator atBare)
       throws IOException {
     progress.accept("People " + what + " ...");

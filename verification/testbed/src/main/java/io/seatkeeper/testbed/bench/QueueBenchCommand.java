@@ -97,6 +97,6 @@ public final class QueueBenchCommand implements Callable<Integer> {
                 progress)
             .measure(launcher);
     System.out.println(json ? report.json() : report.text());
-    return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
+    return report.ok() ? ExitCode.OK : ExitCode.NOT_VERIFIED;
   }
 }

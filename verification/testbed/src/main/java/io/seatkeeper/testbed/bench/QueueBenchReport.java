@@ -8,9 +8,9 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
 /** Queue join and poll rates, compared with a baseline handler that does no work. */
-record QueueBenchReport(int clients, Pair joins, Pair looks, Growth growth) {
-  static final double JOINS_WANTED = 0.4;
-  static final double LOOKS_WANTED = 0.8;
+record QueueBenchReport(int clients, Pair joins, Pair polls, Growth growth) {
+  static final double JOIN_TARGET = 0.4;
+  static final double POLL_TARGET = 0.8;
 
   record Pair(List<Measurement> node, List<Measurement> bare) {
     Pair {
@@ -18,7 +18,7 @@ record QueueBenchReport(int clients, Pair joins, Pair looks, Growth growth) {
       bare = List.copyOf(bare);
     }
 
-    double share() {
+    double shareOfBaseline() {
       return median(node, Measurement::perSecond) / median(bare, Measurement::perSecond);
     }
   }
@@ -31,12 +31,12 @@ record QueueBenchReport(int clients, Pair joins, Pair looks, Growth growth) {
   }
 
   boolean ok() {
-    return joins.share() >= JOINS_WANTED && looks.share() >= LOOKS_WANTED;
+    return joins.shareOfBaseline() >= JOIN_TARGET && polls.shareOfBaseline() >= POLL_TARGET;
   }
 
   String text() {
-    return line("joins", joins, JOINS_WANTED)
-        + line("looks", looks, LOOKS_WANTED)
+    return formatComparison("joins", joins, JOIN_TARGET)
+        + formatComparison("looks", polls, POLL_TARGET)
         + String.format(
             Locale.ROOT,
             "%,d people who joined took %,d KB of heap and %,d entries in the log.",
@@ -45,7 +45,7 @@ record QueueBenchReport(int clients, Pair joins, Pair looks, Growth growth) {
             growth.logEntries());
   }
 
-  private static String line(String what, Pair pair, double wanted) {
+  private static String formatComparison(String what, Pair pair, double wanted) {
     return String.format(
         Locale.ROOT,
         "%s: %,.0f a second (p50 %.1f ms, p99 %.1f ms, %.1f µs of processor time each); the bare"
@@ -57,7 +57,7 @@ record QueueBenchReport(int clients, Pair joins, Pair looks, Growth growth) {
         median(pair.node(), Measurement::serverMicros),
         median(pair.bare(), Measurement::perSecond),
         median(pair.bare(), Measurement::serverMicros),
-        pair.share(),
+        pair.shareOfBaseline(),
         wanted);
   }
 
@@ -65,7 +65,7 @@ record QueueBenchReport(int clients, Pair joins, Pair looks, Growth growth) {
     return new JsonObject()
         .put("clients", clients)
         .put("joins", json(joins))
-        .put("looks", json(looks))
+        .put("looks", json(polls))
         .put("people", growth.people())
         .put("heapBytes", growth.heapBytes())
         .put("logEntries", growth.logEntries())
@@ -81,6 +81,6 @@ record QueueBenchReport(int clients, Pair joins, Pair looks, Growth growth) {
         .put("serverMicros", median(pair.node(), Measurement::serverMicros))
         .put("bareMicros", median(pair.bare(), Measurement::serverMicros))
         .put("barePerSecond", Math.round(median(pair.bare(), Measurement::perSecond)))
-        .put("share", Math.round(pair.share() * 1000) / 1000.0);
+        .put("share", Math.round(pair.shareOfBaseline() * 1000) / 1000.0);
   }
 }

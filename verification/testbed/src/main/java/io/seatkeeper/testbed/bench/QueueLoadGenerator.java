@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * calling thread; each sends its next request as soon as it has a response.
  */
 final class QueueLoadGenerator
-    implements AutoCloseable, ClosedLoopDriver.Workload<QueueLoadGenerator.Person> {
+    implements AutoCloseable, ClosedLoopDriver.Workload<QueueLoadGenerator.Client> {
   /** Not measured: joins are batched, so it takes a while until all clients are active. */
   private static final long RAMP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -26,26 +26,26 @@ final class QueueLoadGenerator
   private static final int NUMBER_DIGITS = 18;
 
   private final ProcessorTime processorTime;
-  private final RawHttpResponse answer = new RawHttpResponse();
-  private final ClosedLoopDriver<Person> driver;
-  private final List<Person> people = new ArrayList<>();
-  private final int lookers;
-  private final ByteBuffer look;
+  private final RawHttpResponse response = new RawHttpResponse();
+  private final ClosedLoopDriver<Client> driver;
+  private final List<Client> people = new ArrayList<>();
+  private final int pollers;
+  private final ByteBuffer poll;
   private final ByteBuffer join;
   private final int slipAt;
   private boolean joining;
-  private boolean asking;
+  private boolean sending;
   private long joined;
-  private byte[] lastAnswer = {};
+  private byte[] lastResponse = {};
 
-  static final class Person {
+  static final class Client {
     private long askedNanos;
   }
 
   /** Opens one connection per joiner. There must be no more pollers than joiners. */
-  QueueLoadGenerator(InetSocketAddress address, long pid, String event, int lookers, int joiners)
+  QueueLoadGenerator(InetSocketAddress address, long pid, String event, int pollers, int joiners)
       throws IOException {
-    this.lookers = lookers;
+    this.pollers = pollers;
     processorTime = new ProcessorTime(List.of(pid));
     String path = " /v1/events/" + event + "/line HTTP/1.1\r\nhost: localhost\r\n";
     String body = "{\"slip\":\"" + "A".repeat(SLIP_CHARACTERS) + "\"}";
@@ -55,16 +55,17 @@ final class QueueLoadGenerator
             + "content-type: application/json\r\ncontent-length: "
             + body.length()
             + "\r\n\r\n";
-    look = direct("GET" + path + "\r\n");
-    join = direct(head + body);
+    poll = toDirectBuffer("GET" + path + "\r\n");
+    join = toDirectBuffer(head + body);
     slipAt = head.length() + body.indexOf('A');
-    driver = new ClosedLoopDriver<>("the server", List.of(address), joiners, _ -> {}, answer, this);
+    driver =
+        new ClosedLoopDriver<>("the server", List.of(address), joiners, _ -> {}, response, this);
     for (int number = 0; number < joiners; number++) {
-      people.add(new Person());
+      people.add(new Client());
     }
   }
 
-  private static ByteBuffer direct(String text) {
+  private static ByteBuffer toDirectBuffer(String text) {
     byte[] bytes = text.getBytes(ISO_8859_1);
     return ByteBuffer.allocateDirect(bytes.length).put(bytes).flip();
   }
@@ -72,58 +73,58 @@ final class QueueLoadGenerator
   /** Measures one window of joins or polls. */
   ClosedLoopDriver.Measurement run(boolean join, long seconds) throws IOException {
     joining = join;
-    asking = true;
-    people.subList(0, join ? people.size() : lookers).forEach(driver::sendNow);
+    sending = true;
+    people.subList(0, join ? people.size() : pollers).forEach(driver::sendNow);
     driver.runUntil(System.nanoTime() + RAMP_NANOS);
     ClosedLoopDriver.Measurement window = driver.measure(seconds, processorTime);
-    settle();
+    drain();
     return window;
   }
 
   void joinUpTo(long people) throws IOException {
     joining = true;
-    asking = true;
+    sending = true;
     this.people.forEach(driver::sendNow);
     while (joined < people) {
       driver.poll();
     }
-    settle();
+    drain();
   }
 
-  long joined() {
+  long joinCount() {
     return joined;
   }
 
-  byte[] lastAnswer() {
-    return lastAnswer;
+  byte[] lastResponse() {
+    return lastResponse;
   }
 
-  private void settle() throws IOException {
-    asking = false;
+  private void drain() throws IOException {
+    sending = false;
     driver.drain();
-    lastAnswer = answer.soFar();
+    lastResponse = response.receivedBytes();
   }
 
   @Override
-  public ByteBuffer encodeRequest(Person person) {
-    person.askedNanos = System.nanoTime();
+  public ByteBuffer encodeRequest(Client client) {
+    client.askedNanos = System.nanoTime();
     if (!joining) {
-      return look.rewind();
+      return poll.rewind();
     }
     join.position(slipAt);
-    PaddedNumber.write(join, person.askedNanos, NUMBER_DIGITS);
+    PaddedNumber.write(join, client.askedNanos, NUMBER_DIGITS);
     return join.rewind();
   }
 
   @Override
-  public void onResponse(Person person) throws IOException {
-    if (answer.status() != (joining ? 201 : 200)) {
-      throw new IOException("the server answered " + answer);
+  public void onResponse(Client client) throws IOException {
+    if (response.status() != (joining ? 201 : 200)) {
+      throw new IOException("the server answered " + response);
     }
     joined += joining ? 1 : 0;
-    driver.recordLatency(System.nanoTime() - person.askedNanos);
-    if (asking) {
-      driver.sendNow(person);
+    driver.recordLatency(System.nanoTime() - client.askedNanos);
+    if (sending) {
+      driver.sendNow(client);
     }
   }
 

@@ -17,7 +17,7 @@ record RecordedResponse(int status, List<CharSequence> headers, Buffer body) {
     headers = List.copyOf(headers);
   }
 
-  static RecordedResponse of(byte[] answer) {
+  static RecordedResponse parse(byte[] answer) {
     String text = new String(answer, ISO_8859_1);
     int end = text.indexOf(END);
     List<String> lines = text.substring(0, end).lines().toList();
@@ -33,7 +33,7 @@ record RecordedResponse(int status, List<CharSequence> headers, Buffer body) {
         Buffer.buffer(text.substring(end + END.length()).getBytes(ISO_8859_1)));
   }
 
-  void give(HttpServerResponse response) {
+  void replayTo(HttpServerResponse response) {
     response.setStatusCode(status);
     for (int at = 0; at < headers.size(); at += 2) {
       response.putHeader(headers.get(at), headers.get(at + 1));

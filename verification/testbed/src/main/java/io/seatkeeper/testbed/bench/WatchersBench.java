@@ -41,18 +41,18 @@ final class WatchersBench {
   private static final String NODE_OPTIONS = "-Xmx2g";
   private static final int CLIENTS = 4;
   private static final long PAUSE_MILLIS = 20;
-  private static final long PATIENCE_MILLIS = 120_000;
-  private static final long LOOK_MILLIS = 100;
+  private static final long TIMEOUT_MILLIS = 120_000;
+  private static final long POLL_MILLIS = 100;
   private static final long WARM_MILLIS = 3_000;
 
   private final NodeLauncher launcher;
-  private final int people;
+  private final int watcherCount;
   private final int seconds;
   private final Consumer<String> progress;
 
-  WatchersBench(NodeLauncher launcher, int people, int seconds, Consumer<String> progress) {
+  WatchersBench(NodeLauncher launcher, int watcherCount, int seconds, Consumer<String> progress) {
     this.launcher = launcher;
-    this.people = people;
+    this.watcherCount = watcherCount;
     this.seconds = seconds;
     this.progress = progress;
   }
@@ -68,7 +68,7 @@ final class WatchersBench {
             ProgramClasspath.STARTERS,
             List.of("init", "--config", node.config().toString()));
     if (!founding.ok()) {
-      throw new IOException("The node could not be founded. " + founding.words());
+      throw new IOException("The node could not be founded. " + founding.lastOutput());
     }
     Path keys = folder.resolve("keys");
     Path log = folder.resolve("gateway.log");
@@ -81,10 +81,10 @@ final class WatchersBench {
       setup.importDrawing(EVENT, DemoArena.drawing());
       setup.createEvent(EVENT, EVENT, "Watched");
     }
-    return watch(gateway, key, log);
+    return measureWatchers(gateway, key, log);
   }
 
-  private WatchersReport watch(NodeProcess gateway, String key, Path log)
+  private WatchersReport measureWatchers(NodeProcess gateway, String key, Path log)
       throws OnSaleException, IOException, InterruptedException {
     SteadyHoldWorkload.Options sale =
         new SteadyHoldWorkload.Options(List.of(gateway.url()), EVENT, key, CLIENTS, PAUSE_MILLIS);
@@ -92,18 +92,21 @@ final class WatchersBench {
       Thread.sleep(WARM_MILLIS);
     }
     long heapBefore = NodeMemoryProbe.liveHeapBytes(gateway.pid());
-    WatchersReport.Shown watched;
+    WatchersReport.Usage watched;
     long logBytes;
-    try (SimulatedMapWatchers watchers = SimulatedMapWatchers.open(gateway.url(), EVENT, people)) {
+    try (SimulatedMapWatchers watchers =
+        SimulatedMapWatchers.open(gateway.url(), EVENT, watcherCount)) {
       try (SteadyHoldWorkload _ = SteadyHoldWorkload.start(sale)) {
-        int shown = await(watchers, 0, SimulatedMapWatchers.Count::shown);
+        int shown = awaitAllWatchers(watchers, 0, SimulatedMapWatchers.Count::shown);
         progress.accept(shown + " see the map; it sells for " + seconds + " s beside them ...");
         Thread.sleep(TimeUnit.SECONDS.toMillis(seconds));
       }
-      int told = await(watchers, version(gateway.url()), SimulatedMapWatchers.Count::upToDate);
+      int told =
+          awaitAllWatchers(
+              watchers, fetchEventVersion(gateway.url()), SimulatedMapWatchers.Count::upToDate);
       watched =
-          new WatchersReport.Shown(
-              people,
+          new WatchersReport.Usage(
+              watcherCount,
               told,
               NodeMemoryProbe.liveHeapBytes(gateway.pid()) - heapBefore,
               NodeMemoryProbe.residentBytes(gateway.pid()));
@@ -115,20 +118,20 @@ final class WatchersBench {
   }
 
   /** Waits until the count includes every watcher, or times out. Returns the count. */
-  private int await(
+  private int awaitAllWatchers(
       SimulatedMapWatchers watchers, long version, ToIntFunction<SimulatedMapWatchers.Count> what)
       throws InterruptedException {
-    long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS);
+    long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS);
     int count = 0;
-    watchers.upTo(version);
-    while (count < people && System.nanoTime() - deadlineNanos < 0) {
-      Thread.sleep(LOOK_MILLIS);
+    watchers.setTargetVersion(version);
+    while (count < watcherCount && System.nanoTime() - deadlineNanos < 0) {
+      Thread.sleep(POLL_MILLIS);
       count = what.applyAsInt(watchers.count());
     }
     return count;
   }
 
-  private static long version(URI url) throws IOException, InterruptedException {
+  private static long fetchEventVersion(URI url) throws IOException, InterruptedException {
     try (HttpClient client = HttpClient.newHttpClient()) {
       HttpRequest map =
           HttpRequest.newBuilder(url.resolve("/v1/events/" + EVENT + "/objects")).build();

@@ -58,6 +58,6 @@ public final class WatchersBenchCommand implements Callable<Integer> {
     Consumer<String> progress = json ? System.err::println : System.out::println;
     WatchersReport report = new WatchersBench(launcher, watchers, seconds, progress).measure();
     System.out.println(json ? report.json() : report.text());
-    return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
+    return report.ok() ? ExitCode.OK : ExitCode.NOT_VERIFIED;
   }
 }

@@ -9,25 +9,25 @@ import java.util.Locale;
  * @param logBytes what it wrote into its log when all left at once
  * @param alive whether it still ran afterwards
  */
-record WatchersReport(Shown shown, long logBytes, boolean alive) {
+record WatchersReport(Usage usage, long logBytes, boolean alive) {
   private static final long MAX_BYTES = 15 * 1024;
 
   /**
    * The state while the watchers were connected.
    *
-   * @param told watchers that received the last change
+   * @param upToDate watchers that received the last change
    * @param heapBytes the growth of the live heap
    */
-  record Shown(int people, int told, long heapBytes, long residentBytes) {
+  record Usage(int watchers, int upToDate, long heapBytes, long residentBytes) {
     long heapBytesEach() {
-      return heapBytes / people;
+      return heapBytes / watchers;
     }
   }
 
   boolean ok() {
     return alive
-        && shown.told() == shown.people()
-        && shown.heapBytesEach() <= MAX_BYTES
+        && usage.upToDate() == usage.watchers()
+        && usage.heapBytesEach() <= MAX_BYTES
         && logBytes == 0;
   }
 
@@ -36,20 +36,20 @@ record WatchersReport(Shown shown, long logBytes, boolean alive) {
         Locale.ROOT,
         "%,d of %,d watchers were told of the last change; %.1f KB of heap each; the gateway had"
             + " %,d MB of memory. When all left it wrote %,d bytes into its log%s.",
-        shown.told(),
-        shown.people(),
-        shown.heapBytesEach() / 1024.0,
-        shown.residentBytes() / (1024 * 1024),
+        usage.upToDate(),
+        usage.watchers(),
+        usage.heapBytesEach() / 1024.0,
+        usage.residentBytes() / (1024 * 1024),
         logBytes,
         alive ? "" : ", and ended");
   }
 
   String json() {
     return new JsonObject()
-        .put("watchers", shown.people())
-        .put("told", shown.told())
-        .put("heapBytesEach", shown.heapBytesEach())
-        .put("residentBytes", shown.residentBytes())
+        .put("watchers", usage.watchers())
+        .put("told", usage.upToDate())
+        .put("heapBytesEach", usage.heapBytesEach())
+        .put("residentBytes", usage.residentBytes())
         .put("logBytes", logBytes)
         .put("alive", alive)
         .put("ok", ok())

@@ -56,22 +56,22 @@ public final class AotTrainingCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     try (TemporaryFolder folder = TemporaryFolder.create("seatkeeper-prepare-")) {
-      boolean ok = sellAlone(folder.path().resolve("alone")) && sellTogether(folder.path());
-      return ok ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
+      boolean ok = sellOnSingleNode(folder.path().resolve("alone")) && sellOnCluster(folder.path());
+      return ok ? ExitCode.OK : ExitCode.NOT_VERIFIED;
     } catch (IOException | OnSaleException e) {
       throw new CommandException(ExitCode.BROKEN, String.valueOf(e.getMessage()), e);
     }
   }
 
-  private static boolean sellAlone(Path data)
+  private static boolean sellOnSingleNode(Path data)
       throws IOException, OnSaleException, InterruptedException {
-    try (SeatkeeperServer server = start(NodeConfig.in(data), 0)) {
+    try (SeatkeeperServer server = startNode(NodeConfig.in(data), 0)) {
       return sell(server, List.of(server.port()));
     }
   }
 
   /** A cluster as in production: with TLS, and with a gateway in front of the first node. */
-  private static boolean sellTogether(Path folder)
+  private static boolean sellOnCluster(Path folder)
       throws IOException, OnSaleException, InterruptedException {
     TlsFiles tls = SelfSignedCertificate.write(folder, HOST);
     List<String> addresses = new ArrayList<>();
@@ -93,7 +93,7 @@ public final class AotTrainingCommand implements Callable<Integer> {
             setup.join();
           }
         }
-        servers.add(start(config, node == 0 ? gatewayPort : 0));
+        servers.add(startNode(config, node == 0 ? gatewayPort : 0));
       }
       try (GatewayServer gateway = startGateway(gatewayPort, tls)) {
         List<Integer> ports = new ArrayList<>();
@@ -106,7 +106,7 @@ public final class AotTrainingCommand implements Callable<Integer> {
     }
   }
 
-  private static SeatkeeperServer start(NodeConfig node, int gatewayPort) throws IOException {
+  private static SeatkeeperServer startNode(NodeConfig node, int gatewayPort) throws IOException {
     return SeatkeeperServer.start(
         new ServerConfig(
             node,
@@ -130,7 +130,7 @@ public final class AotTrainingCommand implements Callable<Integer> {
             0,
             List.of(HOST + ":" + nodePort),
             tls,
-            GatewayConfig.ANSWER_MILLIS,
+            GatewayConfig.DEFAULT_TIMEOUT_MILLIS,
             FANS,
             HttpBounds.DEFAULT,
             RateLimits.DEFAULT.admission(),

@@ -106,42 +106,43 @@ public final class ClusterCommand implements Callable<Integer> {
     // Whatever is missing is said before anything starts.
     LocalMonitoring.@Nullable Programs programs =
         monitoring ? LocalMonitoring.Programs.find() : null;
-    try (ShutdownCleanup ending = ShutdownCleanup.atExit()) {
+    try (ShutdownCleanup cleanup = ShutdownCleanup.atExit()) {
       Path folder =
           data == null
-              ? ending.add(TemporaryFolder.create("seatkeeper-cluster-")).path()
+              ? cleanup.add(TemporaryFolder.create("seatkeeper-cluster-")).path()
               : data.toAbsolutePath();
       LocalCluster cluster =
-          ending.add(
-              LocalCluster.in(
+          cleanup.add(
+              LocalCluster.prepare(
                   new LocalCluster.Options(
                       nodes, shards, true, port, folder, Backoff.atLeast(restartAfter * 1000L)),
                   ClusterProcessFactory.forNodes(nodes),
                   System.out::println));
       if (build != null) {
-        cluster.runs(ProgramClasspath.at(build));
+        cluster.setBuild(ProgramClasspath.at(build));
       }
       @Nullable LocalMonitoring watch = null;
       if (programs != null) {
-        watch = ending.add(new LocalMonitoring(programs, folder.resolve("monitoring")));
-        cluster.showAlertsOf(watch.alertmanager());
+        watch = cleanup.add(new LocalMonitoring(programs, folder.resolve("monitoring")));
+        cluster.showAlertsOf(watch.alertmanagerUrl());
       }
       System.out.println("Starting " + nodes + " nodes in " + folder + " ...");
       cluster.start();
-      System.out.println("Seatkeeper is ready: " + where(cluster));
+      System.out.println("Seatkeeper is ready: " + describeUrls(cluster));
       System.out.println("The keys are in " + cluster.keysFile() + ". q ends everything.");
-      Supplier<List<String>> alerts = watch == null ? List::of : monitor(watch, cluster, ending);
-      show(cluster, alerts);
-      return ExitCode.WELL;
+      Supplier<List<String>> alerts =
+          watch == null ? List::of : startMonitoring(watch, cluster, cleanup);
+      showStatusUntilQuit(cluster, alerts);
+      return ExitCode.OK;
     } catch (IOException e) {
       throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
     }
   }
 
-  private static String where(LocalCluster cluster) {
+  private static String describeUrls(LocalCluster cluster) {
     String nodes = cluster.urls().stream().map(String::valueOf).collect(Collectors.joining(" "));
-    return cluster.balanced()
-        ? cluster.front() + " (HAProxy, in front of " + nodes + ")"
+    return cluster.hasLoadBalancer()
+        ? cluster.frontUrl() + " (HAProxy, in front of " + nodes + ")"
         : nodes + " (every node takes every request; HAProxy is not installed)";
   }
 
@@ -161,39 +162,39 @@ public final class ClusterCommand implements Callable<Integer> {
   }
 
   /** Starts Prometheus and Alertmanager. The supplier returns the alerts since its last call. */
-  private Supplier<List<String>> monitor(
-      LocalMonitoring watch, LocalCluster cluster, ShutdownCleanup ending)
+  private Supplier<List<String>> startMonitoring(
+      LocalMonitoring watch, LocalCluster cluster, ShutdownCleanup cleanup)
       throws IOException, InterruptedException {
     Supplier<List<String>> alerts = List::of;
     URI target = webhook;
     if (target == null) {
-      AlertReceiver receiver = ending.add(AlertReceiver.open());
+      AlertReceiver receiver = cleanup.add(AlertReceiver.open());
       target = receiver.url();
-      alerts = receiver::take;
+      alerts = receiver::drainAlerts;
     }
     watch.start(cluster.nodes(), target);
-    System.out.println("Prometheus: " + watch.prometheus() + "/alerts");
-    System.out.println("Alertmanager: " + watch.alertmanager());
+    System.out.println("Prometheus: " + watch.prometheusUrl() + "/alerts");
+    System.out.println("Alertmanager: " + watch.alertmanagerUrl());
     System.out.println("Alerts " + (webhook == null ? "are printed here." : "go to " + webhook));
     return alerts;
   }
 
-  private static void show(LocalCluster cluster, Supplier<List<String>> alerts)
+  private static void showStatusUntilQuit(LocalCluster cluster, Supplier<List<String>> alerts)
       throws InterruptedException {
     TerminalDisplay terminalDisplay =
         new TerminalDisplay(System.out, TerminalKeyReader.onTerminal());
     String last = "";
-    try (TerminalKeyReader keys = TerminalKeyReader.read()) {
-      while (keys.next(REDRAW_MILLIS) != 'q') {
-        LocalClusterStatus status = cluster.view();
-        alerts.get().forEach(terminalDisplay::say);
-        if (terminalDisplay.terminal()) {
+    try (TerminalKeyReader keys = TerminalKeyReader.start()) {
+      while (keys.pollKey(REDRAW_MILLIS) != 'q') {
+        LocalClusterStatus status = cluster.status();
+        alerts.get().forEach(terminalDisplay::println);
+        if (terminalDisplay.isTerminal()) {
           List<String> lines = new ArrayList<>(List.of(""));
-          lines.addAll(ClusterStatusFormatter.lines(status));
-          terminalDisplay.draw(lines);
-        } else if (!ClusterStatusFormatter.line(status).equals(last)) {
-          last = ClusterStatusFormatter.line(status);
-          terminalDisplay.say(last);
+          lines.addAll(ClusterStatusFormatter.formatTable(status));
+          terminalDisplay.redraw(lines);
+        } else if (!ClusterStatusFormatter.formatSummary(status).equals(last)) {
+          last = ClusterStatusFormatter.formatSummary(status);
+          terminalDisplay.println(last);
         }
       }
     }

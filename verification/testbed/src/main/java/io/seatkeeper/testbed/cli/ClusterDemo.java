@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
 final class ClusterDemo extends Demo {
   private final LocalCluster cluster;
   private final NodeKillSchedule schedule;
-  private @Nullable Killed killed;
+  private @Nullable KilledNode killed;
   private int turn;
   private long kills;
 
   /** A node that was killed and is not back yet. */
-  private record Killed(String name, long pid, long nanos) {}
+  private record KilledNode(String name, long pid, long nanos) {}
 
   ClusterDemo(byte[] drawing, Options options, LocalCluster cluster, TerminalDisplay display) {
     super(drawing, options, display);
@@ -40,23 +40,24 @@ final class ClusterDemo extends Demo {
   static int run(
       byte[] drawing, Options options, NodeLauncher launcher, LocalCluster.Options layout)
       throws OnSaleException, IOException, InterruptedException {
-    LocalCluster cluster = launcher.cleanup().add(LocalCluster.in(layout, System.out::println));
+    LocalCluster cluster =
+        launcher.cleanup().add(LocalCluster.prepare(layout, System.out::println));
     TerminalDisplay display = new TerminalDisplay(System.out, TerminalKeyReader.onTerminal());
-    display.say(
+    display.println(
         String.format(
             Locale.ROOT,
             "Starting %d nodes ... (their disk makes %,d small writes a second durable)",
             layout.nodes(),
             FsyncProbe.durableWritesPerSecond(launcher.folder())));
     cluster.start();
-    try (TerminalKeyReader keys = TerminalKeyReader.read()) {
-      return new ClusterDemo(drawing, options, cluster, display).sell(keys::next);
+    try (TerminalKeyReader keys = TerminalKeyReader.start()) {
+      return new ClusterDemo(drawing, options, cluster, display).sell(keys::pollKey);
     }
   }
 
   /** Returns the exit code. */
   int sell(Keys keys) throws OnSaleException, IOException, InterruptedException {
-    return sellEvents(cluster.urls(), cluster.front(), cluster.secretKey(), "folder", keys);
+    return sellEvents(cluster.urls(), cluster.frontUrl(), cluster.secretKey(), "folder", keys);
   }
 
   @Override
@@ -72,33 +73,37 @@ final class ClusterDemo extends Demo {
       throws OnSaleException, IOException, InterruptedException {
     SaleProgress progress = sale.progress();
     String help = "k kills the leader of a shard   q quits";
-    display.show(progress, options.fans(), ClusterStatusFormatter.lines(cluster.view()), help);
+    display.showProgress(
+        progress, options.fans(), ClusterStatusFormatter.formatTable(cluster.status()), help);
     handleNextKey(sale, keys);
     boolean selling = progress.free() + progress.held() > 0;
-    int due = selling && !quit ? schedule.due(progress.elapsedMillis(), cluster.urls().size()) : -1;
+    int due =
+        selling && !quit
+            ? schedule.nodeToKill(progress.elapsedMillis(), cluster.urls().size())
+            : -1;
     if (due >= 0) {
-      kill(cluster.view().members().get(due), "");
+      kill(cluster.status().members().get(due), "");
     }
   }
 
   @Override
   void printClosingLines(LoadReport report, String eventUrl) {
-    display.say("  nodes killed: " + kills);
+    display.println("  nodes killed: " + kills);
     if (options.exitWhenSoldOut()) {
-      display.say(report.jsonWith("kills", kills));
+      display.println(report.jsonWith("kills", kills));
     } else if (!quit) {
-      display.say("The cluster keeps serving " + eventUrl);
-      display.say("k kills the leader of a shard, q quits.");
+      display.println("The cluster keeps serving " + eventUrl);
+      display.println("k kills the leader of a shard, q quits.");
     }
   }
 
   @Override
   void checkNodes(MultiEventLoadRun sale) throws OnSaleException, InterruptedException {
-    Killed gone = killed;
+    KilledNode gone = killed;
     if (gone == null) {
       return;
     }
-    Optional<LocalClusterStatus.Member> member = cluster.view().member(gone.name());
+    Optional<LocalClusterStatus.Member> member = cluster.status().member(gone.name());
     boolean back =
         member.filter(m -> m.health().ready() && m.process().pid() != gone.pid()).isPresent();
     if (back) {
@@ -110,10 +115,10 @@ final class ClusterDemo extends Demo {
   /** Kills the leader of each shard in turn. */
   @Override
   void killNode(MultiEventLoadRun sale) {
-    List<String> shards = cluster.view().shards();
+    List<String> shards = cluster.status().shards();
     for (int tried = 0; tried < shards.size(); tried++) {
       String shard = shards.get(turn++ % shards.size());
-      Optional<LocalClusterStatus.Member> leader = cluster.view().leader(shard);
+      Optional<LocalClusterStatus.Member> leader = cluster.status().leader(shard);
       if (leader.isPresent() && kill(leader.get(), ", which led " + shard + ",")) {
         return;
       }
@@ -126,8 +131,8 @@ final class ClusterDemo extends Demo {
       return false;
     }
     kills++;
-    killed = new Killed(member.name(), pid, System.nanoTime());
-    display.say(
+    killed = new KilledNode(member.name(), pid, System.nanoTime());
+    display.println(
         "Killed " + member.name() + which + " process " + pid + ", with SIGKILL. It starts again.");
     return true;
   }

@@ -52,7 +52,7 @@ abstract sealed class Demo permits ClusterDemo, SingleNodeDemo {
   @FunctionalInterface
   interface Keys {
     /** Returns the next key press in lower case, or 0 on timeout. */
-    char next(long millis) throws InterruptedException;
+    char pollKey(long millis) throws InterruptedException;
   }
 
   Demo(byte[] drawing, Options options, TerminalDisplay display) {
@@ -103,25 +103,25 @@ abstract sealed class Demo permits ClusterDemo, SingleNodeDemo {
     try (MultiEventLoadRun sale = MultiEventLoadRun.open(saleOptions, events)) {
       int fansEach = options.fans() / events.size();
       for (String event : events) {
-        display.say("Watch it sell out: " + front + "/e/" + event + "#fans=" + fansEach);
+        display.println("Watch it sell out: " + front + "/e/" + event + "#fans=" + fansEach);
       }
       if (options.waitingRoom()) {
-        display.say(DemoWaitingRoom.invitation(options.fans()));
+        display.println(DemoWaitingRoom.invitationText(options.fans()));
       } else {
         openSale(events.getFirst(), keys);
       }
       MultiEventLoadRun.Result result = watchSale(sale, keys);
       LoadReport report =
-          options.exitWhenSoldOut() ? result.total().demandingAll() : result.total();
-      display.say(LoadReportFormatter.of(report));
+          options.exitWhenSoldOut() ? result.total().requiringSoldOut() : result.total();
+      display.println(LoadReportFormatter.of(report));
       if (events.size() > 1) {
-        display.say(LoadReportFormatter.byEvent(result.byEvent()));
+        display.println(LoadReportFormatter.formatByEvent(result.byEvent()));
       }
       printClosingLines(report, front + "/e/" + events.getFirst());
       while (!options.exitWhenSoldOut() && !quit) {
         handleNextKey(sale, keys);
       }
-      return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
+      return report.ok() ? ExitCode.OK : ExitCode.NOT_VERIFIED;
     }
   }
 
@@ -168,7 +168,7 @@ abstract sealed class Demo permits ClusterDemo, SingleNodeDemo {
 
   final void handleNextKey(MultiEventLoadRun sale, Keys keys)
       throws OnSaleException, IOException, InterruptedException {
-    char key = keys.next(REDRAW_MILLIS);
+    char key = keys.pollKey(REDRAW_MILLIS);
     if (key == 'q') {
       quit = true;
     } else if (key == 'k') {
@@ -183,11 +183,11 @@ abstract sealed class Demo permits ClusterDemo, SingleNodeDemo {
     double seconds = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - killedNanos) / 1000.0;
     String recovery = String.format(Locale.ROOT, "%s after %.1f s", prefix, seconds);
     if (options.killEverySeconds() > 0) {
-      display.say(recovery + ".");
+      display.println(recovery + ".");
       return;
     }
     SaleConsistencyCount count = sale.check();
-    display.say(
+    display.println(
         String.format(
             Locale.ROOT,
             "%s: %,d orders acknowledged so far, %,d of them lost, %,d seats sold twice: %s.",
@@ -196,6 +196,6 @@ abstract sealed class Demo permits ClusterDemo, SingleNodeDemo {
             count.lostAcks(),
             count.doubleSold(),
             count.ok() ? "every sale is still there" : "NOT WELL"));
-    count.faults().forEach(fault -> display.say("  - " + fault));
+    count.faults().forEach(fault -> display.println("  - " + fault));
   }
 }

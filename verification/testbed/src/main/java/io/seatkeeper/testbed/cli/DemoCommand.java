@@ -38,7 +38,7 @@ public final class DemoCommand implements Callable<Integer> {
   private static final int USUAL_PORT = 8080;
   private static final int USUAL_FANS = 3_000;
   private static final long PACE_SECONDS = 60;
-  private static final long LONGEST_SECONDS = 300;
+  private static final long MAX_SECONDS = 300;
 
   @Option(
       names = "--chart",
@@ -130,7 +130,7 @@ public final class DemoCommand implements Callable<Integer> {
     int crowd = fans != null ? fans : waitingRoom ? DemoWaitingRoom.USUAL_FANS : USUAL_FANS;
     NumberBounds.check("--fans", crowd, 1, 100_000);
     NumberBounds.check("--port", port == null ? USUAL_PORT : port, 1, 65_535);
-    long limit = exitWhenSoldOut ? LONGEST_SECONDS : PACE_SECONDS;
+    long limit = exitWhenSoldOut ? MAX_SECONDS : PACE_SECONDS;
     NumberBounds.check("--seconds", seconds == null ? limit : seconds, 1, 86_400);
     int shardCount = shards == null ? 1 : shards;
     if (nodes > 1) {
@@ -163,14 +163,14 @@ public final class DemoCommand implements Callable<Integer> {
     Path temporary = nodes == 1 ? launcher.folder().resolve("data") : launcher.folder();
     Path folder = data == null ? temporary : data.toAbsolutePath();
     if (nodes == 1) {
-      return new SingleNodeDemo(drawing(), options, launcher, chosenPort, folder, pages).run();
+      return new SingleNodeDemo(loadChart(), options, launcher, chosenPort, folder, pages).run();
     }
     LocalCluster.Options layout =
         new LocalCluster.Options(nodes, options.shards(), true, chosenPort, folder);
-    return ClusterDemo.run(drawing(), options, launcher, layout);
+    return ClusterDemo.run(loadChart(), options, launcher, layout);
   }
 
-  private byte[] drawing() {
+  private byte[] loadChart() {
     if (chart == null) {
       return DemoArena.drawing();
     }

@@ -13,29 +13,30 @@ final class DemoWaitingRoom {
   /** Queued buyers poll rarely, so they share connections, as behind a proxy. */
   static final int CONNECTIONS = 2_000;
 
-  private static final Duration DOORS = Duration.ofSeconds(45);
+  private static final Duration UNTIL_SALE = Duration.ofSeconds(45);
   private static final Duration DRAW = Duration.ofSeconds(10);
-  private static final Duration INSIDE = Duration.ofSeconds(60);
+  private static final Duration SESSION = Duration.ofSeconds(60);
 
   /** For unattended runs: abandoned holds expire soon. */
-  private static final Duration INSIDE_IN_HASTE = Duration.ofSeconds(10);
+  private static final Duration SHORT_SESSION = Duration.ofSeconds(10);
 
   private DemoWaitingRoom() {}
 
   /** Puts a waiting room in front of a draft, and announces when it goes on sale. */
   static void open(EventSetup setup, String event, boolean inHaste)
       throws OnSaleException, InterruptedException {
-    setup.openWaitingRoom(event, DOORS.multipliedBy(2), DRAW, inHaste ? INSIDE_IN_HASTE : INSIDE);
-    setup.announce(event, Instant.now().plus(DOORS));
+    setup.openWaitingRoom(
+        event, UNTIL_SALE.multipliedBy(2), DRAW, inHaste ? SHORT_SESSION : SESSION);
+    setup.scheduleSale(event, Instant.now().plus(UNTIL_SALE));
   }
 
-  static String invitation(int fans) {
+  static String invitationText(int fans) {
     return String.format(
         Locale.ROOT,
         "%,d fans join the waiting room. Join it, too, on this page: the draw closes in %d seconds,"
             + " the doors open in %d.",
         fans,
-        DOORS.minus(DRAW).toSeconds(),
-        DOORS.toSeconds());
+        UNTIL_SALE.minus(DRAW).toSeconds(),
+        UNTIL_SALE.toSeconds());
   }
 }

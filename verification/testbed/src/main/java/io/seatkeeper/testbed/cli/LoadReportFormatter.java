@@ -53,7 +53,7 @@ public final class LoadReportFormatter {
             report.lostAcks(),
             verdict(report, "all is well")));
     report.faults().forEach(fault -> text.append(String.format(Locale.ROOT, "%n  - %s", fault)));
-    if (isBeyondThisMachine(report)) {
+    if (wasMachineSaturated(report)) {
       text.append(
           String.format(
               Locale.ROOT,
@@ -72,13 +72,13 @@ public final class LoadReportFormatter {
     return report.soldOut() ? well : "the count is right";
   }
 
-  private static boolean isBeyondThisMachine(LoadReport report) {
+  private static boolean wasMachineSaturated(LoadReport report) {
     boolean turnedAway = report.askedToWait() * 10 > report.attempts();
     boolean felt = report.holdP99Millis() >= FELT_MILLIS || turnedAway || !report.soldOut();
     return report.strain().machineBusy() >= BUSY && felt;
   }
 
-  static String byEvent(Map<String, LoadReport> reports) {
+  static String formatByEvent(Map<String, LoadReport> reports) {
     StringJoiner lines = new StringJoiner(System.lineSeparator());
     reports.forEach(
         (event, report) ->
@@ -99,12 +99,12 @@ public final class LoadReportFormatter {
     return lines.toString();
   }
 
-  static String line(SaleProgress progress) {
+  static String formatProgress(SaleProgress progress) {
     return String.format(
         Locale.ROOT,
         "%3d s  %5.1f %%  %,d of %,d sold, %,d held, %,d free; %,d holds, %,d refused, %,d retries",
         progress.elapsedMillis() / 1000,
-        percent(progress),
+        percentSold(progress),
         progress.booked(),
         progress.seats(),
         progress.held(),
@@ -115,14 +115,14 @@ public final class LoadReportFormatter {
   }
 
   /** Draws the sold and held shares as a bar of fixed width. */
-  static String bar(SaleProgress progress) {
+  static String progressBar(SaleProgress progress) {
     long seats = Math.max(1, progress.seats());
     int booked = (int) (BAR * progress.booked() / seats);
     int taken = (int) (BAR * (progress.booked() + progress.held()) / seats);
     return "█".repeat(booked) + "▒".repeat(taken - booked) + "·".repeat(BAR - taken);
   }
 
-  static double percent(SaleProgress progress) {
+  static double percentSold(SaleProgress progress) {
     return 100.0 * progress.booked() / Math.max(1, progress.seats());
   }
 }

@@ -111,12 +111,12 @@ public final class OnsaleCommand implements Callable<Integer> {
       LoadReport report = result.total();
       System.out.println(LoadReportFormatter.of(report));
       if (events.size() > 1) {
-        System.out.println(LoadReportFormatter.byEvent(result.byEvent()));
+        System.out.println(LoadReportFormatter.formatByEvent(result.byEvent()));
       }
       if (json != null) {
         Files.writeString(json, report.json() + System.lineSeparator());
       }
-      return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
+      return report.ok() ? ExitCode.OK : ExitCode.NOT_VERIFIED;
     } catch (OnSaleException e) {
       throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
     } catch (IOException e) {

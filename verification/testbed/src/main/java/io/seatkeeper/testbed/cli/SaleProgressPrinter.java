@@ -26,7 +26,7 @@ final class SaleProgressPrinter implements AutoCloseable {
   private void print() {
     try {
       while (!closing.await(EVERY_MILLIS, TimeUnit.MILLISECONDS)) {
-        System.out.println(LoadReportFormatter.line(multiEventLoadRun.progress()));
+        System.out.println(LoadReportFormatter.formatProgress(multiEventLoadRun.progress()));
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

@@ -36,12 +36,14 @@ final class SeedProgressBar implements AutoCloseable {
   private void print() {
     try {
       while (!closing.await(terminal ? 500 : 10_000, TimeUnit.MILLISECONDS)) {
-        String line = line(totals.seeds(), totals.steps(), (System.nanoTime() - started) / 1e9);
+        String line =
+            formatProgress(totals.seeds(), totals.steps(), (System.nanoTime() - started) / 1e9);
         System.out.print(terminal ? '\r' + line : line + System.lineSeparator());
         System.out.flush();
       }
       if (terminal) {
-        System.out.print('\r' + " ".repeat(line(seeds, totals.steps(), 1).length() + 12) + '\r');
+        System.out.print(
+            '\r' + " ".repeat(formatProgress(seeds, totals.steps(), 1).length() + 12) + '\r');
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -49,7 +51,7 @@ final class SeedProgressBar implements AutoCloseable {
   }
 
   /** One line, with a bar when there is an end to be seen. */
-  private String line(long done, long steps, double seconds) {
+  private String formatProgress(long done, long steps, double seconds) {
     if (seeds > NO_END) {
       return String.format(
           Locale.ROOT, "%,d seeds, %,d steps, %.0f s: well so far", done, steps, seconds);

@@ -31,8 +31,10 @@ final class SelfSignedCertificate {
   static TlsFiles write(Path folder, String ipAddress) throws IOException {
     try {
       KeyPair keys = KeyPairGenerator.getInstance("EC").generateKeyPair();
-      Path certificate = pem(folder.resolve("node.pem"), "CERTIFICATE", issue(keys, ipAddress));
-      Path key = pem(folder.resolve("node.key"), "PRIVATE KEY", keys.getPrivate().getEncoded());
+      Path certificate =
+          writePem(folder.resolve("node.pem"), "CERTIFICATE", issue(keys, ipAddress));
+      Path key =
+          writePem(folder.resolve("node.key"), "PRIVATE KEY", keys.getPrivate().getEncoded());
       return new TlsFiles(certificate, key, certificate);
     } catch (GeneralSecurityException | OperatorCreationException e) {
       throw new IOException("Cannot create a certificate: " + e.getMessage(), e);
@@ -58,7 +60,7 @@ final class SelfSignedCertificate {
         .getEncoded();
   }
 
-  private static Path pem(Path file, String label, byte[] der) throws IOException {
+  private static Path writePem(Path file, String label, byte[] der) throws IOException {
     String body = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der);
     return Files.writeString(
         file, "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n");

@@ -91,13 +91,13 @@ public final class SimulateCommand implements Callable<Integer> {
     NumberBounds.check("--objects", objects, 12, 240);
     NumberBounds.check("--seeds", seeds == null ? 1 : seeds, 1, 1_000_000_000);
     NumberBounds.check("--minutes", minutes == null ? 1 : minutes, 1, 100_000);
-    return broken == null ? search() : hunt(broken);
+    return broken == null ? searchSeeds() : runMutants(broken);
   }
 
-  private int search() throws InterruptedException {
+  private int searchSeeds() throws InterruptedException {
     Options options = new Options(steps, replicas, objects);
     long first = seed == null ? 1 : seed;
-    long count = count();
+    long count = seedCount();
     SeedSearch search = new SeedSearch(options, Runtime.getRuntime().availableProcessors());
     long started = System.nanoTime();
     long end = minutes == null ? Long.MAX_VALUE : minutes * MILLIS_A_MINUTE * NANOS_A_MILLI;
@@ -107,14 +107,14 @@ public final class SimulateCommand implements Callable<Integer> {
     }
     double seconds = (System.nanoTime() - started) / 1e9;
     if (failed == null) {
-      System.out.println(well(search.totals(), seconds));
-      return ExitCode.WELL;
+      System.out.println(formatSuccess(search.totals(), seconds));
+      return ExitCode.OK;
     }
-    System.out.println(FailureReport.of(failed, replay(failed.seed())));
+    System.out.println(FailureReport.of(failed, replayCommand(failed.seed())));
     return ExitCode.NOT_VERIFIED;
   }
 
-  private long count() {
+  private long seedCount() {
     if (seeds != null) {
       return seeds;
     }
@@ -124,7 +124,7 @@ public final class SimulateCommand implements Callable<Integer> {
     return seed != null ? 1 : DEFAULT_SEEDS;
   }
 
-  private String replay(long failed) {
+  private String replayCommand(long failed) {
     StringBuilder command = new StringBuilder("./seatkeeper simulate --seed ").append(failed);
     if (steps != Options.USUAL.steps()) {
       command.append(" --steps ").append(steps);
@@ -138,7 +138,7 @@ public final class SimulateCommand implements Callable<Integer> {
     return command.toString();
   }
 
-  private String well(SimulationTotals totals, double seconds) {
+  private String formatSuccess(SimulationTotals totals, double seconds) {
     return String.format(
         Locale.ROOT,
         """
@@ -165,7 +165,7 @@ public final class SimulateCommand implements Callable<Integer> {
         totals.of(SimulationEvent.MOVE_ABANDONED));
   }
 
-  private static int hunt(String name) throws InterruptedException {
+  private static int runMutants(String name) throws InterruptedException {
     List<EngineMutant> engines;
     try {
       engines = name.equals("all") ? EngineMutant.all() : List.of(EngineMutant.named(name));
@@ -176,13 +176,13 @@ public final class SimulateCommand implements Callable<Integer> {
     int escaped = 0;
     int cores = Runtime.getRuntime().availableProcessors();
     try (ExecutorService workers = Executors.newFixedThreadPool(cores)) {
-      List<Future<MutantSearch.@Nullable Catch>> hunts = new ArrayList<>();
+      List<Future<MutantSearch.@Nullable Detection>> hunts = new ArrayList<>();
       for (EngineMutant mutant : engines) {
-        hunts.add(workers.submit(() -> MutantRunner.hunt(mutant, mutant.seeds())));
+        hunts.add(workers.submit(() -> MutantRunner.findFailure(mutant, mutant.seeds())));
       }
       for (int at = 0; at < hunts.size(); at++) {
-        MutantSearch.Catch caught = hunts.get(at).get();
-        System.out.println(line(engines.get(at), caught));
+        MutantSearch.Detection caught = hunts.get(at).get();
+        System.out.println(formatMutantResult(engines.get(at), caught));
         escaped += caught == null ? 1 : 0;
         if (caught != null && engines.size() == 1) {
           System.out.println(MutantRunner.explain(engines.getFirst(), caught.seed()));
@@ -193,17 +193,19 @@ public final class SimulateCommand implements Callable<Integer> {
           ExitCode.USAGE, "The broken engines cannot be built: " + e.getMessage(), e);
     }
     System.out.printf("%d of %d broken engines caught%n", engines.size() - escaped, engines.size());
-    return escaped == 0 ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
+    return escaped == 0 ? ExitCode.OK : ExitCode.NOT_VERIFIED;
   }
 
-  private static String line(EngineMutant mutant, MutantSearch.@Nullable Catch caught) {
+  private static String formatMutantResult(
+      EngineMutant mutant, MutantSearch.@Nullable Detection caught) {
     return caught == null
-        ? "%s (%s) ESCAPED in %d seeds".formatted(mutant.name(), mutant.what(), mutant.seeds())
+        ? "%s (%s) ESCAPED in %d seeds"
+            .formatted(mutant.name(), mutant.description(), mutant.seeds())
         : String.format(
             Locale.ROOT,
             "%s (%s)%n  caught at step %,d of seed %d (within %d): %s",
             mutant.name(),
-            mutant.what(),
+            mutant.description(),
             caught.step(),
             caught.seed(),
             mutant.seeds(),

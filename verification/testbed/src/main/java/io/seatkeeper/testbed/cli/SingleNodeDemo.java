@@ -50,7 +50,7 @@ final class SingleNodeDemo extends Demo {
     if (pages != null) {
       arguments.addAll(List.of("--pages", pages.toString()));
     }
-    display.say(
+    display.println(
         String.format(
             Locale.ROOT,
             "Starting a node ... (its disk makes %,d small writes a second durable)",
@@ -65,8 +65,9 @@ final class SingleNodeDemo extends Demo {
   /** Returns the exit code. */
   int run() throws OnSaleException, IOException, InterruptedException {
     String secretKey = KeysFile.secretKey(keysFile);
-    try (TerminalKeyReader keys = TerminalKeyReader.read()) {
-      return sellEvents(List.of(node.url()), node.url(), secretKey, "data directory", keys::next);
+    try (TerminalKeyReader keys = TerminalKeyReader.start()) {
+      return sellEvents(
+          List.of(node.url()), node.url(), secretKey, "data directory", keys::pollKey);
     }
   }
 
@@ -87,17 +88,18 @@ final class SingleNodeDemo extends Demo {
     if (options.exitWhenSoldOut()) {
       return;
     }
-    display.say(
+    display.println(
         String.format(
             Locale.ROOT,
             "The doors open in %d seconds: can you win two seats against %,d fans?",
             UNTIL_SALE.toSeconds(),
             options.fans()));
-    display.say("The box office: " + node.url() + "/admin (the secret key is in " + keysFile + ")");
+    display.println(
+        "The box office: " + node.url() + "/admin (the secret key is in " + keysFile + ")");
     try (EventSetup setup = new EventSetup(node.url(), KeysFile.secretKey(keysFile))) {
-      setup.announce(event, Instant.now().plus(UNTIL_SALE));
-      while (!quit && !setup.onSale(event)) {
-        quit = keys.next(REDRAW_MILLIS) == 'q';
+      setup.scheduleSale(event, Instant.now().plus(UNTIL_SALE));
+      while (!quit && !setup.isOnSale(event)) {
+        quit = keys.pollKey(REDRAW_MILLIS) == 'q';
       }
     }
   }
@@ -108,9 +110,9 @@ final class SingleNodeDemo extends Demo {
     if (verifier == null) {
       verifier = new ContinuousSaleVerifier(sale::check);
     }
-    String count = verifier.line();
-    String queue = sale.firstRun().lineWords();
-    display.show(
+    String count = verifier.pollStatusLine();
+    String queue = sale.firstRun().describeQueue();
+    display.showProgress(
         sale.firstRun().progress(),
         options.fans(),
         queue.isEmpty() ? List.of(count) : List.of("  " + queue, count),
@@ -123,7 +125,8 @@ final class SingleNodeDemo extends Demo {
     long killedNanos = System.nanoTime();
     sale.firstRun().expectOutage(true);
     node.kill();
-    display.say("Killed the node, process " + node.pid() + ", with SIGKILL. Starting it again ...");
+    display.println(
+        "Killed the node, process " + node.pid() + ", with SIGKILL. Starting it again ...");
     node = startNode();
     sale.firstRun().expectOutage(false);
     reportRecovery("Back", killedNanos, sale);
@@ -139,10 +142,10 @@ final class SingleNodeDemo extends Demo {
   @Override
   void printClosingLines(LoadReport report, String eventUrl) {
     if (options.exitWhenSoldOut()) {
-      display.say(report.json());
+      display.println(report.json());
     } else if (!quit) {
-      display.say("The node keeps serving " + eventUrl);
-      display.say("k kills it and starts it again, q quits.");
+      display.println("The node keeps serving " + eventUrl);
+      display.println("k kills it and starts it again, q quits.");
     }
   }
 }

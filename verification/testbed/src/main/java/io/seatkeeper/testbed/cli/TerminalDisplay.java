@@ -28,28 +28,28 @@ final class TerminalDisplay {
   }
 
   /** On a terminal, replaces the previous progress lines. */
-  void show(SaleProgress progress, int fans, String keys) {
-    show(progress, fans, List.of(), keys);
+  void showProgress(SaleProgress progress, int fans, String keys) {
+    showProgress(progress, fans, List.of(), keys);
   }
 
   /** Also shows additional lines below the progress, on a terminal. */
-  void show(SaleProgress progress, int fans, List<String> more, String keys) {
+  void showProgress(SaleProgress progress, int fans, List<String> more, String keys) {
     if (!terminal) {
       if (progress.elapsedMillis() - lastPlainMillis >= PLAIN_EVERY_MILLIS) {
         lastPlainMillis = progress.elapsedMillis();
-        output.println(LoadReportFormatter.line(progress));
+        output.println(LoadReportFormatter.formatProgress(progress));
       }
       return;
     }
-    measure(progress);
+    updateHoldRate(progress);
     List<String> lines = new ArrayList<>();
     lines.add("");
     lines.add(
         String.format(
             Locale.ROOT,
             "  %s  %5.1f %%   %,d of %,d sold   %,d held   %,d free",
-            LoadReportFormatter.bar(progress),
-            LoadReportFormatter.percent(progress),
+            LoadReportFormatter.progressBar(progress),
+            LoadReportFormatter.percentSold(progress),
             progress.booked(),
             progress.seats(),
             progress.held(),
@@ -68,11 +68,11 @@ final class TerminalDisplay {
             progress.retries()));
     lines.addAll(more);
     lines.add("  " + keys);
-    draw(lines);
+    redraw(lines);
   }
 
   /** Shows lines in the place of those shown before, on a terminal; nothing elsewhere. */
-  void draw(List<String> lines) {
+  void redraw(List<String> lines) {
     if (!terminal) {
       return;
     }
@@ -82,12 +82,12 @@ final class TerminalDisplay {
     drawn = lines.size();
   }
 
-  boolean terminal() {
+  boolean isTerminal() {
     return terminal;
   }
 
   /** Prints a line that is not redrawn. */
-  void say(String text) {
+  void println(String text) {
     clear();
     output.println(text);
     output.flush();
@@ -100,7 +100,7 @@ final class TerminalDisplay {
     drawn = 0;
   }
 
-  private void measure(SaleProgress progress) {
+  private void updateHoldRate(SaleProgress progress) {
     long millis = progress.elapsedMillis() - lastMillis;
     if (millis >= 1_000) {
       holdsPerSecond = (progress.holds() - lastHolds) * 1_000.0 / millis;

@@ -34,18 +34,18 @@ final class TerminalKeyReader implements AutoCloseable {
     return console != null && console.isTerminal();
   }
 
-  static TerminalKeyReader read() {
+  static TerminalKeyReader start() {
     String settings = onTerminal() ? stty("-g") : "";
     TerminalKeyReader reader = new TerminalKeyReader(settings);
     if (!settings.isEmpty()) {
       stty("-icanon", "-echo", "min", "1");
       Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(reader::close));
     }
-    Thread.ofPlatform().name("keys").daemon().start(reader::pump);
+    Thread.ofPlatform().name("keys").daemon().start(reader::readKeys);
     return reader;
   }
 
-  private void pump() {
+  private void readKeys() {
     try {
       for (int key = System.in.read(); key >= 0; key = System.in.read()) {
         // Nobody types faster than the queue is emptied: what does not fit is dropped.
@@ -57,7 +57,7 @@ final class TerminalKeyReader implements AutoCloseable {
   }
 
   /** Waits for the next key, in lower case; 0 when the time passes without one. */
-  char next(long millis) throws InterruptedException {
+  char pollKey(long millis) throws InterruptedException {
     Character key = keys.poll(millis, TimeUnit.MILLISECONDS);
     return key == null ? 0 : key;
   }

@@ -16,9 +16,9 @@ import java.util.concurrent.TimeUnit;
  * The result of running the {@code admin} command in a separate process, on the same Java runtime.
  *
  * @param exitCode one of {@link ExitCode}
- * @param words what it said, on one line
+ * @param lastOutput what it said, on one line
  */
-public record AdminCommandResult(int exitCode, String words) {
+public record AdminCommandResult(int exitCode, String lastOutput) {
   private static final long MAX_SECONDS = 60;
   private static final int WORDS_TAIL = 5;
 
@@ -50,6 +50,6 @@ public record AdminCommandResult(int exitCode, String words) {
   }
 
   public boolean ok() {
-    return exitCode == ExitCode.WELL;
+    return exitCode == ExitCode.OK;
   }
 }

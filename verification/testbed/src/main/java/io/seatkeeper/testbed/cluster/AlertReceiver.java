@@ -41,7 +41,7 @@ public final class AlertReceiver implements ShutdownCleanup.Part {
   }
 
   /** Returns one line per alert since the last call. Alerts beyond the buffer are dropped. */
-  public List<String> take() {
+  public List<String> drainAlerts() {
     List<String> taken = new ArrayList<>();
     for (String line = lines.poll(); line != null; line = lines.poll()) {
       taken.add(line);
@@ -52,14 +52,14 @@ public final class AlertReceiver implements ShutdownCleanup.Part {
   private void receive(HttpExchange exchange) throws IOException {
     try (exchange) {
       byte[] body = exchange.getRequestBody().readNBytes(MAX_BYTES);
-      List<String> said = words(new String(body, UTF_8));
+      List<String> said = formatAlerts(new String(body, UTF_8));
       said.forEach(lines::offer);
       exchange.sendResponseHeaders(said.isEmpty() ? 400 : 200, -1);
     }
   }
 
   /** Returns one line per alert; none if the text is not an Alertmanager message. */
-  static List<String> words(String json) {
+  static List<String> formatAlerts(String json) {
     List<String> words = new ArrayList<>();
     try {
       for (Object each : new JsonObject(json).getJsonArray("alerts", new JsonArray())) {

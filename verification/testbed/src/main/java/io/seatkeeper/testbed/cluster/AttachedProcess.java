@@ -57,7 +57,7 @@ public final class AttachedProcess implements ProcessSupervisor.Child, ShutdownC
   }
 
   @Override
-  public CompletableFuture<?> ended() {
+  public CompletableFuture<?> onExit() {
     return process.onExit();
   }
 

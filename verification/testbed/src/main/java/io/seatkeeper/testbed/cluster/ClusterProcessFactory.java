@@ -54,14 +54,15 @@ public interface ClusterProcessFactory {
       }
 
       @Override
-      public AdminCommandResult admin(Path folder, ProgramClasspath build, List<String> arguments)
+      public AdminCommandResult runAdmin(
+          Path folder, ProgramClasspath build, List<String> arguments)
           throws IOException, InterruptedException {
         return AdminCommandResult.run(folder, build, arguments);
       }
 
       @Override
-      public Optional<Path> haproxy() {
-        return HaproxyProcess.program();
+      public Optional<Path> findHaproxy() {
+        return HaproxyProcess.findExecutable();
       }
     };
   }
@@ -75,7 +76,7 @@ public interface ClusterProcessFactory {
       throws IOException, InterruptedException;
 
   /** Runs {@code admin} to completion, with its output in a temporary file in the folder. */
-  AdminCommandResult admin(Path folder, ProgramClasspath build, List<String> arguments)
+  AdminCommandResult runAdmin(Path folder, ProgramClasspath build, List<String> arguments)
       throws IOException, InterruptedException;
 
   /** The IP address that a new node gets, by its name. */
@@ -88,5 +89,5 @@ public interface ClusterProcessFactory {
     return "";
   }
 
-  Optional<Path> haproxy();
+  Optional<Path> findHaproxy();
 }

@@ -11,7 +11,7 @@ public final class ClusterStatusFormatter {
   private ClusterStatusFormatter() {}
 
   /** The nodes, then the shards, a line each with headings. */
-  public static List<String> lines(LocalClusterStatus status) {
+  public static List<String> formatTable(LocalClusterStatus status) {
     List<String> lines = new ArrayList<>();
     lines.add("  node  process   state      restarts  URL");
     for (LocalClusterStatus.Member member : status.members()) {
@@ -21,7 +21,7 @@ public final class ClusterStatusFormatter {
               "  %-4s  %-8s  %-9s  %8d  %s",
               member.name(),
               member.process().pid() == 0 ? "-" : String.valueOf(member.process().pid()),
-              state(member),
+              formatState(member),
               member.process().restarts(),
               member.url()));
     }
@@ -40,17 +40,17 @@ public final class ClusterStatusFormatter {
               shard,
               status.leader(shard).map(LocalClusterStatus.Member::name).orElse("none"),
               status.members().stream()
-                  .map(member -> String.format(Locale.ROOT, "  %10s", index(member, shard)))
+                  .map(member -> String.format(Locale.ROOT, "  %10s", formatIndex(member, shard)))
                   .collect(Collectors.joining())));
     }
     return lines;
   }
 
   /** Returns every node's state and every shard's leader, on one line. */
-  public static String line(LocalClusterStatus status) {
+  public static String formatSummary(LocalClusterStatus status) {
     String states =
         status.members().stream()
-            .map(member -> member.name() + " " + state(member))
+            .map(member -> member.name() + " " + formatState(member))
             .collect(Collectors.joining(", "));
     String leaders =
         status.shards().stream()
@@ -63,7 +63,7 @@ public final class ClusterStatusFormatter {
     return leaders.isEmpty() ? states : states + "; " + leaders;
   }
 
-  private static String index(LocalClusterStatus.Member member, String shard) {
+  private static String formatIndex(LocalClusterStatus.Member member, String shard) {
     return member
         .replica(shard)
         .map(
@@ -72,7 +72,7 @@ public final class ClusterStatusFormatter {
         .orElse("-");
   }
 
-  private static String state(LocalClusterStatus.Member member) {
+  private static String formatState(LocalClusterStatus.Member member) {
     return switch (member.process().state()) {
       case STARTING -> "starting";
       case RUNNING -> member.health().ready() ? "ready" : "not ready";

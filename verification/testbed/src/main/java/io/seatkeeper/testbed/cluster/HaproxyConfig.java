@@ -54,7 +54,7 @@ final class HaproxyConfig {
           use_backend live if feed
           default_backend nodes
         """
-            .formatted(port, watchers()));
+            .formatted(port, maxWatchers()));
     text.append(
         """
 
@@ -80,7 +80,7 @@ final class HaproxyConfig {
     return text.toString();
   }
 
-  private static long watchers() {
+  private static long maxWatchers() {
     long files =
         ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
             ? unix.getMaxFileDescriptorCount()

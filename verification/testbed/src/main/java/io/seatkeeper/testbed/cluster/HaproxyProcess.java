@@ -9,7 +9,7 @@ import java.util.Optional;
 final class HaproxyProcess {
   private HaproxyProcess() {}
 
-  static Optional<Path> program() {
+  static Optional<Path> findExecutable() {
     return ExecutableFinder.find("haproxy");
   }
 

@@ -77,11 +77,11 @@ public final class LocalCluster implements ShutdownCleanup.Part {
   }
 
   /** Prepares a cluster, so that it can be registered for cleanup before {@link #start}. */
-  public static LocalCluster in(Options options, Consumer<String> log) throws IOException {
-    return in(options, ClusterProcessFactory.PROCESSES, log);
+  public static LocalCluster prepare(Options options, Consumer<String> log) throws IOException {
+    return prepare(options, ClusterProcessFactory.PROCESSES, log);
   }
 
-  public static LocalCluster in(
+  public static LocalCluster prepare(
       Options options, ClusterProcessFactory factory, Consumer<String> log) throws IOException {
     return new LocalCluster(options, factory, log);
   }
@@ -95,14 +95,15 @@ public final class LocalCluster implements ShutdownCleanup.Part {
   public void start() throws IOException, InterruptedException {
     for (LocalNode node : nodes) {
       node.configure(nodes, factory.settings() + alerts);
-      ProgramClasspath build = node.build();
+      ProgramClasspath build = node.assignedBuild();
       if (!build.classPath().isEmpty()) {
-        log.accept(node.name() + " runs " + build.words() + ": " + node.buildFile() + " says so.");
+        log.accept(
+            node.name() + " runs " + build.displayName() + ": " + node.buildFile() + " says so.");
       }
     }
     LocalNode first = nodes.getFirst();
     if (!first.isMember()) {
-      admin(first, "init", List.of("--shards", String.valueOf(options.shards())));
+      runAdminOrFail(first, "init", List.of("--shards", String.valueOf(options.shards())));
     }
     List<LocalNode> members = nodes.stream().filter(LocalNode::isMember).toList();
     for (LocalNode member : members) {
@@ -127,15 +128,15 @@ public final class LocalCluster implements ShutdownCleanup.Part {
   }
 
   /** Like {@link #rejoin}, but with {@code admin enter}, which platforms run before each start. */
-  public void enter(String name) throws IOException, InterruptedException {
+  public void enterAsNewNode(String name) throws IOException, InterruptedException {
     join(node(name), "enter", ENTER);
   }
 
   /** Joins and starts one more node, with the first node's build. HAProxy does not learn of it. */
   public LocalNode addNode() throws IOException, InterruptedException {
-    LocalNode node = nodes.getLast().next("n" + (nodes.size() + 1), factory::host);
+    LocalNode node = nodes.getLast().planSibling("n" + (nodes.size() + 1), factory::host);
     node.configure(nodes, factory.settings() + alerts);
-    node.build(nodes.getFirst().build());
+    node.assignBuild(nodes.getFirst().assignedBuild());
     join(node, "join", List.of());
     supervise(node);
     nodes.add(node);
@@ -153,20 +154,20 @@ public final class LocalCluster implements ShutdownCleanup.Part {
       throws IOException, InterruptedException {
     long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(JOIN_MILLIS);
     while (true) {
-      AdminCommandResult result = call(node, verb, rest);
+      AdminCommandResult result = runAdmin(node, verb, rest);
       if (result.ok()) {
         return;
       }
       if (result.exitCode() != ExitCode.NOT_VERIFIED || System.nanoTime() - deadlineNanos > 0) {
-        throw new IOException(node.name() + " could not join. " + result.words());
+        throw new IOException(node.name() + " could not join. " + result.lastOutput());
       }
       Thread.sleep(JOIN_AGAIN_MILLIS);
     }
   }
 
-  private void admin(LocalNode node, String verb, List<String> rest)
+  private void runAdminOrFail(LocalNode node, String verb, List<String> rest)
       throws IOException, InterruptedException {
-    AdminCommandResult result = call(node, verb, rest);
+    AdminCommandResult result = runAdmin(node, verb, rest);
     if (!result.ok()) {
       throw new IOException(
           "'admin "
@@ -174,15 +175,15 @@ public final class LocalCluster implements ShutdownCleanup.Part {
               + "' failed with exit code "
               + result.exitCode()
               + ". "
-              + result.words());
+              + result.lastOutput());
     }
   }
 
-  private AdminCommandResult call(LocalNode node, String verb, List<String> rest)
+  private AdminCommandResult runAdmin(LocalNode node, String verb, List<String> rest)
       throws IOException, InterruptedException {
     List<String> arguments = new ArrayList<>(List.of(verb, "--config", node.config().toString()));
     arguments.addAll(rest);
-    return factory.admin(options.folder(), node.build(), arguments);
+    return factory.runAdmin(options.folder(), node.assignedBuild(), arguments);
   }
 
   private void supervise(LocalNode node) throws IOException {
@@ -198,16 +199,16 @@ public final class LocalCluster implements ShutdownCleanup.Part {
           node.name(),
           ProcessSupervisor.start(
               node.name(),
-              () -> factory.serve(node, builds.taken(node), serve),
+              () -> factory.serve(node, builds.recordStartedBuild(node), serve),
               options.restarts()));
     }
     builds.watch(node);
   }
 
   /** Sets the build of all nodes. Call it before {@link #start}. */
-  public void runs(ProgramClasspath build) throws IOException {
+  public void setBuild(ProgramClasspath build) throws IOException {
     for (LocalNode node : nodes) {
-      node.build(build);
+      node.assignBuild(build);
     }
   }
 
@@ -217,7 +218,7 @@ public final class LocalCluster implements ShutdownCleanup.Part {
   }
 
   private void startBalancer() throws IOException {
-    Optional<Path> haproxy = factory.haproxy();
+    Optional<Path> haproxy = factory.findHaproxy();
     if (!options.front() || haproxy.isEmpty()) {
       return;
     }
@@ -244,9 +245,9 @@ public final class LocalCluster implements ShutdownCleanup.Part {
                             now.member(node.name()).filter(m -> m.health().ready()).isPresent()));
     if (!ready) {
       StringBuilder words = new StringBuilder();
-      for (LocalClusterStatus.Member member : view().members()) {
+      for (LocalClusterStatus.Member member : status().members()) {
         words.append(" ").append(member.name()).append(" is ").append(member.process().state());
-        words.append(". ").append(member.process().lastWords());
+        words.append(". ").append(member.process().lastOutput());
       }
       throw new IOException(
           "The cluster was not ready within " + READY_MILLIS / 1000 + " s." + words);
@@ -254,8 +255,8 @@ public final class LocalCluster implements ShutdownCleanup.Part {
   }
 
   /** Returns the last polled status. */
-  public LocalClusterStatus view() {
-    return poller.view();
+  public LocalClusterStatus status() {
+    return poller.latestStatus();
   }
 
   /** Returns false on timeout. */
@@ -273,11 +274,13 @@ public final class LocalCluster implements ShutdownCleanup.Part {
   }
 
   /** Returns HAProxy's URL, or else the first node's. */
-  public URI front() {
-    return balanced() ? URI.create("http://localhost:" + options.port()) : nodes.getFirst().url();
+  public URI frontUrl() {
+    return hasLoadBalancer()
+        ? URI.create("http://localhost:" + options.port())
+        : nodes.getFirst().url();
   }
 
-  public synchronized boolean balanced() {
+  public synchronized boolean hasLoadBalancer() {
     return balancer != null;
   }
 
@@ -293,8 +296,8 @@ public final class LocalCluster implements ShutdownCleanup.Part {
     return supervisors.get(name);
   }
 
-  public void transfer(String shard, String to) throws IOException, InterruptedException {
-    admin(nodes.getFirst(), "transfer", List.of("--shard", shard, "--to", to));
+  public void transferLeadership(String shard, String to) throws IOException, InterruptedException {
+    runAdminOrFail(nodes.getFirst(), "transfer", List.of("--shard", shard, "--to", to));
   }
 
   /** The file with the keys that the first start made. */

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Polls a local cluster's processes and node status four times per second. */
 final class LocalClusterPoller implements AutoCloseable {
-  private static final long LOOK_MILLIS = 250;
+  private static final long POLL_MILLIS = 250;
   private static final long WAIT_MILLIS = 20;
 
-  private final HttpClient client = NodeReadiness.client();
+  private final HttpClient client = NodeReadiness.newHttpClient();
   private final List<LocalNode> nodes;
   private final Function<String, @Nullable ProcessSupervisor> supervisors;
   private final Thread thread;
@@ -26,7 +26,7 @@ final class LocalClusterPoller implements AutoCloseable {
       List<LocalNode> nodes, Function<String, @Nullable ProcessSupervisor> supervisors) {
     this.nodes = nodes;
     this.supervisors = supervisors;
-    this.thread = Thread.ofPlatform().name("cluster watch").daemon().unstarted(this::watch);
+    this.thread = Thread.ofPlatform().name("cluster watch").daemon().unstarted(this::pollLoop);
   }
 
   /** The function returns null for a node that has no supervisor yet. */
@@ -37,7 +37,7 @@ final class LocalClusterPoller implements AutoCloseable {
     return poller;
   }
 
-  LocalClusterStatus view() {
+  LocalClusterStatus latestStatus() {
     return localClusterStatus;
   }
 
@@ -53,25 +53,25 @@ final class LocalClusterPoller implements AutoCloseable {
     return true;
   }
 
-  private void watch() {
+  private void pollLoop() {
     try {
       while (true) {
-        localClusterStatus = look();
-        Thread.sleep(LOOK_MILLIS);
+        localClusterStatus = fetchStatus();
+        Thread.sleep(POLL_MILLIS);
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private LocalClusterStatus look() throws InterruptedException {
+  private LocalClusterStatus fetchStatus() throws InterruptedException {
     List<LocalClusterStatus.Member> members = new ArrayList<>();
     for (LocalNode node : nodes) {
       ProcessSupervisor supervisor = supervisors.apply(node.name());
       if (supervisor != null) {
         ProcessSupervisor.Status status = supervisor.status();
         NodeReadiness health =
-            status.pid() == 0 ? NodeReadiness.AWAY : NodeReadiness.ask(client, node.url());
+            status.pid() == 0 ? NodeReadiness.UNREACHABLE : NodeReadiness.fetch(client, node.url());
         members.add(new LocalClusterStatus.Member(node.name(), node.url(), status, health));
       }
     }

@@ -29,7 +29,7 @@ public final class LocalMonitoring implements ShutdownCleanup.Part {
   private static final int USUAL_PROMETHEUS = 9090;
   private static final int USUAL_ALERTMANAGER = 9093;
   private static final long READY_MILLIS = 60_000;
-  private static final long LOOK_MILLIS = 50;
+  private static final long POLL_MILLIS = 50;
 
   private final Programs programs;
   private final Path folder;
@@ -86,7 +86,7 @@ public final class LocalMonitoring implements ShutdownCleanup.Part {
     supervise(
         "alertmanager",
         programs.alertmanager(),
-        "--config.file=" + files.alertmanager(),
+        "--config.file=" + files.alertmanagerConfig(),
         "--storage.path=" + folder.resolve("alertmanager-data"),
         "--web.listen-address=" + HOST + ":" + alertmanagerPort,
         // It has no peers.
@@ -94,20 +94,20 @@ public final class LocalMonitoring implements ShutdownCleanup.Part {
     supervise(
         "prometheus",
         programs.prometheus(),
-        "--config.file=" + files.prometheus(),
+        "--config.file=" + files.prometheusConfig(),
         "--storage.tsdb.path=" + folder.resolve("prometheus-data"),
         "--web.listen-address=" + HOST + ":" + prometheusPort,
-        "--web.external-url=" + prometheus(),
-        "--web.user-assets=" + files.pages());
-    awaitReady("Alertmanager", alertmanager(), supervisors.getFirst());
-    awaitReady("Prometheus", prometheus(), supervisors.getLast());
+        "--web.external-url=" + prometheusUrl(),
+        "--web.user-assets=" + files.runbookFolder());
+    awaitReady("Alertmanager", alertmanagerUrl(), supervisors.getFirst());
+    awaitReady("Prometheus", prometheusUrl(), supervisors.getLast());
   }
 
-  public URI prometheus() {
+  public URI prometheusUrl() {
     return URI.create("http://" + HOST + ":" + prometheusPort);
   }
 
-  public URI alertmanager() {
+  public URI alertmanagerUrl() {
     return URI.create("http://" + HOST + ":" + alertmanagerPort);
   }
 
@@ -128,13 +128,13 @@ public final class LocalMonitoring implements ShutdownCleanup.Part {
     HttpRequest request =
         HttpRequest.newBuilder(url.resolve("/-/ready")).timeout(Duration.ofSeconds(1)).build();
     long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(READY_MILLIS);
-    try (HttpClient client = NodeReadiness.client()) {
+    try (HttpClient client = NodeReadiness.newHttpClient()) {
       while (!isReady(client, request)) {
-        String words = supervisor.status().lastWords();
+        String words = supervisor.status().lastOutput();
         if (!words.isEmpty() || System.nanoTime() - deadlineNanos > 0) {
           throw new IOException(name + " does not answer at " + url + ". " + words);
         }
-        Thread.sleep(LOOK_MILLIS);
+        Thread.sleep(POLL_MILLIS);
       }
     }
   }

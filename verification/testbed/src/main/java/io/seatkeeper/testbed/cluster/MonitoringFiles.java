@@ -17,7 +17,7 @@ import java.util.List;
  */
 final class MonitoringFiles {
   /** The files shipped to operators that are used unchanged. */
-  static final List<String> AS_THEY_ARE =
+  static final List<String> VERBATIM_FILES =
       List.of("prometheus.yml", "rules/cluster.yml", "rules/sale.yml", "rules/upkeep.yml");
 
   private static final String RUNBOOKS = "pages/OPERATIONS.md";
@@ -40,38 +40,38 @@ final class MonitoringFiles {
   static MonitoringFiles write(Path folder, List<LocalNode> nodes, String alertmanager, URI webhook)
       throws IOException {
     MonitoringFiles files = new MonitoringFiles(folder);
-    for (String name : AS_THEY_ARE) {
-      files.put(name, read(name));
+    for (String name : VERBATIM_FILES) {
+      files.writeFile(name, readResource(name));
     }
-    files.put(RUNBOOKS, read(RUNBOOKS));
-    files.put(ALERTMANAGER, alertmanagerText(webhook));
-    files.put("alertmanagers.yml", "- targets: ['" + alertmanager + "']\n");
-    files.put("targets.yml", targets(nodes));
+    files.writeFile(RUNBOOKS, readResource(RUNBOOKS));
+    files.writeFile(ALERTMANAGER, alertmanagerText(webhook));
+    files.writeFile("alertmanagers.yml", "- targets: ['" + alertmanager + "']\n");
+    files.writeFile("targets.yml", scrapeTargets(nodes));
     return files;
   }
 
-  Path prometheus() {
+  Path prometheusConfig() {
     return folder.resolve("prometheus.yml");
   }
 
   /** Returns the folder of the runbooks that alerts link to. */
-  Path pages() {
+  Path runbookFolder() {
     return folder.resolve(RUNBOOKS).resolveSibling("");
   }
 
-  Path alertmanager() {
+  Path alertmanagerConfig() {
     return folder.resolve(ALERTMANAGER);
   }
 
   private static String alertmanagerText(URI webhook) throws IOException {
-    String text = read(ALERTMANAGER);
+    String text = readResource(ALERTMANAGER);
     for (String variable : WEBHOOKS) {
       text = text.replace("${" + variable + "}", webhook.toASCIIString().replace("'", "%27"));
     }
     return text;
   }
 
-  private static String targets(List<LocalNode> nodes) {
+  private static String scrapeTargets(List<LocalNode> nodes) {
     StringBuilder text = new StringBuilder();
     for (LocalNode node : nodes) {
       URI url = node.url();
@@ -82,13 +82,13 @@ final class MonitoringFiles {
     return text.toString();
   }
 
-  private void put(String name, String text) throws IOException {
+  private void writeFile(String name, String text) throws IOException {
     Path file = folder.resolve(name);
     Files.createDirectories(file.resolveSibling(""));
     Files.writeString(file, text, UTF_8);
   }
 
-  private static String read(String name) throws IOException {
+  private static String readResource(String name) throws IOException {
     try (InputStream file = MonitoringFiles.class.getResourceAsStream("/monitoring/" + name)) {
       if (file == null) {
         throw new FileNotFoundException("this build lacks its file monitoring/" + name);

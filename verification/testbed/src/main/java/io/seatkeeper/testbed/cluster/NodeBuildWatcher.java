@@ -22,10 +22,10 @@ import org.slf4j.LoggerFactory;
  */
 final class NodeBuildWatcher implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(NodeBuildWatcher.class);
-  private static final long LOOK_MILLIS = 200;
+  private static final long POLL_MILLIS = 200;
 
   private final Function<String, @Nullable ProcessSupervisor> supervisors;
-  private final Map<LocalNode, ProgramClasspath> taken = new ConcurrentHashMap<>();
+  private final Map<LocalNode, ProgramClasspath> startedBuilds = new ConcurrentHashMap<>();
   private final Map<String, LocalNode> watched = new ConcurrentHashMap<>();
   private final CountDownLatch closed = new CountDownLatch(1);
 
@@ -36,36 +36,36 @@ final class NodeBuildWatcher implements AutoCloseable {
   }
 
   /** Returns a node's assigned build, and records that it starts with it. */
-  ProgramClasspath taken(LocalNode node) throws IOException {
-    ProgramClasspath build = node.build();
-    taken.put(node, build);
+  ProgramClasspath recordStartedBuild(LocalNode node) throws IOException {
+    ProgramClasspath build = node.assignedBuild();
+    startedBuilds.put(node, build);
     return build;
   }
 
   /** Watches a supervised node, and writes this process's id to its folder. */
   void watch(LocalNode node) throws IOException {
-    Files.writeString(node.keeperFile(), ProcessHandle.current().pid() + "\n", UTF_8);
+    Files.writeString(node.supervisorPidFile(), ProcessHandle.current().pid() + "\n", UTF_8);
     watched.put(node.name(), node);
   }
 
   private void run() {
     try {
-      while (!closed.await(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
-        watched.values().forEach(this::look);
+      while (!closed.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+        watched.values().forEach(this::restartIfReassigned);
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void look(LocalNode node) {
+  private void restartIfReassigned(LocalNode node) {
     try {
-      ProgramClasspath runs = taken.get(node);
+      ProgramClasspath runs = startedBuilds.get(node);
       ProcessSupervisor supervisor = supervisors.apply(node.name());
-      ProgramClasspath wanted = node.build();
+      ProgramClasspath wanted = node.assignedBuild();
       if (runs != null && supervisor != null && !runs.equals(wanted)) {
-        LOGGER.info("{} is to run {}", node.name(), wanted.words());
-        taken.put(node, wanted);
+        LOGGER.info("{} is to run {}", node.name(), wanted.displayName());
+        startedBuilds.put(node, wanted);
         supervisor.restart();
       }
     } catch (IOException e) {

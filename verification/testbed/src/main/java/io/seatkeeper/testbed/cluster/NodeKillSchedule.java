@@ -20,7 +20,7 @@ public final class NodeKillSchedule {
    *
    * @param elapsedMillis since the sale began
    */
-  public int due(long elapsedMillis, int nodes) {
+  public int nodeToKill(long elapsedMillis, int nodes) {
     if (everyMillis == 0 || elapsedMillis < nextMillis) {
       return -1;
     }

@@ -23,7 +23,7 @@ final class BaselineHttpServer {
 
   private static final Buffer RELEASED = Buffer.buffer("{\"released\":2}");
 
-  private static final Buffer REFUSED =
+  private static final Buffer REJECTED =
       Buffer.buffer(
           "{\"type\":\"/docs#OBJECT_NOT_FREE\",\"title\":\"Object not free.\",\"status\":409,"
               + "\"detail\":\"1-1 is no longer available. Choose another.\",\"code\":"
@@ -48,12 +48,12 @@ final class BaselineHttpServer {
   }
 
   public static void main(String[] arguments) {
-    BaselineHttpPeer.serve(Integer.parseInt(arguments[0]), BaselineHttpServer::answer);
+    BaselineHttpPeer.serve(Integer.parseInt(arguments[0]), BaselineHttpServer::respond);
   }
 
-  private static void answer(HttpServerRequest request) {
+  private static void respond(HttpServerRequest request) {
     boolean soldOut = request.path().contains("/" + BenchVenueLayout.GONE.key() + "/");
-    Buffer answer = soldOut ? REFUSED : request.path().endsWith("/releases") ? RELEASED : HELD;
+    Buffer answer = soldOut ? REJECTED : request.path().endsWith("/releases") ? RELEASED : HELD;
     request
         .body()
         .onSuccess(

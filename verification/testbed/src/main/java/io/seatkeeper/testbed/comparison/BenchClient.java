@@ -15,10 +15,10 @@ final class BenchClient {
   private Step step = Step.HOLD;
   private int firstSeat;
   private int secondSeat;
-  private byte[] pass = NOTHING;
+  private byte[] holdToken = NOTHING;
 
   /** The intended send time of the current request. */
-  long wantedNanos;
+  long dueNanos;
 
   private enum Step {
     ENTER,
@@ -46,44 +46,44 @@ final class BenchClient {
     return secondSeat;
   }
 
-  void take(int first, int second) {
+  void assignSeats(int first, int second) {
     firstSeat = first;
     secondSeat = second;
   }
 
-  byte[] pass() {
-    return pass;
+  byte[] holdToken() {
+    return holdToken;
   }
 
-  void keep(byte[] newPass) {
-    pass = newPass;
+  void setHoldToken(byte[] newPass) {
+    holdToken = newPass;
   }
 
-  boolean holds() {
+  boolean hasHold() {
     return step == Step.RELEASE;
   }
 
-  ByteBuffer ask() {
+  ByteBuffer nextRequest() {
     if (workload == BenchWorkload.ECHO) {
-      return benchProtocol.look();
+      return benchProtocol.encodePing();
     }
-    if (pass.length == 0) {
-      ByteBuffer first = benchProtocol.enter();
+    if (holdToken.length == 0) {
+      ByteBuffer first = benchProtocol.encodeTokenRequest();
       if (first != null) {
         step = Step.ENTER;
         return first;
       }
     }
     if (step == Step.RELEASE) {
-      return benchProtocol.release(workload.house(), this);
+      return benchProtocol.encodeRelease(workload.venue(), this);
     }
     if (workload == BenchWorkload.BEST_AVAILABLE2) {
-      return benchProtocol.holdBest(workload.house(), this);
+      return benchProtocol.encodeHoldBest(workload.venue(), this);
     }
     firstSeat = random.nextInt(workload.seats());
     // Another one: any of the others with the same chance.
     secondSeat = (firstSeat + 1 + random.nextInt(workload.seats() - 1)) % workload.seats();
-    return benchProtocol.hold(workload.house(), this);
+    return benchProtocol.encodeHold(workload.venue(), this);
   }
 
   /**
@@ -91,16 +91,16 @@ final class BenchClient {
    *
    * @throws IOException if the response is unexpected
    */
-  boolean hear() throws IOException {
-    if (benchProtocol.turnedAway()) {
+  boolean handleResponse() throws IOException {
+    if (benchProtocol.isOverloaded()) {
       return false;
     }
     if (step == Step.ENTER) {
-      benchProtocol.entered(this);
+      benchProtocol.readHoldToken(this);
       step = Step.HOLD;
       return true;
     }
-    boolean granted = benchProtocol.granted();
+    boolean granted = benchProtocol.isGranted();
     if (step == Step.RELEASE && !granted) {
       throw new IOException("seats that were held could not be released");
     }
@@ -109,7 +109,7 @@ final class BenchClient {
     }
     boolean holds = step == Step.HOLD && granted && workload != BenchWorkload.ECHO;
     if (holds && workload == BenchWorkload.BEST_AVAILABLE2) {
-      benchProtocol.takeBest(this);
+      benchProtocol.readBestSeats(this);
     }
     step = holds ? Step.RELEASE : Step.HOLD;
     return true;

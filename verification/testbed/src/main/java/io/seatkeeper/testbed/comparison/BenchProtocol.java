@@ -14,30 +14,30 @@ interface BenchProtocol {
   ResponseParser parser();
 
   /** Prepares a new connection, which is still blocking. */
-  default void greet(SocketChannel channel) throws IOException {
+  default void handshake(SocketChannel channel) throws IOException {
     // Most protocols begin with the first request.
   }
 
   /** Returns the request that each client sends first, once; null for none. */
-  default @Nullable ByteBuffer enter() {
+  default @Nullable ByteBuffer encodeTokenRequest() {
     return null;
   }
 
-  default void entered(BenchClient benchClient) throws IOException {
+  default void readHoldToken(BenchClient benchClient) throws IOException {
     throw new IllegalStateException("nobody has to enter");
   }
 
-  ByteBuffer hold(BenchVenueLayout layout, BenchClient benchClient);
+  ByteBuffer encodeHold(BenchVenueLayout layout, BenchClient benchClient);
 
-  ByteBuffer holdBest(BenchVenueLayout layout, BenchClient benchClient);
+  ByteBuffer encodeHoldBest(BenchVenueLayout layout, BenchClient benchClient);
 
-  ByteBuffer release(BenchVenueLayout layout, BenchClient benchClient);
+  ByteBuffer encodeRelease(BenchVenueLayout layout, BenchClient benchClient);
 
   /** Encodes a request that costs the system almost nothing. */
-  ByteBuffer look();
+  ByteBuffer encodePing();
 
   /** Whether the request was shed without effect. */
-  default boolean turnedAway() {
+  default boolean isOverloaded() {
     return false;
   }
 
@@ -46,7 +46,7 @@ interface BenchProtocol {
    *
    * @throws IOException on any other response
    */
-  boolean granted() throws IOException;
+  boolean isGranted() throws IOException;
 
-  void takeBest(BenchClient benchClient) throws IOException;
+  void readBestSeats(BenchClient benchClient) throws IOException;
 }

@@ -31,11 +31,11 @@ public enum BenchVenueLayout {
   }
 
   /** Returns the label of a seat, numbered from 0. */
-  public static String label(int seat) {
+  public static String seatLabel(int seat) {
     return (seat / SEATS_A_ROW + 1) + "-" + (seat % SEATS_A_ROW + 1);
   }
 
-  public static byte[] drawing() {
+  public static byte[] chartJson() {
     JsonArray rows = new JsonArray();
     for (int row = 0; row < SEATS / SEATS_A_ROW; row++) {
       JsonArray seats = new JsonArray();

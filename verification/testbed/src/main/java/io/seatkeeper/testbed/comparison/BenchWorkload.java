@@ -9,11 +9,11 @@ public enum BenchWorkload {
   ECHO("echo", "a request that changes nothing");
 
   private final String key;
-  private final String words;
+  private final String description;
 
-  BenchWorkload(String key, String words) {
+  BenchWorkload(String key, String description) {
     this.key = key;
-    this.words = words;
+    this.description = description;
   }
 
   /** Its name on the command line and in JSON. */
@@ -22,11 +22,11 @@ public enum BenchWorkload {
     return key;
   }
 
-  String words() {
-    return words;
+  String description() {
+    return description;
   }
 
-  BenchVenueLayout house() {
+  BenchVenueLayout venue() {
     return switch (this) {
       case BEST_AVAILABLE2 -> BenchVenueLayout.HOT;
       case SOLD_OUT -> BenchVenueLayout.GONE;

@@ -42,28 +42,28 @@ record BenchmarkedSeatkeeper(
         NodeLauncher.inTemporaryFolder("seatkeeper-nodes-", cleanup)
             .prepareCluster(
                 nodes, 1, ClusterProcessFactory.processes(NodeProcess.Surroundings.NONE), _ -> {});
-    cluster.runs(build);
+    cluster.setBuild(build);
     cluster.start();
     String secretKey = cluster.secretKey();
     try (EventSetup setup = new EventSetup(cluster.urls(), secretKey)) {
-      setup.importDrawing("house", BenchVenueLayout.drawing());
+      setup.importDrawing("house", BenchVenueLayout.chartJson());
       for (BenchVenueLayout layout : BenchVenueLayout.values()) {
         setup.createEvent(layout.key(), "house", layout.key());
       }
-      sell(setup);
+      bookAllSeats(setup);
       for (BenchVenueLayout layout : BenchVenueLayout.values()) {
         setup.awaitEverywhere(layout.key());
       }
     }
-    HttpClient health = NodeReadiness.client();
+    HttpClient health = NodeReadiness.newHttpClient();
     cleanup.add((ShutdownCleanup.Part) health::close);
     return new BenchmarkedSeatkeeper(kind, cluster, secretKey, askLeader, health);
   }
 
-  private static void sell(EventSetup setup) throws OnSaleException, InterruptedException {
+  private static void bookAllSeats(EventSetup setup) throws OnSaleException, InterruptedException {
     List<String> seats = new ArrayList<>();
     for (int seat = 0; seat < BenchVenueLayout.SEATS; seat++) {
-      seats.add(BenchVenueLayout.label(seat));
+      seats.add(BenchVenueLayout.seatLabel(seat));
       if (seats.size() == MAX_OBJECTS) {
         setup.book(BenchVenueLayout.GONE.key(), seats, "order-" + seat);
         seats.clear();
@@ -73,7 +73,7 @@ record BenchmarkedSeatkeeper(
 
   @Override
   public List<InetSocketAddress> addresses() {
-    List<URI> asked = cluster.urls().stream().filter(node -> !askLeader || leads(node)).toList();
+    List<URI> asked = cluster.urls().stream().filter(node -> !askLeader || isLeader(node)).toList();
     if (asked.isEmpty()) {
       throw new IllegalStateException(
           "No node says that it leads, so --ask-leader measures nothing.");
@@ -81,9 +81,9 @@ record BenchmarkedSeatkeeper(
     return asked.stream().map(BenchmarkedSeatkeeper::address).toList();
   }
 
-  private boolean leads(URI node) {
+  private boolean isLeader(URI node) {
     try {
-      return NodeReadiness.ask(health, node).shards().stream()
+      return NodeReadiness.fetch(health, node).shards().stream()
           .anyMatch(NodeReadiness.ShardHealth::leader);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -96,23 +96,23 @@ record BenchmarkedSeatkeeper(
   }
 
   @Override
-  public BenchProtocol dialect() {
+  public BenchProtocol newProtocol() {
     return new SeatkeeperBenchProtocol(addresses().getFirst(), secretKey);
   }
 
   @Override
-  public int connections(int clients) {
+  public int connectionCount(int clients) {
     return clients;
   }
 
   @Override
   public List<Long> processes() {
-    return cluster.view().members().stream().map(member -> member.process().pid()).toList();
+    return cluster.status().members().stream().map(member -> member.process().pid()).toList();
   }
 
   @Override
-  public long entries() throws InterruptedException {
-    return NodeReadiness.ask(health, cluster.urls().getFirst()).shards().stream()
+  public long logEntryCount() throws InterruptedException {
+    return NodeReadiness.fetch(health, cluster.urls().getFirst()).shards().stream()
         .mapToLong(NodeReadiness.ShardHealth::index)
         .sum();
   }

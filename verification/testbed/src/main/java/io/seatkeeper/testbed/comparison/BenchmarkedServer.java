@@ -9,15 +9,15 @@ import java.util.function.Supplier;
  * A benchmarked system whose clients all connect to one server.
  *
  * @param servers that one, and those that keep its copies
- * @param dialects makes what talks to it
- * @param mostConnections that its clients share
+ * @param protocols makes what talks to it
+ * @param maxConnections that its clients share
  */
 record BenchmarkedServer(
     BenchmarkedSystemKind kind,
     List<AttachedProcess> servers,
     InetSocketAddress address,
-    Supplier<BenchProtocol> dialects,
-    int mostConnections)
+    Supplier<BenchProtocol> protocols,
+    int maxConnections)
     implements BenchmarkedSystem {
 
   @Override
@@ -26,13 +26,13 @@ record BenchmarkedServer(
   }
 
   @Override
-  public BenchProtocol dialect() {
-    return dialects.get();
+  public BenchProtocol newProtocol() {
+    return protocols.get();
   }
 
   @Override
-  public int connections(int clients) {
-    return Math.min(mostConnections, clients);
+  public int connectionCount(int clients) {
+    return Math.min(maxConnections, clients);
   }
 
   @Override

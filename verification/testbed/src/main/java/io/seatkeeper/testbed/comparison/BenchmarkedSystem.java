@@ -10,15 +10,15 @@ interface BenchmarkedSystem {
   List<InetSocketAddress> addresses();
 
   /** Returns a protocol instance for one thread. */
-  BenchProtocol dialect();
+  BenchProtocol newProtocol();
 
-  int connections(int clients);
+  int connectionCount(int clients);
 
   /** Returns the processes whose CPU time counts, with their descendants'. */
   List<Long> processes();
 
   /** Returns the total number of log entries; 0 if the system does not report it. */
-  default long entries() throws InterruptedException {
+  default long logEntryCount() throws InterruptedException {
     return 0;
   }
 }

@@ -23,7 +23,7 @@ public final class ComparisonBench {
   private static final long CALM_PERCENT = 10;
 
   /** The factor by which the warm-up may be extended while a system compiles. */
-  private static final long LONGEST_WARM = 10;
+  private static final long MAX_WARM_FACTOR = 10;
 
   private final Options options;
   private final Consumer<String> progress;
@@ -67,12 +67,12 @@ public final class ComparisonBench {
     List<BenchmarkedSystem> peers = new ArrayList<>();
     for (BenchmarkedSystemKind kind : options.systems()) {
       progress.accept("Starting " + kind + " ...");
-      peers.add(start(kind, cleanup));
+      peers.add(startSystem(kind, cleanup));
     }
     int most = options.clients().stream().mapToInt(Integer::intValue).max().orElseThrow();
     if (options.warmSeconds() > 0) {
       for (BenchmarkedSystem benchmarkedSystem : peers) {
-        warm(benchmarkedSystem, most);
+        warmUp(benchmarkedSystem, most);
       }
     }
     ComparisonReport report = new ComparisonReport();
@@ -81,7 +81,8 @@ public final class ComparisonBench {
         progress.accept(workload + ", " + clients + " clients ...");
         for (int window = 0; window < options.windows(); window++) {
           for (BenchmarkedSystem benchmarkedSystem : peers) {
-            Window measured = run(benchmarkedSystem, workload, clients, options.seconds(), 0);
+            Window measured =
+                measureWindow(benchmarkedSystem, workload, clients, options.seconds(), 0);
             report.add(
                 new ComparisonReport.Run(workload, benchmarkedSystem.kind(), clients, 0), measured);
           }
@@ -95,7 +96,7 @@ public final class ComparisonBench {
   }
 
   /** A JVM that still compiles would be measured with its compilers. */
-  private void warm(BenchmarkedSystem benchmarkedSystem, int clients)
+  private void warmUp(BenchmarkedSystem benchmarkedSystem, int clients)
       throws IOException, InterruptedException {
     progress.accept("Warming up " + benchmarkedSystem.kind() + " ...");
     long roundSeconds = Math.min(ROUND_SECONDS, options.warmSeconds());
@@ -105,12 +106,12 @@ public final class ComparisonBench {
     do {
       CpuMeter meter = new CpuMeter(benchmarkedSystem.processes());
       for (BenchWorkload workload : options.works()) {
-        run(benchmarkedSystem, workload, clients, eachSeconds, 0);
+        measureWindow(benchmarkedSystem, workload, clients, eachSeconds, 0);
         seconds += eachSeconds;
       }
       compilingPercent = (long) (100 * meter.compilingShare());
     } while (seconds < options.warmSeconds()
-        || (compilingPercent > CALM_PERCENT && seconds < LONGEST_WARM * options.warmSeconds()));
+        || (compilingPercent > CALM_PERCENT && seconds < MAX_WARM_FACTOR * options.warmSeconds()));
     if (compilingPercent > CALM_PERCENT) {
       progress.accept(
           "After %d s %s still compiles with %d %% of a core: a longer --warm is fairer."
@@ -124,15 +125,16 @@ public final class ComparisonBench {
     progress.accept(workload + ", on schedule at half of the most ...");
     for (int window = 0; window < options.windows(); window++) {
       for (BenchmarkedSystem benchmarkedSystem : peers) {
-        double half = Math.round(report.mostPerSecond(workload, benchmarkedSystem.kind()) / 2);
-        Window measured = run(benchmarkedSystem, workload, clients, options.seconds(), half);
+        double half = Math.round(report.peakPerSecond(workload, benchmarkedSystem.kind()) / 2);
+        Window measured =
+            measureWindow(benchmarkedSystem, workload, clients, options.seconds(), half);
         report.add(
             new ComparisonReport.Run(workload, benchmarkedSystem.kind(), clients, half), measured);
       }
     }
   }
 
-  private Window run(
+  private Window measureWindow(
       BenchmarkedSystem benchmarkedSystem,
       BenchWorkload workload,
       int clients,
@@ -155,7 +157,7 @@ public final class ComparisonBench {
     }
   }
 
-  private BenchmarkedSystem start(BenchmarkedSystemKind kind, ShutdownCleanup cleanup)
+  private BenchmarkedSystem startSystem(BenchmarkedSystemKind kind, ShutdownCleanup cleanup)
       throws IOException, OnSaleException, InterruptedException {
     return switch (kind) {
       case POSTGRES -> PostgresBenchProtocol.startServer(kind, 0, cleanup);

@@ -35,14 +35,14 @@ final class ComparisonLoadGenerator implements ClosedLoopDriver.Workload<BenchCl
 
   private ComparisonLoadGenerator(BenchmarkedSystem system, int clients, double perSecond)
       throws IOException {
-    this.protocol = system.dialect();
+    this.protocol = system.newProtocol();
     this.perSecond = perSecond;
     this.driver =
         new ClosedLoopDriver<>(
             system.kind().toString(),
             system.addresses(),
-            system.connections(clients),
-            protocol::greet,
+            system.connectionCount(clients),
+            protocol::handshake,
             protocol.parser(),
             this);
   }
@@ -82,7 +82,7 @@ final class ComparisonLoadGenerator implements ClosedLoopDriver.Workload<BenchCl
   private void releaseAllSeats() throws IOException {
     draining = true;
     idle.forEach(driver::enqueue);
-    driver.removeQueuedIf(client -> !client.holds());
+    driver.removeQueuedIf(client -> !client.hasHold());
     driver.drain();
   }
 
@@ -100,25 +100,25 @@ final class ComparisonLoadGenerator implements ClosedLoopDriver.Workload<BenchCl
   }
 
   private void enqueue(BenchClient client, long dueNanos) {
-    client.wantedNanos = dueNanos;
+    client.dueNanos = dueNanos;
     driver.enqueue(client);
   }
 
   @Override
   public ByteBuffer encodeRequest(BenchClient client) {
-    return client.ask();
+    return client.nextRequest();
   }
 
   @Override
   public void onResponse(BenchClient client) throws IOException {
     long nowNanos = System.nanoTime();
-    if (!client.hear()) {
+    if (!client.handleResponse()) {
       // The retry counts towards the same request's latency.
       driver.enqueue(client);
       return;
     }
-    driver.recordLatency(nowNanos - client.wantedNanos);
-    if (draining ? client.holds() : perSecond == 0) {
+    driver.recordLatency(nowNanos - client.dueNanos);
+    if (draining ? client.hasHold() : perSecond == 0) {
       enqueue(client, nowNanos);
       driver.sendQueued();
     } else {

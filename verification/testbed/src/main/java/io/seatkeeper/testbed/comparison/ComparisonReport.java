@@ -42,7 +42,7 @@ public final class ComparisonReport {
   }
 
   /** Returns a system's peak rate over all concurrency levels. */
-  double mostPerSecond(BenchWorkload work, BenchmarkedSystemKind system) {
+  double peakPerSecond(BenchWorkload work, BenchmarkedSystemKind system) {
     return windows.keySet().stream()
         .filter(run -> run.work() == work && run.system() == system && !run.onSchedule())
         .mapToDouble(run -> median(run, Measurement::perSecond))
@@ -71,7 +71,7 @@ public final class ComparisonReport {
                 "load µs",
                 "a log entry"));
       }
-      text.append(line(run));
+      text.append(formatRow(run));
     }
     return text.toString().stripTrailing();
   }
@@ -82,11 +82,11 @@ public final class ComparisonReport {
             ? ", on schedule at half of the most"
             : ", " + run.clients() + " clients")
         + " ("
-        + run.work().words()
+        + run.work().description()
         + ")";
   }
 
-  private String line(Run run) {
+  private String formatRow(Run run) {
     Run own =
         new Run(run.work(), run.system().counterpart(), run.clients(), run.onSchedulePerSecond());
     double ratio = median(own, Measurement::perSecond) / median(run, Measurement::perSecond);
@@ -100,17 +100,17 @@ public final class ComparisonReport {
         median(run, Measurement::p99Millis),
         median(run, Measurement::serverMicros),
         median(run, Measurement::loadMicros),
-        entryWords(entry(run)));
+        formatEntryCost(medianEntryCost(run)));
   }
 
-  private LogEntryCost entry(Run run) {
+  private LogEntryCost medianEntryCost(Run run) {
     return new LogEntryCost(
         windowMedian(run, window -> window.entry().millis()),
         windowMedian(run, window -> window.entry().requests()),
         windowMedian(run, window -> window.entry().switches()));
   }
 
-  private static String entryWords(LogEntryCost entry) {
+  private static String formatEntryCost(LogEntryCost entry) {
     return entry.equals(LogEntryCost.NONE)
         ? ""
         : String.format(
@@ -143,7 +143,7 @@ public final class ComparisonReport {
             .put("p99Ms", rounded(median(run, Measurement::p99Millis), 3))
             .put("cpuMicros", rounded(median(run, Measurement::serverMicros), 1))
             .put("loadCpuMicros", rounded(median(run, Measurement::loadMicros), 1));
-    LogEntryCost entry = entry(run);
+    LogEntryCost entry = medianEntryCost(run);
     if (!entry.equals(LogEntryCost.NONE)) {
       figures
           .put("entryCpuMs", rounded(entry.millis(), 3))

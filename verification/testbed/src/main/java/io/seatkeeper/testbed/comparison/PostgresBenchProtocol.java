@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** Holds and releases in PostgreSQL, with one table of seats per venue. */
 final class PostgresBenchProtocol implements BenchProtocol {
-  private static final Statement LOOK = new Statement("look", "SELECT 1");
+  private static final Statement PING = new Statement("look", "SELECT 1");
 
   private final PostgresWire wire = new PostgresWire();
 
@@ -28,10 +28,10 @@ final class PostgresBenchProtocol implements BenchProtocol {
 
   PostgresBenchProtocol() {
     for (BenchVenueLayout layout : BenchVenueLayout.values()) {
-      holds.put(layout, new Statement("hold_" + layout.key(), hold(layout), INT, INT, BIGINT));
-      bestHolds.put(layout, new Statement("best_" + layout.key(), holdBest(layout), BIGINT));
+      holds.put(layout, new Statement("hold_" + layout.key(), holdSql(layout), INT, INT, BIGINT));
+      bestHolds.put(layout, new Statement("best_" + layout.key(), holdBestSql(layout), BIGINT));
       releases.put(
-          layout, new Statement("release_" + layout.key(), release(layout), INT, INT, BIGINT));
+          layout, new Statement("release_" + layout.key(), releaseSql(layout), INT, INT, BIGINT));
     }
   }
 
@@ -43,7 +43,7 @@ final class PostgresBenchProtocol implements BenchProtocol {
   static BenchmarkedSystem startServer(
       BenchmarkedSystemKind kind, int standbys, ShutdownCleanup cleanup)
       throws IOException, InterruptedException {
-    PostgresServer server = cleanup.add(PostgresServer.start(standbys, tables()));
+    PostgresServer server = cleanup.add(PostgresServer.start(standbys, schemaSql()));
     return new BenchmarkedServer(
         kind, server.servers(), server.address(), PostgresBenchProtocol::new, PostgresServer.POOL);
   }
@@ -52,7 +52,7 @@ final class PostgresBenchProtocol implements BenchProtocol {
    * A line for each statement. Half of each page stays free: a changed row then finds room beside
    * its old version.
    */
-  private static String tables() {
+  private static String schemaSql() {
     StringBuilder script = new StringBuilder();
     for (BenchVenueLayout layout : BenchVenueLayout.values()) {
       script.append(
@@ -71,7 +71,7 @@ final class PostgresBenchProtocol implements BenchProtocol {
   }
 
   /** Both seats or none: they are locked in their order, so that no two wait for each other. */
-  private static String hold(BenchVenueLayout layout) {
+  private static String holdSql(BenchVenueLayout layout) {
     return """
     WITH free AS MATERIALIZED (
       SELECT seat FROM %1$s WHERE seat IN ($1, $2) AND (holder IS NULL OR held_until < now())
@@ -82,13 +82,13 @@ final class PostgresBenchProtocol implements BenchProtocol {
         .formatted(layout.key());
   }
 
-  private static String release(BenchVenueLayout layout) {
+  private static String releaseSql(BenchVenueLayout layout) {
     return "UPDATE %s SET holder = NULL, held_until = NULL WHERE seat IN ($1, $2) AND holder = $3"
         .formatted(layout.key());
   }
 
   /** Nobody waits for seats that somebody else is about to get. */
-  private static String holdBest(BenchVenueLayout layout) {
+  private static String holdBestSql(BenchVenueLayout layout) {
     return """
     WITH best AS MATERIALIZED (
       SELECT seat FROM %1$s WHERE holder IS NULL ORDER BY seat LIMIT 2 FOR UPDATE SKIP LOCKED)
@@ -99,35 +99,35 @@ final class PostgresBenchProtocol implements BenchProtocol {
   }
 
   @Override
-  public void greet(SocketChannel channel) throws IOException {
-    wire.greet(
+  public void handshake(SocketChannel channel) throws IOException {
+    wire.handshake(
         channel,
-        Stream.of(holds.values(), bestHolds.values(), releases.values(), List.of(LOOK))
+        Stream.of(holds.values(), bestHolds.values(), releases.values(), List.of(PING))
             .flatMap(Collection::stream)
             .toList());
   }
 
   @Override
-  public ByteBuffer hold(BenchVenueLayout layout, BenchClient benchClient) {
-    return chosen(Objects.requireNonNull(holds.get(layout)), benchClient);
+  public ByteBuffer encodeHold(BenchVenueLayout layout, BenchClient benchClient) {
+    return encodeForSeats(Objects.requireNonNull(holds.get(layout)), benchClient);
   }
 
   @Override
-  public ByteBuffer release(BenchVenueLayout layout, BenchClient benchClient) {
-    return chosen(Objects.requireNonNull(releases.get(layout)), benchClient);
+  public ByteBuffer encodeRelease(BenchVenueLayout layout, BenchClient benchClient) {
+    return encodeForSeats(Objects.requireNonNull(releases.get(layout)), benchClient);
   }
 
   @Override
-  public ByteBuffer holdBest(BenchVenueLayout layout, BenchClient benchClient) {
+  public ByteBuffer encodeHoldBest(BenchVenueLayout layout, BenchClient benchClient) {
     return wire.execute(Objects.requireNonNull(bestHolds.get(layout)), benchClient.number());
   }
 
   @Override
-  public ByteBuffer look() {
-    return wire.execute(LOOK);
+  public ByteBuffer encodePing() {
+    return wire.execute(PING);
   }
 
-  private ByteBuffer chosen(Statement statement, BenchClient client) {
+  private ByteBuffer encodeForSeats(Statement statement, BenchClient client) {
     return wire.execute(statement, client.firstSeat(), client.secondSeat(), client.number());
   }
 
@@ -137,12 +137,12 @@ final class PostgresBenchProtocol implements BenchProtocol {
   }
 
   @Override
-  public boolean granted() throws IOException {
+  public boolean isGranted() throws IOException {
     return wire.affectedRows();
   }
 
   @Override
-  public void takeBest(BenchClient benchClient) throws IOException {
-    benchClient.take(wire.value(0), wire.value(1));
+  public void readBestSeats(BenchClient benchClient) throws IOException {
+    benchClient.assignSeats(wire.intAtRow(0), wire.intAtRow(1));
   }
 }

@@ -49,14 +49,14 @@ public record PostgresServer(
    */
   public static PostgresServer start(int standbys, String schema)
       throws IOException, InterruptedException {
-    Path programs = programs();
+    Path programs = findBinFolder();
     TemporaryFolder folder = TemporaryFolder.create("seatkeeper-postgres-");
     List<AttachedProcess> servers = new ArrayList<>();
     try {
-      List<String> user = user(folder.path());
+      List<String> user = prepareRunAsUser(folder.path());
       String data = folder.path().resolve("data").toString();
       String postgres = programs.resolve("postgres").toString();
-      run(
+      runSetupCommand(
           folder.path(),
           "",
           user,
@@ -67,10 +67,12 @@ public record PostgresServer(
               "--auth=trust",
               "--encoding=UTF8",
               "--locale=C"));
-      run(folder.path(), schema, user, List.of(postgres, "--single", "-D", data, "postgres"));
+      runSetupCommand(
+          folder.path(), schema, user, List.of(postgres, "--single", "-D", data, "postgres"));
       for (int standby = 1; standby <= standbys; standby++) {
-        run(folder.path(), "", user, List.of("cp", "-a", data, data + standby));
-        run(folder.path(), "", user, List.of("touch", data + standby + "/standby.signal"));
+        runSetupCommand(folder.path(), "", user, List.of("cp", "-a", data, data + standby));
+        runSetupCommand(
+            folder.path(), "", user, List.of("touch", data + standby + "/standby.signal"));
       }
       List<String> server = new ArrayList<>(user);
       server.add(postgres);
@@ -84,8 +86,11 @@ public record PostgresServer(
       }
       Path log = Path.of(data + LOG);
       PortWaiter.await(
-          "PostgreSQL", servers.getFirst(), local(port), _ -> requireStandbys(log, standbys));
-      return new PostgresServer(folder, List.copyOf(servers), local(port));
+          "PostgreSQL",
+          servers.getFirst(),
+          loopbackAddress(port),
+          _ -> requireStandbys(log, standbys));
+      return new PostgresServer(folder, List.copyOf(servers), loopbackAddress(port));
     } catch (IOException | InterruptedException | RuntimeException e) {
       servers.forEach(AttachedProcess::close);
       folder.close();
@@ -101,12 +106,12 @@ public record PostgresServer(
     PortWaiter.await(
         "PostgreSQL",
         process,
-        local(port),
-        channel -> new PostgresWire().greet(channel, List.of()));
+        loopbackAddress(port),
+        channel -> new PostgresWire().handshake(channel, List.of()));
     return process;
   }
 
-  private static InetSocketAddress local(int port) {
+  private static InetSocketAddress loopbackAddress(int port) {
     return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
   }
 
@@ -131,13 +136,13 @@ public record PostgresServer(
   }
 
   /** The folder of the newest installed version's programs. */
-  private static Path programs() throws IOException {
+  private static Path findBinFolder() throws IOException {
     if (Files.isDirectory(DEBIANS)) {
       try (Stream<Path> versions = Files.list(DEBIANS)) {
         Optional<Path> newest =
             versions
                 .filter(version -> Files.isExecutable(version.resolve("bin/postgres")))
-                .max(Comparator.comparingInt(PostgresServer::number));
+                .max(Comparator.comparingInt(PostgresServer::majorVersion));
         if (newest.isPresent()) {
           return newest.get().resolve("bin");
         }
@@ -145,17 +150,18 @@ public record PostgresServer(
     }
     Path postgres =
         ExecutableFinder.find("postgres")
-            .orElseThrow(() -> new IOException(PortWaiter.missing("PostgreSQL", "postgresql")));
+            .orElseThrow(
+                () -> new IOException(PortWaiter.notInstalledMessage("PostgreSQL", "postgresql")));
     return postgres.toRealPath().resolveSibling("");
   }
 
-  private static int number(Path version) {
+  private static int majorVersion(Path version) {
     String name = String.valueOf(version.getFileName());
     return name.matches("\\d{1,4}") ? Integer.parseInt(name) : 0;
   }
 
   /** As root, gives the folder to PostgreSQL's user and returns the prefix that switches to it. */
-  private static List<String> user(Path folder) throws IOException {
+  private static List<String> prepareRunAsUser(Path folder) throws IOException {
     if (!"root".equals(System.getProperty("user.name"))) {
       return List.of();
     }
@@ -164,7 +170,8 @@ public record PostgresServer(
     return List.of("setpriv", "--reuid=" + USER, "--regid=" + USER, "--clear-groups");
   }
 
-  private static void run(Path folder, String input, List<String> user, List<String> program)
+  private static void runSetupCommand(
+      Path folder, String input, List<String> user, List<String> program)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(user);
     command.addAll(program);

@@ -30,7 +30,7 @@ public final class PostgresWire implements ResponseParser {
   private static final int HEAD = 5;
 
   private final byte[] bytes = new byte[MAX_BYTES];
-  private final ByteBuffer answer = ByteBuffer.wrap(bytes);
+  private final ByteBuffer response = ByteBuffer.wrap(bytes);
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(MAX_BYTES);
 
   public static final class Statement {
@@ -39,23 +39,23 @@ public final class PostgresWire implements ResponseParser {
     private final int[] types;
 
     public Statement(String name, String sql, int... types) {
-      this.name = text(name);
+      this.name = nullTerminated(name);
       this.sql = sql;
       this.types = types.clone();
     }
   }
 
-  private static byte[] text(String text) {
+  private static byte[] nullTerminated(String text) {
     return (text + "\0").getBytes(UTF_8);
   }
 
   /** Logs in on a blocking channel, and prepares statements. */
-  public void greet(SocketChannel channel, List<Statement> statements) throws IOException {
+  public void handshake(SocketChannel channel, List<Statement> statements) throws IOException {
     byte[] words = ("user\0" + USER + "\0database\0postgres\0\0").getBytes(UTF_8);
     call(channel, buffer.clear().putInt(8 + words.length).putInt(VERSION).put(words).flip());
     buffer.clear();
     statements.forEach(this::prepare);
-    end(begin('S'));
+    endMessage(beginMessage('S'));
     call(channel, buffer.flip());
   }
 
@@ -64,37 +64,40 @@ public final class PostgresWire implements ResponseParser {
     while (request.hasRemaining()) {
       channel.write(request);
     }
-    answer.clear();
+    response.clear();
     do {
-      if (channel.read(answer) < 0) {
+      if (channel.read(response) < 0) {
         throw new EOFException("PostgreSQL has closed the connection");
       }
-    } while (!complete());
+    } while (!isComplete());
     affectedRows();
   }
 
   private void prepare(Statement statement) {
-    int start = begin('P');
-    buffer.put(statement.name).put(text(statement.sql)).putShort((short) statement.types.length);
+    int start = beginMessage('P');
+    buffer
+        .put(statement.name)
+        .put(nullTerminated(statement.sql))
+        .putShort((short) statement.types.length);
     for (int type : statement.types) {
       buffer.putInt(type);
     }
-    end(start);
+    endMessage(start);
   }
 
-  private int begin(char kind) {
+  private int beginMessage(char kind) {
     buffer.put((byte) kind).putInt(0);
     return buffer.position() - Integer.BYTES;
   }
 
-  private void end(int start) {
+  private void endMessage(int start) {
     buffer.putInt(start, buffer.position() - start);
   }
 
   /** The request that runs a statement. It must be sent before the next one is encoded. */
   public ByteBuffer execute(Statement statement, long... parameters) {
     buffer.clear();
-    int bind = begin('B');
+    int bind = beginMessage('B');
     buffer.put((byte) 0).put(statement.name).putShort((short) 1).putShort((short) 1);
     buffer.putShort((short) parameters.length);
     for (int at = 0; at < parameters.length; at++) {
@@ -106,37 +109,37 @@ public final class PostgresWire implements ResponseParser {
     }
     // Results are binary, too.
     buffer.putShort((short) 1).putShort((short) 1);
-    end(bind);
-    int execute = begin('E');
+    endMessage(bind);
+    int execute = beginMessage('E');
     buffer.put((byte) 0).putInt(0);
-    end(execute);
-    end(begin('S'));
+    endMessage(execute);
+    endMessage(beginMessage('S'));
     return buffer.flip();
   }
 
   @Override
-  public ByteBuffer startWith(byte[] begun) {
-    return answer.clear().put(begun);
+  public ByteBuffer resumeBuffer(byte[] begun) {
+    return response.clear().put(begun);
   }
 
   @Override
-  public byte[] soFar() {
-    return Arrays.copyOf(bytes, answer.position());
+  public byte[] receivedBytes() {
+    return Arrays.copyOf(bytes, response.position());
   }
 
   /** A response ends with ReadyForQuery. */
   @Override
-  public boolean complete() {
-    return find('Z') >= 0;
+  public boolean isComplete() {
+    return findMessage('Z') >= 0;
   }
 
   /** Returns the offset of a message of that type, or -1. */
-  private int find(char kind) {
+  private int findMessage(char kind) {
     int at = 0;
-    while (at + HEAD <= answer.position()) {
-      int next = at + 1 + answer.getInt(at + 1);
+    while (at + HEAD <= response.position()) {
+      int next = at + 1 + response.getInt(at + 1);
       if (bytes[at] == kind) {
-        return next <= answer.position() ? at : -1;
+        return next <= response.position() ? at : -1;
       }
       at = next;
     }
@@ -149,14 +152,14 @@ public final class PostgresWire implements ResponseParser {
    * @throws IOException when it failed
    */
   public boolean affectedRows() throws IOException {
-    int error = find('E');
+    int error = findMessage('E');
     if (error >= 0) {
-      String words = new String(bytes, error + HEAD, answer.getInt(error + 1) - 4, UTF_8);
+      String words = new String(bytes, error + HEAD, response.getInt(error + 1) - 4, UTF_8);
       throw new IOException("PostgreSQL answered " + words.replace('\0', ' ').strip());
     }
-    int done = find('C');
+    int done = findMessage('C');
     // "UPDATE 2", and a zero byte.
-    return done < 0 || bytes[done + answer.getInt(done + 1) - 1] != '0';
+    return done < 0 || bytes[done + response.getInt(done + 1) - 1] != '0';
   }
 
   /**
@@ -164,13 +167,13 @@ public final class PostgresWire implements ResponseParser {
    *
    * @throws IOException when the result is empty
    */
-  int value(int row) throws IOException {
-    int first = find('D');
+  int intAtRow(int row) throws IOException {
+    int first = findMessage('D');
     if (first < 0) {
       throw new IOException("PostgreSQL returned no rows");
     }
     // A row is its kind, its length, the number of columns, and the only column with its length.
     int rowBytes = HEAD + Short.BYTES + 2 * Integer.BYTES;
-    return answer.getInt(first + (row + 1) * rowBytes - Integer.BYTES);
+    return response.getInt(first + (row + 1) * rowBytes - Integer.BYTES);
   }
 }

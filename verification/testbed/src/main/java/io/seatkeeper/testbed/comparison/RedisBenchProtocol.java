@@ -36,7 +36,7 @@ final class RedisBenchProtocol implements BenchProtocol, ResponseParser {
   private static final byte[] PING = "*1\r\n$4\r\nPING\r\n".getBytes(ISO_8859_1);
 
   private final byte[] bytes = new byte[MAX_BYTES];
-  private final ByteBuffer answer = ByteBuffer.wrap(bytes);
+  private final ByteBuffer response = ByteBuffer.wrap(bytes);
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(MAX_BYTES);
   private final Scripts scripts;
 
@@ -48,35 +48,37 @@ final class RedisBenchProtocol implements BenchProtocol, ResponseParser {
   }
 
   @Override
-  public ByteBuffer hold(BenchVenueLayout layout, BenchClient benchClient) {
-    return chosen(scripts.hold(), layout, benchClient);
+  public ByteBuffer encodeHold(BenchVenueLayout layout, BenchClient benchClient) {
+    return encodeForSeats(scripts.hold(), layout, benchClient);
   }
 
   @Override
-  public ByteBuffer holdBest(BenchVenueLayout layout, BenchClient benchClient) {
-    return call(scripts.holdBest(), "1", layout.key(), String.valueOf(benchClient.number()));
+  public ByteBuffer encodeHoldBest(BenchVenueLayout layout, BenchClient benchClient) {
+    return encodeScriptCall(
+        scripts.holdBest(), "1", layout.key(), String.valueOf(benchClient.number()));
   }
 
   @Override
-  public ByteBuffer release(BenchVenueLayout layout, BenchClient benchClient) {
+  public ByteBuffer encodeRelease(BenchVenueLayout layout, BenchClient benchClient) {
     return layout == BenchVenueLayout.HOT
-        ? call(
+        ? encodeScriptCall(
             scripts.releaseBest(),
             "1",
             layout.key(),
             String.valueOf(benchClient.number()),
             String.valueOf(benchClient.firstSeat()),
             String.valueOf(benchClient.secondSeat()))
-        : chosen(scripts.release(), layout, benchClient);
+        : encodeForSeats(scripts.release(), layout, benchClient);
   }
 
   @Override
-  public ByteBuffer look() {
+  public ByteBuffer encodePing() {
     return buffer.clear().put(PING).flip();
   }
 
-  private ByteBuffer chosen(String script, BenchVenueLayout layout, BenchClient benchClient) {
-    return call(
+  private ByteBuffer encodeForSeats(
+      String script, BenchVenueLayout layout, BenchClient benchClient) {
+    return encodeScriptCall(
         script,
         "2",
         layout.key() + benchClient.firstSeat(),
@@ -84,69 +86,69 @@ final class RedisBenchProtocol implements BenchProtocol, ResponseParser {
         String.valueOf(benchClient.number()));
   }
 
-  private ByteBuffer call(String script, String... arguments) {
-    write(buffer.clear(), "EVALSHA", script, arguments);
+  private ByteBuffer encodeScriptCall(String script, String... arguments) {
+    writeCommand(buffer.clear(), "EVALSHA", script, arguments);
     return buffer.flip();
   }
 
-  static void write(ByteBuffer to, String command, String first, String... others) {
+  static void writeCommand(ByteBuffer to, String command, String first, String... others) {
     StringBuilder text = new StringBuilder(256);
     text.append('*').append(2 + others.length).append("\r\n");
-    word(text, command);
-    word(text, first);
+    appendBulkString(text, command);
+    appendBulkString(text, first);
     for (String other : others) {
-      word(text, other);
+      appendBulkString(text, other);
     }
     to.put(text.toString().getBytes(ISO_8859_1));
   }
 
-  private static void word(StringBuilder text, String word) {
+  private static void appendBulkString(StringBuilder text, String word) {
     text.append('$').append(word.length()).append("\r\n").append(word).append("\r\n");
   }
 
   @Override
-  public ByteBuffer startWith(byte[] begun) {
-    return answer.clear().put(begun);
+  public ByteBuffer resumeBuffer(byte[] begun) {
+    return response.clear().put(begun);
   }
 
   @Override
-  public byte[] soFar() {
-    return Arrays.copyOf(bytes, answer.position());
+  public byte[] receivedBytes() {
+    return Arrays.copyOf(bytes, response.position());
   }
 
   @Override
-  public boolean complete() throws IOException {
-    int end = answer.position();
+  public boolean isComplete() throws IOException {
+    int end = response.position();
     if (end < 3 || bytes[end - 1] != '\n') {
       return false;
     }
     if (bytes[0] != '$') {
       return true;
     }
-    int line = text().indexOf('\n');
+    int line = responseText().indexOf('\n');
     return line + 1 < end;
   }
 
-  private String text() {
-    return new String(bytes, 0, answer.position(), ISO_8859_1);
+  private String responseText() {
+    return new String(bytes, 0, response.position(), ISO_8859_1);
   }
 
   @Override
-  public boolean granted() throws IOException {
+  public boolean isGranted() throws IOException {
     if (bytes[0] == '-') {
-      throw new IOException("Redis answered " + text().strip());
+      throw new IOException("Redis answered " + responseText().strip());
     }
     return !(bytes[0] == ':' && bytes[1] == '0');
   }
 
   @Override
-  public void takeBest(BenchClient benchClient) throws IOException {
-    String[] lines = text().split("\r\n", -1);
+  public void readBestSeats(BenchClient benchClient) throws IOException {
+    String[] lines = responseText().split("\r\n", -1);
     String[] seats = lines.length < 2 ? new String[0] : lines[1].split(" ", -1);
     if (seats.length != 2) {
-      throw new IOException("Redis has no seats left: " + text().strip());
+      throw new IOException("Redis has no seats left: " + responseText().strip());
     }
-    benchClient.take(Integer.parseInt(seats[0]), Integer.parseInt(seats[1]));
+    benchClient.assignSeats(Integer.parseInt(seats[0]), Integer.parseInt(seats[1]));
   }
 
   @Override

@@ -32,14 +32,15 @@ final class RedisServer {
       throws IOException, InterruptedException {
     Path program =
         ExecutableFinder.find("redis-server")
-            .orElseThrow(() -> new IOException(PortWaiter.missing("Redis", "redis-server")));
+            .orElseThrow(
+                () -> new IOException(PortWaiter.notInstalledMessage("Redis", "redis-server")));
     TemporaryFolder folder = cleanup.add(TemporaryFolder.create("seatkeeper-redis-"));
     AttachedProcess server =
         AttachedProcess.start(command(program, port, folder), folder.path().resolve("log"));
     cleanup.add(server);
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     PortWaiter.await("Redis", server, address, _ -> {});
-    RedisBenchProtocol.Scripts scripts = prepare(address);
+    RedisBenchProtocol.Scripts scripts = loadSeatsAndScripts(address);
     return new BenchmarkedServer(
         BenchmarkedSystemKind.REDIS,
         List.of(server),
@@ -68,10 +69,11 @@ final class RedisServer {
         "0");
   }
 
-  private static RedisBenchProtocol.Scripts prepare(InetSocketAddress address) throws IOException {
+  private static RedisBenchProtocol.Scripts loadSeatsAndScripts(InetSocketAddress address)
+      throws IOException {
     try (SocketChannel channel = SocketChannel.open(address)) {
       String seats = String.valueOf(BenchVenueLayout.SEATS);
-      ask(
+      sendCommand(
           channel,
           "EVAL",
           FILL,
@@ -80,21 +82,21 @@ final class RedisServer {
           BenchVenueLayout.HOT.key(),
           BenchVenueLayout.GONE.key());
       return new RedisBenchProtocol.Scripts(
-          load(channel, RedisBenchProtocol.HOLD),
-          load(channel, RedisBenchProtocol.RELEASE),
-          load(channel, RedisBenchProtocol.HOLD_BEST),
-          load(channel, RedisBenchProtocol.RELEASE_BEST));
+          loadScript(channel, RedisBenchProtocol.HOLD),
+          loadScript(channel, RedisBenchProtocol.RELEASE),
+          loadScript(channel, RedisBenchProtocol.HOLD_BEST),
+          loadScript(channel, RedisBenchProtocol.RELEASE_BEST));
     }
   }
 
-  private static String load(SocketChannel channel, String script) throws IOException {
-    return ask(channel, "SCRIPT", "LOAD", script).split("\r\n", -1)[1];
+  private static String loadScript(SocketChannel channel, String script) throws IOException {
+    return sendCommand(channel, "SCRIPT", "LOAD", script).split("\r\n", -1)[1];
   }
 
-  private static String ask(SocketChannel channel, String command, String first, String... others)
-      throws IOException {
+  private static String sendCommand(
+      SocketChannel channel, String command, String first, String... others) throws IOException {
     ByteBuffer buffer = ByteBuffer.allocate(MAX_BYTES);
-    RedisBenchProtocol.write(buffer, command, first, others);
+    RedisBenchProtocol.writeCommand(buffer, command, first, others);
     channel.write(buffer.flip());
     buffer.clear();
     // Answers are short, and come in one piece.

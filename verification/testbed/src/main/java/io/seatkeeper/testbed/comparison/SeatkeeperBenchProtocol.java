@@ -39,14 +39,14 @@ final class SeatkeeperBenchProtocol implements BenchProtocol {
 
   static {
     for (int seat = 0; seat < LABELS.length; seat++) {
-      LABELS[seat] = ascii(BenchVenueLayout.label(seat));
+      LABELS[seat] = ascii(BenchVenueLayout.seatLabel(seat));
     }
   }
 
-  private final RawHttpResponse answer = new RawHttpResponse();
+  private final RawHttpResponse response = new RawHttpResponse();
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(MAX_BYTES);
-  private final byte[] enter;
-  private final byte[] look;
+  private final byte[] tokenRequest;
+  private final byte[] ping;
   private final Map<BenchVenueLayout, byte[]> holds = new EnumMap<>(BenchVenueLayout.class);
   private final Map<BenchVenueLayout, byte[]> releases = new EnumMap<>(BenchVenueLayout.class);
   private long requests;
@@ -67,8 +67,8 @@ final class SeatkeeperBenchProtocol implements BenchProtocol {
             + "\r\ncontent-type: application/json\r\nidempotency-key: "
             + HexFormat.of().formatHex(name)
             + "-";
-    enter = ascii("POST /v1/hold-tokens" + changing);
-    look = ascii("GET /health/live" + headers + "\r\n\r\n");
+    tokenRequest = ascii("POST /v1/hold-tokens" + changing);
+    ping = ascii("GET /health/live" + headers + "\r\n\r\n");
     for (BenchVenueLayout layout : BenchVenueLayout.values()) {
       String event = "POST /v1/events/" + layout.key();
       holds.put(layout, ascii(event + "/holds" + changing));
@@ -81,38 +81,39 @@ final class SeatkeeperBenchProtocol implements BenchProtocol {
   }
 
   @Override
-  public @Nullable ByteBuffer enter() {
-    begin(enter, TOKEN_BODY.length);
+  public @Nullable ByteBuffer encodeTokenRequest() {
+    writeHeaders(tokenRequest, TOKEN_BODY.length);
     return buffer.put(TOKEN_BODY).flip();
   }
 
   @Override
-  public void entered(BenchClient benchClient) throws IOException {
-    benchClient.keep(answer.holdToken());
+  public void readHoldToken(BenchClient benchClient) throws IOException {
+    benchClient.setHoldToken(response.holdToken());
   }
 
   @Override
-  public ByteBuffer hold(BenchVenueLayout layout, BenchClient benchClient) {
-    return chosen(holds, layout, benchClient, HELD_END);
+  public ByteBuffer encodeHold(BenchVenueLayout layout, BenchClient benchClient) {
+    return encodeForSeats(holds, layout, benchClient, HELD_END);
   }
 
   @Override
-  public ByteBuffer release(BenchVenueLayout layout, BenchClient benchClient) {
-    return chosen(releases, layout, benchClient, RELEASED_END);
+  public ByteBuffer encodeRelease(BenchVenueLayout layout, BenchClient benchClient) {
+    return encodeForSeats(releases, layout, benchClient, RELEASED_END);
   }
 
   @Override
-  public ByteBuffer holdBest(BenchVenueLayout layout, BenchClient benchClient) {
-    begin(request(holds, layout), TOKEN.length + benchClient.pass().length + BEST.length);
-    return buffer.put(TOKEN).put(benchClient.pass()).put(BEST).flip();
+  public ByteBuffer encodeHoldBest(BenchVenueLayout layout, BenchClient benchClient) {
+    writeHeaders(
+        requestPrefix(holds, layout), TOKEN.length + benchClient.holdToken().length + BEST.length);
+    return buffer.put(TOKEN).put(benchClient.holdToken()).put(BEST).flip();
   }
 
   @Override
-  public ByteBuffer look() {
-    return buffer.clear().put(look).flip();
+  public ByteBuffer encodePing() {
+    return buffer.clear().put(ping).flip();
   }
 
-  private ByteBuffer chosen(
+  private ByteBuffer encodeForSeats(
       Map<BenchVenueLayout, byte[]> requested,
       BenchVenueLayout layout,
       BenchClient benchClient,
@@ -120,18 +121,19 @@ final class SeatkeeperBenchProtocol implements BenchProtocol {
     byte[] first = LABELS[benchClient.firstSeat()];
     byte[] second = LABELS[benchClient.secondSeat()];
     int objects = OBJECTS.length + first.length + BETWEEN.length + second.length;
-    begin(
-        request(requested, layout),
-        TOKEN.length + benchClient.pass().length + objects + end.length);
-    buffer.put(TOKEN).put(benchClient.pass());
+    writeHeaders(
+        requestPrefix(requested, layout),
+        TOKEN.length + benchClient.holdToken().length + objects + end.length);
+    buffer.put(TOKEN).put(benchClient.holdToken());
     return buffer.put(OBJECTS).put(first).put(BETWEEN).put(second).put(end).flip();
   }
 
-  private static byte[] request(Map<BenchVenueLayout, byte[]> requested, BenchVenueLayout layout) {
+  private static byte[] requestPrefix(
+      Map<BenchVenueLayout, byte[]> requested, BenchVenueLayout layout) {
     return Objects.requireNonNull(requested.get(layout));
   }
 
-  private void begin(byte[] request, int bodyLength) {
+  private void writeHeaders(byte[] request, int bodyLength) {
     buffer.clear().put(request);
     PaddedNumber.write(buffer, requests++, NUMBER_DIGITS);
     buffer.put(CONTENT_LENGTH);
@@ -141,30 +143,30 @@ final class SeatkeeperBenchProtocol implements BenchProtocol {
 
   @Override
   public ResponseParser parser() {
-    return answer;
+    return response;
   }
 
   @Override
-  public boolean turnedAway() {
-    return answer.status() == UNAVAILABLE;
+  public boolean isOverloaded() {
+    return response.status() == UNAVAILABLE;
   }
 
   @Override
-  public boolean granted() throws IOException {
-    boolean refused = answer.status() == CONFLICT && answer.says(NOT_FREE);
-    if (!refused && answer.status() >= 300) {
-      throw new IOException("the node answered " + answer);
+  public boolean isGranted() throws IOException {
+    boolean refused = response.status() == CONFLICT && response.bodyContains(NOT_FREE);
+    if (!refused && response.status() >= 300) {
+      throw new IOException("the node answered " + response);
     }
     return !refused;
   }
 
   @Override
-  public void takeBest(BenchClient benchClient) throws IOException {
-    List<String> labels = answer.labels(2);
-    benchClient.take(seat(labels.getFirst()), seat(labels.getLast()));
+  public void readBestSeats(BenchClient benchClient) throws IOException {
+    List<String> labels = response.labels(2);
+    benchClient.assignSeats(parseSeatLabel(labels.getFirst()), parseSeatLabel(labels.getLast()));
   }
 
-  private static int seat(String label) {
+  private static int parseSeatLabel(String label) {
     int dash = label.indexOf('-');
     int row = Integer.parseInt(label, 0, dash, 10);
     int seat = Integer.parseInt(label, dash + 1, label.length(), 10);

@@ -45,7 +45,7 @@ final class AdmissionOrderCheck {
         case PublicQueueDraw.Place place -> {
           Integer before = batches.put(place.slip(), place.batch());
           if (before != null && !hasJoinedAgain(before, place.batch())) {
-            add(Fault.TWICE, number);
+            addFault(Fault.TWICE, number);
           }
           check(number, positions.position(place));
         }
@@ -53,15 +53,16 @@ final class AdmissionOrderCheck {
     }
     int came = draw.entries().size() - guests;
     if (faults.isEmpty()) {
-      verdict.right(
+      verdict.addPass(
           "entries",
           String.format(
               Locale.ROOT,
               "%,d came in from the line, each once, with a place that was called.",
               came));
     }
-    faults.forEach((fault, numbers) -> verdict.wrong(fault.check, wrong(fault, numbers)));
-    verdict.right(
+    faults.forEach(
+        (fault, numbers) -> verdict.addFailure(fault.check, describeFault(fault, numbers)));
+    verdict.addPass(
         "guests",
         String.format(
             Locale.ROOT,
@@ -78,19 +79,19 @@ final class AdmissionOrderCheck {
 
   private void check(int number, long position) {
     if (position == QueuePositions.NOWHERE) {
-      add(Fault.PLACE, number);
+      addFault(Fault.PLACE, number);
     } else if (position == QueuePositions.OF_ANOTHER) {
-      add(Fault.ANOTHER, number);
+      addFault(Fault.ANOTHER, number);
     } else if (position >= draw.called()) {
-      add(Fault.EARLY, number);
+      addFault(Fault.EARLY, number);
     }
   }
 
-  private void add(Fault fault, int number) {
+  private void addFault(Fault fault, int number) {
     faults.computeIfAbsent(fault, _ -> new ArrayList<>()).add(number + 1);
   }
 
-  private static String wrong(Fault fault, List<Integer> numbers) {
+  private static String describeFault(Fault fault, List<Integer> numbers) {
     List<String> first = numbers.stream().limit(NAMED).map(String::valueOf).toList();
     return String.format(
         Locale.ROOT,

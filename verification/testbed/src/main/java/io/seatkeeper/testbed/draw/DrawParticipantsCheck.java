@@ -10,70 +10,70 @@ import java.util.function.Consumer;
 
 /** Verifies the participants of a draw, and that its seed was derived from nothing else. */
 final class DrawParticipantsCheck {
-  private final PublicQueueDraw shown;
+  private final PublicQueueDraw published;
   private final PublicQueueDraw.Draw draw;
   private final QueueDrawVerdict verdict;
 
   DrawParticipantsCheck(
-      PublicQueueDraw shown, PublicQueueDraw.Draw draw, QueueDrawVerdict verdict) {
-    this.shown = shown;
+      PublicQueueDraw published, PublicQueueDraw.Draw draw, QueueDrawVerdict verdict) {
+    this.published = published;
     this.draw = draw;
     this.verdict = verdict;
   }
 
   void check(Consumer<String> progress) throws InterruptedException {
-    if (shown.batches().size() < draw.batches() || draw.batches() < draw.firstBatch()) {
-      verdict.wrong("line", "The node does not show all batches of the draw.");
+    if (published.batches().size() < draw.batches() || draw.batches() < draw.firstBatch()) {
+      verdict.addFailure("line", "The node does not show all batches of the draw.");
     } else {
-      checkLine();
-      checkPeople();
+      checkQueueHash();
+      checkParticipantCount();
     }
     checkSeed(progress);
   }
 
-  private void checkLine() {
+  private void checkQueueHash() {
     QueueDrawHasher hashes = new QueueDrawHasher();
-    byte[] line = hashes.line(shown.event(), shown.puzzle().toArray());
+    byte[] line = hashes.line(published.event(), published.puzzle().toArray());
     long added = 0;
-    boolean wasRight = isLine(line);
-    for (JoinBatch batch : shown.batches().subList(0, draw.batches())) {
+    boolean wasRight = matchesQueueHash(line);
+    for (JoinBatch batch : published.batches().subList(0, draw.batches())) {
       line = hashes.line(line, batch.root().toArray(), batch.people());
       added = wasRight ? added + batch.people() : 0;
-      wasRight |= isLine(line);
+      wasRight |= matchesQueueHash(line);
     }
     if (added > 0) {
-      verdict.wrong(
+      verdict.addFailure(
           "line",
           String.format(Locale.ROOT, "People were added after the draw had closed: %,d.", added));
     } else if (wasRight) {
-      verdict.right(
+      verdict.addPass(
           "line",
           String.format(
               Locale.ROOT,
               "%,d people in %,d batches give the line's hash: %s",
-              draw.people(),
+              draw.participants(),
               draw.batches() - draw.firstBatch(),
-              draw.line()));
+              draw.queueHash()));
     } else {
-      verdict.wrong(
+      verdict.addFailure(
           "line",
           "The batches do not give the line's hash: people were exchanged, added or taken out"
               + " after the draw had closed.");
     }
   }
 
-  private void checkPeople() {
+  private void checkParticipantCount() {
     long people = 0;
-    for (JoinBatch batch : shown.batches().subList(draw.firstBatch(), draw.batches())) {
+    for (JoinBatch batch : published.batches().subList(draw.firstBatch(), draw.batches())) {
       people += batch.people();
     }
-    if (people != draw.people()) {
-      verdict.wrong(
+    if (people != draw.participants()) {
+      verdict.addFailure(
           "people",
           String.format(
               Locale.ROOT,
               "Places were drawn for %,d people, but %,d are in the draw.",
-              draw.people(),
+              draw.participants(),
               people));
     }
   }
@@ -81,30 +81,30 @@ final class DrawParticipantsCheck {
   private void checkSeed(Consumer<String> progress) throws InterruptedException {
     Bytes milestones = draw.milestones();
     if (milestones.length() == 0) {
-      if (draw.people() > 0) {
-        verdict.wrong("seed", "People were let in before there was a seed.");
+      if (draw.participants() > 0) {
+        verdict.addFailure("seed", "People were let in before there was a seed.");
       }
       return;
     }
-    DrawSeedCheck.Found found =
-        DrawSeedCheck.check(draw.start(), shown.chainSteps(), milestones.toArray(), progress);
+    DrawSeedCheck.Result found =
+        DrawSeedCheck.check(draw.start(), published.chainSteps(), milestones.toArray(), progress);
     if (found.wrong().isEmpty()) {
-      verdict.right(
+      verdict.addPass(
           "seed",
           String.format(
               Locale.ROOT,
               "The seed follows from the line's hash in %,d steps, for which one core here needs"
                   + " %.1f s: %s",
-              shown.chainSteps(),
+              published.chainSteps(),
               found.seconds(),
               Bytes.copyOf(DrawSeedChain.seed(milestones.toArray()))));
     } else {
-      verdict.wrong("seed", wrongSeed(found.wrong()));
+      verdict.addFailure("seed", describeWrongSeed(found.wrong()));
     }
   }
 
   /** Only the first part begins with the queue's hash; the others would go on from any. */
-  private static String wrongSeed(SortedSet<Integer> parts) {
+  private static String describeWrongSeed(SortedSet<Integer> parts) {
     return parts.size() == 1 && parts.getFirst() == 0
         ? "The seed is of another line: it was not made from this line's hash."
         : "The seed was not worked out from the line's hash: these of its "
@@ -113,7 +113,7 @@ final class DrawParticipantsCheck {
             + String.join(", ", parts.stream().map(part -> String.valueOf(part + 1)).toList());
   }
 
-  private boolean isLine(byte[] hash) {
-    return draw.line().equals(Bytes.copyOf(hash));
+  private boolean matchesQueueHash(byte[] hash) {
+    return draw.queueHash().equals(Bytes.copyOf(hash));
   }
 }

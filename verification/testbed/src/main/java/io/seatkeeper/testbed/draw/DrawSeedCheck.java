@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 
 /** Recomputes the milestones of a seed's hash chain on all cores. */
 final class DrawSeedCheck {
-  private static final long TELL_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private DrawSeedCheck() {}
 
@@ -25,11 +25,11 @@ final class DrawSeedCheck {
    * @param wrong the parts that do not lead to their milestones, from 0
    * @param seconds the CPU time of all parts
    */
-  record Found(SortedSet<Integer> wrong, double seconds) {}
+  record Result(SortedSet<Integer> wrong, double seconds) {}
 
   private record Part(int number, boolean right, long nanos) {}
 
-  static Found check(byte[] line, long steps, byte[] milestones, Consumer<String> progress)
+  static Result check(byte[] line, long steps, byte[] milestones, Consumer<String> progress)
       throws InterruptedException {
     SortedSet<Integer> wrong = new TreeSet<>();
     long nanos = 0;
@@ -50,7 +50,7 @@ final class DrawSeedCheck {
         if (!part.right()) {
           wrong.add(part.number());
         }
-        if (System.nanoTime() - toldNanos > TELL_NANOS) {
+        if (System.nanoTime() - toldNanos > REPORT_NANOS) {
           toldNanos = System.nanoTime();
           progress.accept(
               done + " of " + DrawSeedChain.MILESTONES + " parts of the seed checked ...");
@@ -61,13 +61,13 @@ final class DrawSeedCheck {
     } finally {
       cores.shutdownNow();
     }
-    return new Found(wrong, nanos / 1e9);
+    return new Result(wrong, nanos / 1e9);
   }
 
   private static Part check(byte[] line, long steps, byte[] milestones, int number) {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     long startNanos = threads.getCurrentThreadCpuTime();
-    boolean right = DrawSeedChain.isRight(line, steps, milestones, number);
+    boolean right = DrawSeedChain.isSegmentValid(line, steps, milestones, number);
     return new Part(number, right, threads.getCurrentThreadCpuTime() - startNanos);
   }
 }

@@ -15,7 +15,7 @@ final class HashEncoding {
    *
    * @throws IllegalArgumentException when it is neither
    */
-  static Bytes bytes(String text) {
+  static Bytes decode(String text) {
     return Bytes.copyOf(
         text.length() == HEX ? HexFormat.of().parseHex(text) : Base64.getUrlDecoder().decode(text));
   }
@@ -25,8 +25,8 @@ final class HashEncoding {
    *
    * @throws IllegalArgumentException when there are more or fewer
    */
-  static Bytes bytes(String text, int length) {
-    Bytes bytes = bytes(text);
+  static Bytes decode(String text, int length) {
+    Bytes bytes = decode(text);
     if (bytes.length() != length) {
       throw new IllegalArgumentException(
           "'" + text + "' has " + bytes.length() + " bytes, not " + length);

@@ -55,25 +55,25 @@ record PublicQueueDraw(
    * One draw.
    *
    * @param batches the number of batches when it closed
-   * @param people the participants, according to the node
+   * @param participants the participants, according to the node
    * @param milestones of the seed's hash chain; empty while it is computed, or without participants
    */
   record Draw(
       int firstBatch,
       int batches,
-      long people,
-      Bytes line,
+      long participants,
+      Bytes queueHash,
       Bytes milestones,
       long closedAtMillis,
-      @Nullable Mixed mixed) {
+      @Nullable BeaconRound beaconRound) {
 
     boolean awaitsSeed() {
-      return people > 0 && milestones.length() == 0;
+      return participants > 0 && milestones.length() == 0;
     }
 
     byte[] start() {
-      return DrawSeedChain.start(
-          line.toArray(), mixed == null ? new byte[0] : mixed.value().toArray());
+      return DrawSeedChain.startHash(
+          queueHash.toArray(), beaconRound == null ? new byte[0] : beaconRound.value().toArray());
     }
   }
 
@@ -82,7 +82,7 @@ record PublicQueueDraw(
    *
    * @param value empty if it has not contributed
    */
-  record Mixed(DrandBeacon beacon, long round, Bytes value) {}
+  record BeaconRound(DrandBeacon beacon, long round, Bytes value) {}
 
   /** An admitted visitor. */
   sealed interface Entry {}
@@ -126,7 +126,7 @@ record PublicQueueDraw(
    *     entries}
    * @throws QueueDrawUnavailableException when it is something else, or the draw has not closed
    */
-  static PublicQueueDraw of(JsonObject data) throws QueueDrawUnavailableException {
+  static PublicQueueDraw parse(JsonObject data) throws QueueDrawUnavailableException {
     try {
       JsonObject shown = object(data, "draw");
       if (shown.getValue("line") == null) {
@@ -136,14 +136,14 @@ record PublicQueueDraw(
       }
       return new PublicQueueDraw(
           text(data, "event"),
-          HashEncoding.bytes(text(shown, "puzzle"), QueueDrawHasher.SECRET_BYTES),
+          HashEncoding.decode(text(shown, "puzzle"), QueueDrawHasher.SECRET_BYTES),
           number(shown, "chainSteps", Limits.CHAIN_STEPS),
           bytes(shown, "key"),
           draws(shown),
           shown.getBoolean("open", false),
           number(shown, "called", Long.MAX_VALUE),
           QueueDrawResponseFields.batches(data, "batches"),
-          items(data, "entries").stream().map(PublicQueueDraw::entry).toList());
+          items(data, "entries").stream().map(PublicQueueDraw::parseEntry).toList());
     } catch (ClassCastException | IllegalArgumentException | DecodeException e) {
       throw new QueueDrawUnavailableException(
           "The data is not a waiting room draw: " + e.getMessage(), e);
@@ -155,10 +155,10 @@ record PublicQueueDraw(
     List<JsonObject> later = shown.getValue("later") == null ? List.of() : items(shown, "later");
     return shown.getValue("line") == null
         ? List.of()
-        : Stream.concat(Stream.of(shown), later.stream()).map(PublicQueueDraw::draw).toList();
+        : Stream.concat(Stream.of(shown), later.stream()).map(PublicQueueDraw::parseDraw).toList();
   }
 
-  private static Draw draw(JsonObject draw) {
+  private static Draw parseDraw(JsonObject draw) {
     return new Draw(
         draw.getValue("firstBatch") == null
             ? 0
@@ -168,15 +168,15 @@ record PublicQueueDraw(
         hash(draw, "line"),
         draw.getValue("milestones") == null
             ? Bytes.EMPTY
-            : HashEncoding.bytes(
+            : HashEncoding.decode(
                 text(draw, "milestones"), DrawSeedChain.MILESTONES * QueueDrawHasher.BYTES),
         draw.getValue("closedAtMillis") == null ? 0 : millis(draw, "closedAtMillis"),
-        draw.getValue("mixed") == null ? null : mixed(object(draw, "mixed")));
+        draw.getValue("mixed") == null ? null : parseBeaconRound(object(draw, "mixed")));
   }
 
-  private static Mixed mixed(JsonObject mixed) {
+  private static BeaconRound parseBeaconRound(JsonObject mixed) {
     JsonObject beacon = object(mixed, "beacon");
-    return new Mixed(
+    return new BeaconRound(
         new DrandBeacon(
             text(beacon, "url"),
             text(beacon, "publicKey"),
@@ -186,13 +186,13 @@ record PublicQueueDraw(
         bytes(mixed, "value"));
   }
 
-  private static Entry entry(JsonObject entry) {
+  private static Entry parseEntry(JsonObject entry) {
     return entry.getBoolean("guest", false)
         ? new Guest()
         : new Place(
             hash(entry, "slip"),
             (int) number(entry, "batch", Integer.MAX_VALUE),
             (int) number(entry, "leaf", Integer.MAX_VALUE),
-            HashEncoding.bytes(text(entry, "path")));
+            HashEncoding.decode(text(entry, "path")));
   }
 }

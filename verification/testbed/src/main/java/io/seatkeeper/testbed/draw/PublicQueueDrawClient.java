@@ -16,12 +16,12 @@ import java.time.Duration;
 
 /** Fetches all public data of a draw from a node, without an API key. */
 final class PublicQueueDrawClient implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final int OK = 200;
 
   private final URI node;
   private final String event;
-  private final HttpClient client = HttpClient.newBuilder().connectTimeout(PATIENCE).build();
+  private final HttpClient client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
 
   PublicQueueDrawClient(URI node, String event) {
     this.node = node;
@@ -29,18 +29,18 @@ final class PublicQueueDrawClient implements AutoCloseable {
   }
 
   /**
-   * Returns the input of {@link PublicQueueDraw#of}.
+   * Returns the input of {@link PublicQueueDraw#parse}.
    *
    * @throws QueueDrawUnavailableException when the node does not answer, or there is no such draw
    */
-  JsonObject read() throws QueueDrawUnavailableException, InterruptedException {
+  JsonObject fetchDrawData() throws QueueDrawUnavailableException, InterruptedException {
     JsonObject draw = get("draw");
     JsonArray entries = new JsonArray();
     JsonArray batches = new JsonArray();
     if (draw.getValue("line") != null) {
       // People go on joining and coming in: what is read later knows all that was read before.
-      entries = all("entries");
-      batches = all("batches");
+      entries = fetchAllPages("entries");
+      batches = fetchAllPages("batches");
       draw = get("draw");
     }
     return new JsonObject()
@@ -50,7 +50,8 @@ final class PublicQueueDrawClient implements AutoCloseable {
         .put("entries", entries);
   }
 
-  private JsonArray all(String what) throws QueueDrawUnavailableException, InterruptedException {
+  private JsonArray fetchAllPages(String what)
+      throws QueueDrawUnavailableException, InterruptedException {
     JsonArray all = new JsonArray();
     Long after = 0L;
     while (after != null) {
@@ -75,7 +76,7 @@ final class PublicQueueDrawClient implements AutoCloseable {
     try {
       HttpRequest request =
           HttpRequest.newBuilder(node.resolve("/v1/events/" + key + "/line/" + what))
-              .timeout(PATIENCE)
+              .timeout(TIMEOUT)
               .build();
       HttpResponse<String> answer = client.send(request, BodyHandlers.ofString(UTF_8));
       JsonObject body = new JsonObject(answer.body());

@@ -19,15 +19,15 @@ final class QueueDrawRecorder {
   private final Consumer<String> progress;
   private final JsonArray pages = new JsonArray();
   private final JsonArray closes = new JsonArray();
-  private final JsonObject seen = new JsonObject().put("pages", pages).put("closes", closes);
+  private final JsonObject recording = new JsonObject().put("pages", pages).put("closes", closes);
   private final Set<Bytes> closed = new HashSet<>();
   private long batches;
   private boolean sawOpen;
 
   /** Saves the recording as it grows, since a node that is caught cheating may stop responding. */
   @FunctionalInterface
-  interface Keeper {
-    void keep(JsonObject seen) throws QueueDrawUnavailableException;
+  interface RecordingSink {
+    void save(JsonObject seen) throws QueueDrawUnavailableException;
   }
 
   QueueDrawRecorder(PublicQueueDrawClient client, Consumer<String> progress) {
@@ -38,22 +38,23 @@ final class QueueDrawRecorder {
   /**
    * Returns the input of {@link RecordedDrawCheck}. Tolerates any outage after the first response.
    */
-  JsonObject watch(Keeper keeper) throws QueueDrawUnavailableException, InterruptedException {
-    boolean done = look();
+  JsonObject recordUntilSeeded(RecordingSink keeper)
+      throws QueueDrawUnavailableException, InterruptedException {
+    boolean done = pollDraw();
     progress.accept("Watching until the draw has its seed ...");
     String trouble = "";
     int kept = -1;
     while (true) {
       if (kept != pages.size() + closes.size()) {
         kept = pages.size() + closes.size();
-        keeper.keep(seen);
+        keeper.save(recording);
       }
       if (done) {
-        return seen;
+        return recording;
       }
       Thread.sleep(EVERY_MILLIS);
       try {
-        done = look();
+        done = pollDraw();
         trouble = "";
       } catch (QueueDrawUnavailableException e) {
         if (!trouble.equals(e.getMessage())) {
@@ -65,7 +66,7 @@ final class QueueDrawRecorder {
   }
 
   /** Returns true when the recording is complete. */
-  private boolean look() throws QueueDrawUnavailableException, InterruptedException {
+  private boolean pollDraw() throws QueueDrawUnavailableException, InterruptedException {
     try {
       JsonObject shown = client.get("draw");
       if (shown.getValue("key") == null) {
@@ -75,11 +76,11 @@ final class QueueDrawRecorder {
       // An organiser may change the steps until somebody joins.
       if (batches == 0) {
         Stream.of("key", "puzzle", "chainSteps")
-            .forEach(field -> seen.put(field, shown.getValue(field)));
+            .forEach(field -> recording.put(field, shown.getValue(field)));
       }
       List<PublicQueueDraw.Draw> draws = PublicQueueDraw.draws(shown);
       draws.stream()
-          .filter(draw -> draw.people() > 0 && closed.add(draw.line()))
+          .filter(draw -> draw.participants() > 0 && closed.add(draw.queueHash()))
           .forEach(this::noteClose);
       sawOpen = shown.getBoolean("open", false);
       long joined = QueueDrawResponseFields.number(shown, "batches", Integer.MAX_VALUE);
@@ -97,12 +98,14 @@ final class QueueDrawRecorder {
   private void noteClose(PublicQueueDraw.Draw draw) {
     closes.add(
         new JsonObject()
-            .put("line", Base64Url.of(draw.line()))
+            .put("line", Base64Url.of(draw.queueHash()))
             .put("seenAtMillis", System.currentTimeMillis())
             .put("watched", sawOpen)
-            .put("beaconKey", draw.mixed() == null ? null : draw.mixed().beacon().publicKey())
-            .put("round", draw.mixed() == null ? null : draw.mixed().round()));
-    progress.accept("A draw has closed with the hash " + draw.line());
+            .put(
+                "beaconKey",
+                draw.beaconRound() == null ? null : draw.beaconRound().beacon().publicKey())
+            .put("round", draw.beaconRound() == null ? null : draw.beaconRound().round()));
+    progress.accept("A draw has closed with the hash " + draw.queueHash());
   }
 
   /** Whether the page had anything: a cache may be behind. */

@@ -21,27 +21,27 @@ final class QueueDrawResponseFields {
         .map(
             batch ->
                 new JoinBatch(
-                    hash(batch, "root"), (int) number(batch, "people", Limits.SLIPS_PER_BATCH)))
+                    hash(batch, "root"), (int) number(batch, "people", Limits.JOINS_PER_BATCH)))
         .toList();
   }
 
   static List<JsonObject> items(JsonObject from, String field) {
-    JsonArray items = there(from.getJsonArray(field), field);
+    JsonArray items = requirePresent(from.getJsonArray(field), field);
     return IntStream.range(0, items.size())
-        .mapToObj(at -> there(items.getJsonObject(at), field))
+        .mapToObj(at -> requirePresent(items.getJsonObject(at), field))
         .toList();
   }
 
   static JsonObject object(JsonObject from, String field) {
-    return there(from.getJsonObject(field), field);
+    return requirePresent(from.getJsonObject(field), field);
   }
 
   static String text(JsonObject from, String field) {
-    return there(from.getString(field), field);
+    return requirePresent(from.getString(field), field);
   }
 
   static Bytes hash(JsonObject from, String field) {
-    return HashEncoding.bytes(text(from, field), QueueDrawHasher.BYTES);
+    return HashEncoding.decode(text(from, field), QueueDrawHasher.BYTES);
   }
 
   /** Bytes in base64url; none where the field is left out. */
@@ -51,9 +51,9 @@ final class QueueDrawResponseFields {
         : Bytes.copyOf(Base64.getUrlDecoder().decode(text(from, field)));
   }
 
-  static long number(JsonObject from, String field, long most) {
+  static long number(JsonObject from, String field, long max) {
     Long value = from.getLong(field);
-    if (value == null || value < 0 || value > most) {
+    if (value == null || value < 0 || value > max) {
       throw new IllegalArgumentException(field + " is " + value);
     }
     return value;
@@ -64,7 +64,7 @@ final class QueueDrawResponseFields {
     return number(from, field, Long.MAX_VALUE / 2);
   }
 
-  private static <T> T there(@Nullable T value, String field) {
+  private static <T> T requirePresent(@Nullable T value, String field) {
     if (value == null) {
       throw new IllegalArgumentException("it has no " + field);
     }

@@ -25,29 +25,29 @@ final class QueueDrawVerdict {
   }
 
   /** The result of one check, with a one-word name and a message. */
-  private record Finding(String check, Weight weight, String says) {
+  private record Finding(String check, Weight weight, String message) {
 
     boolean ok() {
       return weight == Weight.RIGHT || weight == Weight.NOTE;
     }
   }
 
-  void right(String check, String says) {
-    findings.add(new Finding(check, Weight.RIGHT, says));
+  void addPass(String check, String message) {
+    findings.add(new Finding(check, Weight.RIGHT, message));
   }
 
   /** Notes a limit of the proof. */
-  void note(String check, String says) {
-    findings.add(new Finding(check, Weight.NOTE, says));
+  void addNote(String check, String message) {
+    findings.add(new Finding(check, Weight.NOTE, message));
   }
 
   /** Nothing is wrong, but somebody could have chosen the outcome. */
-  void weak(String check, String says) {
-    findings.add(new Finding(check, Weight.WEAK, says));
+  void addWeakness(String check, String message) {
+    findings.add(new Finding(check, Weight.WEAK, message));
   }
 
-  void wrong(String check, String says) {
-    findings.add(new Finding(check, Weight.WRONG, says));
+  void addFailure(String check, String message) {
+    findings.add(new Finding(check, Weight.WRONG, message));
   }
 
   boolean ok() {
@@ -56,7 +56,8 @@ final class QueueDrawVerdict {
 
   String text() {
     StringBuilder text = new StringBuilder();
-    findings.forEach(finding -> text.append(finding.weight.word).append(finding.says).append('\n'));
+    findings.forEach(
+        finding -> text.append(finding.weight.word).append(finding.message).append('\n'));
     boolean wrong = findings.stream().anyMatch(finding -> finding.weight == Weight.WRONG);
     return text.append(
             wrong
@@ -73,7 +74,7 @@ final class QueueDrawVerdict {
               .put("check", finding.check)
               .put("ok", finding.ok())
               .put("weight", finding.weight.name().toLowerCase(Locale.ROOT))
-              .put("says", finding.says));
+              .put("says", finding.message));
     }
     return new JsonObject().put("ok", ok()).put("checks", checks).encode();
   }

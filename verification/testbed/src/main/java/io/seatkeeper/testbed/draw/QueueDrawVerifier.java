@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs all checks of a draw in sequence.
  *
- * @param kept the line's hash that somebody's page has kept; null for none
- * @param own somebody's own place; null for nobody's
+ * @param savedHash the line's hash that somebody's page has kept; null for none
+ * @param ownPlace somebody's own place; null for nobody's
  * @param receipt for that place; null for none
  */
 record QueueDrawVerifier(
-    SeedFairnessCheck chance,
-    @Nullable Bytes kept,
-    PublicQueueDraw.@Nullable Place own,
+    SeedFairnessCheck fairness,
+    @Nullable Bytes savedHash,
+    PublicQueueDraw.@Nullable Place ownPlace,
     @Nullable QueueJoinReceipt receipt) {
 
   /**
@@ -26,89 +26,90 @@ record QueueDrawVerifier(
    * @throws QueueDrawUnavailableException if there is no seed yet
    */
   QueueDrawVerdict check(
-      PublicQueueDraw shown, @Nullable JsonObject witness, Consumer<String> progress)
+      PublicQueueDraw published, @Nullable JsonObject witness, Consumer<String> progress)
       throws QueueDrawUnavailableException, InterruptedException {
     boolean anybodyCame =
-        shown.entries().stream().anyMatch(PublicQueueDraw.Place.class::isInstance);
-    if (shown.draws().stream().anyMatch(PublicQueueDraw.Draw::awaitsSeed) && !anybodyCame) {
+        published.entries().stream().anyMatch(PublicQueueDraw.Place.class::isInstance);
+    if (published.draws().stream().anyMatch(PublicQueueDraw.Draw::awaitsSeed) && !anybodyCame) {
       throw new QueueDrawUnavailableException(
           "The seed is still being worked out. Check again in a moment.");
     }
     QueueDrawVerdict verdict = new QueueDrawVerdict();
-    checkDraws(shown, verdict, progress);
-    if (kept != null) {
-      compare(kept, shown, verdict);
+    checkDraws(published, verdict, progress);
+    if (savedHash != null) {
+      checkSavedHash(savedHash, published, verdict);
     }
     if (witness != null) {
-      new RecordedDrawCheck(witness, shown, verdict).check();
+      new RecordedDrawCheck(witness, published, verdict).check();
     }
-    QueuePositions positions = new QueuePositions(shown);
-    new AdmissionOrderCheck(shown, positions).check(verdict);
-    if (own != null) {
-      tell(own, shown, positions, verdict);
+    QueuePositions positions = new QueuePositions(published);
+    new AdmissionOrderCheck(published, positions).check(verdict);
+    if (ownPlace != null) {
+      reportOwnPosition(ownPlace, published, positions, verdict);
     }
-    if (own != null && receipt != null) {
-      receipt.check(shown, own, verdict);
+    if (ownPlace != null && receipt != null) {
+      receipt.check(published, ownPlace, verdict);
     }
-    if (kept == null && witness == null) {
-      verdict.note(
+    if (savedHash == null && witness == null) {
+      verdict.addNote(
           "witness",
           "Nobody here saw the line when it closed: one that was changed later, with everything"
               + " worked out anew, looks right, too.");
     }
-    verdict.note(
+    verdict.addNote(
         "people",
         "No check can show that those who joined are real people, or that nobody was turned away.");
     return verdict;
   }
 
   private void checkDraws(
-      PublicQueueDraw shown, QueueDrawVerdict verdict, Consumer<String> progress)
+      PublicQueueDraw published, QueueDrawVerdict verdict, Consumer<String> progress)
       throws InterruptedException {
     int end = 0;
-    for (PublicQueueDraw.Draw draw : shown.draws()) {
+    for (PublicQueueDraw.Draw draw : published.draws()) {
       if (draw.firstBatch() < end) {
-        verdict.wrong(
+        verdict.addFailure(
             "line",
             "A draw begins with batch " + draw.firstBatch() + ", which is in the draw before it.");
       }
       end = draw.batches();
-      new DrawParticipantsCheck(shown, draw, verdict).check(progress);
-      chance.check(shown, draw, verdict);
+      new DrawParticipantsCheck(published, draw, verdict).check(progress);
+      fairness.check(published, draw, verdict);
     }
   }
 
-  private static void compare(Bytes kept, PublicQueueDraw shown, QueueDrawVerdict verdict) {
-    if (shown.draws().stream().anyMatch(draw -> draw.line().equals(kept))) {
-      verdict.right("kept", "The hash that you kept is the line's.");
+  private static void checkSavedHash(
+      Bytes kept, PublicQueueDraw published, QueueDrawVerdict verdict) {
+    if (published.draws().stream().anyMatch(draw -> draw.queueHash().equals(kept))) {
+      verdict.addPass("kept", "The hash that you kept is the line's.");
     } else {
-      verdict.wrong(
+      verdict.addFailure(
           "kept",
           "The hash that you kept is another one: people were added or taken out after you had got"
               + " it.");
     }
   }
 
-  private static void tell(
+  private static void reportOwnPosition(
       PublicQueueDraw.Place own,
-      PublicQueueDraw shown,
+      PublicQueueDraw published,
       QueuePositions positions,
       QueueDrawVerdict verdict) {
     long position = positions.position(own);
     if (position < 0) {
-      verdict.wrong("own", "Your slip is not in line, or not where you say.");
-    } else if (!shown.isDecided(own.batch())) {
-      verdict.note(
+      verdict.addFailure("own", "Your slip is not in line, or not where you say.");
+    } else if (!published.isDecided(own.batch())) {
+      verdict.addNote(
           "own", "Your slip is in line. A further draw is still open, and you may be in it.");
     } else {
-      verdict.right(
+      verdict.addPass(
           "own",
           String.format(
               Locale.ROOT,
               "Your place is %,d of %,d; %,d are called.",
               position + 1,
-              positions.people(),
-              shown.called()));
+              positions.queueLength(),
+              published.called()));
     }
   }
 }

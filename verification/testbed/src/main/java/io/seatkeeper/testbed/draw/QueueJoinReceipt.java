@@ -20,21 +20,21 @@ record QueueJoinReceipt(int people, long atMillis, boolean late, Bytes signature
       Pattern.compile("([0-9]{1,7})\\.([0-9]{1,18})\\.(drawn|late)\\.([\\w-]{86})");
 
   /** The receipt in a text; null when it is none. */
-  static @Nullable QueueJoinReceipt of(String text) {
+  static @Nullable QueueJoinReceipt parse(String text) {
     Matcher parts = TEXT.matcher(text);
     return parts.matches()
         ? new QueueJoinReceipt(
             Integer.parseInt(parts.group(1)),
             Long.parseLong(parts.group(2)),
             parts.group(3).equals("late"),
-            HashEncoding.bytes(parts.group(4)))
+            HashEncoding.decode(parts.group(4)))
         : null;
   }
 
   void check(PublicQueueDraw shown, PublicQueueDraw.Place place, QueueDrawVerdict verdict) {
     byte[] root =
         new QueueDrawHasher()
-            .root(place.slip().toArray(), place.leaf(), people, place.path().toArray());
+            .rootFromProof(place.slip().toArray(), place.leaf(), people, place.path().toArray());
     JoinBatch batch = new JoinBatch(root == null ? Bytes.EMPTY : Bytes.copyOf(root), people);
     JoinBatchReceipt receipt =
         new JoinBatchReceipt(
@@ -46,23 +46,23 @@ record QueueJoinReceipt(int people, long atMillis, boolean late, Bytes signature
             List.of(batch));
     String signed = "The node has signed that you joined at " + Instant.ofEpochMilli(atMillis);
     if (!shown.hasSigned(receipt, signature)) {
-      verdict.wrong(
+      verdict.addFailure(
           "receipt",
           "Your receipt is not signed by the key of this line: one of the two was changed.");
     } else if (place.batch() >= shown.batches().size()
         || !shown.batches().get(place.batch()).equals(batch)) {
-      verdict.wrong(
+      verdict.addFailure(
           "receipt", signed + ", and has left you out. Your receipt proves it to everybody.");
     } else if (!late && shown.drawOf(place.batch()) == null && shown.isDecided(place.batch())) {
-      verdict.wrong(
+      verdict.addFailure(
           "receipt",
           signed
               + ", in time for the draw, and has put you behind it. Your receipt proves it to"
               + " everybody.");
     } else if (late && shown.drawOf(place.batch()) != null) {
-      verdict.wrong("receipt", signed + ", after the draw, and has put you into it.");
+      verdict.addFailure("receipt", signed + ", after the draw, and has put you into it.");
     } else {
-      verdict.right("receipt", signed + ", and shows you there.");
+      verdict.addPass("receipt", signed + ", and shows you there.");
     }
   }
 }

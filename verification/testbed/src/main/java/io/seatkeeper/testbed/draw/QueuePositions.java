@@ -25,7 +25,7 @@ final class QueuePositions {
     }
   }
 
-  long people() {
+  long queueLength() {
     return before[before.length - 1];
   }
 
@@ -39,7 +39,7 @@ final class QueuePositions {
       return NOWHERE;
     }
     byte[] slip = place.slip().toArray();
-    byte[] root = hashes.root(slip, place.leaf(), batch.people(), place.path().toArray());
+    byte[] root = hashes.rootFromProof(slip, place.leaf(), batch.people(), place.path().toArray());
     if (root == null || !batch.root().equals(Bytes.copyOf(root))) {
       return OF_ANOTHER;
     }
@@ -51,6 +51,6 @@ final class QueuePositions {
         its.milestones().length() == 0
             ? new byte[QueueDrawHasher.BYTES]
             : DrawSeedChain.seed(its.milestones().toArray());
-    return before[its.firstBatch()] + hashes.position(seed, slip, its.people());
+    return before[its.firstBatch()] + hashes.drawPosition(seed, slip, its.participants());
   }
 }

@@ -18,26 +18,27 @@ import java.util.Objects;
 /** Compares a node's account of a draw with what a witness recorded while people were joining. */
 final class RecordedDrawCheck {
 
-  private final JsonObject seen;
-  private final PublicQueueDraw shown;
+  private final JsonObject recording;
+  private final PublicQueueDraw published;
   private final QueueDrawVerdict verdict;
 
-  RecordedDrawCheck(JsonObject seen, PublicQueueDraw shown, QueueDrawVerdict verdict) {
-    this.seen = seen;
-    this.shown = shown;
+  RecordedDrawCheck(JsonObject recording, PublicQueueDraw published, QueueDrawVerdict verdict) {
+    this.recording = recording;
+    this.published = published;
     this.verdict = verdict;
   }
 
   void check() throws QueueDrawUnavailableException {
     try {
-      if (!bytes(seen, "key").equals(shown.key())
-          || !bytes(seen, "puzzle").equals(shown.puzzle())
-          || number(seen, "chainSteps", Long.MAX_VALUE) != shown.chainSteps()) {
-        verdict.wrong("witness", "The witness has seen another key, puzzle or number of steps.");
+      if (!bytes(recording, "key").equals(published.key())
+          || !bytes(recording, "puzzle").equals(published.puzzle())
+          || number(recording, "chainSteps", Long.MAX_VALUE) != published.chainSteps()) {
+        verdict.addFailure(
+            "witness", "The witness has seen another key, puzzle or number of steps.");
         return;
       }
       checkPages();
-      items(seen, "closes").forEach(this::checkClose);
+      items(recording, "closes").forEach(this::checkClose);
     } catch (ClassCastException | IllegalArgumentException e) {
       throw new QueueDrawUnavailableException(
           "The data is not a witness recording: " + e.getMessage(), e);
@@ -46,27 +47,28 @@ final class RecordedDrawCheck {
 
   private void checkPages() {
     long people = 0;
-    for (JsonObject page : items(seen, "pages")) {
+    for (JsonObject page : items(recording, "pages")) {
       int first = (int) number(page, "first", Integer.MAX_VALUE / 2);
       List<JoinBatch> batches = QueueDrawResponseFields.batches(page, "items");
       long atMillis = millis(page, "atMillis");
       JoinBatchReceipt receipt =
           new JoinBatchReceipt(
-              shown.event(),
-              shown.puzzle(),
+              published.event(),
+              published.puzzle(),
               first,
               atMillis,
               JoinBatchReceipt.Kind.LISTED,
               batches);
-      if (!shown.hasSigned(receipt, bytes(page, "signature"))) {
-        verdict.wrong(
+      if (!published.hasSigned(receipt, bytes(page, "signature"))) {
+        verdict.addFailure(
             "witness",
             "The witness's page from batch " + first + " is not signed by the key of this line.");
         return;
       }
       int end = first + batches.size();
-      if (end > shown.batches().size() || !shown.batches().subList(first, end).equals(batches)) {
-        verdict.wrong(
+      if (end > published.batches().size()
+          || !published.batches().subList(first, end).equals(batches)) {
+        verdict.addFailure(
             "witness",
             "At "
                 + Instant.ofEpochMilli(atMillis)
@@ -77,7 +79,7 @@ final class RecordedDrawCheck {
       }
       people += batches.stream().mapToLong(JoinBatch::people).sum();
     }
-    verdict.right(
+    verdict.addPass(
         "witness",
         String.format(
             Locale.ROOT,
@@ -89,24 +91,27 @@ final class RecordedDrawCheck {
     Bytes line = hash(close, "line");
     long seenAtMillis = millis(close, "seenAtMillis");
     PublicQueueDraw.Draw draw =
-        shown.draws().stream().filter(each -> each.line().equals(line)).findFirst().orElse(null);
-    PublicQueueDraw.Mixed mixed = draw == null ? null : draw.mixed();
+        published.draws().stream()
+            .filter(each -> each.queueHash().equals(line))
+            .findFirst()
+            .orElse(null);
+    PublicQueueDraw.BeaconRound mixed = draw == null ? null : draw.beaconRound();
     if (draw == null) {
-      verdict.wrong("witness", "The witness saw a draw close with another hash: " + line);
+      verdict.addFailure("witness", "The witness saw a draw close with another hash: " + line);
     } else if (!Objects.equals(
             close.getString("beaconKey"), mixed == null ? null : mixed.beacon().publicKey())
         || !Objects.equals(close.getLong("round"), mixed == null ? null : mixed.round())) {
-      verdict.wrong(
+      verdict.addFailure(
           "witness", "The witness saw the draw close with another beacon, or another round of it.");
     } else if (!close.getBoolean("watched", false)) {
-      verdict.note("witness", "The witness came after the draw had closed.");
+      verdict.addNote("witness", "The witness came after the draw had closed.");
     } else if (mixed != null && seenAtMillis >= mixed.beacon().wallMillisOf(mixed.round())) {
-      verdict.weak(
+      verdict.addWeakness(
           "witness",
           "The witness saw the line's hash only after the beacon had spoken, by the witness's"
               + " clock: the line could have been chosen to suit it.");
     } else {
-      verdict.right(
+      verdict.addPass(
           "witness",
           "The witness saw the line's hash at "
               + Instant.ofEpochMilli(seenAtMillis)

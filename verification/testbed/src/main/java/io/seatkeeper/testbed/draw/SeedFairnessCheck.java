@@ -9,32 +9,32 @@ import java.util.Locale;
  * Verifies that nobody could have chosen a draw's seed, based on its randomness beacon or, without
  * one, on the work needed to compute it.
  *
- * @param leastSteps what the checker asks of a draw without a beacon
+ * @param minSteps what the checker asks of a draw without a beacon
  * @param beaconKeys those that the checker trusts besides quicknet's, hexadecimal
  */
-record SeedFairnessCheck(long leastSteps, List<String> beaconKeys) {
+record SeedFairnessCheck(long minSteps, List<String> beaconKeys) {
 
   /** Several seconds on the quickest processors. */
-  static final long LEAST_STEPS = 100_000_000;
+  static final long MIN_STEPS = 100_000_000;
 
   void check(PublicQueueDraw shown, PublicQueueDraw.Draw draw, QueueDrawVerdict verdict) {
-    if (draw.people() < 2 || draw.awaitsSeed()) {
+    if (draw.participants() < 2 || draw.awaitsSeed()) {
       return;
     }
-    PublicQueueDraw.Mixed mixed = draw.mixed();
+    PublicQueueDraw.BeaconRound mixed = draw.beaconRound();
     if (mixed != null) {
       check(mixed, draw, verdict);
-    } else if (shown.chainSteps() < leastSteps) {
-      verdict.weak(
+    } else if (shown.chainSteps() < minSteps) {
+      verdict.addWeakness(
           "work",
           String.format(
               Locale.ROOT,
               "The seed takes only %,d steps, not %,d: whoever joined last could try out many draws"
                   + " and choose one.",
               shown.chainSteps(),
-              leastSteps));
+              minSteps));
     } else {
-      verdict.note(
+      verdict.addNote(
           "work",
           "No beacon is mixed in: an organiser with much quicker machines could have tried out"
               + " draws in the last seconds.");
@@ -42,22 +42,22 @@ record SeedFairnessCheck(long leastSteps, List<String> beaconKeys) {
   }
 
   private void check(
-      PublicQueueDraw.Mixed mixed, PublicQueueDraw.Draw draw, QueueDrawVerdict verdict) {
+      PublicQueueDraw.BeaconRound mixed, PublicQueueDraw.Draw draw, QueueDrawVerdict verdict) {
     DrandBeacon beacon = mixed.beacon();
     long round = beacon.roundAfter(draw.closedAtMillis());
     if (mixed.value().length() == 0) {
-      verdict.weak(
+      verdict.addWeakness(
           "beacon",
           "A beacon was named and then given up: the organiser could choose between two draws.");
     } else if (mixed.round() != round) {
-      verdict.wrong(
+      verdict.addFailure(
           "beacon",
           "Round " + mixed.round() + " of the beacon is mixed in, not round " + round + ".");
-    } else if (!beacon.hasSaid(round, mixed.value().toArray())) {
-      verdict.wrong(
+    } else if (!beacon.isValidSignature(round, mixed.value().toArray())) {
+      verdict.addFailure(
           "beacon", "The beacon has not said what is mixed in as its round " + round + ".");
-    } else if (isKnown(beacon)) {
-      verdict.right(
+    } else if (isTrustedBeacon(beacon)) {
+      verdict.addPass(
           "beacon",
           "Round "
               + round
@@ -65,7 +65,7 @@ record SeedFairnessCheck(long leastSteps, List<String> beaconKeys) {
               + Instant.ofEpochMilli(beacon.wallMillisOf(round))
               + ".");
     } else {
-      verdict.weak(
+      verdict.addWeakness(
           "beacon",
           "This beacon is not known here, and may be the organiser's own. If you trust its key and"
               + " its times, give --beacon-key "
@@ -74,7 +74,7 @@ record SeedFairnessCheck(long leastSteps, List<String> beaconKeys) {
   }
 
   /** With other times than its own, a known beacon's round could be an old one. */
-  private boolean isKnown(DrandBeacon beacon) {
+  private boolean isTrustedBeacon(DrandBeacon beacon) {
     DrandBeacon usual = DrandBeacon.QUICKNET;
     return beacon.publicKey().equalsIgnoreCase(usual.publicKey())
         ? beacon.genesisSeconds() == usual.genesisSeconds()

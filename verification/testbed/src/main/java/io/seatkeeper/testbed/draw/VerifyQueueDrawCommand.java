@@ -85,7 +85,7 @@ public final class VerifyQueueDrawCommand implements Callable<Integer> {
       paramLabel = "STEPS",
       description =
           "Minimum work required of a seed that has no beacon (default: ${DEFAULT-VALUE}).")
-  private long leastSteps = SeedFairnessCheck.LEAST_STEPS;
+  private long leastSteps = SeedFairnessCheck.MIN_STEPS;
 
   @Option(
       names = "--beacon-key",
@@ -141,78 +141,80 @@ public final class VerifyQueueDrawCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    Bytes kept = line == null ? null : hash("--line", line);
+    Bytes kept = line == null ? null : parseHash("--line", line);
     PublicQueueDraw.Place place =
         own == null
             ? null
             : new PublicQueueDraw.Place(
-                hash("--slip", own.slip), own.batch, own.leaf, bytes("--path", own.path));
+                parseHash("--slip", own.slip), own.batch, own.leaf, parseBytes("--path", own.path));
     QueueDrawVerifier check =
         new QueueDrawVerifier(
-            new SeedFairnessCheck(leastSteps, beaconKeys), kept, place, receipt());
+            new SeedFairnessCheck(leastSteps, beaconKeys), kept, place, parseReceipt());
     CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
     PrintWriter output = commandLine.getOut();
     PrintWriter talk = json ? commandLine.getErr() : output;
     try {
-      JsonObject data = data(talk);
+      JsonObject data = loadDrawData(talk);
       if (witness != null) {
-        data.put(WITNESS, witnessIn(witness));
+        data.put(WITNESS, readWitness(witness));
       }
-      PublicQueueDraw draw = PublicQueueDraw.of(data);
+      PublicQueueDraw draw = PublicQueueDraw.parse(data);
       if (save != null) {
-        write(save, data);
+        writeJson(save, data);
       }
       QueueDrawVerdict verdict =
           check.check(
               draw, data.getValue(WITNESS) instanceof JsonObject seen ? seen : null, talk::println);
       output.println(json ? verdict.json() : verdict.text());
-      return verdict.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
+      return verdict.ok() ? ExitCode.OK : ExitCode.NOT_VERIFIED;
     } catch (QueueDrawUnavailableException e) {
       throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
     }
   }
 
-  private @Nullable QueueJoinReceipt receipt() {
+  private @Nullable QueueJoinReceipt parseReceipt() {
     if (own == null || own.receipt == null) {
       return null;
     }
-    QueueJoinReceipt receipt = QueueJoinReceipt.of(own.receipt);
+    QueueJoinReceipt receipt = QueueJoinReceipt.parse(own.receipt);
     if (receipt == null) {
-      throw wrong("--receipt is not a valid receipt: enter it exactly as your page shows it");
+      throw usageError("--receipt is not a valid receipt: enter it exactly as your page shows it");
     }
     return receipt;
   }
 
-  private static JsonObject witnessIn(Path file) throws QueueDrawUnavailableException {
-    if (read(file).getValue(WITNESS) instanceof JsonObject seen) {
+  private static JsonObject readWitness(Path file) throws QueueDrawUnavailableException {
+    if (readJson(file).getValue(WITNESS) instanceof JsonObject seen) {
       return seen;
     }
     throw new QueueDrawUnavailableException(
         file + " has no witness recording. Create one with --watch and --save.");
   }
 
-  private JsonObject data(PrintWriter talk)
+  private JsonObject loadDrawData(PrintWriter talk)
       throws QueueDrawUnavailableException, InterruptedException {
     if (from != null && node == null && !watch) {
-      return read(from);
+      return readJson(from);
     }
     if (from != null || node == null || event == null) {
-      throw wrong("Specify either NODE_URL and EVENT, or --from FILE.");
+      throw usageError("Specify either NODE_URL and EVENT, or --from FILE.");
     }
     try (PublicQueueDrawClient client = new PublicQueueDrawClient(node, event)) {
       JsonObject seen =
-          watch ? new QueueDrawRecorder(client, talk::println).watch(this::keep) : null;
-      return seen == null ? client.read() : client.read().put(WITNESS, seen);
+          watch
+              ? new QueueDrawRecorder(client, talk::println).recordUntilSeeded(this::saveRecording)
+              : null;
+      return seen == null ? client.fetchDrawData() : client.fetchDrawData().put(WITNESS, seen);
     }
   }
 
-  private void keep(JsonObject seen) throws QueueDrawUnavailableException {
+  private void saveRecording(JsonObject seen) throws QueueDrawUnavailableException {
     if (save != null) {
-      write(save, new JsonObject().put(WITNESS, seen));
+      writeJson(save, new JsonObject().put(WITNESS, seen));
     }
   }
 
-  private static JsonObject read(Path file) throws QueueDrawUnavailableException {
+  private static JsonObject readJson(Path file) throws QueueDrawUnavailableException {
     try {
       return new JsonObject(Files.readString(file, UTF_8));
     } catch (IOException e) {
@@ -222,7 +224,7 @@ public final class VerifyQueueDrawCommand implements Callable<Integer> {
     }
   }
 
-  private static void write(Path file, JsonObject data) throws QueueDrawUnavailableException {
+  private static void writeJson(Path file, JsonObject data) throws QueueDrawUnavailableException {
     try {
       // Whoever stops a watch keeps a whole file.
       Path next = Files.writeString(Path.of(file + ".new"), data.encode(), UTF_8);
@@ -232,24 +234,24 @@ public final class VerifyQueueDrawCommand implements Callable<Integer> {
     }
   }
 
-  private Bytes hash(String option, String text) {
-    Bytes bytes = bytes(option, text);
+  private Bytes parseHash(String option, String text) {
+    Bytes bytes = parseBytes(option, text);
     if (bytes.length() != QueueDrawHasher.BYTES) {
-      throw wrong(option + " has " + bytes.length() + " bytes, not " + QueueDrawHasher.BYTES);
+      throw usageError(option + " has " + bytes.length() + " bytes, not " + QueueDrawHasher.BYTES);
     }
     return bytes;
   }
 
-  private Bytes bytes(String option, String text) {
+  private Bytes parseBytes(String option, String text) {
     try {
-      return HashEncoding.bytes(text);
+      return HashEncoding.decode(text);
     } catch (IllegalArgumentException _) {
-      throw wrong(
+      throw usageError(
           option + " is neither base64url nor hexadecimal: enter it exactly as you received it");
     }
   }
 
-  private ParameterException wrong(String why) {
+  private ParameterException usageError(String why) {
     return new ParameterException(Objects.requireNonNull(spec).commandLine(), why);
   }
 }

@@ -37,10 +37,10 @@ public final class ClockSkewInjector implements AutoCloseable {
   private ClockSkewInjector(Path library, Path control) {
     this.library = library;
     this.control = control;
-    write();
+    writeOffsetFile();
     var _ =
         drifting.scheduleAtFixedRate(
-            this::advance, STEP_MILLIS, STEP_MILLIS, TimeUnit.MILLISECONDS);
+            this::applyDrift, STEP_MILLIS, STEP_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /**
@@ -49,7 +49,7 @@ public final class ClockSkewInjector implements AutoCloseable {
    * @throws FaultUnavailableException if libfaketime is missing
    */
   public static ClockSkewInjector open(Path folder) throws IOException, FaultUnavailableException {
-    Path library = library();
+    Path library = findLibfaketime();
     Files.createDirectories(folder);
     return new ClockSkewInjector(library, folder.resolve("clock"));
   }
@@ -65,9 +65,9 @@ public final class ClockSkewInjector implements AutoCloseable {
 
   /** Sets the clock forward, or back by a negative duration, at once. */
   public synchronized void step(Duration by) {
-    settle();
+    accumulateDrift();
     offsetMillis += by.toMillis();
-    write();
+    writeOffsetFile();
   }
 
   /**
@@ -76,7 +76,7 @@ public final class ClockSkewInjector implements AutoCloseable {
    * @param permille what it gains in 1,000 units of time
    */
   public synchronized void drift(long permille) {
-    settle();
+    accumulateDrift();
     this.permille = permille;
   }
 
@@ -84,23 +84,23 @@ public final class ClockSkewInjector implements AutoCloseable {
   public synchronized void restore() {
     permille = 0;
     offsetMillis = 0;
-    write();
+    writeOffsetFile();
   }
 
   /** Returns the clock's lead over the machine's. */
   public synchronized Duration offset() {
-    settle();
+    accumulateDrift();
     return Duration.ofMillis(offsetMillis);
   }
 
-  private synchronized void advance() {
+  private synchronized void applyDrift() {
     if (permille != 0) {
-      settle();
-      write();
+      accumulateDrift();
+      writeOffsetFile();
     }
   }
 
-  private void settle() {
+  private void accumulateDrift() {
     long now = System.nanoTime();
     long gained = (now - anchorNanos) / NANOS_PER_MILLI * permille / 1000;
     if (permille == 0) {
@@ -112,7 +112,7 @@ public final class ClockSkewInjector implements AutoCloseable {
   }
 
   /** Renames the file into place, so that readers never see a part of it. */
-  private void write() {
+  private void writeOffsetFile() {
     String text =
         String.format(
             Locale.ROOT,
@@ -130,8 +130,8 @@ public final class ClockSkewInjector implements AutoCloseable {
     }
   }
 
-  private static Path library() throws IOException, FaultUnavailableException {
-    SystemCommand.find("faketime", "faketime");
+  private static Path findLibfaketime() throws IOException, FaultUnavailableException {
+    SystemCommand.findExecutable("faketime", "faketime");
     try (DirectoryStream<Path> folders = Files.newDirectoryStream(Path.of("/usr/lib"))) {
       for (Path folder : folders) {
         Path library = folder.resolve("faketime").resolve(LIBRARY);

@@ -41,8 +41,8 @@ public final class FullDiskInjector implements AutoCloseable {
    */
   public static FullDiskInjector mount(Path directory, int megabytes)
       throws IOException, FaultUnavailableException {
-    Path mount = SystemCommand.find("mount", "mount");
-    SystemCommand.find("umount", "mount");
+    Path mount = SystemCommand.findExecutable("mount", "mount");
+    SystemCommand.findExecutable("umount", "mount");
     unmountLeftovers();
     Files.createDirectories(directory);
     try {
@@ -69,7 +69,7 @@ public final class FullDiskInjector implements AutoCloseable {
     Matcher matcher = MOUNT.matcher(Files.readString(MOUNTS, UTF_8));
     while (matcher.find()) {
       if (ProcessHandle.of(Long.parseLong(matcher.group(1))).isEmpty()) {
-        SystemCommand.attempt("umount", "-l", matcher.group(2));
+        SystemCommand.runIgnoringFailure("umount", "-l", matcher.group(2));
       }
     }
   }
@@ -77,14 +77,14 @@ public final class FullDiskInjector implements AutoCloseable {
   public void fill() throws IOException {
     ByteBuffer page = ByteBuffer.allocate(PAGE);
     try (FileChannel file =
-        FileChannel.open(filler(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-      while (hasRoom(file, page.clear())) {
+        FileChannel.open(fillerFile(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      while (tryWrite(file, page.clear())) {
         // Page by page, until the kernel has no more.
       }
     }
   }
 
-  private static boolean hasRoom(FileChannel file, ByteBuffer page) {
+  private static boolean tryWrite(FileChannel file, ByteBuffer page) {
     try {
       return file.write(page) > 0;
     } catch (IOException _) {
@@ -93,18 +93,18 @@ public final class FullDiskInjector implements AutoCloseable {
   }
 
   public void makeRoom() throws IOException {
-    Files.deleteIfExists(filler());
+    Files.deleteIfExists(fillerFile());
   }
 
   /** The file may disappear when the directory is emptied. */
-  private Path filler() {
+  private Path fillerFile() {
     return directory.resolve("filler");
   }
 
   /** Unmounts the file system, discarding its content. */
   @Override
   public void close() {
-    SystemCommand.attempt("umount", "-l", directory.toString());
+    SystemCommand.runIgnoringFailure("umount", "-l", directory.toString());
   }
 
   /** Puts a copy of everything in a directory into another one, which is empty or not there. */

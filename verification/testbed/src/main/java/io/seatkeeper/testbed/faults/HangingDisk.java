@@ -43,10 +43,10 @@ public final class HangingDisk implements AutoCloseable {
    */
   public static HangingDisk mount(Path directory, int megabytes)
       throws IOException, FaultUnavailableException {
-    String format = SystemCommand.find("mkfs.ext4", "e2fsprogs").toString();
-    String mount = SystemCommand.find("mount", "mount").toString();
-    String freeze = SystemCommand.find("fsfreeze", "util-linux").toString();
-    letLeftoversGo(freeze);
+    String format = SystemCommand.findExecutable("mkfs.ext4", "e2fsprogs").toString();
+    String mount = SystemCommand.findExecutable("mount", "mount").toString();
+    String freeze = SystemCommand.findExecutable("fsfreeze", "util-linux").toString();
+    unmountLeftovers(freeze);
     Files.createDirectories(directory);
     Path image = directory.resolveSibling(NAME + ProcessHandle.current().pid());
     try (RandomAccessFile file = new RandomAccessFile(image.toFile(), "rw")) {
@@ -82,7 +82,7 @@ public final class HangingDisk implements AutoCloseable {
     }
   }
 
-  private static void letLeftoversGo(String freeze) throws IOException {
+  private static void unmountLeftovers(String freeze) throws IOException {
     if (!Files.isDirectory(DEVICES)) {
       return;
     }
@@ -92,21 +92,22 @@ public final class HangingDisk implements AutoCloseable {
         Matcher image = IMAGE.matcher(Files.isReadable(backing) ? Files.readString(backing) : "");
         if (image.matches() && ProcessHandle.of(Long.parseLong(image.group(1))).isEmpty()) {
           String mounted =
-              SystemCommand.attempt("findmnt", "-n", "-o", "TARGET", "/dev/" + device.getFileName())
+              SystemCommand.runIgnoringFailure(
+                      "findmnt", "-n", "-o", "TARGET", "/dev/" + device.getFileName())
                   .strip();
-          letGo(freeze, mounted);
+          thawAndUnmount(freeze, mounted);
         }
       }
     }
   }
 
-  private static void letGo(String freeze, String mounted) {
-    SystemCommand.attempt(freeze, "--unfreeze", mounted);
-    SystemCommand.attempt("umount", "-l", mounted);
+  private static void thawAndUnmount(String freeze, String mounted) {
+    SystemCommand.runIgnoringFailure(freeze, "--unfreeze", mounted);
+    SystemCommand.runIgnoringFailure("umount", "-l", mounted);
   }
 
   @Override
   public void close() {
-    letGo(freeze, directory.toString());
+    thawAndUnmount(freeze, directory.toString());
   }
 }

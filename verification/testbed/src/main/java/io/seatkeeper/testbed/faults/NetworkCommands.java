@@ -24,31 +24,33 @@ final class NetworkCommands {
     this.nft = nft.toString();
   }
 
-  String ip() {
+  String ipPath() {
     return ip;
   }
 
-  void batch(List<String> lines) {
+  void runIpBatch(List<String> lines) {
     SystemCommand.run(String.join("\n", lines) + "\n", ip, "-batch", "-");
   }
 
   /** Runs lines of {@code ip} in a namespace. */
-  void batchIn(String namespace, List<String> lines) {
+  void runIpBatchIn(String namespace, List<String> lines) {
     SystemCommand.run(String.join("\n", lines) + "\n", ip, "-n", namespace, "-batch", "-");
   }
 
-  void nft(String namespace, String script) {
+  void runNft(String namespace, String script) {
     SystemCommand.run(script, ip, "netns", "exec", namespace, nft, "-f", "-");
   }
 
   /** Removes what processes have left that are not alive any more. */
   void removeLeftovers() {
-    leftovers(NAMESPACE, SystemCommand.attempt(ip, "netns", "list")).forEach(this::removeNamespace);
-    leftovers(BRIDGE, SystemCommand.attempt(ip, "-o", "link", "show", "type", "bridge"))
+    findLeftovers(NAMESPACE, SystemCommand.runIgnoringFailure(ip, "netns", "list"))
+        .forEach(this::removeNamespace);
+    findLeftovers(
+            BRIDGE, SystemCommand.runIgnoringFailure(ip, "-o", "link", "show", "type", "bridge"))
         .forEach(this::removeBridge);
   }
 
-  private static List<String> leftovers(Pattern pattern, String listing) {
+  private static List<String> findLeftovers(Pattern pattern, String listing) {
     List<String> names = new ArrayList<>();
     Matcher matcher = pattern.matcher(listing);
     while (matcher.find()) {
@@ -61,15 +63,15 @@ final class NetworkCommands {
 
   /** Removes a namespace with what runs in it; its cable goes with it. */
   void removeNamespace(String name) {
-    SystemCommand.attempt(ip, "netns", "pids", name)
+    SystemCommand.runIgnoringFailure(ip, "netns", "pids", name)
         .lines()
         .filter(line -> line.matches("\\d+"))
         .forEach(
             pid -> ProcessHandle.of(Long.parseLong(pid)).ifPresent(ProcessHandle::destroyForcibly));
-    SystemCommand.attempt(ip, "netns", "delete", name);
+    SystemCommand.runIgnoringFailure(ip, "netns", "delete", name);
   }
 
   void removeBridge(String name) {
-    SystemCommand.attempt(ip, "link", "delete", name);
+    SystemCommand.runIgnoringFailure(ip, "link", "delete", name);
   }
 }

@@ -46,12 +46,13 @@ public final class NetworkFaultInjector implements AutoCloseable {
     }
     NetworkCommands commands =
         new NetworkCommands(
-            SystemCommand.find("ip", "iproute2"), SystemCommand.find("nft", "nftables"));
+            SystemCommand.findExecutable("ip", "iproute2"),
+            SystemCommand.findExecutable("nft", "nftables"));
     commands.removeLeftovers();
     String id = ProcessHandle.current().pid() + "x" + LABS.incrementAndGet() % 100;
-    NetworkFaultInjector injector = new NetworkFaultInjector(commands, id, freeNetwork(), nodes);
+    NetworkFaultInjector injector = new NetworkFaultInjector(commands, id, findFreeSubnet(), nodes);
     try {
-      injector.build();
+      injector.createNetwork();
     } catch (SystemCommand.FailedException e) {
       injector.close();
       throw new FaultUnavailableException(
@@ -76,7 +77,7 @@ public final class NetworkFaultInjector implements AutoCloseable {
   /** The command that runs another one on a node, which listens on the node's address. */
   public List<String> prefix(String node) {
     address(node);
-    return List.of(commands.ip(), "netns", "exec", namespace(node));
+    return List.of(commands.ipPath(), "netns", "exec", namespace(node));
   }
 
   /** Drops what one side sends to the other; what comes back passes. */
@@ -106,32 +107,33 @@ public final class NetworkFaultInjector implements AutoCloseable {
   /** Ends all cuts. */
   public void heal() {
     for (String node : nodes) {
-      commands.nft(namespace(node), "flush set inet lab from\nflush set inet lab to\n");
+      commands.runNft(namespace(node), "flush set inet lab from\nflush set inet lab to\n");
     }
   }
 
   private void cut(String node, String set, String address) {
-    commands.nft(namespace(node), "add element inet lab " + set + " { " + address + " }\n");
+    commands.runNft(namespace(node), "add element inet lab " + set + " { " + address + " }\n");
   }
 
-  private void build() {
+  private void createNetwork() {
     List<String> batch = new ArrayList<>();
-    batch.add("link add " + bridge() + " type bridge");
-    batch.add("addr add " + address(CLIENT) + "/24 dev " + bridge());
-    batch.add("link set " + bridge() + " up");
+    batch.add("link add " + bridgeName() + " type bridge");
+    batch.add("addr add " + address(CLIENT) + "/24 dev " + bridgeName());
+    batch.add("link set " + bridgeName() + " up");
     for (String node : nodes) {
       batch.add("netns add " + namespace(node));
-      batch.add("link add " + cable(node) + " type veth peer name eth0 netns " + namespace(node));
-      batch.add("link set " + cable(node) + " master " + bridge());
-      batch.add("link set " + cable(node) + " up");
+      batch.add(
+          "link add " + vethName(node) + " type veth peer name eth0 netns " + namespace(node));
+      batch.add("link set " + vethName(node) + " master " + bridgeName());
+      batch.add("link set " + vethName(node) + " up");
     }
-    commands.batch(batch);
+    commands.runIpBatch(batch);
     for (String node : nodes) {
-      commands.batchIn(
+      commands.runIpBatchIn(
           namespace(node),
           List.of(
               "addr add " + address(node) + "/24 dev eth0", "link set eth0 up", "link set lo up"));
-      commands.nft(
+      commands.runNft(
           namespace(node),
           """
           table inet lab {
@@ -158,16 +160,16 @@ public final class NetworkFaultInjector implements AutoCloseable {
     return NetworkCommands.NAMESPACES + id + "-" + node;
   }
 
-  private String bridge() {
+  private String bridgeName() {
     return NetworkCommands.BRIDGES + id;
   }
 
-  private String cable(String node) {
+  private String vethName(String node) {
     return "skv" + id + node;
   }
 
   /** The first three numbers of a network that this machine is not on. */
-  private static String freeNetwork() {
+  private static String findFreeSubnet() {
     long first = ProcessHandle.current().pid() * 7 + LABS.get();
     try {
       for (long attempt = 0; attempt < 250; attempt++) {
@@ -192,6 +194,6 @@ public final class NetworkFaultInjector implements AutoCloseable {
     for (String node : nodes) {
       commands.removeNamespace(namespace(node));
     }
-    commands.removeBridge(bridge());
+    commands.removeBridge(bridgeName());
   }
 }

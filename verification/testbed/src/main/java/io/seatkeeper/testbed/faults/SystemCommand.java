@@ -28,7 +28,8 @@ final class SystemCommand {
   }
 
   /** Locates a program, or fails with a message that names its Debian package. */
-  static Path find(String program, String debianPackage) throws FaultUnavailableException {
+  static Path findExecutable(String program, String debianPackage)
+      throws FaultUnavailableException {
     String path = Optional.ofNullable(System.getenv("PATH")).orElse("");
     return Stream.concat(Stream.of(path.split(File.pathSeparator, -1)), Stream.of(USUAL_FOLDERS))
         .filter(folder -> !folder.isEmpty())
@@ -46,7 +47,7 @@ final class SystemCommand {
   }
 
   /** Returns the command's output; empty if it fails. */
-  static String attempt(String... command) {
+  static String runIgnoringFailure(String... command) {
     try {
       return run("", command);
     } catch (FailedException e) {

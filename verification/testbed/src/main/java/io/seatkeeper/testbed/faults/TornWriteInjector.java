@@ -27,7 +27,7 @@ public final class TornWriteInjector {
   private static final String OPEN = "log_inprogress_";
   private static final int SECTOR_BYTES = 512;
   private static final int CHECKSUM_BYTES = 4;
-  private static final int LEAST_BYTES = 3 * SECTOR_BYTES;
+  private static final int MIN_BYTES = 3 * SECTOR_BYTES;
   private static final int MORE_BYTES = 8 * SECTOR_BYTES;
   private static final int TERM_TAG = 8;
   private static final int INDEX_TAG = 16;
@@ -43,7 +43,7 @@ public final class TornWriteInjector {
   }
 
   /** A torn entry: its offset, its full length, and the bytes that reached the disk. */
-  public record Torn(Path file, long position, int length, int written) {}
+  public record TornEntry(Path file, long position, int length, int written) {}
 
   /**
    * Tears the end of one of a node's logs.
@@ -51,7 +51,7 @@ public final class TornWriteInjector {
    * @param data the data directory of a node that does not run
    * @return what was torn; nothing when no log is being written
    */
-  public static Optional<Torn> tear(Path data, RandomGenerator random) throws IOException {
+  public static Optional<TornEntry> tear(Path data, RandomGenerator random) throws IOException {
     List<Path> logs;
     try (Stream<Path> files = Files.walk(data)) {
       logs =
@@ -78,14 +78,14 @@ public final class TornWriteInjector {
     next = Long.parseLong(String.valueOf(file.getFileName()).substring(OPEN.length()));
     while (bytes.hasRemaining() && bytes.get(bytes.position()) != 0) {
       int start = bytes.position();
-      long length = number();
+      long length = readVarint();
       if (length + CHECKSUM_BYTES > bytes.remaining()) {
         bytes.position(start);
         return false;
       }
       int end = bytes.position() + (int) length + CHECKSUM_BYTES;
       if (bytes.get() == TERM_TAG) {
-        term = number();
+        term = readVarint();
       }
       bytes.position(end);
       next++;
@@ -93,7 +93,7 @@ public final class TornWriteInjector {
     return true;
   }
 
-  private long number() {
+  private long readVarint() {
     long number = 0;
     for (int shift = 0; shift < Long.SIZE && bytes.hasRemaining(); shift += 7) {
       byte part = bytes.get();
@@ -106,9 +106,9 @@ public final class TornWriteInjector {
   }
 
   /** Writes some sectors of the next entry, not all of them. */
-  private Torn tear(RandomGenerator random) throws IOException {
+  private TornEntry tear(RandomGenerator random) throws IOException {
     long position = bytes.position();
-    byte[] entry = entry(random);
+    byte[] entry = randomEntry(random);
     int sectors =
         (int) ((position + entry.length - 1) / SECTOR_BYTES - position / SECTOR_BYTES) + 1;
     int missing = random.nextInt(sectors);
@@ -129,21 +129,21 @@ public final class TornWriteInjector {
       }
       log.getChannel().force(true);
     }
-    return new Torn(file, position, entry.length, written);
+    return new TornEntry(file, position, entry.length, written);
   }
 
   /** The next entry as the Raft library would write it, with any content. */
-  private byte[] entry(RandomGenerator random) {
-    byte[] content = new byte[LEAST_BYTES + random.nextInt(MORE_BYTES)];
+  private byte[] randomEntry(RandomGenerator random) {
+    byte[] content = new byte[MIN_BYTES + random.nextInt(MORE_BYTES)];
     random.nextBytes(content);
     ByteArrayOutputStream head = new ByteArrayOutputStream();
     head.write(TERM_TAG);
-    write(head, term);
+    writeVarint(head, term);
     head.write(INDEX_TAG);
-    write(head, next);
+    writeVarint(head, next);
     System.arraycopy(head.toByteArray(), 0, content, 0, head.size());
     ByteArrayOutputStream entry = new ByteArrayOutputStream();
-    write(entry, content.length);
+    writeVarint(entry, content.length);
     entry.writeBytes(content);
     CRC32C checksum = new CRC32C();
     checksum.update(entry.toByteArray());
@@ -151,7 +151,7 @@ public final class TornWriteInjector {
     return entry.toByteArray();
   }
 
-  private static void write(ByteArrayOutputStream output, long number) {
+  private static void writeVarint(ByteArrayOutputStream output, long number) {
     long left = number;
     while ((left & ~0x7fL) != 0) {
       output.write((int) ((left & 0x7f) | 0x80));

@@ -70,7 +70,7 @@ public final class ClosedLoopDriver<C>
       String serverName,
       List<InetSocketAddress> addresses,
       int connections,
-      NonBlockingConnectionPool.Greeting greeting,
+      NonBlockingConnectionPool.Handshake greeting,
       ResponseParser parser,
       Workload<C> workload)
       throws IOException {
@@ -95,7 +95,7 @@ public final class ClosedLoopDriver<C>
 
   /** Bypasses the queue. A connection must be idle. */
   public void sendNow(C client) {
-    pool.ask(client, workload.encodeRequest(client));
+    pool.send(client, workload.encodeRequest(client));
   }
 
   public void sendQueued() {
@@ -105,13 +105,13 @@ public final class ClosedLoopDriver<C>
   }
 
   public boolean hasPendingRequests() {
-    return !queued.isEmpty() || pool.busy() > 0;
+    return !queued.isEmpty() || pool.busyCount() > 0;
   }
 
   /** Sends queued requests and handles responses, waiting up to a millisecond for one. */
   public void poll() throws IOException {
     sendQueued();
-    pool.hear();
+    pool.poll();
     if (failure != null) {
       throw failure;
     }
@@ -164,7 +164,7 @@ public final class ClosedLoopDriver<C>
   }
 
   @Override
-  public void answered(C client) {
+  public void onResponse(C client) {
     try {
       workload.onResponse(client);
     } catch (IOException e) {
@@ -174,7 +174,7 @@ public final class ClosedLoopDriver<C>
   }
 
   @Override
-  public void lost(C client) {
+  public void onConnectionLost(C client) {
     if (workload.retriesLostRequests()) {
       enqueue(client);
     } else {

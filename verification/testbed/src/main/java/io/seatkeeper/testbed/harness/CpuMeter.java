@@ -21,25 +21,27 @@ public final class CpuMeter {
     beganNanos = System.nanoTime();
   }
 
-  public double seconds() {
+  public double elapsedSeconds() {
     return (System.nanoTime() - beganNanos) / NANOS_PER_SECOND;
   }
 
   /** Returns the share of one core that the JIT compilers took. */
   public double compilingShare() {
-    return compiling().toNanos() / NANOS_PER_SECOND / seconds();
+    return compilationTime().toNanos() / NANOS_PER_SECOND / elapsedSeconds();
   }
 
   public double percentOfCore() {
-    Duration compiling = compiling();
+    Duration compiling = compilationTime();
     return 100.0 * total.sinceBegin().minus(compiling).toNanos() / (System.nanoTime() - beganNanos);
   }
 
-  private Duration compiling() {
+  private Duration compilationTime() {
     return new ThreadStatistics(processes).compilingSince(threads);
   }
 
   public double microsEach(int count) {
-    return Math.max(0, total.sinceBegin().minus(compiling()).toNanos()) / NANOS_PER_MICRO / count;
+    return Math.max(0, total.sinceBegin().minus(compilationTime()).toNanos())
+        / NANOS_PER_MICRO
+        / count;
   }
 }

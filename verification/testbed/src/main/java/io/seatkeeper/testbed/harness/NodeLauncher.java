@@ -97,7 +97,7 @@ public record NodeLauncher(Path folder, ShutdownCleanup cleanup) {
       throws IOException {
     LocalCluster.Options options =
         new LocalCluster.Options(nodes, shards, false, FreePort.any(), folder);
-    return cleanup.add(LocalCluster.in(options, factory, log));
+    return cleanup.add(LocalCluster.prepare(options, factory, log));
   }
 
   /** Returns a mutable command that runs another main class on the nodes' JVM and class path. */

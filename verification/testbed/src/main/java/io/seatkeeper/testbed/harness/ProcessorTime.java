@@ -17,12 +17,12 @@ public final class ProcessorTime {
 
   public void begin() {
     before.clear();
-    processes().forEach(process -> before.put(process, taken(process)));
+    processes().forEach(process -> before.put(process, cpuTimeOf(process)));
   }
 
   public Duration sinceBegin() {
     return processes()
-        .map(process -> taken(process).minus(before.getOrDefault(process, Duration.ZERO)))
+        .map(process -> cpuTimeOf(process).minus(before.getOrDefault(process, Duration.ZERO)))
         .reduce(Duration.ZERO, Duration::plus);
   }
 
@@ -32,7 +32,7 @@ public final class ProcessorTime {
         .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()));
   }
 
-  private static Duration taken(ProcessHandle process) {
+  private static Duration cpuTimeOf(ProcessHandle process) {
     return process.info().totalCpuDuration().orElse(Duration.ZERO);
   }
 }

@@ -52,15 +52,15 @@ public final class ThreadStatistics {
 
   /** The CPU time of the JIT compilers. */
   public Duration compilingSince(ThreadStatistics before) {
-    return Duration.ofNanos(since(before, Figures::compilingNanos));
+    return Duration.ofNanos(sumIncreaseSince(before, Figures::compilingNanos));
   }
 
   /** Excludes threads that have exited meanwhile. */
   public long switchesSince(ThreadStatistics before) {
-    return since(before, Figures::switches);
+    return sumIncreaseSince(before, Figures::switches);
   }
 
-  private long since(ThreadStatistics before, ToLongFunction<Figures> figure) {
+  private long sumIncreaseSince(ThreadStatistics before, ToLongFunction<Figures> figure) {
     Figures none = new Figures(0, 0);
     return threads.entrySet().stream()
         .mapToLong(

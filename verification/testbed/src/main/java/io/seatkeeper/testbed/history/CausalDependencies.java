@@ -14,41 +14,42 @@ import org.jspecify.annotations.Nullable;
  * a state at least as new.
  */
 final class CausalDependencies {
-  private final Map<Integer, Cover> covers = new HashMap<>();
+  private final Map<Integer, SessionPrefix> covers = new HashMap<>();
 
   /** A client's lines up to one of them. */
-  private record Cover(int fan, int line) {}
+  private record SessionPrefix(int fan, int line) {}
 
   CausalDependencies(List<HistoryEntry> entries) {
     Map<Integer, Map<String, Integer>> ownLines = new HashMap<>();
     Map<String, List<HistoryEntry>> givenBy = new HashMap<>();
     for (HistoryEntry entry : entries) {
-      if (!entry.causal().isEmpty()) {
-        givenBy.computeIfAbsent(entry.causal(), _ -> new ArrayList<>()).add(entry);
+      if (!entry.receivedToken().isEmpty()) {
+        givenBy.computeIfAbsent(entry.receivedToken(), _ -> new ArrayList<>()).add(entry);
       }
     }
     for (HistoryEntry entry : entries) {
       Map<String, Integer> own = ownLines.computeIfAbsent(entry.fan(), _ -> new HashMap<>());
-      if (entry.action().isRead() && entry.ok() && !entry.after().isEmpty()) {
-        Integer line = own.get(entry.after());
-        Cover cover =
+      if (entry.action().isRead() && entry.ok() && !entry.sentToken().isEmpty()) {
+        Integer line = own.get(entry.sentToken());
+        SessionPrefix cover =
             line != null
-                ? new Cover(entry.fan(), line)
-                : foreign(entry, givenBy.getOrDefault(entry.after(), List.of()));
+                ? new SessionPrefix(entry.fan(), line)
+                : findTokenSource(entry, givenBy.getOrDefault(entry.sentToken(), List.of()));
         if (cover != null) {
           covers.put(entry.line(), cover);
         }
       }
-      if (!entry.causal().isEmpty()) {
-        own.put(entry.causal(), entry.line());
+      if (!entry.receivedToken().isEmpty()) {
+        own.put(entry.receivedToken(), entry.line());
       }
     }
   }
 
-  private static @Nullable Cover foreign(HistoryEntry read, List<HistoryEntry> givers) {
+  private static @Nullable SessionPrefix findTokenSource(
+      HistoryEntry read, List<HistoryEntry> givers) {
     for (HistoryEntry giver : givers) {
       if (giver.endMicros() <= read.startMicros()) {
-        return new Cover(giver.fan(), giver.line());
+        return new SessionPrefix(giver.fan(), giver.line());
       }
     }
     return null;
@@ -56,13 +57,13 @@ final class CausalDependencies {
 
   /** Whether a read must show what another request did or showed. */
   boolean isCause(HistoryEntry read, HistoryEntry earlier) {
-    if (earlier.causal().isEmpty() || !earlier.ok()) {
+    if (earlier.receivedToken().isEmpty() || !earlier.ok()) {
       return false;
     }
-    if (read.reading() == HistoryEntry.Reading.NEWEST) {
+    if (read.reading() == HistoryEntry.Consistency.NEWEST) {
       return !earlier.action().isRead() && earlier.endMicros() <= read.startMicros();
     }
-    Cover cover = covers.get(read.line());
+    SessionPrefix cover = covers.get(read.line());
     return cover != null
         && earlier.fan() == cover.fan()
         && earlier.line() <= cover.line()

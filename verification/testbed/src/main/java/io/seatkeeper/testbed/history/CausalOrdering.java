@@ -10,17 +10,17 @@ final class CausalOrdering {
   private CausalOrdering() {}
 
   /** Adds predecessors to causal reads. Linearizable reads need only their times. */
-  static List<ObjectOperation> ordered(
+  static List<ObjectOperation> addPredecessors(
       List<ObjectOperation> steps, CausalDependencies causalDependencies) {
     IdentityHashMap<ObjectOperation, ObjectOperation> ordered = new IdentityHashMap<>();
     List<ObjectOperation> result = new ArrayList<>(steps.size());
     List<ObjectOperation> sources = new ArrayList<>();
-    for (ObjectOperation operation : byLine(steps)) {
+    for (ObjectOperation operation : sortByLine(steps)) {
       HistoryEntry read = operation.entry();
       ObjectOperation placed = operation;
       if (read != null
           && operation.kind() == ObjectOperation.Kind.SEE
-          && read.reading() != HistoryEntry.Reading.LINEARIZABLE) {
+          && read.reading() != HistoryEntry.Consistency.LINEARIZABLE) {
         List<ObjectOperation> behind = new ArrayList<>();
         for (ObjectOperation source : sources) {
           HistoryEntry earlier = source.entry();
@@ -28,10 +28,10 @@ final class CausalOrdering {
             behind.add(source);
           }
         }
-        placed = operation.behind(behind);
+        placed = operation.withPredecessors(behind);
       }
       ordered.put(operation, placed);
-      if (read != null && placed.mustHappen() && !read.causal().isEmpty()) {
+      if (read != null && placed.mustHappen() && !read.receivedToken().isEmpty()) {
         sources.add(placed);
       }
     }
@@ -41,7 +41,7 @@ final class CausalOrdering {
     return result;
   }
 
-  private static List<ObjectOperation> byLine(List<ObjectOperation> steps) {
+  private static List<ObjectOperation> sortByLine(List<ObjectOperation> steps) {
     return steps.stream()
         .sorted(
             Comparator.comparingInt(

@@ -10,12 +10,12 @@ import java.util.List;
  * @param token the hold token; empty for none
  * @param order the order's reference; empty for none
  * @param code the problem's code; empty for none
- * @param asked what the request names
- * @param saw what the answer to a change gives
- * @param seen what the answer to a read shows
- * @param about the object that a refusal names; empty for none
- * @param after the causal token that a read brought; empty for none
- * @param causal the causal token that the answer gave; empty for none
+ * @param requested what the request names
+ * @param granted what the answer to a change gives
+ * @param observed what the answer to a read shows
+ * @param rejectedLabel the object that a refusal names; empty for none
+ * @param sentToken the causal token that a read brought; empty for none
+ * @param receivedToken the causal token that the answer gave; empty for none
  * @param remainingMillis how long what is held stays held, by the answer's word
  */
 record HistoryEntry(
@@ -28,18 +28,18 @@ record HistoryEntry(
     long endMicros,
     Ending ending,
     String code,
-    List<Part> asked,
-    List<Part> saw,
-    List<Seen> seen,
-    String about,
-    Reading reading,
-    String after,
-    String causal,
+    List<Part> requested,
+    List<Part> granted,
+    List<ObservedObject> observed,
+    String rejectedLabel,
+    Consistency reading,
+    String sentToken,
+    String receivedToken,
     long remainingMillis) {
   HistoryEntry {
-    asked = List.copyOf(asked);
-    saw = List.copyOf(saw);
-    seen = List.copyOf(seen);
+    requested = List.copyOf(requested);
+    granted = List.copyOf(granted);
+    observed = List.copyOf(observed);
   }
 
   enum Action {
@@ -69,7 +69,7 @@ record HistoryEntry(
   }
 
   /** The consistency level of a read. */
-  enum Reading {
+  enum Consistency {
     /** It shows what its causal token stands for, or something later. */
     SESSION,
     /** It brought the newest causal token that any client had been given when it began. */
@@ -92,7 +92,7 @@ record HistoryEntry(
    * @param booked an area's count of all that is booked; below 0 when the response does not report
    *     it
    */
-  record Seen(
+  record ObservedObject(
       String label, String status, String order, String token, int quantity, int held, int booked) {
     boolean isCount() {
       return held >= 0;
@@ -103,12 +103,12 @@ record HistoryEntry(
     return ending == Ending.OK;
   }
 
-  boolean refused(String as) {
+  boolean isRejectedWith(String as) {
     return ending == Ending.REFUSED && code.equals(as);
   }
 
   /** Returns the quantities that the request changed or would have changed. Not for reads. */
-  List<Part> parts() {
-    return saw.isEmpty() ? asked : saw;
+  List<Part> affectedParts() {
+    return granted.isEmpty() ? requested : granted;
   }
 }

@@ -1,10 +1,10 @@
 package io.seatkeeper.testbed.history;
 
 import io.seatkeeper.testbed.history.HistoryEntry.Action;
+import io.seatkeeper.testbed.history.HistoryEntry.Consistency;
 import io.seatkeeper.testbed.history.HistoryEntry.Ending;
+import io.seatkeeper.testbed.history.HistoryEntry.ObservedObject;
 import io.seatkeeper.testbed.history.HistoryEntry.Part;
-import io.seatkeeper.testbed.history.HistoryEntry.Reading;
-import io.seatkeeper.testbed.history.HistoryEntry.Seen;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -27,8 +27,8 @@ final class HistoryEntryParser {
    * @throws IllegalArgumentException when a field has a value that is not possible
    * @throws NullPointerException when a field is missing
    */
-  static HistoryEntry entry(int line, JsonObject fields, Map<String, String> tokenNames) {
-    Action action = Action.valueOf(needed(fields, "operation").toUpperCase(Locale.ROOT));
+  static HistoryEntry parseEntry(int line, JsonObject fields, Map<String, String> tokenNames) {
+    Action action = Action.valueOf(requireString(fields, "operation").toUpperCase(Locale.ROOT));
     String subject = fields.getString("subject", "");
     String token = action == Action.BOOK ? fields.getString("holdToken", "") : subject;
     String order = action == Action.BOOK ? subject : fields.getString("order", "");
@@ -36,8 +36,8 @@ final class HistoryEntryParser {
     if (action == Action.TOKEN && !name.isEmpty()) {
       tokenNames.put(name, subject);
     }
-    long start = micros(fields, "startMicros");
-    long end = micros(fields, "endMicros");
+    long start = requireMicros(fields, "startMicros");
+    long end = requireMicros(fields, "endMicros");
     if (end < start) {
       throw new IllegalArgumentException("it ends before it starts");
     }
@@ -50,19 +50,19 @@ final class HistoryEntryParser {
         order,
         start,
         end,
-        ending(fields),
+        parseOutcome(fields),
         fields.getString("code", ""),
-        parts(fields.getJsonArray("asked", new JsonArray())),
-        action.isRead() ? List.of() : parts(saw),
-        action.isRead() ? seen(saw) : List.of(),
+        parseParts(fields.getJsonArray("asked", new JsonArray())),
+        action.isRead() ? List.of() : parseParts(saw),
+        action.isRead() ? parseObserved(saw) : List.of(),
         fields.getString("about", ""),
-        Reading.valueOf(fields.getString("reading", "session").toUpperCase(Locale.ROOT)),
+        Consistency.valueOf(fields.getString("reading", "session").toUpperCase(Locale.ROOT)),
         fields.getString("after", ""),
         fields.getString("causal", ""),
         fields.getLong("remainingMillis", 0L));
   }
 
-  private static String needed(JsonObject fields, String name) {
+  private static String requireString(JsonObject fields, String name) {
     String text = fields.getString(name);
     if (text == null) {
       throw new IllegalArgumentException("the field " + name + " is missing");
@@ -70,7 +70,7 @@ final class HistoryEntryParser {
     return text;
   }
 
-  private static long micros(JsonObject fields, String name) {
+  private static long requireMicros(JsonObject fields, String name) {
     Long value = fields.getLong(name);
     if (value == null) {
       throw new IllegalArgumentException("the field " + name + " is missing");
@@ -78,8 +78,8 @@ final class HistoryEntryParser {
     return value;
   }
 
-  private static Ending ending(JsonObject fields) {
-    return switch (needed(fields, "outcome")) {
+  private static Ending parseOutcome(JsonObject fields) {
+    return switch (requireString(fields, "outcome")) {
       case "ok" -> Ending.OK;
       case "failed" -> fields.getBoolean("uncertain", false) ? Ending.OPEN : Ending.REFUSED;
       case "unknown" -> Ending.OPEN;
@@ -88,26 +88,26 @@ final class HistoryEntryParser {
     };
   }
 
-  private static List<Part> parts(JsonArray places) {
+  private static List<Part> parseParts(JsonArray places) {
     List<Part> parts = new ArrayList<>(places.size());
     for (Object place : places) {
       parts.add(
           place instanceof String label
               ? new Part(label, 1)
               : new Part(
-                  needed((JsonObject) place, "label"),
+                  requireString((JsonObject) place, "label"),
                   ((JsonObject) place).getInteger("quantity", 1)));
     }
     return parts;
   }
 
-  private static List<Seen> seen(JsonArray places) {
-    List<Seen> seen = new ArrayList<>(places.size());
+  private static List<ObservedObject> parseObserved(JsonArray places) {
+    List<ObservedObject> seen = new ArrayList<>(places.size());
     for (Object each : places) {
       JsonObject place = (JsonObject) each;
       seen.add(
-          new Seen(
-              needed(place, "label"),
+          new ObservedObject(
+              requireString(place, "label"),
               place.getString("status", ""),
               place.getString("order", ""),
               place.getString("token", ""),

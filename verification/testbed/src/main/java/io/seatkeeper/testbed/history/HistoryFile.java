@@ -73,7 +73,7 @@ record HistoryFile(
     HistoryFile read() throws IOException, HistoryException {
       String first = reader.readLine();
       number = 1;
-      JsonObject header = object(first == null ? "" : first);
+      JsonObject header = parseJson(first == null ? "" : first);
       if (!Integer.valueOf(FORMAT).equals(header.getValue("history"))) {
         throw new HistoryException(
             path
@@ -90,12 +90,12 @@ record HistoryFile(
       String event = header.getString("event", "");
       for (String line = reader.readLine(); line != null; line = reader.readLine()) {
         number++;
-        JsonObject fields = object(line);
+        JsonObject fields = parseJson(line);
         if (fields.containsKey("end")) {
           checkEnd(fields);
           return new HistoryFile(path, event, areas, tokenNames, entries);
         }
-        entries.add(entry(fields));
+        entries.add(parseEntry(fields));
       }
       throw new HistoryException(
           path
@@ -105,9 +105,9 @@ record HistoryFile(
               + " it come to its end.");
     }
 
-    private HistoryEntry entry(JsonObject fields) throws HistoryException {
+    private HistoryEntry parseEntry(JsonObject fields) throws HistoryException {
       try {
-        return HistoryEntryParser.entry(number, fields, tokenNames);
+        return HistoryEntryParser.parseEntry(number, fields, tokenNames);
       } catch (ClassCastException | IllegalArgumentException | NullPointerException e) {
         throw new HistoryException(
             path
@@ -145,7 +145,7 @@ record HistoryFile(
       }
     }
 
-    private JsonObject object(String line) throws IOException, HistoryException {
+    private JsonObject parseJson(String line) throws IOException, HistoryException {
       try {
         return new JsonObject(line);
       } catch (DecodeException e) {

@@ -2,8 +2,8 @@ package io.seatkeeper.testbed.history;
 
 import io.seatkeeper.testbed.history.HistoryEntry.Action;
 import io.seatkeeper.testbed.history.HistoryEntry.Ending;
+import io.seatkeeper.testbed.history.HistoryEntry.ObservedObject;
 import io.seatkeeper.testbed.history.HistoryEntry.Part;
-import io.seatkeeper.testbed.history.HistoryEntry.Seen;
 import io.seatkeeper.testbed.history.ObjectOperation.Kind;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -27,129 +27,131 @@ final class HistoryPartitioner {
   }
 
   /** One history for each object that is named in a file. */
-  static List<ObjectHistory> of(HistoryFile file, TokenLifetimes lifetimes) {
+  static List<ObjectHistory> partition(HistoryFile file, TokenLifetimes lifetimes) {
     HistoryPartitioner historyPartitioner = new HistoryPartitioner(file, lifetimes);
-    historyPartitioner.unfold();
+    historyPartitioner.distribute();
     CausalDependencies causalDependencies = new CausalDependencies(file.entries());
     return historyPartitioner.places.values().stream()
         .map(place -> place.build(causalDependencies))
         .toList();
   }
 
-  private void unfold() {
+  private void distribute() {
     for (HistoryEntry entry : file.entries()) {
       orders.add(entry.order());
-      entry.asked().forEach(part -> place(part.label()));
-      entry.saw().forEach(part -> place(part.label()));
-      entry.seen().forEach(seen -> place(seen.label()));
+      entry.requested().forEach(part -> builderFor(part.label()));
+      entry.granted().forEach(part -> builderFor(part.label()));
+      entry.observed().forEach(seen -> builderFor(seen.label()));
     }
     for (int at = 0; at < file.entries().size(); at++) {
       HistoryEntry entry = file.entries().get(at);
       if (at == 0 && entry.action() == Action.MAP) {
-        entry.seen().forEach(seen -> place(seen.label()).before(seen));
+        entry.observed().forEach(seen -> builderFor(seen.label()).setInitialState(seen));
       } else {
-        unfold(entry);
+        distribute(entry);
       }
     }
   }
 
-  private ObjectHistoryBuilder place(String label) {
+  private ObjectHistoryBuilder builderFor(String label) {
     return places.computeIfAbsent(
         label,
         name -> new ObjectHistoryBuilder(name, file.capacity(name), file.isArea(name), lifetimes));
   }
 
-  private void unfold(HistoryEntry entry) {
+  private void distribute(HistoryEntry entry) {
     switch (entry.action()) {
       case TOKEN, END -> {
         // Tokens end for every object that they are known to; see ObjectHistoryBuilder.
       }
-      case HOLD, BEST -> hold(entry);
-      case BOOK -> book(entry);
-      case RELEASE -> release(entry);
-      case LOOK, MAP -> look(entry);
-      case OWNERS -> owners(entry);
+      case HOLD, BEST -> addHold(entry);
+      case BOOK -> addBooking(entry);
+      case RELEASE -> addRelease(entry);
+      case LOOK, MAP -> addRead(entry);
+      case OWNERS -> addOwnerListing(entry);
     }
   }
 
-  private void hold(HistoryEntry entry) {
+  private void addHold(HistoryEntry entry) {
     if (entry.ending() == Ending.REFUSED) {
       if (entry.code().equals("OBJECT_NOT_FREE") || entry.code().equals("AREA_FULL")) {
-        refused(entry, Kind.NO_ROOM);
+        addRejection(entry, Kind.NO_ROOM);
       }
     } else {
       // What a request for the best available asks for shows only in its answer.
-      changed(entry, Kind.HOLD);
+      addChange(entry, Kind.HOLD);
     }
   }
 
-  private void book(HistoryEntry entry) {
+  private void addBooking(HistoryEntry entry) {
     if (entry.ending() != Ending.REFUSED) {
-      changed(entry, Kind.BOOK);
+      addChange(entry, Kind.BOOK);
       return;
     }
     switch (entry.code()) {
-      case "OBJECT_NOT_FREE", "AREA_FULL" -> refused(entry, Kind.NO_ROOM);
-      case "NOT_HELD_BY_TOKEN" -> refused(entry, Kind.NOT_HELD);
-      case "TOKEN_EXPIRED" -> entry.asked().forEach(part -> observed(entry, part, Kind.NOT_HELD));
+      case "OBJECT_NOT_FREE", "AREA_FULL" -> addRejection(entry, Kind.NO_ROOM);
+      case "NOT_HELD_BY_TOKEN" -> addRejection(entry, Kind.NOT_HELD);
+      case "TOKEN_EXPIRED" ->
+          entry.requested().forEach(part -> addObservation(entry, part, Kind.NOT_HELD));
       default -> {
         // Says nothing about whose the objects are.
       }
     }
   }
 
-  private void release(HistoryEntry entry) {
+  private void addRelease(HistoryEntry entry) {
     if (entry.ending() != Ending.REFUSED) {
-      changed(entry, entry.token().isEmpty() ? Kind.UNBOOK : Kind.GIVE_BACK);
+      addChange(entry, entry.token().isEmpty() ? Kind.UNBOOK : Kind.GIVE_BACK);
     } else if (entry.code().equals("NOT_HELD_BY_TOKEN")) {
-      refused(entry, Kind.NOT_HELD);
+      addRejection(entry, Kind.NOT_HELD);
     } else if (entry.code().equals("NOT_BOOKED_BY_ORDER")) {
-      refused(entry, Kind.NOT_BOOKED);
+      addRejection(entry, Kind.NOT_BOOKED);
     }
   }
 
-  private void changed(HistoryEntry entry, Kind kind) {
-    long doneMicros = inferredOperations.doneMicros(entry);
-    for (Part part : entry.parts()) {
-      place(part.label()).step(entry, kind, part.quantity(), doneMicros);
+  private void addChange(HistoryEntry entry, Kind kind) {
+    long doneMicros = inferredOperations.appliedByMicros(entry);
+    for (Part part : entry.affectedParts()) {
+      builderFor(part.label()).addOperation(entry, kind, part.quantity(), doneMicros);
     }
   }
 
   /** A rejection says something only about the object that it names. */
-  private void refused(HistoryEntry entry, Kind kind) {
-    for (Part part : entry.asked()) {
-      if (part.label().equals(entry.about())
-          || (entry.about().isEmpty() && entry.asked().size() == 1)) {
-        observed(entry, part, kind);
+  private void addRejection(HistoryEntry entry, Kind kind) {
+    for (Part part : entry.requested()) {
+      if (part.label().equals(entry.rejectedLabel())
+          || (entry.rejectedLabel().isEmpty() && entry.requested().size() == 1)) {
+        addObservation(entry, part, kind);
       }
     }
   }
 
-  private void observed(HistoryEntry entry, Part part, Kind kind) {
-    place(part.label()).step(entry, kind, part.quantity(), entry.endMicros());
+  private void addObservation(HistoryEntry entry, Part part, Kind kind) {
+    builderFor(part.label()).addOperation(entry, kind, part.quantity(), entry.endMicros());
   }
 
-  private void look(HistoryEntry entry) {
+  private void addRead(HistoryEntry entry) {
     if (!entry.ok()) {
       return;
     }
-    Map<String, List<Seen>> byLabel = byLabel(entry);
-    byLabel.forEach((label, seen) -> place(label).see(entry, seen, false, file, orders));
+    Map<String, List<ObservedObject>> byLabel = groupByLabel(entry);
+    byLabel.forEach((label, seen) -> builderFor(label).addRead(entry, seen, false, file, orders));
   }
 
   /** The listing is complete: an object that it omits has no owner. */
-  private void owners(HistoryEntry entry) {
+  private void addOwnerListing(HistoryEntry entry) {
     if (!entry.ok()) {
       return;
     }
-    Map<String, List<Seen>> byLabel = byLabel(entry);
+    Map<String, List<ObservedObject>> byLabel = groupByLabel(entry);
     places.forEach(
         (label, place) ->
-            place.see(entry, byLabel.getOrDefault(label, List.of()), true, file, orders));
+            place.addRead(entry, byLabel.getOrDefault(label, List.of()), true, file, orders));
   }
 
-  private static Map<String, List<Seen>> byLabel(HistoryEntry entry) {
-    return entry.seen().stream()
-        .collect(Collectors.groupingBy(Seen::label, LinkedHashMap::new, Collectors.toList()));
+  private static Map<String, List<ObservedObject>> groupByLabel(HistoryEntry entry) {
+    return entry.observed().stream()
+        .collect(
+            Collectors.groupingBy(ObservedObject::label, LinkedHashMap::new, Collectors.toList()));
   }
 }

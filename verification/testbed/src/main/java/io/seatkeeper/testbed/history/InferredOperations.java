@@ -2,7 +2,7 @@ package io.seatkeeper.testbed.history;
 
 import io.seatkeeper.testbed.history.HistoryEntry.Action;
 import io.seatkeeper.testbed.history.HistoryEntry.Ending;
-import io.seatkeeper.testbed.history.HistoryEntry.Seen;
+import io.seatkeeper.testbed.history.HistoryEntry.ObservedObject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,23 +18,23 @@ final class InferredOperations {
     Map<String, Long> seen = new HashMap<>();
     Map<String, Integer> asked = new HashMap<>();
     for (HistoryEntry entry : file.entries()) {
-      for (Seen each : entry.ok() ? entry.seen() : List.<Seen>of()) {
+      for (ObservedObject each : entry.ok() ? entry.observed() : List.<ObservedObject>of()) {
         String owner = owner(file, each);
         if (!owner.isEmpty() && each.quantity() > 0) {
           seen.merge(owner + ' ' + each.label(), entry.endMicros(), Math::min);
         }
       }
-      if (isTaking(entry) && entry.ending() != Ending.REFUSED) {
+      if (isHoldOrBooking(entry) && entry.ending() != Ending.REFUSED) {
         asked.merge(owner(entry), 1, Integer::sum);
       }
     }
     for (HistoryEntry entry : file.entries()) {
       if (entry.ending() != Ending.OPEN
-          || !isTaking(entry)
+          || !isHoldOrBooking(entry)
           || !Integer.valueOf(1).equals(asked.get(owner(entry)))) {
         continue;
       }
-      for (HistoryEntry.Part part : entry.asked()) {
+      for (HistoryEntry.Part part : entry.requested()) {
         Long micros = seen.get(owner(entry) + ' ' + part.label());
         if (micros != null && micros >= entry.startMicros()) {
           provenMicros.merge(entry.line(), micros, Math::min);
@@ -43,7 +43,7 @@ final class InferredOperations {
     }
   }
 
-  private static boolean isTaking(HistoryEntry entry) {
+  private static boolean isHoldOrBooking(HistoryEntry entry) {
     return switch (entry.action()) {
       case HOLD, BEST, BOOK -> true;
       case TOKEN, RELEASE, END, LOOK, MAP, OWNERS -> false;
@@ -54,7 +54,7 @@ final class InferredOperations {
     return entry.action() == Action.BOOK ? "order " + entry.order() : "token " + entry.token();
   }
 
-  private static String owner(HistoryFile file, Seen seen) {
+  private static String owner(HistoryFile file, ObservedObject seen) {
     if (seen.status().equals("booked") && !seen.order().isEmpty()) {
       return "order " + seen.order();
     }
@@ -63,7 +63,7 @@ final class InferredOperations {
   }
 
   /** Returns the time by which a request was applied; {@link ObjectOperation#NEVER} if unknown. */
-  long doneMicros(HistoryEntry entry) {
+  long appliedByMicros(HistoryEntry entry) {
     return entry.ok()
         ? entry.endMicros()
         : provenMicros.getOrDefault(entry.line(), ObjectOperation.NEVER);

@@ -48,7 +48,7 @@ public final class LinearizabilityCheckCommand implements Callable<Integer> {
         verdict.objects(),
         (System.nanoTime() - startNanos) / 1e9,
         summary(verdict));
-    return verdict.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
+    return verdict.ok() ? ExitCode.OK : ExitCode.NOT_VERIFIED;
   }
 
   private static String summary(LinearizabilityResult verdict) {

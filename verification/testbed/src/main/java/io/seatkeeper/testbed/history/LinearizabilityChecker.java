@@ -48,21 +48,21 @@ public final class LinearizabilityChecker {
   private void check(HistoryFile file, boolean naming) {
     ViolationFormatter violationFormatter = new ViolationFormatter(file, naming);
     TokenLifetimes lifetimes = new TokenLifetimes(file);
-    List<ObjectHistory> places = HistoryPartitioner.of(file, lifetimes);
+    List<ObjectHistory> places = HistoryPartitioner.partition(file, lifetimes);
     operations += file.entries().size();
     objects += places.size();
-    for (String clash : TokenExpiryCheck.clashes(lifetimes, violationFormatter)) {
+    for (String clash : TokenExpiryCheck.findViolations(lifetimes, violationFormatter)) {
       linearizable = false;
-      tell(clash);
+      reportViolation(clash);
     }
     List<Finding> findings =
         places.parallelStream()
-            .map(place -> new ObjectHistoryCheck(place, bounds, violationFormatter).find())
+            .map(place -> new ObjectHistoryCheck(place, bounds, violationFormatter).findViolation())
             .toList();
-    findings.stream().filter(finding -> finding.kind() != Kind.WELL).forEach(this::add);
+    findings.stream().filter(finding -> finding.kind() != Kind.WELL).forEach(this::addFinding);
   }
 
-  private void add(Finding finding) {
+  private void addFinding(Finding finding) {
     switch (finding.kind()) {
       case WELL -> {
         // Nothing to say.
@@ -75,10 +75,10 @@ public final class LinearizabilityChecker {
         sessionsHold = false;
       }
     }
-    tell(finding.sentence());
+    reportViolation(finding.sentence());
   }
 
-  private void tell(String clash) {
+  private void reportViolation(String clash) {
     clashCount++;
     if (clashes.size() < MAX_CLASHES) {
       clashes.add(clash);

@@ -31,13 +31,13 @@ final class LinearizationSearch {
   private final SearchHeuristic searchHeuristic;
   private final ObjectOperation phantomComes;
   private final ObjectOperation phantomGoes;
-  private final Set<Seen> seen = new HashSet<>();
-  private final List<Done> done = new ArrayList<>();
+  private final Set<VisitedState> visited = new HashSet<>();
+  private final List<AppliedStep> done = new ArrayList<>();
   private final List<Fork> forks = new ArrayList<>();
   private long tried;
   private long remembered;
   private int mostDone = -1;
-  private @Nullable Stuck deepest;
+  private @Nullable Conflict deepest;
 
   /**
    * The limits of one object's search.
@@ -48,10 +48,10 @@ final class LinearizationSearch {
     static final Bounds USUAL = new Bounds(2_000_000, 16_000_000);
   }
 
-  sealed interface Result permits Explained, Stuck, GivenUp {}
+  sealed interface Result permits Success, Conflict, LimitExceeded {}
 
   /** A linearization exists. */
-  record Explained() implements Result {}
+  record Success() implements Result {}
 
   /**
    * No linearization exists.
@@ -60,16 +60,16 @@ final class LinearizationSearch {
    * @param owner the operation that gave the object its owner then; null for none
    * @param before the last change; null for none
    */
-  record Stuck(
+  record Conflict(
       ObjectOperation step, @Nullable ObjectOperation owner, @Nullable ObjectOperation before)
       implements Result {}
 
   /** The search reached its limits. */
-  record GivenUp() implements Result {}
+  record LimitExceeded() implements Result {}
 
-  private record Done(int step, long code) {}
+  private record AppliedStep(int step, long code) {}
 
-  private record Seen(long hash, BitSet steps) {}
+  private record VisitedState(long hash, BitSet steps) {}
 
   /** A place where several steps may come next. */
   private static final class Fork {
@@ -97,11 +97,11 @@ final class LinearizationSearch {
     this.pendingOperations = new PendingOperations(steps, numbers);
     this.searchHeuristic = new SearchHeuristic(place, state);
     long phantomMicros = place.phantomMicros();
-    phantomComes = phantom(ObjectOperation.Kind.HOLD, phantomMicros);
-    phantomGoes = phantom(ObjectOperation.Kind.GIVE_BACK, phantomMicros);
+    phantomComes = phantomOperation(ObjectOperation.Kind.HOLD, phantomMicros);
+    phantomGoes = phantomOperation(ObjectOperation.Kind.GIVE_BACK, phantomMicros);
   }
 
-  private static ObjectOperation phantom(ObjectOperation.Kind kind, long startMicros) {
+  private static ObjectOperation phantomOperation(ObjectOperation.Kind kind, long startMicros) {
     return new ObjectOperation(
         kind,
         ObjectHistory.PHANTOM,
@@ -115,36 +115,36 @@ final class LinearizationSearch {
   }
 
   Result run() {
-    settle();
-    while (pendingOperations.isLeft()) {
-      forks.add(new Fork(choices(), done.size()));
-      while (!advance()) {
+    applyObservations();
+    while (pendingOperations.hasMandatory()) {
+      forks.add(new Fork(rankedChoices(), done.size()));
+      while (!tryNextChoice()) {
         forks.removeLast();
         if (forks.isEmpty()) {
-          return deepest == null ? new GivenUp() : deepest;
+          return deepest == null ? new LimitExceeded() : deepest;
         }
       }
       if (tried > bounds.tries() || remembered > bounds.words()) {
-        return new GivenUp();
+        return new LimitExceeded();
       }
-      settle();
+      applyObservations();
     }
-    return new Explained();
+    return new Success();
   }
 
   /** Takes every observation that holds now. */
-  private void settle() {
+  private void applyObservations() {
     boolean again = true;
     while (again) {
       again = false;
-      for (int step = pendingOperations.first();
+      for (int step = pendingOperations.earliestStarting();
           pendingOperations.mayComeNext(step);
-          step = pendingOperations.after(step)) {
+          step = pendingOperations.nextByStart(step)) {
         ObjectOperation candidate = steps.get(step);
         if (candidate.kind().isObservation()
-            && pendingOperations.isFree(step)
+            && pendingOperations.isUnblocked(step)
             && state.allows(candidate)) {
-          carryOut(step);
+          applyStep(step);
           again = true;
         }
       }
@@ -152,46 +152,46 @@ final class LinearizationSearch {
   }
 
   /** Applies the last fork's next untried choice; false if there is none. */
-  private boolean advance() {
+  private boolean tryNextChoice() {
     Fork fork = forks.getLast();
     while (done.size() > fork.doneBefore) {
-      takeBack();
+      undoLastStep();
     }
     while (fork.next < fork.choices.length) {
       int choice = fork.choices[fork.next++];
       tried++;
-      carryOut(choice);
-      BitSet now = pendingOperations.done();
-      if (seen.add(new Seen(state.hash(), now))) {
+      applyStep(choice);
+      BitSet now = pendingOperations.placedSet();
+      if (visited.add(new VisitedState(state.hash(), now))) {
         remembered += now.size() / Long.SIZE + WORDS_EACH;
         return true;
       }
-      takeBack();
+      undoLastStep();
     }
     return false;
   }
 
-  private void carryOut(int number) {
-    ObjectOperation step = step(number);
+  private void applyStep(int number) {
+    ObjectOperation step = operationAt(number);
     long code = state.apply(step);
-    done.add(new Done(number, code));
+    done.add(new AppliedStep(number, code));
     if (number < steps.size()) {
       pendingOperations.remove(number);
-      searchHeuristic.done(step, 1);
+      searchHeuristic.updateTokenNeeds(step, 1);
     }
   }
 
-  private void takeBack() {
-    Done last = done.removeLast();
-    ObjectOperation step = step(last.step());
+  private void undoLastStep() {
+    AppliedStep last = done.removeLast();
+    ObjectOperation step = operationAt(last.step());
     if (last.step() < steps.size()) {
-      searchHeuristic.done(step, -1);
+      searchHeuristic.updateTokenNeeds(step, -1);
       pendingOperations.restore(last.step());
     }
     state.undo(step, last.code());
   }
 
-  private ObjectOperation step(int number) {
+  private ObjectOperation operationAt(int number) {
     if (number < steps.size()) {
       return steps.get(number);
     }
@@ -199,25 +199,26 @@ final class LinearizationSearch {
   }
 
   /** All steps that change something and may come next, the most promising first. */
-  private int[] choices() {
-    ObjectOperation goal = steps.get(pendingOperations.endsFirst());
+  private int[] rankedChoices() {
+    ObjectOperation goal = steps.get(pendingOperations.earliestEnding());
     boolean possible =
-        state.allows(goal) && pendingOperations.isFree(pendingOperations.endsFirst());
-    if (!possible || !searchHeuristic.isOfUse(goal)) {
-      noteStuck(goal);
+        state.allows(goal) && pendingOperations.isUnblocked(pendingOperations.earliestEnding());
+    if (!possible || !searchHeuristic.isWorthTrying(goal)) {
+      recordConflict(goal);
     }
     record Ranked(int step, int rank, long endMicros) {}
     List<Ranked> ranked = new ArrayList<>();
-    for (int step = pendingOperations.first();
+    for (int step = pendingOperations.earliestStarting();
         pendingOperations.mayComeNext(step);
-        step = pendingOperations.after(step)) {
+        step = pendingOperations.nextByStart(step)) {
       ObjectOperation candidate = steps.get(step);
       if (!candidate.kind().isObservation()
-          && pendingOperations.isFree(step)
+          && pendingOperations.isUnblocked(step)
           && state.allows(candidate)
-          && searchHeuristic.isOfUse(candidate)) {
+          && searchHeuristic.isWorthTrying(candidate)) {
         int rank =
-            searchHeuristic.rank(candidate, goal, possible, step == pendingOperations.endsFirst());
+            searchHeuristic.rank(
+                candidate, goal, possible, step == pendingOperations.earliestEnding());
         ranked.add(new Ranked(step, rank, candidate.endMicros()));
       }
     }
@@ -232,19 +233,19 @@ final class LinearizationSearch {
     return ranked.stream().mapToInt(Ranked::step).toArray();
   }
 
-  private void noteStuck(ObjectOperation goal) {
-    int mustDone = pendingOperations.mustDone();
+  private void recordConflict(ObjectOperation goal) {
+    int mustDone = pendingOperations.mandatoryPlacedCount();
     if (mustDone > mostDone) {
       mostDone = mustDone;
       ObjectOperation before =
           goal.kind() == ObjectOperation.Kind.END && goal.entry() != null ? goal : lastChange();
-      deepest = new Stuck(whatIsLeftOf(goal), state.owner(), before);
+      deepest = new Conflict(blockingOperation(goal), state.owningOperation(), before);
     }
   }
 
   private @Nullable ObjectOperation lastChange() {
     for (int at = done.size() - 1; at >= 0; at--) {
-      ObjectOperation step = step(done.get(at).step());
+      ObjectOperation step = operationAt(done.get(at).step());
       if (!step.kind().isObservation() && step.entry() != null) {
         return step;
       }
@@ -253,12 +254,13 @@ final class LinearizationSearch {
   }
 
   /** For a token's end, returns the pending operation that blocks it; otherwise the goal. */
-  private ObjectOperation whatIsLeftOf(ObjectOperation goal) {
+  private ObjectOperation blockingOperation(ObjectOperation goal) {
     if (goal.kind() == ObjectOperation.Kind.END) {
-      for (int step = pendingOperations.first();
+      for (int step = pendingOperations.earliestStarting();
           pendingOperations.exists(step);
-          step = pendingOperations.after(step)) {
-        if (steps.get(step).mustHappen() && SearchHeuristic.needs(steps.get(step), goal.token())) {
+          step = pendingOperations.nextByStart(step)) {
+        if (steps.get(step).mustHappen()
+            && SearchHeuristic.needsLiveToken(steps.get(step), goal.token())) {
           return steps.get(step);
         }
       }

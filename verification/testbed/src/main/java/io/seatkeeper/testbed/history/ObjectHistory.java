@@ -32,7 +32,7 @@ record ObjectHistory(
     steps = List.copyOf(steps);
   }
 
-  ObjectHistory with(List<ObjectOperation> others) {
+  ObjectHistory withSteps(List<ObjectOperation> others) {
     return new ObjectHistory(
         label, capacity, tokens, orders, heldBefore, bookedBefore, phantomMicros, others);
   }

@@ -1,6 +1,6 @@
 package io.seatkeeper.testbed.history;
 
-import io.seatkeeper.testbed.history.HistoryEntry.Seen;
+import io.seatkeeper.testbed.history.HistoryEntry.ObservedObject;
 import io.seatkeeper.testbed.history.ObjectObservation.Share;
 import io.seatkeeper.testbed.history.ObjectOperation.Kind;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ final class ObjectHistoryBuilder {
     this.lifetimes = lifetimes;
   }
 
-  void before(Seen seen) {
+  void setInitialState(ObservedObject seen) {
     if (seen.isCount()) {
       heldBefore = seen.held();
       bookedBefore = seen.booked();
@@ -51,15 +51,15 @@ final class ObjectHistoryBuilder {
    * @param doneMicros the time by which it took effect; {@link ObjectOperation#NEVER} if it may not
    *     have
    */
-  void step(HistoryEntry entry, Kind kind, int quantity, long doneMicros) {
+  void addOperation(HistoryEntry entry, Kind kind, int quantity, long doneMicros) {
     boolean unexplained =
         area && kind == Kind.NO_ROOM && lifetimes.firstWildcardMicros() <= entry.endMicros();
     if (!unexplained) {
       steps.add(
           new ObjectOperation(
               kind,
-              entry.token().isEmpty() ? -1 : token(entry.token()),
-              entry.order().isEmpty() ? -1 : order(entry.order()),
+              entry.token().isEmpty() ? -1 : tokenIndex(entry.token()),
+              entry.order().isEmpty() ? -1 : orderIndex(entry.order()),
               quantity,
               entry.startMicros(),
               doneMicros,
@@ -75,13 +75,17 @@ final class ObjectHistoryBuilder {
    * @param complete whether it lists all owners
    * @param known the orders of the history
    */
-  void see(
-      HistoryEntry entry, List<Seen> seen, boolean complete, HistoryFile file, Set<String> known) {
+  void addRead(
+      HistoryEntry entry,
+      List<ObservedObject> seen,
+      boolean complete,
+      HistoryFile file,
+      Set<String> known) {
     Map<Integer, Integer> held = new LinkedHashMap<>();
     Map<Integer, Integer> booked = new LinkedHashMap<>();
     int heldTotal = 0;
     int bookedTotal = 0;
-    for (Seen each : seen) {
+    for (ObservedObject each : seen) {
       if (each.isCount()) {
         continue;
       }
@@ -90,14 +94,14 @@ final class ObjectHistoryBuilder {
           heldTotal += each.quantity();
           String token = file.tokenNames().getOrDefault(each.token(), "");
           if (!token.isEmpty()) {
-            held.merge(token(token), each.quantity(), Integer::sum);
+            held.merge(tokenIndex(token), each.quantity(), Integer::sum);
           }
         }
         case "booked" -> {
           bookedTotal += each.quantity();
           if (!each.order().isEmpty()) {
             boolean strange = !known.contains(each.order());
-            int order = strange ? ObjectHistory.STRANGER : order(each.order());
+            int order = strange ? ObjectHistory.STRANGER : orderIndex(each.order());
             booked.merge(order, each.quantity(), Integer::sum);
           }
         }
@@ -117,7 +121,7 @@ final class ObjectHistoryBuilder {
         new ObjectObservation(whole ? heldTotal : -1, whole ? bookedTotal : -1, shares);
     if (whole || !shares.isEmpty()) {
       long start =
-          entry.reading() == HistoryEntry.Reading.LINEARIZABLE
+          entry.reading() == HistoryEntry.Consistency.LINEARIZABLE
               ? entry.startMicros()
               : ObjectOperation.EVER;
       steps.add(
@@ -126,11 +130,11 @@ final class ObjectHistoryBuilder {
     }
   }
 
-  private int token(String token) {
+  private int tokenIndex(String token) {
     return tokens.computeIfAbsent(token, _ -> tokens.size() + FIRST_NUMBER);
   }
 
-  private int order(String order) {
+  private int orderIndex(String order) {
     return orders.computeIfAbsent(order, _ -> orders.size() + FIRST_NUMBER);
   }
 
@@ -138,9 +142,12 @@ final class ObjectHistoryBuilder {
     Map<Integer, Integer> most = new HashMap<>();
     steps.forEach(step -> most.merge(step.token(), step.quantity(), Math::max));
     tokens.forEach(
-        (token, number) -> live(token, number, Math.max(1, most.getOrDefault(number, 1))));
+        (token, number) ->
+            addTokenLifetime(token, number, Math.max(1, most.getOrDefault(number, 1))));
     if (heldBefore > 0) {
-      steps.add(end(ObjectHistory.STRANGER, ObjectOperation.EVER, ObjectOperation.NEVER, null));
+      steps.add(
+          tokenEndOperation(
+              ObjectHistory.STRANGER, ObjectOperation.EVER, ObjectOperation.NEVER, null));
     }
     steps.sort(Comparator.comparingLong(ObjectOperation::startMicros));
     return new ObjectHistory(
@@ -151,13 +158,13 @@ final class ObjectHistoryBuilder {
         heldBefore,
         bookedBefore,
         area ? ObjectOperation.NEVER : lifetimes.firstWildcardMicros(),
-        CausalOrdering.ordered(steps, causalDependencies));
+        CausalOrdering.addPredecessors(steps, causalDependencies));
   }
 
   /** Adds a token's possible ends, and the holds that it may have taken unobserved. */
-  private void live(String token, int number, int quantity) {
-    TokenLifetimes.Life life = lifetimes.of(token);
-    for (HistoryEntry wildcard : life.wildcards()) {
+  private void addTokenLifetime(String token, int number, int quantity) {
+    TokenLifetimes.Lifetime life = lifetimes.lifetimeOf(token);
+    for (HistoryEntry wildcard : life.unknownBestHolds()) {
       steps.add(
           new ObjectOperation(
               Kind.HOLD,
@@ -170,14 +177,14 @@ final class ObjectHistoryBuilder {
               null,
               List.of()));
     }
-    for (HistoryEntry ending : life.ends()) {
+    for (HistoryEntry ending : life.endRequests()) {
       long until = ending.ok() ? ending.endMicros() : ObjectOperation.NEVER;
-      steps.add(end(number, ending.startMicros(), until, ending));
+      steps.add(tokenEndOperation(number, ending.startMicros(), until, ending));
     }
-    steps.add(end(number, life.earliestEndMicros(), life.latestEndMicros(), null));
+    steps.add(tokenEndOperation(number, life.earliestEndMicros(), life.latestEndMicros(), null));
   }
 
-  private static ObjectOperation end(
+  private static ObjectOperation tokenEndOperation(
       int token, long fromMicros, long untilMicros, @Nullable HistoryEntry entry) {
     return new ObjectOperation(
         Kind.END, token, -1, 0, fromMicros, untilMicros, entry, null, List.of());

@@ -1,9 +1,9 @@
 package io.seatkeeper.testbed.history;
 
-import io.seatkeeper.testbed.history.LinearizationSearch.Explained;
-import io.seatkeeper.testbed.history.LinearizationSearch.GivenUp;
+import io.seatkeeper.testbed.history.LinearizationSearch.Conflict;
+import io.seatkeeper.testbed.history.LinearizationSearch.LimitExceeded;
 import io.seatkeeper.testbed.history.LinearizationSearch.Result;
-import io.seatkeeper.testbed.history.LinearizationSearch.Stuck;
+import io.seatkeeper.testbed.history.LinearizationSearch.Success;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -41,54 +41,54 @@ final class ObjectHistoryCheck {
     UNDECIDED
   }
 
-  Finding find() {
+  Finding findViolation() {
     if (place.capacity() > 1) {
-      for (ObjectHistory share : TokenProjection.of(place)) {
-        Finding finding = find(share);
+      for (ObjectHistory share : TokenProjection.projectByToken(place)) {
+        Finding finding = findViolation(share);
         if (finding.kind() != Kind.WELL) {
           return finding;
         }
       }
     }
-    return find(place);
+    return findViolation(place);
   }
 
-  private Finding find(ObjectHistory place) {
+  private Finding findViolation(ObjectHistory place) {
     Result all = search(place);
-    if (all instanceof Explained) {
+    if (all instanceof Success) {
       return Finding.WELL;
     }
-    if (all instanceof GivenUp) {
-      Finding early = findEarly(place);
+    if (all instanceof LimitExceeded) {
+      Finding early = checkPrefixes(place);
       if (early.kind() != Kind.WELL) {
         return early;
       }
     }
-    ObjectHistory changes = without(place, ObjectOperation::isOfSession);
+    ObjectHistory changes = withoutOperations(place, ObjectOperation::isSessionRead);
     Result linearizable = search(changes);
-    if (linearizable instanceof Stuck stuck) {
+    if (linearizable instanceof Conflict stuck) {
       return new Finding(Kind.NOT_LINEARIZABLE, explain(changes, stuck));
     }
-    if (linearizable instanceof GivenUp || !(all instanceof Stuck stuck)) {
-      return new Finding(Kind.UNDECIDED, violationFormatter.undecided(place));
+    if (linearizable instanceof LimitExceeded || !(all instanceof Conflict stuck)) {
+      return new Finding(Kind.UNDECIDED, violationFormatter.formatUndecided(place));
     }
     return new Finding(Kind.SESSION_BROKEN, explainSession(place, stuck));
   }
 
   /** A violation in a prefix is final, even if the whole history cannot be decided. */
-  private Finding findEarly(ObjectHistory whole) {
-    ObjectHistory changes = without(whole, ObjectOperation::isOfSession);
-    long[] ends = ends(changes);
+  private Finding checkPrefixes(ObjectHistory whole) {
+    ObjectHistory changes = withoutOperations(whole, ObjectOperation::isSessionRead);
+    long[] ends = endTimes(changes);
     for (int part = 1; part < PARTS; part++) {
-      ObjectHistory early = until(changes, ends[ends.length * part / PARTS]);
-      if (search(early) instanceof Stuck stuck) {
+      ObjectHistory early = truncateAt(changes, ends[ends.length * part / PARTS]);
+      if (search(early) instanceof Conflict stuck) {
         return new Finding(Kind.NOT_LINEARIZABLE, explain(early, stuck));
       }
     }
     return Finding.WELL;
   }
 
-  private static long[] ends(ObjectHistory of) {
+  private static long[] endTimes(ObjectHistory of) {
     return of.steps().stream()
         .filter(ObjectOperation::mustHappen)
         .mapToLong(ObjectOperation::endMicros)
@@ -101,59 +101,63 @@ final class ObjectHistoryCheck {
     return new LinearizationSearch(of, bounds).run();
   }
 
-  private static ObjectHistory without(ObjectHistory place, Predicate<ObjectOperation> leaving) {
-    return place.with(place.steps().stream().filter(leaving.negate()).toList());
+  private static ObjectHistory withoutOperations(
+      ObjectHistory place, Predicate<ObjectOperation> leaving) {
+    return place.withSteps(place.steps().stream().filter(leaving.negate()).toList());
   }
 
   /** If each read is valid alone, the reads are not monotonic. */
-  private String explainSession(ObjectHistory place, Stuck stuck) {
+  private String explainSession(ObjectHistory place, Conflict stuck) {
     List<ObjectOperation> unchained = new ArrayList<>();
     for (ObjectOperation operation : place.steps()) {
       unchained.add(
-          operation.isOfSession()
-              ? operation.behind(
-                  operation.behind().stream().filter(before -> before.sight() == null).toList())
+          operation.isSessionRead()
+              ? operation.withPredecessors(
+                  operation.predecessors().stream()
+                      .filter(before -> before.observation() == null)
+                      .toList())
               : operation);
     }
     HistoryEntry read = stuck.step().entry();
-    if (search(place.with(unchained)) instanceof Explained && read != null) {
+    if (search(place.withSteps(unchained)) instanceof Success && read != null) {
       HistoryEntry earlier = null;
-      for (ObjectOperation before : stuck.step().behind()) {
-        if (before.sight() != null && !before.sight().equals(stuck.step().sight())) {
+      for (ObjectOperation before : stuck.step().predecessors()) {
+        if (before.observation() != null
+            && !before.observation().equals(stuck.step().observation())) {
           earlier = before.entry();
         }
       }
       if (earlier != null) {
-        return violationFormatter.backwards(place, read, earlier);
+        return violationFormatter.formatStaleRead(place, read, earlier);
       }
     }
     return explain(place, stuck);
   }
 
   /** Shortens a history to the earliest moment at which it is wrong, and says why. */
-  private String explain(ObjectHistory wrong, Stuck whole) {
-    long[] ends = ends(wrong);
+  private String explain(ObjectHistory wrong, Conflict whole) {
+    long[] ends = endTimes(wrong);
     int well = -1;
     int bad = ends.length - 1;
-    Stuck stuck = whole;
+    Conflict stuck = whole;
     while (bad - well > 1) {
       int middle = (well + bad) >>> 1;
-      if (search(until(wrong, ends[middle])) instanceof Stuck earlier) {
+      if (search(truncateAt(wrong, ends[middle])) instanceof Conflict earlier) {
         bad = middle;
         stuck = earlier;
       } else {
         well = middle;
       }
     }
-    ObjectOperation last = lastOf(wrong, ends[bad]);
+    ObjectOperation last = operationEndingAt(wrong, ends[bad]);
     if (last == null || lineOf(last) == lineOf(stuck.step())) {
-      return violationFormatter.clash(wrong, stuck);
+      return violationFormatter.formatConflict(wrong, stuck);
     }
     ObjectOperation between = stuck.step();
-    return violationFormatter.clash(wrong, new Stuck(last, between, stuck.owner()));
+    return violationFormatter.formatConflict(wrong, new Conflict(last, between, stuck.owner()));
   }
 
-  private static @Nullable ObjectOperation lastOf(ObjectHistory wrong, long endMicros) {
+  private static @Nullable ObjectOperation operationEndingAt(ObjectHistory wrong, long endMicros) {
     return wrong.steps().stream()
         .filter(operation -> operation.endMicros() == endMicros && operation.entry() != null)
         .findFirst()
@@ -165,7 +169,7 @@ final class ObjectHistoryCheck {
   }
 
   /** Returns the history up to a moment. Unfinished operations become optional. */
-  static ObjectHistory until(ObjectHistory place, long micros) {
+  static ObjectHistory truncateAt(ObjectHistory place, long micros) {
     List<ObjectOperation> known = new ArrayList<>();
     for (ObjectOperation operation : place.steps()) {
       if (operation.mustHappen() && operation.endMicros() <= micros) {
@@ -184,6 +188,6 @@ final class ObjectHistoryCheck {
                 List.of()));
       }
     }
-    return place.with(known);
+    return place.withSteps(known);
   }
 }

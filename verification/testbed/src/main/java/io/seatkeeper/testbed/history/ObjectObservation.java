@@ -19,15 +19,15 @@ record ObjectObservation(int heldTotal, int bookedTotal, List<Share> shares) {
 
   /** Returns a negative value if the read does not show it. */
   int heldBy(int token) {
-    return share(false, token, heldTotal >= 0 && heldTotal == listed(false));
+    return quantityOf(false, token, heldTotal >= 0 && heldTotal == listedQuantity(false));
   }
 
   /** Returns a negative value if the read does not show it. */
   int bookedBy(int order) {
-    return share(true, order, bookedTotal >= 0 && bookedTotal == listed(true));
+    return quantityOf(true, order, bookedTotal >= 0 && bookedTotal == listedQuantity(true));
   }
 
-  private int share(boolean booked, int owner, boolean complete) {
+  private int quantityOf(boolean booked, int owner, boolean complete) {
     for (Share share : shares) {
       if (share.booked() == booked && share.owner() == owner) {
         return share.quantity();
@@ -36,7 +36,7 @@ record ObjectObservation(int heldTotal, int bookedTotal, List<Share> shares) {
     return complete ? 0 : -1;
   }
 
-  private int listed(boolean booked) {
+  private int listedQuantity(boolean booked) {
     int listed = 0;
     for (Share share : shares) {
       listed += share.booked() == booked ? share.quantity() : 0;

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param startMicros it took effect at this moment or later
  * @param endMicros it took effect before this moment; {@link #NEVER} when it may not have at all
  * @param entry the line that tells of it; null for a hold's end by itself
- * @param sight what a read showed; null for everything else
- * @param behind what came before it by the client's own causal order, besides what ended before it
- *     began
+ * @param observation what a read showed; null for everything else
+ * @param predecessors what came before it by the client's own causal order, besides what ended
+ *     before it began
  */
 record ObjectOperation(
     Kind kind,
@@ -23,8 +23,8 @@ record ObjectOperation(
     long startMicros,
     long endMicros,
     @Nullable HistoryEntry entry,
-    @Nullable ObjectObservation sight,
-    List<ObjectOperation> behind) {
+    @Nullable ObjectObservation observation,
+    List<ObjectOperation> predecessors) {
   /** Later than everything. */
   static final long NEVER = Long.MAX_VALUE;
 
@@ -58,7 +58,7 @@ record ObjectOperation(
   }
 
   ObjectOperation {
-    behind = List.copyOf(behind);
+    predecessors = List.copyOf(predecessors);
   }
 
   boolean mustHappen() {
@@ -66,17 +66,17 @@ record ObjectOperation(
   }
 
   /** Whether it is a read that must show what its causal token stands for, and nothing newer. */
-  boolean isOfSession() {
-    return kind == Kind.SEE && entry != null && entry.reading() == HistoryEntry.Reading.SESSION;
+  boolean isSessionRead() {
+    return kind == Kind.SEE && entry != null && entry.reading() == HistoryEntry.Consistency.SESSION;
   }
 
-  ObjectOperation showing(ObjectObservation less) {
+  ObjectOperation withObservation(ObjectObservation less) {
     return new ObjectOperation(
-        kind, token, order, quantity, startMicros, endMicros, entry, less, behind);
+        kind, token, order, quantity, startMicros, endMicros, entry, less, predecessors);
   }
 
-  ObjectOperation behind(List<ObjectOperation> others) {
+  ObjectOperation withPredecessors(List<ObjectOperation> others) {
     return new ObjectOperation(
-        kind, token, order, quantity, startMicros, endMicros, entry, sight, others);
+        kind, token, order, quantity, startMicros, endMicros, entry, observation, others);
   }
 }

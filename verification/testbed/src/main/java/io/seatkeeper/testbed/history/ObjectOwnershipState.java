@@ -42,7 +42,7 @@ final class ObjectOwnershipState {
     return booked[order];
   }
 
-  int room() {
+  int freeCapacity() {
     return capacity - heldTotal - bookedTotal;
   }
 
@@ -57,29 +57,29 @@ final class ObjectOwnershipState {
 
   boolean allows(ObjectOperation operation) {
     return switch (operation.kind()) {
-      case HOLD -> !ended[operation.token()] && room() >= operation.quantity();
-      case BOOK -> hasAlready(operation) || canBook(operation);
+      case HOLD -> !ended[operation.token()] && freeCapacity() >= operation.quantity();
+      case BOOK -> isAlreadyBooked(operation) || canBook(operation);
       case GIVE_BACK -> held[operation.token()] >= operation.quantity();
       case UNBOOK -> booked[operation.order()] >= operation.quantity();
       case END -> true;
-      case NO_ROOM -> room() < operation.quantity();
+      case NO_ROOM -> freeCapacity() < operation.quantity();
       case NOT_HELD -> held[operation.token()] < operation.quantity();
       case NOT_BOOKED -> booked[operation.order()] < operation.quantity();
-      case SEE -> operation.sight() != null && shows(operation.sight());
+      case SEE -> operation.observation() != null && matchesObservation(operation.observation());
     };
   }
 
-  private boolean hasAlready(ObjectOperation operation) {
+  private boolean isAlreadyBooked(ObjectOperation operation) {
     return booked[operation.order()] >= operation.quantity();
   }
 
   private boolean canBook(ObjectOperation operation) {
     return operation.token() < 0
-        ? room() >= operation.quantity()
+        ? freeCapacity() >= operation.quantity()
         : held[operation.token()] >= operation.quantity();
   }
 
-  private boolean shows(ObjectObservation objectObservation) {
+  private boolean matchesObservation(ObjectObservation objectObservation) {
     if ((objectObservation.heldTotal() >= 0 && objectObservation.heldTotal() != heldTotal)
         || (objectObservation.bookedTotal() >= 0
             && objectObservation.bookedTotal() != bookedTotal)) {
@@ -108,7 +108,7 @@ final class ObjectOwnershipState {
         holders[token] = operation;
         yield 0;
       }
-      case BOOK -> hasAlready(operation) ? 0 : book(operation);
+      case BOOK -> isAlreadyBooked(operation) ? 0 : book(operation);
       case GIVE_BACK -> {
         setHeld(token, held[token] - quantity);
         yield 0;
@@ -163,7 +163,7 @@ final class ObjectOwnershipState {
   }
 
   /** The step by which somebody has a part of the object now; null when nobody known has one. */
-  @Nullable ObjectOperation owner() {
+  @Nullable ObjectOperation owningOperation() {
     for (int order = booked.length - 1; order >= 0; order--) {
       if (booked[order] > 0 && bookers[order] != null) {
         return bookers[order];
@@ -178,23 +178,23 @@ final class ObjectOwnershipState {
   }
 
   private void setHeld(int token, int quantity) {
-    hash ^= mix(3L * token, held[token]) ^ mix(3L * token, quantity);
+    hash ^= mixHash(3L * token, held[token]) ^ mixHash(3L * token, quantity);
     heldTotal += quantity - held[token];
     held[token] = quantity;
   }
 
   private void setBooked(int order, int quantity) {
-    hash ^= mix(3L * order + 1, booked[order]) ^ mix(3L * order + 1, quantity);
+    hash ^= mixHash(3L * order + 1, booked[order]) ^ mixHash(3L * order + 1, quantity);
     bookedTotal += quantity - booked[order];
     booked[order] = quantity;
   }
 
   private void setEnded(int token, boolean now) {
-    hash ^= mix(3L * token + 2, ended[token] ? 1 : 0) ^ mix(3L * token + 2, now ? 1 : 0);
+    hash ^= mixHash(3L * token + 2, ended[token] ? 1 : 0) ^ mixHash(3L * token + 2, now ? 1 : 0);
     ended[token] = now;
   }
 
-  private static long mix(long place, int value) {
+  private static long mixHash(long place, int value) {
     long mixed = (place * 0x9E3779B97F4A7C15L) ^ (value * 0xC2B2AE3D27D4EB4FL);
     mixed = (mixed ^ (mixed >>> 30)) * 0xBF58476D1CE4E5B9L;
     mixed = (mixed ^ (mixed >>> 27)) * 0x94D049BB133111EBL;

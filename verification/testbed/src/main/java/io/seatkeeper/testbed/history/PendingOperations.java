@@ -50,7 +50,7 @@ final class PendingOperations {
         previousByEnd);
     Arrays.fill(followers, new int[0]);
     for (int step = 0; step < end; step++) {
-      for (ObjectOperation before : steps.get(step).behind()) {
+      for (ObjectOperation before : steps.get(step).predecessors()) {
         Integer number = numbers.get(before);
         if (number != null) {
           behind[step]++;
@@ -73,24 +73,24 @@ final class PendingOperations {
     previouses[end] = last;
   }
 
-  boolean isLeft() {
+  boolean hasMandatory() {
     return nextByEnd[end] != end;
   }
 
-  int endsFirst() {
+  int earliestEnding() {
     return nextByEnd[end];
   }
 
   long firstEndMicros() {
-    return isLeft() ? steps.get(endsFirst()).endMicros() : ObjectOperation.NEVER;
+    return hasMandatory() ? steps.get(earliestEnding()).endMicros() : ObjectOperation.NEVER;
   }
 
-  int first() {
+  int earliestStarting() {
     return next[end];
   }
 
   /** The step that started next after one that was or is waiting. */
-  int after(int step) {
+  int nextByStart(int step) {
     return next[step];
   }
 
@@ -103,7 +103,7 @@ final class PendingOperations {
     return step != end && steps.get(step).startMicros() <= firstEndMicros();
   }
 
-  boolean isFree(int step) {
+  boolean isUnblocked(int step) {
     return behind[step] == 0;
   }
 
@@ -137,11 +137,11 @@ final class PendingOperations {
   }
 
   /** A copy of which steps have been placed. */
-  BitSet done() {
+  BitSet placedSet() {
     return (BitSet) done.clone();
   }
 
-  int mustDone() {
+  int mandatoryPlacedCount() {
     return mustDone;
   }
 }

@@ -24,11 +24,11 @@ final class SearchHeuristic {
         bookings[operation.order()]++;
       }
     }
-    place.steps().forEach(operation -> done(operation, -1));
+    place.steps().forEach(operation -> updateTokenNeeds(operation, -1));
   }
 
   /** A step was placed (1) or taken back (-1). */
-  void done(ObjectOperation operation, int times) {
+  void updateTokenNeeds(ObjectOperation operation, int times) {
     if (!operation.mustHappen()) {
       return;
     }
@@ -41,8 +41,8 @@ final class SearchHeuristic {
         }
       }
       case SEE -> {
-        if (operation.sight() != null) {
-          for (ObjectObservation.Share share : operation.sight().shares()) {
+        if (operation.observation() != null) {
+          for (ObjectObservation.Share share : operation.observation().shares()) {
             if (!share.booked() && share.quantity() > 0) {
               needed[share.owner()] -= times;
             }
@@ -56,10 +56,10 @@ final class SearchHeuristic {
   }
 
   /** Whether a step is impossible once a token has ended. */
-  static boolean needs(ObjectOperation operation, int token) {
+  static boolean needsLiveToken(ObjectOperation operation, int token) {
     return switch (operation.kind()) {
       case HOLD, GIVE_BACK, BOOK -> operation.token() == token;
-      case SEE -> operation.sight() != null && operation.sight().heldBy(token) > 0;
+      case SEE -> operation.observation() != null && operation.observation().heldBy(token) > 0;
       case UNBOOK, END, NO_ROOM, NOT_HELD, NOT_BOOKED -> false;
     };
   }
@@ -68,7 +68,7 @@ final class SearchHeuristic {
    * Whether placing a step can lead anywhere: a token that has something to do yet cannot end
    * before, and the end of one that holds nothing may as well be left out.
    */
-  boolean isOfUse(ObjectOperation operation) {
+  boolean isWorthTrying(ObjectOperation operation) {
     return operation.kind() != ObjectOperation.Kind.END
         || (needed[operation.token()] == 0
             && (operation.mustHappen() || state.heldBy(operation.token()) > 0));
@@ -93,7 +93,7 @@ final class SearchHeuristic {
       if (opens) {
         return optional ? 2 : 1;
       }
-      if (helps(operation, goal)) {
+      if (advancesGoal(operation, goal)) {
         return 3;
       }
     }
@@ -101,15 +101,15 @@ final class SearchHeuristic {
   }
 
   /** Whether a step leads in the direction in which a goal lies. */
-  private boolean helps(ObjectOperation operation, ObjectOperation goal) {
+  private boolean advancesGoal(ObjectOperation operation, ObjectOperation goal) {
     return switch (goal.kind()) {
-      case HOLD -> frees(operation);
+      case HOLD -> freesCapacity(operation);
       case NO_ROOM ->
           operation.kind() == ObjectOperation.Kind.HOLD
               || operation.kind() == ObjectOperation.Kind.BOOK;
       case BOOK ->
           goal.token() < 0
-              ? frees(operation)
+              ? freesCapacity(operation)
               : operation.kind() == ObjectOperation.Kind.HOLD && operation.token() == goal.token();
       case GIVE_BACK ->
           operation.kind() == ObjectOperation.Kind.HOLD && operation.token() == goal.token();
@@ -118,18 +118,20 @@ final class SearchHeuristic {
       case NOT_HELD ->
           operation.token() == goal.token() && operation.kind() != ObjectOperation.Kind.HOLD;
       case NOT_BOOKED -> operation.kind() == ObjectOperation.Kind.UNBOOK;
-      case SEE -> goal.sight() != null && leadsTo(operation, goal.sight());
+      case SEE ->
+          goal.observation() != null && approachesObservation(operation, goal.observation());
       case END -> false;
     };
   }
 
-  private static boolean frees(ObjectOperation operation) {
+  private static boolean freesCapacity(ObjectOperation operation) {
     return operation.kind() == ObjectOperation.Kind.END
         || operation.kind() == ObjectOperation.Kind.GIVE_BACK
         || operation.kind() == ObjectOperation.Kind.UNBOOK;
   }
 
-  private boolean leadsTo(ObjectOperation operation, ObjectObservation objectObservation) {
+  private boolean approachesObservation(
+      ObjectOperation operation, ObjectObservation objectObservation) {
     int seenHeld = operation.token() < 0 ? -1 : objectObservation.heldBy(operation.token());
     return switch (operation.kind()) {
       case HOLD -> state.heldBy(operation.token()) < seenHeld;

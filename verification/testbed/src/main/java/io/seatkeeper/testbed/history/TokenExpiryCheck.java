@@ -18,27 +18,28 @@ final class TokenExpiryCheck {
   }
 
   /** Returns one message per token that violates the rules. */
-  static List<String> clashes(TokenLifetimes lives, ViolationFormatter violationFormatter) {
+  static List<String> findViolations(TokenLifetimes lives, ViolationFormatter violationFormatter) {
     TokenExpiryCheck check = new TokenExpiryCheck(lives, violationFormatter);
-    check.lives.all().values().forEach(check::check);
+    check.lives.byToken().values().forEach(check::check);
     return check.clashes;
   }
 
-  private void check(TokenLifetimes.Life life) {
-    HistoryEntry gone = firstGone(life);
-    HistoryEntry alive = lastAlive(life);
+  private void check(TokenLifetimes.Lifetime life) {
+    HistoryEntry gone = firstProofOfEnd(life);
+    HistoryEntry alive = lastProofOfLife(life);
     if (gone != null && alive != null && alive.startMicros() > gone.endMicros()) {
-      clashes.add(violationFormatter.ofToken(alive, "the token had ended by then: ", gone));
+      clashes.add(
+          violationFormatter.formatTokenConflict(alive, "the token had ended by then: ", gone));
       return;
     }
     for (HistoryEntry entry : life.entries()) {
-      if (entry.refused("TOKEN_EXPIRED")
+      if (entry.isRejectedWith("TOKEN_EXPIRED")
           && entry.endMicros() < life.earliestEndMicros()
-          && life.ends().stream().noneMatch(end -> end.startMicros() <= entry.endMicros())) {
-        HistoryEntry held = longest(life);
+          && life.endRequests().stream().noneMatch(end -> end.startMicros() <= entry.endMicros())) {
+        HistoryEntry held = latestExpiringHold(life);
         if (held != null) {
           clashes.add(
-              violationFormatter.ofToken(
+              violationFormatter.formatTokenConflict(
                   entry, "its hold had " + held.remainingMillis() + " ms left after ", held));
           return;
         }
@@ -46,10 +47,11 @@ final class TokenExpiryCheck {
     }
   }
 
-  private static @Nullable HistoryEntry firstGone(TokenLifetimes.Life life) {
+  private static @Nullable HistoryEntry firstProofOfEnd(TokenLifetimes.Lifetime life) {
     HistoryEntry first = null;
     for (HistoryEntry entry : life.entries()) {
-      boolean gone = entry.refused("TOKEN_EXPIRED") || (entry.action() == Action.END && entry.ok());
+      boolean gone =
+          entry.isRejectedWith("TOKEN_EXPIRED") || (entry.action() == Action.END && entry.ok());
       if (gone && (first == null || entry.endMicros() < first.endMicros())) {
         first = entry;
       }
@@ -58,7 +60,7 @@ final class TokenExpiryCheck {
   }
 
   /** The last request that a token which had ended could not have got. */
-  private static @Nullable HistoryEntry lastAlive(TokenLifetimes.Life life) {
+  private static @Nullable HistoryEntry lastProofOfLife(TokenLifetimes.Lifetime life) {
     HistoryEntry last = null;
     for (HistoryEntry entry : life.entries()) {
       boolean alive =
@@ -75,7 +77,7 @@ final class TokenExpiryCheck {
   }
 
   /** Repeating an order's booking succeeds even after the token has ended. */
-  private static boolean isOnlyBooking(TokenLifetimes.Life life, HistoryEntry booking) {
+  private static boolean isOnlyBooking(TokenLifetimes.Lifetime life, HistoryEntry booking) {
     return life.entries().stream()
         .noneMatch(
             entry ->
@@ -85,7 +87,7 @@ final class TokenExpiryCheck {
                     && entry.order().equals(booking.order()));
   }
 
-  private static @Nullable HistoryEntry longest(TokenLifetimes.Life life) {
+  private static @Nullable HistoryEntry latestExpiringHold(TokenLifetimes.Lifetime life) {
     HistoryEntry longest = null;
     for (HistoryEntry entry : life.entries()) {
       boolean held = entry.ok() && (entry.action() == Action.HOLD || entry.action() == Action.BEST);

@@ -9,11 +9,11 @@ import java.util.Map;
 
 /** The lifetime of each hold token in a history, across all objects. */
 final class TokenLifetimes {
-  private final Map<String, Life> lives = new HashMap<>();
+  private final Map<String, Lifetime> lives = new HashMap<>();
   private long firstWildcardMicros = ObjectOperation.NEVER;
 
   /** One token's requests, and the bounds of its expiry. */
-  static final class Life {
+  static final class Lifetime {
     private final List<HistoryEntry> entries = new ArrayList<>();
     private long earliestEndMicros = ObjectOperation.EVER;
     private long latestEndMicros = ObjectOperation.NEVER;
@@ -34,14 +34,14 @@ final class TokenLifetimes {
     }
 
     /** Returns the requests that ended it or may have. */
-    List<HistoryEntry> ends() {
+    List<HistoryEntry> endRequests() {
       return entries.stream()
           .filter(entry -> entry.action() == Action.END && entry.ending() != Ending.REFUSED)
           .toList();
     }
 
     /** Returns the best-available requests with an unknown outcome. */
-    List<HistoryEntry> wildcards() {
+    List<HistoryEntry> unknownBestHolds() {
       return entries.stream().filter(TokenLifetimes::isWildcard).toList();
     }
   }
@@ -52,7 +52,7 @@ final class TokenLifetimes {
       if (entry.token().isEmpty() || entry.action() == Action.TOKEN) {
         continue;
       }
-      Life life = lives.computeIfAbsent(entry.token(), _ -> new Life());
+      Lifetime life = lives.computeIfAbsent(entry.token(), _ -> new Lifetime());
       life.entries.add(entry);
       if (isWildcard(entry)) {
         firstWildcardMicros = Math.min(firstWildcardMicros, entry.startMicros());
@@ -69,11 +69,11 @@ final class TokenLifetimes {
     return entry.action() == Action.BEST && entry.ending() == Ending.OPEN;
   }
 
-  Life of(String token) {
-    return lives.getOrDefault(token, new Life());
+  Lifetime lifetimeOf(String token) {
+    return lives.getOrDefault(token, new Lifetime());
   }
 
-  Map<String, Life> all() {
+  Map<String, Lifetime> byToken() {
     return lives;
   }
 

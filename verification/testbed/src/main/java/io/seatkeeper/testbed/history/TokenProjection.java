@@ -33,29 +33,29 @@ final class TokenProjection {
   }
 
   /** A history for each token of an area. */
-  static List<ObjectHistory> of(ObjectHistory place) {
+  static List<ObjectHistory> projectByToken(ObjectHistory place) {
     return new TokenProjection(place).histories();
   }
 
   private List<ObjectHistory> histories() {
     Map<Integer, List<ObjectOperation>> groups = new LinkedHashMap<>();
     for (ObjectOperation operation : place.steps()) {
-      if (operation.sight() != null) {
-        see(operation, groups);
+      if (operation.observation() != null) {
+        projectRead(operation, groups);
       } else if (operation.kind() != ObjectOperation.Kind.NO_ROOM
           && operation.token() != ObjectHistory.STRANGER) {
-        int group = operation.order() >= 0 ? group(operation.order()) : operation.token();
+        int group = operation.order() >= 0 ? groupOf(operation.order()) : operation.token();
         groups.computeIfAbsent(group, _ -> new ArrayList<>()).add(operation);
       }
     }
-    return groups.values().stream().map(this::history).toList();
+    return groups.values().stream().map(this::buildHistory).toList();
   }
 
-  private int group(int order) {
+  private int groupOf(int order) {
     return groupOfOrder.getOrDefault(order, -order);
   }
 
-  private ObjectHistory history(List<ObjectOperation> steps) {
+  private ObjectHistory buildHistory(List<ObjectOperation> steps) {
     Map<Integer, Integer> tokens = new HashMap<>();
     Map<Integer, Integer> orders = new HashMap<>();
     IdentityHashMap<ObjectOperation, ObjectOperation> renumbered = new IdentityHashMap<>();
@@ -64,26 +64,28 @@ final class TokenProjection {
       ObjectOperation mine =
           new ObjectOperation(
               operation.kind(),
-              operation.token() < 0 ? -1 : number(tokens, operation.token()),
-              operation.order() < 0 ? -1 : number(orders, operation.order()),
+              operation.token() < 0 ? -1 : assignNumber(tokens, operation.token()),
+              operation.order() < 0 ? -1 : assignNumber(orders, operation.order()),
               operation.quantity(),
               operation.startMicros(),
               operation.endMicros(),
               operation.entry(),
-              operation.sight() == null ? null : renumber(operation.sight(), tokens, orders),
+              operation.observation() == null
+                  ? null
+                  : renumber(operation.observation(), tokens, orders),
               List.of());
       renumbered.put(operation, mine);
       own.add(mine);
     }
     for (int at = 0; at < own.size(); at++) {
       List<ObjectOperation> behind = new ArrayList<>();
-      for (ObjectOperation before : steps.get(at).behind()) {
+      for (ObjectOperation before : steps.get(at).predecessors()) {
         ObjectOperation mine = renumbered.get(before);
         if (mine != null) {
           behind.add(mine);
         }
       }
-      own.set(at, behind.isEmpty() ? own.get(at) : own.get(at).behind(behind));
+      own.set(at, behind.isEmpty() ? own.get(at) : own.get(at).withPredecessors(behind));
     }
     return new ObjectHistory(
         place.label(),
@@ -102,37 +104,37 @@ final class TokenProjection {
       Map<Integer, Integer> orders) {
     List<Share> shares = new ArrayList<>();
     for (Share share : objectObservation.shares()) {
-      int owner = number(share.booked() ? orders : tokens, share.owner());
+      int owner = assignNumber(share.booked() ? orders : tokens, share.owner());
       shares.add(new Share(share.booked(), owner, share.quantity()));
     }
     return new ObjectObservation(-1, -1, shares);
   }
 
-  private static int number(Map<Integer, Integer> numbers, int of) {
+  private static int assignNumber(Map<Integer, Integer> numbers, int of) {
     return numbers.computeIfAbsent(of, _ -> numbers.size() + FIRST_NUMBER);
   }
 
   /** Shows each owner's share to the owner alone. */
-  private void see(ObjectOperation read, Map<Integer, List<ObjectOperation>> groups) {
+  private void projectRead(ObjectOperation read, Map<Integer, List<ObjectOperation>> groups) {
     Map<Integer, List<Share>> shares = new LinkedHashMap<>();
-    ObjectObservation objectObservation = read.sight();
+    ObjectObservation objectObservation = read.observation();
     if (objectObservation == null) {
       return;
     }
     for (int token = ObjectHistory.STRANGER + 1; token < place.tokens(); token++) {
-      add(shares, token, new Share(false, token, objectObservation.heldBy(token)));
+      addShare(shares, token, new Share(false, token, objectObservation.heldBy(token)));
     }
     for (int order = ObjectHistory.STRANGER + 1; order < place.orders(); order++) {
-      add(shares, group(order), new Share(true, order, objectObservation.bookedBy(order)));
+      addShare(shares, groupOf(order), new Share(true, order, objectObservation.bookedBy(order)));
     }
     shares.forEach(
         (group, own) ->
             groups
                 .computeIfAbsent(group, _ -> new ArrayList<>())
-                .add(read.showing(new ObjectObservation(-1, -1, own))));
+                .add(read.withObservation(new ObjectObservation(-1, -1, own))));
   }
 
-  private static void add(Map<Integer, List<Share>> shares, int group, Share share) {
+  private static void addShare(Map<Integer, List<Share>> shares, int group, Share share) {
     if (share.quantity() >= 0) {
       shares.computeIfAbsent(group, _ -> new ArrayList<>()).add(share);
     }

@@ -1,6 +1,6 @@
 package io.seatkeeper.testbed.history;
 
-import io.seatkeeper.testbed.history.HistoryEntry.Seen;
+import io.seatkeeper.testbed.history.HistoryEntry.ObservedObject;
 import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -26,12 +26,12 @@ final class ViolationFormatter {
     this.naming = naming;
   }
 
-  String clash(ObjectHistory place, LinearizationSearch.Stuck stuck) {
+  String formatConflict(ObjectHistory place, LinearizationSearch.Conflict stuck) {
     HistoryEntry entry = stuck.step().entry();
-    HistoryEntry other = other(stuck, entry);
-    String first = entry == null ? "a hold must have ended" : fact(entry, place.label());
-    String second = other == null ? "" : fact(other, place.label());
-    String name = name(place);
+    HistoryEntry other = conflictingEntry(stuck, entry);
+    String first = entry == null ? "a hold must have ended" : formatEntry(entry, place.label());
+    String second = other == null ? "" : formatEntry(other, place.label());
+    String name = objectHeading(place);
     return switch (stuck.step().kind()) {
       case HOLD, BOOK, GIVE_BACK, UNBOOK, END ->
           name
@@ -60,8 +60,8 @@ final class ViolationFormatter {
     };
   }
 
-  private static @Nullable HistoryEntry other(
-      LinearizationSearch.Stuck stuck, @Nullable HistoryEntry entry) {
+  private static @Nullable HistoryEntry conflictingEntry(
+      LinearizationSearch.Conflict stuck, @Nullable HistoryEntry entry) {
     int line = entry == null ? 0 : entry.line();
     HistoryEntry owner = stuck.owner() == null ? null : stuck.owner().entry();
     if (owner != null && owner.line() != line) {
@@ -74,69 +74,74 @@ final class ViolationFormatter {
     return null;
   }
 
-  String backwards(ObjectHistory place, HistoryEntry read, HistoryEntry earlier) {
-    return name(place)
+  String formatStaleRead(ObjectHistory place, HistoryEntry read, HistoryEntry earlier) {
+    return objectHeading(place)
         + " "
-        + fact(read, place.label())
+        + formatEntry(read, place.label())
         + "; but its client had seen more already: "
-        + fact(earlier, place.label())
+        + formatEntry(earlier, place.label())
         + ".";
   }
 
-  String ofToken(HistoryEntry one, String between, HistoryEntry other) {
-    return prefix()
+  String formatTokenConflict(HistoryEntry one, String between, HistoryEntry other) {
+    return filePrefix()
         + "Token "
-        + token(one.token())
+        + shortTokenName(one.token())
         + ": "
-        + fact(one, label(one))
+        + formatEntry(one, label(one))
         + "; but "
         + between
-        + fact(other, label(other))
+        + formatEntry(other, label(other))
         + ".";
   }
 
-  String undecided(ObjectHistory place) {
-    return name(place)
+  String formatUndecided(ObjectHistory place) {
+    return objectHeading(place)
         + " not decided: "
         + place.steps().size()
         + " steps have too many orders to try them all within the bounds.";
   }
 
   private static String label(HistoryEntry entry) {
-    return entry.parts().isEmpty() ? "" : entry.parts().getFirst().label();
+    return entry.affectedParts().isEmpty() ? "" : entry.affectedParts().getFirst().label();
   }
 
-  private String name(ObjectHistory place) {
+  private String objectHeading(ObjectHistory place) {
     String capacity =
         file.isArea(place.label()) ? " (for " + file.capacity(place.label()) + ")" : "";
-    return prefix() + place.label() + capacity + ":";
+    return filePrefix() + place.label() + capacity + ":";
   }
 
-  private String prefix() {
+  private String filePrefix() {
     return naming ? file.path().getFileName() + ", " : "";
   }
 
-  String fact(HistoryEntry entry, String label) {
+  String formatEntry(HistoryEntry entry, String label) {
     return String.format(
         Locale.ROOT,
         "line %d (fan %d %s, %.6f to %.6f s)",
         entry.line(),
         entry.fan(),
-        what(entry, label),
+        describeAction(entry, label),
         entry.startMicros() / 1e6,
         entry.endMicros() / 1e6);
   }
 
-  private String what(HistoryEntry entry, String label) {
-    String places = quantity(entry, label);
+  private String describeAction(HistoryEntry entry, String label) {
+    String places = formatQuantity(entry, label);
     String done =
         switch (entry.action()) {
           case TOKEN -> "got a token";
-          case HOLD, BEST -> "held " + places + " for token " + token(entry.token()) + left(entry);
+          case HOLD, BEST ->
+              "held "
+                  + places
+                  + " for token "
+                  + shortTokenName(entry.token())
+                  + formatTimeLeft(entry);
           case BOOK -> "booked " + places + " for order " + entry.order();
           case RELEASE -> "gave back " + places;
-          case END -> "ended token " + token(entry.token());
-          case LOOK, MAP, OWNERS -> "read it as " + seen(entry, label);
+          case END -> "ended token " + shortTokenName(entry.token());
+          case LOOK, MAP, OWNERS -> "read it as " + formatObserved(entry, label);
         };
     return switch (entry.ending()) {
       case OK -> entry.action().isRead() ? done : done + ", acknowledged";
@@ -145,28 +150,28 @@ final class ViolationFormatter {
     };
   }
 
-  private static String left(HistoryEntry entry) {
+  private static String formatTimeLeft(HistoryEntry entry) {
     return entry.ok() && entry.remainingMillis() > 0
         ? " with " + entry.remainingMillis() + " ms to go"
         : "";
   }
 
-  private String quantity(HistoryEntry entry, String label) {
+  private String formatQuantity(HistoryEntry entry, String label) {
     if (!file.isArea(label)) {
       return label.isEmpty() ? "nothing" : label;
     }
     int quantity =
-        entry.parts().stream()
+        entry.affectedParts().stream()
             .filter(part -> part.label().equals(label))
             .mapToInt(HistoryEntry.Part::quantity)
             .sum();
     return quantity + " places of " + label;
   }
 
-  private String seen(HistoryEntry entry, String label) {
+  private String formatObserved(HistoryEntry entry, String label) {
     StringJoiner shares = new StringJoiner(", ");
     int told = 0;
-    for (Seen seen : entry.seen()) {
+    for (ObservedObject seen : entry.observed()) {
       if (seen.label().equals(label) && !seen.isCount()) {
         String owner =
             !seen.order().isEmpty()
@@ -184,7 +189,7 @@ final class ViolationFormatter {
     return shares.length() == 0 ? "free" : shares.toString();
   }
 
-  private String token(String token) {
+  private String shortTokenName(String token) {
     for (Map.Entry<String, String> name : file.tokenNames().entrySet()) {
       if (name.getValue().equals(token)) {
         return name.getKey();

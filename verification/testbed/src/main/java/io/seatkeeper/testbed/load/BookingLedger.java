@@ -24,13 +24,13 @@ final class BookingLedger {
   }
 
   /** Call it once per order, before the booking is sent. */
-  void asked(String order, List<ObjectQuantity> places) {
+  void recordRequest(String order, List<ObjectQuantity> places) {
     if (entries.putIfAbsent(order, new Entry(order, places, FinalReply.Verdict.UNKNOWN)) != null) {
       throw new IllegalStateException("the order " + order + " was asked for before");
     }
   }
 
-  void ended(String order, FinalReply.Verdict verdict) {
+  void recordOutcome(String order, FinalReply.Verdict verdict) {
     entries.computeIfPresent(order, (_, entry) -> new Entry(order, entry.places(), verdict));
   }
 

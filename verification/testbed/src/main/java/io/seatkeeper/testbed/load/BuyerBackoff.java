@@ -20,17 +20,17 @@ final class BuyerBackoff implements RetryingCaller.Pause {
     this.retries = retries;
   }
 
-  void tokenUntil(long nanos) {
+  void setTokenExpiry(long nanos) {
     hasToken = true;
     tokenEndNanos = nanos;
   }
 
   @Override
-  public boolean before(int sends, long askedMillis, boolean uncertain, double random)
+  public boolean awaitRetry(int sends, long askedMillis, boolean uncertain, double random)
       throws InterruptedException {
     boolean told = askedMillis > 0;
     long ownMillis = retries.pauseMillis(sends, 0, random);
-    long millis = told ? retries.toldMillis(sends, askedMillis, random) : ownMillis;
+    long millis = told ? retries.retryAfterPauseMillis(sends, askedMillis, random) : ownMillis;
     if (uncertain) {
       // Only an answer says whether something was bought, also when the sale is over meanwhile.
       if (!wait(told, millis)) {
@@ -49,18 +49,19 @@ final class BuyerBackoff implements RetryingCaller.Pause {
   }
 
   private boolean wait(boolean told, long millis) throws InterruptedException {
-    return told ? buyerPacer.stepOut(millis) : buyerPacer.rest(millis);
+    return told ? buyerPacer.sleepWithoutSlot(millis) : buyerPacer.sleepUnlessClosed(millis);
   }
 
   /** Whether the buyer has abandoned this visit. */
-  boolean away() {
+  boolean hasAbandonedVisit() {
     return away;
   }
 
   /** Waits out an abandoned visit's backoff. The next visit begins without a token. */
-  void stayAway() throws InterruptedException {
+  void awaitNextVisit() throws InterruptedException {
     if (away) {
-      buyerPacer.rest(TimeUnit.NANOSECONDS.toMillis(Math.max(0, backNanos - System.nanoTime())));
+      buyerPacer.sleepUnlessClosed(
+          TimeUnit.NANOSECONDS.toMillis(Math.max(0, backNanos - System.nanoTime())));
     }
     away = false;
     hasToken = false;

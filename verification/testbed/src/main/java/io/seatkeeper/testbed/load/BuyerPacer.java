@@ -38,7 +38,7 @@ final class BuyerPacer {
     Pace AT_ONCE = (_, seats) -> seats;
 
     /** Returns the number of places that should be held or booked by that time. */
-    long taken(long elapsedMillis, long seats);
+    long targetTaken(long elapsedMillis, long seats);
 
     /** Evenly, until everything is sold. */
     static Pace evenly(long millis) {
@@ -66,27 +66,27 @@ final class BuyerPacer {
   }
 
   /** Waits to be let in; false when the sale is over. */
-  boolean enter() throws InterruptedException {
+  boolean awaitAdmission() throws InterruptedException {
     open.acquire();
     return !over;
   }
 
-  void leave() {
+  void releaseSlot() {
     inside.decrementAndGet();
   }
 
   /** Sleeps without occupying a slot; false if the sale ends first. */
-  boolean stepOut(long millis) throws InterruptedException {
+  boolean sleepWithoutSlot(long millis) throws InterruptedException {
     inside.decrementAndGet();
     try {
-      return rest(millis);
+      return sleepUnlessClosed(millis);
     } finally {
       inside.incrementAndGet();
     }
   }
 
   /** Returns false if the sale ends first. */
-  boolean rest(long millis) throws InterruptedException {
+  boolean sleepUnlessClosed(long millis) throws InterruptedException {
     long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     Thread self = Thread.currentThread();
     resting.add(self);
@@ -110,12 +110,12 @@ final class BuyerPacer {
    *
    * @return whether the sale wants buyers: things are free, and not only because it keeps its pace
    */
-  synchronized boolean turn(SeatMapSnapshot snapshot, long elapsedMillis) {
+  synchronized boolean adjustPermits(SeatMapSnapshot snapshot, long elapsedMillis) {
     long seats = snapshot.free() + snapshot.held() + snapshot.booked();
-    long lacking = pace.taken(elapsedMillis, seats) - snapshot.held() - snapshot.booked();
+    long lacking = pace.targetTaken(elapsedMillis, seats) - snapshot.held() - snapshot.booked();
     long wanted = Math.min(snapshot.free(), (long) Math.ceil(lacking / PARTY));
     boolean unhurried = lacking < snapshot.free();
-    long crowd = unhurried ? wanted : Math.min(rivals * things(snapshot), fans);
+    long crowd = unhurried ? wanted : Math.min(rivals * remainingPurchases(snapshot), fans);
     int let = Math.clamp(crowd - inside.get(), -fans, fans);
     if (let > 0) {
       inside.addAndGet(let);
@@ -130,9 +130,9 @@ final class BuyerPacer {
   }
 
   /** Counts areas in parties, and other objects singly. */
-  private static long things(SeatMapSnapshot snapshot) {
-    return snapshot.freeObjects()
-        + Math.ceilDiv(snapshot.free() - snapshot.freeObjects(), (long) Math.ceil(PARTY));
+  private static long remainingPurchases(SeatMapSnapshot snapshot) {
+    return snapshot.freeObjectCount()
+        + Math.ceilDiv(snapshot.free() - snapshot.freeObjectCount(), (long) Math.ceil(PARTY));
   }
 
   /** Releases all current and future waiters. */
@@ -144,7 +144,7 @@ final class BuyerPacer {
     }
   }
 
-  boolean over() {
+  boolean isClosed() {
     return over;
   }
 }

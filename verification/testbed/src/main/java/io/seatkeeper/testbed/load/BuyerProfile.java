@@ -28,7 +28,7 @@ record BuyerProfile(
   static final BuyerProfile LEISURELY = new BuyerProfile(8_000, 3_000, 30, 20, 10, 3, 3);
 
   /** Returns 1 to 6, most often 2. */
-  static int party(RandomGenerator random) {
+  static int randomPartySize(RandomGenerator random) {
     int chance = random.nextInt(100);
     if (chance < 20) {
       return 1;

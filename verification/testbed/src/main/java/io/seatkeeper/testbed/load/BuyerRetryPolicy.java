@@ -10,10 +10,10 @@ record BuyerRetryPolicy(long firstMillis, long longestMillis, long patienceMilli
   static final BuyerRetryPolicy PATIENT = new BuyerRetryPolicy(20, 1_000, 60_000);
 
   /** The event page's cap on {@code Retry-After}. */
-  private static final long MAX_TOLD_MILLIS = 30_000;
+  private static final long MAX_RETRY_AFTER_MILLIS = 30_000;
 
   /** Whether time is left for a retry. */
-  boolean allows(long elapsedMillis) {
+  boolean allowsRetry(long elapsedMillis) {
     return elapsedMillis < patienceMillis;
   }
 
@@ -35,9 +35,9 @@ record BuyerRetryPolicy(long firstMillis, long longestMillis, long patienceMilli
    *
    * @param askedMillis the requested delay, above 0
    */
-  long toldMillis(int sends, long askedMillis, double random) {
+  long retryAfterPauseMillis(int sends, long askedMillis, double random) {
     long own = Math.min(longestMillis, firstMillis << Math.min(sends - 1, 20));
-    long least = Math.max(own, Math.min(MAX_TOLD_MILLIS, askedMillis));
+    long least = Math.max(own, Math.min(MAX_RETRY_AFTER_MILLIS, askedMillis));
     return Math.round(least * (1 + random / 2));
   }
 }

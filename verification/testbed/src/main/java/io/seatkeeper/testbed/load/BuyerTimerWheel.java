@@ -22,10 +22,10 @@ final class BuyerTimerWheel {
     slot = Math.floorDiv(nowNanos, SLOT_NANOS);
   }
 
-  /** Schedules a buyer for {@link OpenLoopBuyer#backNanos}, capped at the wheel's horizon. */
+  /** Schedules a buyer for {@link OpenLoopBuyer#wakeNanos}, capped at the wheel's horizon. */
   void add(OpenLoopBuyer openLoopBuyer) {
     long due =
-        Math.clamp(Math.ceilDiv(openLoopBuyer.backNanos, SLOT_NANOS), slot + 1, slot + SLOTS - 1);
+        Math.clamp(Math.ceilDiv(openLoopBuyer.wakeNanos, SLOT_NANOS), slot + 1, slot + SLOTS - 1);
     int at = (int) Math.floorMod(due, (long) SLOTS);
     openLoopBuyer.next = slots[at];
     slots[at] = openLoopBuyer;
@@ -42,7 +42,7 @@ final class BuyerTimerWheel {
       while (openLoopBuyer != null) {
         OpenLoopBuyer next = openLoopBuyer.next;
         openLoopBuyer.next = null;
-        openLoopBuyer.wantedNanos = nowNanos;
+        openLoopBuyer.dueNanos = nowNanos;
         queue.add(openLoopBuyer);
         waiting--;
         openLoopBuyer = next;
@@ -50,11 +50,11 @@ final class BuyerTimerWheel {
     }
   }
 
-  int waiting() {
+  int size() {
     return waiting;
   }
 
-  void sendHome() {
+  void dropBuyersWithoutHolds() {
     OpenLoopBuyer[] all = Arrays.copyOf(slots, SLOTS);
     Arrays.fill(slots, null);
     waiting = 0;

@@ -23,9 +23,9 @@ import java.util.function.Function;
  */
 public record CardPaymentAudit(
     int orders, int paid, long inSeats, long returned, long due, List<String> faults) {
-  private static final int FAULTS_TOLD = 20;
+  private static final int MAX_FAULTS = 20;
   private static final int PAGE = 1_000;
-  private static final long LOOK_MILLIS = 1_000;
+  private static final long POLL_MILLIS = 1_000;
 
   /** Money of an order as its provider knows it, in minor units. */
   public record Money(long reserved, long taken) {
@@ -62,11 +62,11 @@ public record CardPaymentAudit(
   }
 
   /** Reconciles the orders, waiting up to the timeout for payments to settle. */
-  public static CardPaymentAudit of(
+  public static CardPaymentAudit reconcile(
       SimulatedCardBuyers buyers,
       List<String> orders,
       Function<String, Money> provider,
-      long patienceMillis)
+      long timeoutMillis)
       throws InterruptedException {
     long startNanos = System.nanoTime();
     Map<String, JsonObject> settled = new HashMap<>();
@@ -76,19 +76,20 @@ public record CardPaymentAudit(
       List<String> now = List.copyOf(left);
       faults.clear();
       for (String order : now) {
-        JsonObject known = buyers.read("/orders/" + order + "?consistency=linearizable");
-        String fault = fault(order, known, provider.apply(order));
+        JsonObject known =
+            buyers.fetchEventResource("/orders/" + order + "?consistency=linearizable");
+        String fault = describeMismatch(order, known, provider.apply(order));
         if (fault.isEmpty()) {
           settled.put(order, known);
           left.remove(order);
-        } else if (faults.size() < FAULTS_TOLD) {
+        } else if (faults.size() < MAX_FAULTS) {
           faults.add(fault);
         }
       }
-      if (System.nanoTime() - startNanos > TimeUnit.MILLISECONDS.toNanos(patienceMillis)) {
+      if (System.nanoTime() - startNanos > TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
         break;
       }
-      Thread.sleep(left.isEmpty() ? 0 : LOOK_MILLIS);
+      Thread.sleep(left.isEmpty() ? 0 : POLL_MILLIS);
     }
     compareWithSeats(buyers, settled, faults);
     List<JsonObject> paid = settled.values().stream().filter(CardPaymentAudit::isPaid).toList();
@@ -106,7 +107,7 @@ public record CardPaymentAudit(
   }
 
   /** Describes an unsettled order or a mismatch with the provider; empty for none. */
-  private static String fault(String reference, JsonObject order, Money money) {
+  private static String describeMismatch(String reference, JsonObject order, Money money) {
     String state = order.getString("state", "not to be read");
     long due = order.getLong("refundDue", 0L);
     long owned = isPaid(order) ? order.getLong("total", 0L) : 0;
@@ -127,7 +128,7 @@ public record CardPaymentAudit(
     JsonObject page;
     String after = "";
     do {
-      page = buyers.read("/owners?limit=" + PAGE + after);
+      page = buyers.fetchEventResource("/owners?limit=" + PAGE + after);
       for (Object each : page.getJsonArray("items", new JsonArray())) {
         JsonObject owner = (JsonObject) each;
         if (owner.getString("status", "").equals("booked")) {
@@ -148,7 +149,7 @@ public record CardPaymentAudit(
             }
           }
           Map<String, Integer> has = booked.getOrDefault(reference, Map.of());
-          if (!has.equals(bought) && faults.size() < FAULTS_TOLD) {
+          if (!has.equals(bought) && faults.size() < MAX_FAULTS) {
             faults.add("%s has paid for %s and has %s".formatted(reference, bought, has));
           }
         });

@@ -21,17 +21,17 @@ final class ChartResponseParser {
    * @throws NullPointerException when something is missing in it
    * @throws io.vertx.core.json.DecodeException when it is not JSON
    */
-  static ClientVenueModel read(String json) {
+  static ClientVenueModel parse(String json) {
     JsonObject chart = new JsonObject(json);
     JsonArray labels = chart.getJsonArray("labels");
     byte[] flags = Base64.getDecoder().decode(chart.getString("flags"));
     JsonObject capacities = chart.getJsonObject("capacities");
     JsonArray distances = chart.getJsonArray("distance");
-    int[] runs = runs(chart.getJsonArray("runs"), labels.size());
-    List<ClientVenueModel.Thing> things = new ArrayList<>(labels.size());
+    int[] runs = rowIndexByObject(chart.getJsonArray("runs"), labels.size());
+    List<ClientVenueModel.BookableObject> things = new ArrayList<>(labels.size());
     for (int object = 0; object < labels.size(); object++) {
       things.add(
-          new ClientVenueModel.Thing(
+          new ClientVenueModel.BookableObject(
               labels.getString(object),
               (flags[object] & KIND) == AREA,
               capacities.getInteger(Integer.toString(object), 1),
@@ -42,7 +42,7 @@ final class ChartResponseParser {
   }
 
   /** The number of each object's run, from pairs of a run's first object and one past its last. */
-  private static int[] runs(JsonArray bounds, int objects) {
+  private static int[] rowIndexByObject(JsonArray bounds, int objects) {
     int[] runs = new int[objects];
     Arrays.fill(runs, -1);
     for (int run = 0; run < bounds.size() / 2; run++) {

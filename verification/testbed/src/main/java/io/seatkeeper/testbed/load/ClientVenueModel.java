@@ -29,9 +29,9 @@ final class ClientVenueModel {
    * @param run its row, whose objects are adjacent in order; negative if it has no neighbours
    * @param distance to the focal point
    */
-  record Thing(String label, boolean area, int capacity, int run, long distance) {}
+  record BookableObject(String label, boolean area, int capacity, int run, long distance) {}
 
-  ClientVenueModel(List<Thing> things) {
+  ClientVenueModel(List<BookableObject> things) {
     int count = things.size();
     labels = new String[count];
     areas = new boolean[count];
@@ -39,7 +39,7 @@ final class ClientVenueModel {
     runStarts = new int[count];
     runEnds = new int[count];
     for (int object = 0; object < count; object++) {
-      Thing thing = things.get(object);
+      BookableObject thing = things.get(object);
       labels[object] = thing.label();
       areas[object] = thing.area();
       capacities[object] = thing.area() ? thing.capacity() : 1;
@@ -75,7 +75,7 @@ final class ClientVenueModel {
   }
 
   /** Whether an object is sold by quantity. */
-  boolean area(int object) {
+  boolean isArea(int object) {
     return areas[object];
   }
 
@@ -100,7 +100,7 @@ final class ClientVenueModel {
   }
 
   /** Returns the total capacity. */
-  long seats() {
+  long totalCapacity() {
     return Arrays.stream(capacities).asLongStream().sum();
   }
 }

@@ -29,7 +29,7 @@ final class ClusterNodes {
   /**
    * Returns the healthy nodes starting at the preferred one, then the others by remaining backoff.
    */
-  List<NodeEndpointHealth> inOrder(int home) {
+  List<NodeEndpointHealth> inPreferenceOrder(int home) {
     if (nodes.size() == 1) {
       return nodes;
     }
@@ -38,13 +38,13 @@ final class ClusterNodes {
     List<Ranked> ranked = new ArrayList<>(nodes.size());
     for (int offset = 0; offset < nodes.size(); offset++) {
       NodeEndpointHealth node = nodes.get((home + offset) % nodes.size());
-      ranked.add(new Ranked(node, Math.max(0, node.avoidedNanos(nowNanos))));
+      ranked.add(new Ranked(node, Math.max(0, node.backoffNanos(nowNanos))));
     }
     ranked.sort((one, other) -> Long.compare(one.avoidedNanos(), other.avoidedNanos()));
     return ranked.stream().map(Ranked::node).toList();
   }
 
-  byte[] wire(LoadHttpRequest loadHttpRequest, String host) {
+  byte[] encodeRequest(LoadHttpRequest loadHttpRequest, String host) {
     StringBuilder text = new StringBuilder(256 + loadHttpRequest.body().length());
     text.append(loadHttpRequest.method())
         .append(' ')
@@ -55,9 +55,9 @@ final class ClusterNodes {
       text.append("authorization: Bearer ").append(key).append("\r\n");
       text.append("seatkeeper-simulation: fans\r\n");
     }
-    header(text, "idempotency-key", loadHttpRequest.idempotencyKey());
-    header(text, "if-none-match", loadHttpRequest.entityTag());
-    header(text, "seatkeeper-token", loadHttpRequest.causalToken());
+    appendHeader(text, "idempotency-key", loadHttpRequest.idempotencyKey());
+    appendHeader(text, "if-none-match", loadHttpRequest.entityTag());
+    appendHeader(text, "seatkeeper-token", loadHttpRequest.causalToken());
     byte[] body = loadHttpRequest.body().getBytes(UTF_8);
     if (body.length > 0) {
       text.append("content-type: application/json\r\ncontent-length: ");
@@ -70,7 +70,7 @@ final class ClusterNodes {
     return request;
   }
 
-  private static void header(StringBuilder text, String name, String value) {
+  private static void appendHeader(StringBuilder text, String name, String value) {
     if (!value.isEmpty()) {
       text.append(name).append(": ").append(value).append("\r\n");
     }

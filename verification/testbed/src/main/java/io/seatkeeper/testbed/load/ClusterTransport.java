@@ -11,12 +11,12 @@ interface ClusterTransport {
    * @throws NotSentException when no node can be reached
    * @throws IOException when the connection broke: the node may or may not have acted
    */
-  Timed exchange(LoadHttpRequest request) throws IOException, InterruptedException;
+  TimedResponse exchange(LoadHttpRequest request) throws IOException, InterruptedException;
 
   /**
    * A response and the time since its request went out, in nanoseconds.
    *
    * @param wireNanos without the wait for a connection
    */
-  record Timed(LoadHttpResponse answer, long wireNanos) {}
+  record TimedResponse(LoadHttpResponse response, long wireNanos) {}
 }

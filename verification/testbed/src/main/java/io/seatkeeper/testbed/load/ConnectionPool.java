@@ -39,7 +39,7 @@ final class ConnectionPool implements ClusterTransport, AutoCloseable {
 
   /** Waits for a connection first. */
   @Override
-  public Timed exchange(LoadHttpRequest request) throws IOException, InterruptedException {
+  public TimedResponse exchange(LoadHttpRequest request) throws IOException, InterruptedException {
     permits.acquire();
     DedicatedConnection connection = unused.remove();
     try {

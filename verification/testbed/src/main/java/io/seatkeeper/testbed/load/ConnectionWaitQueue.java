@@ -8,27 +8,27 @@ import java.util.Deque;
  * because a browser would have kept its connection.
  */
 final class ConnectionWaitQueue {
-  private final Deque<OpenLoopBuyer> letIn = new ArrayDeque<>();
+  private final Deque<OpenLoopBuyer> admitted = new ArrayDeque<>();
   private final Deque<OpenLoopBuyer> others = new ArrayDeque<>();
 
   void add(OpenLoopBuyer openLoopBuyer) {
-    (openLoopBuyer.step == OpenLoopBuyer.Step.TOKEN ? others : letIn).add(openLoopBuyer);
+    (openLoopBuyer.step == OpenLoopBuyer.Step.TOKEN ? others : admitted).add(openLoopBuyer);
   }
 
   boolean isEmpty() {
-    return letIn.isEmpty() && others.isEmpty();
+    return admitted.isEmpty() && others.isEmpty();
   }
 
   int size() {
-    return letIn.size() + others.size();
+    return admitted.size() + others.size();
   }
 
   OpenLoopBuyer remove() {
-    return letIn.isEmpty() ? others.remove() : letIn.remove();
+    return admitted.isEmpty() ? others.remove() : admitted.remove();
   }
 
-  void sendHome() {
+  void dropBuyersWithoutHolds() {
     others.clear();
-    letIn.removeIf(openLoopBuyer -> openLoopBuyer.step != OpenLoopBuyer.Step.BOOKING);
+    admitted.removeIf(openLoopBuyer -> openLoopBuyer.step != OpenLoopBuyer.Step.BOOKING);
   }
 }

@@ -35,28 +35,29 @@ final class ConsistencyReadProbe {
   }
 
   /** Ignores an empty token. */
-  void given(String causalToken) {
+  void updateCausalToken(String causalToken) {
     if (!causalToken.isEmpty()) {
       newest = causalToken;
     }
   }
 
   /** Perhaps looks at one of the places that the buyer just changed, or wanted to. */
-  void lookAt(List<ObjectQuantity> places, String holdToken, String order)
+  void maybeReadObject(List<ObjectQuantity> places, String holdToken, String order)
       throws InterruptedException {
-    if (!history.isKept() || places.isEmpty()) {
+    if (!history.isRecording() || places.isEmpty()) {
       return;
     }
     int chance = random.nextInt(100);
     ObjectQuantity place = places.get(random.nextInt(places.size()));
     if (chance < SESSION_PERCENT) {
-      look(place, false, holdToken, order);
+      readObject(place, false, holdToken, order);
     } else if (chance < SESSION_PERCENT + LINEARIZABLE_PERCENT) {
-      look(place, true, holdToken, order);
+      readObject(place, true, holdToken, order);
     }
   }
 
-  private void look(ObjectQuantity place, boolean linearizable, String holdToken, String order)
+  private void readObject(
+      ObjectQuantity place, boolean linearizable, String holdToken, String order)
       throws InterruptedException {
     String path =
         "/v1/events/"
@@ -65,28 +66,30 @@ final class ConsistencyReadProbe {
             + URLEncoder.encode(place.label(), UTF_8).replace("+", "%20")
             + (linearizable ? "?consistency=linearizable" : "");
     String after = linearizable ? "" : newest;
-    FinalReply reply = caller.call(LoadHttpRequest.get(path).notBefore(after), random::nextDouble);
+    FinalReply reply =
+        caller.call(LoadHttpRequest.get(path).withCausalToken(after), random::nextDouble);
     if (!reply.ok()) {
       return;
     }
     try {
-      JsonArray saw = saw(new JsonObject(reply.body()), HoldTokenShortId.of(holdToken), order);
+      JsonArray saw =
+          observedOwners(new JsonObject(reply.body()), HoldTokenShortId.of(holdToken), order);
       String reading = linearizable ? "linearizable" : "session";
-      history.read(fan, "look", reading, after, "", saw, reply);
+      history.recordRead(fan, "look", reading, after, "", saw, reply);
     } catch (DecodeException | ClassCastException _) {
       // Not what a node answers: nothing was seen.
     }
   }
 
   /** Returns an object's owner; for an area, its counts and the buyer's share. */
-  private static JsonArray saw(JsonObject object, String tokenName, String order) {
+  private static JsonArray observedOwners(JsonObject object, String tokenName, String order) {
     String label = object.getString("label");
     JsonObject area = object.getJsonObject("area");
     if (area == null) {
       JsonObject one = new JsonObject().put("label", label);
       one.put("status", object.getString("status", ""));
-      put(one, "order", object.getString("order", ""));
-      put(one, "token", object.getString("token", ""));
+      putIfNotEmpty(one, "order", object.getString("order", ""));
+      putIfNotEmpty(one, "token", object.getString("token", ""));
       return new JsonArray().add(one);
     }
     JsonArray saw = new JsonArray();
@@ -96,15 +99,15 @@ final class ConsistencyReadProbe {
             .put("held", area.getInteger("held"))
             .put("booked", area.getInteger("booked")));
     if (!tokenName.isEmpty()) {
-      saw.add(share(object, label, "held", "token", tokenName));
+      saw.add(ownerShare(object, label, "held", "token", tokenName));
     }
     if (!order.isEmpty()) {
-      saw.add(share(object, label, "booked", "order", order));
+      saw.add(ownerShare(object, label, "booked", "order", order));
     }
     return saw;
   }
 
-  private static JsonObject share(
+  private static JsonObject ownerShare(
       JsonObject area, String label, String status, String by, String owner) {
     int quantity = 0;
     for (Object each : area.getJsonArray("owners", new JsonArray())) {
@@ -120,7 +123,7 @@ final class ConsistencyReadProbe {
         .put("quantity", quantity);
   }
 
-  private static void put(JsonObject into, String name, String text) {
+  private static void putIfNotEmpty(JsonObject into, String name, String text) {
     if (!text.isEmpty()) {
       into.put(name, text);
     }

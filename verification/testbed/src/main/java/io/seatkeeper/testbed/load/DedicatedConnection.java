@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * switches back afterwards.
  */
 final class DedicatedConnection implements ClusterTransport, AutoCloseable {
-  private static final int ANSWER_MILLIS = 15_000;
+  private static final int RESPONSE_MILLIS = 15_000;
 
   /** Unused for longer, it may have been closed by the server, which is no failure. */
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -38,34 +38,34 @@ final class DedicatedConnection implements ClusterTransport, AutoCloseable {
   }
 
   @Override
-  public Timed exchange(LoadHttpRequest request) throws IOException {
+  public TimedResponse exchange(LoadHttpRequest request) throws IOException {
     long sentNanos = System.nanoTime();
     HttpConnection open = connect();
     NodeEndpointHealth to = node();
     LoadHttpResponse response = null;
     boolean silent = false;
     try {
-      response = open.exchange(nodes.wire(request, to.host()));
-      to.answered();
+      response = open.exchange(nodes.encodeRequest(request, to.host()));
+      to.recordSuccess();
     } catch (SocketTimeoutException e) {
       silent = true;
-      to.silent(generation, sentNanos);
+      to.recordTimeout(generation, sentNanos);
       throw e;
     } finally {
       if (response == null && !silent) {
-        to.failed(generation);
+        to.recordFailure(generation);
       }
       if (response == null || !open.reusable()) {
         close();
       }
     }
     usedNanos = System.nanoTime();
-    return new Timed(response, usedNanos - sentNanos);
+    return new TimedResponse(response, usedNanos - sentNanos);
   }
 
   /** The connection, opened to the first of the nodes that can be reached. */
   private HttpConnection connect() throws NotSentException {
-    List<NodeEndpointHealth> wanted = nodes.inOrder(home);
+    List<NodeEndpointHealth> wanted = nodes.inPreferenceOrder(home);
     HttpConnection open = connection;
     if (open != null) {
       boolean right = node == wanted.getFirst() && generation == node().generation();
@@ -79,16 +79,16 @@ final class DedicatedConnection implements ClusterTransport, AutoCloseable {
       long current = each.generation();
       long startNanos = System.nanoTime();
       try {
-        HttpConnection opened = HttpConnection.open(each.address(), connectMillis, ANSWER_MILLIS);
+        HttpConnection opened = HttpConnection.open(each.address(), connectMillis, RESPONSE_MILLIS);
         connection = opened;
         node = each;
         generation = current;
         return opened;
       } catch (NotSentException e) {
         if (e.getCause() instanceof SocketTimeoutException) {
-          each.silent(current, startNanos);
+          each.recordTimeout(current, startNanos);
         } else {
-          each.failed(current);
+          each.recordFailure(current);
         }
         failure = e;
       }

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Puts a seating chart on sale over HTTP, as an organiser would. */
 public final class EventSetup implements AutoCloseable {
-  private static final int FAULTS_TOLD = 10;
+  private static final int MAX_FAULTS = 10;
 
   /** The range of adult prices in cents, from the first category to about the last. */
   private static final int HIGHEST_PRICE = 12_000;
@@ -23,7 +23,7 @@ public final class EventSetup implements AutoCloseable {
   private static final int PRICE_STEP = 500;
 
   private static final long SHOWN_MILLIS = 30_000;
-  private static final long LOOK_AGAIN_MILLIS = 50;
+  private static final long POLL_MILLIS = 50;
 
   private final List<URI> urls;
   private final String secretKey;
@@ -61,7 +61,7 @@ public final class EventSetup implements AutoCloseable {
       throws OnSaleException, InterruptedException {
     FinalReply reply = post("/v1/charts/" + chart, new String(drawing, UTF_8));
     if (!reply.ok()) {
-      throw new OnSaleException("The drawing was refused: " + explain(reply));
+      throw new OnSaleException("The drawing was refused: " + describeProblem(reply));
     }
   }
 
@@ -92,7 +92,7 @@ public final class EventSetup implements AutoCloseable {
     }
     FinalReply reply = post("/v1/events", body.encode());
     if (!reply.ok() && !reply.code().equals("EVENT_EXISTS")) {
-      throw new OnSaleException("The event was refused: " + explain(reply));
+      throw new OnSaleException("The event was refused: " + describeProblem(reply));
     }
     return reply.ok();
   }
@@ -104,7 +104,7 @@ public final class EventSetup implements AutoCloseable {
     String body = new JsonObject().put("settings", settings).encode();
     FinalReply reply = caller.call(LoadHttpRequest.patch(path, randomKey(), body), () -> 0.5);
     if (!reply.ok()) {
-      throw new OnSaleException("The event's rules were refused: " + explain(reply));
+      throw new OnSaleException("The event's rules were refused: " + describeProblem(reply));
     }
   }
 
@@ -117,7 +117,7 @@ public final class EventSetup implements AutoCloseable {
     String path = "/v1/events/" + event;
     FinalReply chart = caller.call(LoadHttpRequest.get(path + "/chart"), () -> 0.5);
     if (!chart.ok()) {
-      throw new OnSaleException("The drawing cannot be read: " + explain(chart));
+      throw new OnSaleException("The drawing cannot be read: " + describeProblem(chart));
     }
     JsonArray categories = new JsonObject(chart.body()).getJsonArray("categories");
     JsonArray prices = new JsonArray();
@@ -155,7 +155,7 @@ public final class EventSetup implements AutoCloseable {
    *
    * @throws OnSaleException when the server rejects it
    */
-  public void announce(String event, Instant onSaleAt)
+  public void scheduleSale(String event, Instant onSaleAt)
       throws OnSaleException, InterruptedException {
     put(
         "/v1/events/" + event + "/sale/schedule",
@@ -183,13 +183,14 @@ public final class EventSetup implements AutoCloseable {
     for (URI url : urls) {
       try (ConnectionPool node = new ConnectionPool(url, secretKey, 1)) {
         new RetryingCaller(node, BuyerRetryPolicy.PATIENT, new LoadStatistics())
-            .call(LoadHttpRequest.get(path).notBefore(token), () -> 0.5);
+            .call(LoadHttpRequest.get(path).withCausalToken(token), () -> 0.5);
       }
     }
   }
 
   /** Limits a waiting room's admission rate. */
-  public void paceDoor(String event, int perMinute) throws OnSaleException, InterruptedException {
+  public void limitAdmissionRate(String event, int perMinute)
+      throws OnSaleException, InterruptedException {
     put(
         "/v1/events/" + event + "/waiting-room/door",
         new JsonObject().put("paused", false).put("perMinute", perMinute));
@@ -200,10 +201,10 @@ public final class EventSetup implements AutoCloseable {
    *
    * @throws OnSaleException when the server does not report it
    */
-  public boolean onSale(String event) throws OnSaleException, InterruptedException {
+  public boolean isOnSale(String event) throws OnSaleException, InterruptedException {
     FinalReply reply = caller.call(LoadHttpRequest.get("/v1/events/" + event + "/sale"), () -> 0.5);
     if (!reply.ok()) {
-      throw new OnSaleException("The sale's state cannot be read: " + explain(reply));
+      throw new OnSaleException("The sale's state cannot be read: " + describeProblem(reply));
     }
     return "on-sale".equals(new JsonObject(reply.body()).getString("state"));
   }
@@ -213,7 +214,7 @@ public final class EventSetup implements AutoCloseable {
     JsonObject body = new JsonObject().put("objects", new JsonArray(places)).put("order", order);
     FinalReply reply = post("/v1/events/" + event + "/bookings", body.encode());
     if (!reply.ok()) {
-      throw new OnSaleException("The booking was refused: " + explain(reply));
+      throw new OnSaleException("The booking was refused: " + describeProblem(reply));
     }
   }
 
@@ -226,7 +227,7 @@ public final class EventSetup implements AutoCloseable {
     long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SHOWN_MILLIS);
     for (URI url : urls) {
       try (ConnectionPool node = new ConnectionPool(url, secretKey, 1)) {
-        while (!shows(node, event)) {
+        while (!isEventVisible(node, event)) {
           if (System.nanoTime() - deadlineNanos > 0) {
             throw new OnSaleException(
                 url
@@ -236,16 +237,17 @@ public final class EventSetup implements AutoCloseable {
                     + SHOWN_MILLIS / 1000
                     + " s.");
           }
-          Thread.sleep(LOOK_AGAIN_MILLIS);
+          Thread.sleep(POLL_MILLIS);
         }
       }
     }
   }
 
-  private static boolean shows(ConnectionPool node, String event) throws InterruptedException {
+  private static boolean isEventVisible(ConnectionPool node, String event)
+      throws InterruptedException {
     try {
       String path = "/v1/events/" + event + "/owners?limit=1";
-      return node.exchange(LoadHttpRequest.get(path)).answer().status() == 200;
+      return node.exchange(LoadHttpRequest.get(path)).response().status() == 200;
     } catch (IOException _) {
       return false;
     }
@@ -259,7 +261,7 @@ public final class EventSetup implements AutoCloseable {
       throws OnSaleException, InterruptedException {
     FinalReply reply = caller.call(LoadHttpRequest.put(path, body.encode()), () -> 0.5);
     if (!reply.ok()) {
-      throw new OnSaleException(path + " was refused: " + explain(reply));
+      throw new OnSaleException(path + " was refused: " + describeProblem(reply));
     }
     return reply;
   }
@@ -273,7 +275,7 @@ public final class EventSetup implements AutoCloseable {
   }
 
   /** Returns a problem's detail, with the first faults of a chart. */
-  private static String explain(FinalReply reply) {
+  private static String describeProblem(FinalReply reply) {
     JsonObject problem;
     try {
       problem = new JsonObject(reply.body());
@@ -282,7 +284,7 @@ public final class EventSetup implements AutoCloseable {
     }
     StringBuilder text = new StringBuilder(problem.getString("detail", reply.code()));
     JsonArray faults = problem.getJsonArray("faults", new JsonArray());
-    for (int fault = 0; fault < Math.min(faults.size(), FAULTS_TOLD); fault++) {
+    for (int fault = 0; fault < Math.min(faults.size(), MAX_FAULTS); fault++) {
       JsonObject each = faults.getJsonObject(fault);
       text.append(System.lineSeparator())
           .append("  - ")

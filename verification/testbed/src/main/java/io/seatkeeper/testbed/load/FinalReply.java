@@ -41,7 +41,7 @@ record FinalReply(
     }
 
     /** The word that histories use. */
-    String word() {
+    String wireName() {
       return word;
     }
   }
@@ -51,7 +51,7 @@ record FinalReply(
   }
 
   /** Returns the latency from the intended send time, including retries. */
-  long nanos() {
+  long latencyNanos() {
     return endNanos - startNanos;
   }
 }

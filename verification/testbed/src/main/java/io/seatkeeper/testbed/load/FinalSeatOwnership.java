@@ -13,11 +13,11 @@ import java.util.concurrent.TimeUnit;
 /**
  * The server's final state: the owner of each object, and the map that should agree with it.
  *
- * @param quiet whether the map and every page of owners show one version of the event, so that they
- *     may be compared
+ * @param stable whether the map and every page of owners show one version of the event, so that
+ *     they may be compared
  */
 record FinalSeatOwnership(
-    ClientVenueModel house, SeatMapSnapshot map, List<Owned> owned, boolean quiet) {
+    ClientVenueModel venue, SeatMapSnapshot map, List<OwnerShare> owned, boolean stable) {
   private static final int PAGE = 1_000;
 
   /** Longer than a node caches a map. */
@@ -30,14 +30,14 @@ record FinalSeatOwnership(
    * @param order empty for a hold
    * @param token the short name of a hold's token; empty for a booking
    */
-  record Owned(String label, boolean booked, String order, String token, int quantity) {}
+  record OwnerShare(String label, boolean booked, String order, String token, int quantity) {}
 
   FinalSeatOwnership {
     owned = List.copyOf(owned);
   }
 
   /** All owners, page by page, and the event's version on each page. */
-  private record Owners(List<Owned> owned, Set<Long> versions) {}
+  private record Owners(List<OwnerShare> owned, Set<Long> versions) {}
 
   /**
    * Reads the map and the owners, at least as new as the token, until their versions agree or time
@@ -45,33 +45,34 @@ record FinalSeatOwnership(
    */
   static FinalSeatOwnership read(
       RetryingCaller caller,
-      ClientVenueModel house,
+      ClientVenueModel venue,
       String event,
       NewestCausalToken newest,
-      long patienceMillis)
+      long timeoutMillis)
       throws IOException, InterruptedException {
     long startNanos = System.nanoTime();
     String path = "/v1/events/" + event;
     String token = newest.token();
     while (true) {
-      SeatMapSnapshot map = readMap(caller, house, path, token);
+      SeatMapSnapshot map = readMap(caller, venue, path, token);
       Owners owners = readOwners(caller, path, token);
       boolean quiet = owners.versions().equals(Set.of(map.version()));
       long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
-      if (quiet || elapsedMillis >= patienceMillis) {
-        return new FinalSeatOwnership(house, map, owners.owned(), quiet);
+      if (quiet || elapsedMillis >= timeoutMillis) {
+        return new FinalSeatOwnership(venue, map, owners.owned(), quiet);
       }
       Thread.sleep(PAUSE_MILLIS);
     }
   }
 
   /** Records the owners as a read with the newest causal token. */
-  void tell(HistoryRecorder history, String token, long startNanos) throws InterruptedException {
-    if (!history.isKept()) {
+  void recordInHistory(HistoryRecorder history, String token, long startNanos)
+      throws InterruptedException {
+    if (!history.isRecording()) {
       return;
     }
     JsonArray saw = new JsonArray();
-    for (Owned each : owned) {
+    for (OwnerShare each : owned) {
       JsonObject share = new JsonObject().put("label", each.label());
       share.put("status", each.booked() ? "booked" : "held");
       if (!each.order().isEmpty()) {
@@ -88,24 +89,24 @@ record FinalSeatOwnership(
     long endNanos = System.nanoTime();
     FinalReply reply =
         new FinalReply(FinalReply.Verdict.OK, 200, "", "", "", 1, startNanos, endNanos, 0, false);
-    history.read(SeatMapHistory.WATCHER, "owners", "newest", token, "", saw, reply);
+    history.recordRead(SeatMapHistory.WATCHER, "owners", "newest", token, "", saw, reply);
   }
 
   private static SeatMapSnapshot readMap(
-      RetryingCaller caller, ClientVenueModel house, String path, String token)
+      RetryingCaller caller, ClientVenueModel venue, String path, String token)
       throws IOException, InterruptedException {
-    return SeatMapSnapshot.parse(house, get(caller, path + "/objects", token));
+    return SeatMapSnapshot.parse(venue, fetchBody(caller, path + "/objects", token));
   }
 
   private static Owners readOwners(RetryingCaller caller, String path, String token)
       throws IOException, InterruptedException {
-    List<Owned> owned = new ArrayList<>();
+    List<OwnerShare> owned = new ArrayList<>();
     Set<Long> versions = new HashSet<>();
     String after = "";
     while (true) {
       JsonObject page;
       try {
-        page = new JsonObject(get(caller, path + "/owners?limit=" + PAGE + after, token));
+        page = new JsonObject(fetchBody(caller, path + "/owners?limit=" + PAGE + after, token));
       } catch (DecodeException e) {
         throw new IOException("a page of owners is no JSON", e);
       }
@@ -113,7 +114,7 @@ record FinalSeatOwnership(
       for (Object each : page.getJsonArray("items", new JsonArray())) {
         JsonObject item = (JsonObject) each;
         owned.add(
-            new Owned(
+            new OwnerShare(
                 item.getString("label"),
                 "booked".equals(item.getString("status")),
                 item.getString("order", ""),
@@ -128,9 +129,9 @@ record FinalSeatOwnership(
     }
   }
 
-  private static String get(RetryingCaller caller, String path, String token)
+  private static String fetchBody(RetryingCaller caller, String path, String token)
       throws IOException, InterruptedException {
-    FinalReply reply = caller.call(LoadHttpRequest.get(path).notBefore(token), () -> 0.5);
+    FinalReply reply = caller.call(LoadHttpRequest.get(path).withCausalToken(token), () -> 0.5);
     if (!reply.ok()) {
       throw new IOException("GET " + path + " was answered " + reply.status() + " " + reply.code());
     }

@@ -55,14 +55,14 @@ final class HistoryRecorder implements AutoCloseable {
    * @param holdToken the token that a booking takes from; empty for everything else
    * @param places the places named in the request; for {@code best} none
    */
-  record Asked(
+  record WriteRequest(
       int fan,
       String operation,
       String key,
       String subject,
       String holdToken,
       List<ObjectQuantity> places) {
-    Asked {
+    WriteRequest {
       places = List.copyOf(places);
     }
   }
@@ -76,11 +76,11 @@ final class HistoryRecorder implements AutoCloseable {
    *
    * @throws IOException when the file cannot be written
    */
-  static HistoryRecorder to(Path file, String event, int fans, ClientVenueModel venue)
+  static HistoryRecorder open(Path file, String event, int fans, ClientVenueModel venue)
       throws IOException {
     JsonObject areas = new JsonObject();
     for (int object = 0; object < venue.objectCount(); object++) {
-      if (venue.area(object)) {
+      if (venue.isArea(object)) {
         areas.put(venue.label(object), venue.capacity(object));
       }
     }
@@ -102,11 +102,11 @@ final class HistoryRecorder implements AutoCloseable {
     return history;
   }
 
-  boolean isKept() {
+  boolean isRecording() {
     return writer != null && !closed;
   }
 
-  void begin() {
+  void beginRequest() {
     underWay.incrementAndGet();
   }
 
@@ -115,9 +115,10 @@ final class HistoryRecorder implements AutoCloseable {
    *
    * @param saw the places named in the response
    */
-  void end(Asked asked, List<ObjectQuantity> saw, FinalReply reply) throws InterruptedException {
-    if (isKept()) {
-      JsonObject line = line(asked.fan(), asked.operation(), reply);
+  void endRequest(WriteRequest asked, List<ObjectQuantity> saw, FinalReply reply)
+      throws InterruptedException {
+    if (isRecording()) {
+      JsonObject line = newEntry(asked.fan(), asked.operation(), reply);
       line.put("key", asked.key()).put("subject", asked.subject());
       if (!asked.holdToken().isEmpty()) {
         line.put("holdToken", asked.holdToken());
@@ -131,7 +132,7 @@ final class HistoryRecorder implements AutoCloseable {
         boolean ofEvent = !asked.operation().equals("token") && !asked.operation().equals("end");
         line.put("causal", ofEvent ? reply.causalToken() : "");
       }
-      answered(line, reply);
+      addResponseFields(line, reply);
       lines.put(line.encode());
     }
     underWay.decrementAndGet();
@@ -146,7 +147,7 @@ final class HistoryRecorder implements AutoCloseable {
    * @param causal the causal token that the response gave; empty for none
    * @param saw what the response shows
    */
-  void read(
+  void recordRead(
       int fan,
       String operation,
       String reading,
@@ -155,9 +156,9 @@ final class HistoryRecorder implements AutoCloseable {
       JsonArray saw,
       FinalReply reply)
       throws InterruptedException {
-    if (isKept()) {
+    if (isRecording()) {
       lines.put(
-          line(fan, operation, reply)
+          newEntry(fan, operation, reply)
               .put("reading", reading)
               .put("after", after)
               .put("causal", causal)
@@ -166,19 +167,19 @@ final class HistoryRecorder implements AutoCloseable {
     }
   }
 
-  private JsonObject line(int fan, String operation, FinalReply reply) {
+  private JsonObject newEntry(int fan, String operation, FinalReply reply) {
     return new JsonObject()
         .put("fan", fan)
         .put("operation", operation)
-        .put("startMicros", micros(reply.startNanos()))
-        .put("endMicros", micros(reply.endNanos()))
-        .put("outcome", reply.verdict().word())
+        .put("startMicros", microsSinceStart(reply.startNanos()))
+        .put("endMicros", microsSinceStart(reply.endNanos()))
+        .put("outcome", reply.verdict().wireName())
         .put("status", reply.status())
         .put("code", reply.code())
         .put("sends", reply.sends());
   }
 
-  private static void answered(JsonObject line, FinalReply reply) {
+  private static void addResponseFields(JsonObject line, FinalReply reply) {
     if (reply.uncertain()) {
       line.put("uncertain", true);
     }
@@ -196,7 +197,7 @@ final class HistoryRecorder implements AutoCloseable {
     }
   }
 
-  private long micros(long nanos) {
+  private long microsSinceStart(long nanos) {
     return Math.max(0, TimeUnit.NANOSECONDS.toMicros(nanos - startNanos));
   }
 

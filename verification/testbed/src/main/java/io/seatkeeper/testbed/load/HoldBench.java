@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
  * node responds, so there are no conflicts or rejections.
  */
 public final class HoldBench {
-  private static final long LONGEST_MICROS = TimeUnit.MINUTES.toMicros(1);
+  private static final long MAX_MICROS = TimeUnit.MINUTES.toMicros(1);
   private static final long HOLD_MILLIS = TimeUnit.MINUTES.toMillis(15);
 
   private final Options options;
   private final String event;
   private final String run;
   private final LongAdder requests = new LongAdder();
-  private final Histogram micros = new ConcurrentHistogram(LONGEST_MICROS, 3);
+  private final Histogram micros = new ConcurrentHistogram(MAX_MICROS, 3);
   private final AtomicReference<@Nullable String> failure = new AtomicReference<>();
   private long measureFromNanos;
   private long endNanos;
@@ -104,15 +104,15 @@ public final class HoldBench {
   private List<String> freeSeats(ConnectionPool pool)
       throws IOException, OnSaleException, InterruptedException {
     ClientVenueModel venue =
-        ChartResponseParser.read(body(pool, LoadHttpRequest.get(event + "/chart")));
+        ChartResponseParser.parse(fetchBody(pool, LoadHttpRequest.get(event + "/chart")));
     SeatMapSnapshot map =
-        SeatMapSnapshot.parse(venue, body(pool, LoadHttpRequest.get(event + "/objects")));
+        SeatMapSnapshot.parse(venue, fetchBody(pool, LoadHttpRequest.get(event + "/objects")));
     return map.freeLabels(venue);
   }
 
-  private static String body(ConnectionPool pool, LoadHttpRequest request)
+  private static String fetchBody(ConnectionPool pool, LoadHttpRequest request)
       throws IOException, OnSaleException, InterruptedException {
-    LoadHttpResponse response = pool.exchange(request).answer();
+    LoadHttpResponse response = pool.exchange(request).response();
     if (response.status() >= 300) {
       throw new OnSaleException(
           request.method()
@@ -142,7 +142,7 @@ public final class HoldBench {
     @Override
     public void run() {
       try {
-        String token = token();
+        String token = fetchHoldToken();
         JsonObject body =
             new JsonObject()
                 .put("holdToken", token)
@@ -153,8 +153,8 @@ public final class HoldBench {
         String release = body.encode();
         String hold = body.put("ignoreChannels", true).encode();
         while (failure.get() == null && System.nanoTime() < endNanos) {
-          timed("/holds", hold);
-          timed("/releases", release);
+          sendTimed("/holds", hold);
+          sendTimed("/releases", release);
         }
       } catch (IOException | OnSaleException | DecodeException e) {
         failure.compareAndSet(null, String.valueOf(e.getMessage()));
@@ -163,21 +163,21 @@ public final class HoldBench {
       }
     }
 
-    private String token() throws IOException, OnSaleException, InterruptedException {
+    private String fetchHoldToken() throws IOException, OnSaleException, InterruptedException {
       String asked = new JsonObject().put("holdMillis", HOLD_MILLIS).encode();
-      String made = body(pool, LoadHttpRequest.post("/v1/hold-tokens", nextKey(), asked));
+      String made = fetchBody(pool, LoadHttpRequest.post("/v1/hold-tokens", nextKey(), asked));
       return new JsonObject(made).getString("holdToken");
     }
 
-    private void timed(String path, String asked)
+    private void sendTimed(String path, String asked)
         throws IOException, OnSaleException, InterruptedException {
       long startNanos = System.nanoTime();
-      body(pool, LoadHttpRequest.post(event + path, nextKey(), asked));
+      fetchBody(pool, LoadHttpRequest.post(event + path, nextKey(), asked));
       long nowNanos = System.nanoTime();
       if (startNanos >= measureFromNanos && nowNanos <= endNanos) {
         requests.increment();
         long taken = TimeUnit.NANOSECONDS.toMicros(nowNanos - startNanos);
-        micros.recordValue(Math.clamp(taken, 0, LONGEST_MICROS));
+        micros.recordValue(Math.clamp(taken, 0, MAX_MICROS));
       }
     }
 

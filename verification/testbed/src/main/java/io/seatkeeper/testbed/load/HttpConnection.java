@@ -39,12 +39,12 @@ final class HttpConnection implements AutoCloseable {
   }
 
   /** Connects. The response timeout applies to each read. */
-  static HttpConnection open(InetSocketAddress address, int connectMillis, int answerMillis)
+  static HttpConnection open(InetSocketAddress address, int connectMillis, int responseMillis)
       throws NotSentException {
     Socket socket = new Socket();
     try {
       socket.setTcpNoDelay(true);
-      socket.setSoTimeout(answerMillis);
+      socket.setSoTimeout(responseMillis);
       socket.connect(address, connectMillis);
       return new HttpConnection(socket);
     } catch (IOException e) {
@@ -67,14 +67,14 @@ final class HttpConnection implements AutoCloseable {
       return false;
     }
     try {
-      int answerMillis = socket.getSoTimeout();
+      int responseMillis = socket.getSoTimeout();
       socket.setSoTimeout(1);
       try {
         // An end, or bytes that nobody asked for: neither leaves it fit for use.
         int _ = input.read(buffer, 0, 1);
         return false;
       } catch (SocketTimeoutException _) {
-        socket.setSoTimeout(answerMillis);
+        socket.setSoTimeout(responseMillis);
         return true;
       }
     } catch (IOException _) {
@@ -92,7 +92,7 @@ final class HttpConnection implements AutoCloseable {
     reusable = false;
     output.write(request);
     String[] head = readHead();
-    int status = status(head[0]);
+    int status = parseStatus(head[0]);
     long length = -1;
     boolean chunked = false;
     boolean close = false;
@@ -106,12 +106,12 @@ final class HttpConnection implements AutoCloseable {
       }
       String value = head[line].substring(colon + 1).strip();
       switch (head[line].substring(0, colon).toLowerCase(Locale.ROOT)) {
-        case "content-length" -> length = number(value, 10);
+        case "content-length" -> length = parseNumber(value, 10);
         case "transfer-encoding" -> chunked = value.equalsIgnoreCase("chunked");
         case "connection" -> close = value.equalsIgnoreCase("close");
         case "etag" -> entityTag = value;
         case "seatkeeper-token" -> causalToken = value;
-        case "retry-after" -> retryAfterMillis = 1000 * number(value, 10);
+        case "retry-after" -> retryAfterMillis = 1000 * parseNumber(value, 10);
         default -> {
           // Of no interest to a fan.
         }
@@ -141,7 +141,7 @@ final class HttpConnection implements AutoCloseable {
     while (true) {
       String size = readLine();
       int extension = size.indexOf(';');
-      long length = number(extension < 0 ? size : size.substring(0, extension), 16);
+      long length = parseNumber(extension < 0 ? size : size.substring(0, extension), 16);
       if (length > MAX_BODY_BYTES - body.size()) {
         throw new IOException("an answer longer than " + MAX_BODY_BYTES + " bytes is not read");
       }
@@ -169,7 +169,7 @@ final class HttpConnection implements AutoCloseable {
       if (offset > MAX_HEAD_BYTES) {
         throw new IOException("an answer's head is longer than " + MAX_HEAD_BYTES + " bytes");
       }
-      fill();
+      fillBuffer();
       scanned = start + offset;
     }
   }
@@ -188,7 +188,7 @@ final class HttpConnection implements AutoCloseable {
       if (scanned > MAX_HEAD_BYTES) {
         throw new IOException("a chunk's head is longer than " + MAX_HEAD_BYTES + " bytes");
       }
-      fill();
+      fillBuffer();
     }
   }
 
@@ -209,7 +209,7 @@ final class HttpConnection implements AutoCloseable {
   }
 
   /** Reads at least one more byte behind those not used yet, moving them to the front. */
-  private void fill() throws IOException {
+  private void fillBuffer() throws IOException {
     if (start > 0) {
       System.arraycopy(buffer, start, buffer, 0, end - start);
       end -= start;
@@ -225,14 +225,14 @@ final class HttpConnection implements AutoCloseable {
     end += got;
   }
 
-  private static int status(String line) throws IOException {
+  private static int parseStatus(String line) throws IOException {
     if (!line.startsWith("HTTP/1.1 ") || line.length() < 12) {
       throw new IOException("not an HTTP/1.1 answer: " + line);
     }
-    return (int) number(line.substring(9, 12), 10);
+    return (int) parseNumber(line.substring(9, 12), 10);
   }
 
-  private static long number(String text, int radix) throws IOException {
+  private static long parseNumber(String text, int radix) throws IOException {
     try {
       long number = Long.parseLong(text.strip(), radix);
       if (number < 0) {

@@ -50,7 +50,7 @@ final class LoadEventSupply implements AutoCloseable {
     this.chart = chart;
     this.run = run;
     this.pairs = pairs;
-    this.organiser = Thread.ofVirtual().name("organiser").unstarted(this::organise);
+    this.organiser = Thread.ofVirtual().name("organiser").unstarted(this::replenishEvents);
   }
 
   /**
@@ -64,11 +64,12 @@ final class LoadEventSupply implements AutoCloseable {
     RetryingCaller caller =
         new RetryingCaller(pool, BuyerRetryPolicy.PATIENT, new LoadStatistics());
     try {
-      String first = create(caller, chart, run, 0);
+      String first = createEvent(caller, chart, run, 0);
       ClientVenueModel venue =
-          ChartResponseParser.read(
-              ok(caller, LoadHttpRequest.get("/v1/events/" + first + "/chart")));
-      LoadEventSupply shows = new LoadEventSupply(pool, caller, chart, run, pairs(venue));
+          ChartResponseParser.parse(
+              callOrFail(caller, LoadHttpRequest.get("/v1/events/" + first + "/chart")));
+      LoadEventSupply shows =
+          new LoadEventSupply(pool, caller, chart, run, shuffledSeatPairs(venue));
       shows.ahead.add(new OverloadTestEvent(first, shows.pairs));
       shows.created = 1;
       shows.wanted.release(AHEAD - 1);
@@ -84,10 +85,10 @@ final class LoadEventSupply implements AutoCloseable {
   }
 
   /** Returns adjacent pairs in a fixed, shuffled order. */
-  private static List<byte[]> pairs(ClientVenueModel venue) throws OnSaleException {
+  private static List<byte[]> shuffledSeatPairs(ClientVenueModel venue) throws OnSaleException {
     List<byte[]> pairs = new ArrayList<>();
     for (int seat = 0; seat + 1 < venue.objectCount(); seat++) {
-      if (!venue.area(seat) && seat + 1 < venue.runEnd(seat)) {
+      if (!venue.isArea(seat) && seat + 1 < venue.runEnd(seat)) {
         List<ObjectQuantity> two =
             List.of(
                 new ObjectQuantity(venue.label(seat), 1),
@@ -103,15 +104,15 @@ final class LoadEventSupply implements AutoCloseable {
     return List.copyOf(pairs);
   }
 
-  private static String create(RetryingCaller caller, String chart, String run, int number)
+  private static String createEvent(RetryingCaller caller, String chart, String run, int number)
       throws OnSaleException, InterruptedException {
     String event = run + "-" + number;
     JsonObject body = new JsonObject().put("key", event).put("chart", chart).put("name", event);
-    ok(caller, LoadHttpRequest.post("/v1/events", event, body.encode()));
+    callOrFail(caller, LoadHttpRequest.post("/v1/events", event, body.encode()));
     return event;
   }
 
-  private static String ok(RetryingCaller caller, LoadHttpRequest request)
+  private static String callOrFail(RetryingCaller caller, LoadHttpRequest request)
       throws OnSaleException, InterruptedException {
     FinalReply reply = caller.call(request, () -> 0.5);
     if (!reply.ok()) {
@@ -127,7 +128,7 @@ final class LoadEventSupply implements AutoCloseable {
     return reply.body();
   }
 
-  private void organise() {
+  private void replenishEvents() {
     try {
       while (true) {
         wanted.acquire();
@@ -141,7 +142,7 @@ final class LoadEventSupply implements AutoCloseable {
   }
 
   private synchronized void putOnSale() throws OnSaleException, InterruptedException {
-    ahead.add(new OverloadTestEvent(create(caller, chart, run, created), pairs));
+    ahead.add(new OverloadTestEvent(createEvent(caller, chart, run, created), pairs));
     created++;
   }
 
@@ -150,7 +151,7 @@ final class LoadEventSupply implements AutoCloseable {
    *
    * @throws IOException when there will be none
    */
-  OverloadTestEvent.@Nullable Pair take() throws IOException {
+  OverloadTestEvent.@Nullable Pair takeSeatPair() throws IOException {
     if (!givenBack.isEmpty()) {
       return givenBack.pop();
     }
@@ -170,29 +171,29 @@ final class LoadEventSupply implements AutoCloseable {
       current = next;
       taken = 0;
     }
-    return current.pair(taken++);
+    return current.seatPair(taken++);
   }
 
   /** Creates enough events in advance, which would be too slow under overload. */
-  void prepare(long seats) throws OnSaleException, InterruptedException {
+  void createEventsFor(long seats) throws OnSaleException, InterruptedException {
     long shows = AHEAD + Math.ceilDiv(seats, 2L * pairs.size());
     while (ahead.size() < shows) {
       putOnSale();
     }
   }
 
-  void giveBack(OverloadTestEvent.Pair seats) {
+  void returnSeatPair(OverloadTestEvent.Pair seats) {
     givenBack.push(seats);
   }
 
   /** Deletes and purges the used events, so that each phase starts with the same memory. */
-  void endOld() throws OnSaleException, InterruptedException {
+  void deleteUsedEvents() throws OnSaleException, InterruptedException {
     givenBack.clear();
     loadEvent = null;
     for (OverloadTestEvent each : old) {
-      ok(caller, LoadHttpRequest.delete("/v1/events/" + each.event()));
+      callOrFail(caller, LoadHttpRequest.delete("/v1/events/" + each.key()));
       // A node of an older build has forgotten it by now, and refuses.
-      var _ = caller.call(LoadHttpRequest.delete("/v1/deleted-events/" + each.event()), () -> 0.5);
+      var _ = caller.call(LoadHttpRequest.delete("/v1/deleted-events/" + each.key()), () -> 0.5);
     }
     old.clear();
   }

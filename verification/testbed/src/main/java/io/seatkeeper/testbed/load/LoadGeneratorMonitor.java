@@ -27,7 +27,7 @@ final class LoadGeneratorMonitor {
     // The first answer is about the time before.
     double _ = machine.getCpuLoad();
     // Fans are virtual threads: what delays them delays this one.
-    this.sleeper = Thread.ofVirtual().name("strain gauge").unstarted(this::watch);
+    this.sleeper = Thread.ofVirtual().name("strain gauge").unstarted(this::sampleLoop);
   }
 
   static LoadGeneratorMonitor start() {
@@ -36,15 +36,15 @@ final class LoadGeneratorMonitor {
     return monitor;
   }
 
-  private void watch() {
+  private void sampleLoop() {
     try {
       while (true) {
         long wantedNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAKE_MILLIS);
         Thread.sleep(WAKE_MILLIS);
         long nowNanos = System.nanoTime();
-        woke(nowNanos - wantedNanos);
+        recordWakeDelay(nowNanos - wantedNanos);
         if (nowNanos - lookedNanos >= LOOK_NANOS) {
-          look(nowNanos);
+          sampleCpuLoad(nowNanos);
         }
       }
     } catch (InterruptedException _) {
@@ -52,12 +52,12 @@ final class LoadGeneratorMonitor {
     }
   }
 
-  private synchronized void woke(long lateNanos) {
+  private synchronized void recordWakeDelay(long lateNanos) {
     long micros = TimeUnit.NANOSECONDS.toMicros(Math.max(0, lateNanos));
     lateMicros.recordValue(Math.min(micros, lateMicros.getHighestTrackableValue()));
   }
 
-  private synchronized void look(long nowNanos) {
+  private synchronized void sampleCpuLoad(long nowNanos) {
     double load = machine.getCpuLoad();
     // Not every system says it, and none when it was asked only just now.
     if (load >= 0) {
@@ -68,10 +68,10 @@ final class LoadGeneratorMonitor {
   }
 
   /** Ends the measurement. */
-  synchronized LoadGeneratorUsage read() {
+  synchronized LoadGeneratorUsage stopAndReport() {
     sleeper.interrupt();
     long nowNanos = System.nanoTime();
-    look(nowNanos);
+    sampleCpuLoad(nowNanos);
     long cpuNanos = machine.getProcessCpuTime() - startCpuNanos;
     double wholeNanos =
         (double) Math.max(1, nowNanos - startNanos) * machine.getAvailableProcessors();

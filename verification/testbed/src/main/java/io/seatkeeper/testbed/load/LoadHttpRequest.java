@@ -24,7 +24,7 @@ record LoadHttpRequest(
     return new LoadHttpRequest("GET", path, "", "", "", "");
   }
 
-  static LoadHttpRequest getUnlessSame(String path, String entityTag) {
+  static LoadHttpRequest getIfNoneMatch(String path, String entityTag) {
     return new LoadHttpRequest("GET", path, "", entityTag, "", "");
   }
 
@@ -44,7 +44,7 @@ record LoadHttpRequest(
     return new LoadHttpRequest("DELETE", path, "", "", "", "");
   }
 
-  LoadHttpRequest notBefore(String token) {
+  LoadHttpRequest withCausalToken(String token) {
     return new LoadHttpRequest(method, path, idempotencyKey, entityTag, token, body);
   }
 

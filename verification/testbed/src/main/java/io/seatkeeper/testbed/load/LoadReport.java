@@ -51,13 +51,14 @@ public record LoadReport(
   }
 
   /** Returns a copy in which unsold seats are a fault. */
-  public LoadReport demandingAll() {
+  public LoadReport requiringSoldOut() {
     return soldOut
         ? this
-        : with((seats - sold) + " of " + seats + " places were not sold before the sale ended");
+        : withFault(
+            (seats - sold) + " of " + seats + " places were not sold before the sale ended");
   }
 
-  private LoadReport with(String fault) {
+  private LoadReport withFault(String fault) {
     List<String> more = new ArrayList<>(faults);
     more.add(fault);
     return new LoadReport(
@@ -89,14 +90,14 @@ public record LoadReport(
 
   /** One JSON object on one line, its fields in a fixed order. */
   public String json() {
-    return fields().encode();
+    return toJsonObject().encode();
   }
 
   public String jsonWith(String name, long figure) {
-    return fields().put(name, figure).encode();
+    return toJsonObject().put(name, figure).encode();
   }
 
-  private JsonObject fields() {
+  private JsonObject toJsonObject() {
     JsonObject byCode = new JsonObject();
     refusals.entrySet().stream()
         .sorted(Map.Entry.comparingByKey())

@@ -11,7 +11,7 @@ import org.HdrHistogram.Histogram;
 
 /** The counters and latencies of one run, updated by all buyers. */
 final class LoadStatistics {
-  private static final long LONGEST_MICROS = TimeUnit.HOURS.toMicros(1);
+  private static final long MAX_MICROS = TimeUnit.HOURS.toMicros(1);
 
   private final LongAdder attempts = new LongAdder();
   private final LongAdder holds = new LongAdder();
@@ -20,9 +20,9 @@ final class LoadStatistics {
   private final LongAdder retries = new LongAdder();
   private final LongAdder lostConnections = new LongAdder();
   private final LongAdder askedToWait = new LongAdder();
-  private final Map<String, LongAdder> refusals = new ConcurrentHashMap<>();
-  private final Histogram holdMicros = new ConcurrentHistogram(LONGEST_MICROS, 3);
-  private final Histogram holdWireMicros = new ConcurrentHistogram(LONGEST_MICROS, 3);
+  private final Map<String, LongAdder> rejections = new ConcurrentHashMap<>();
+  private final Histogram holdMicros = new ConcurrentHistogram(MAX_MICROS, 3);
+  private final Histogram holdWireMicros = new ConcurrentHistogram(MAX_MICROS, 3);
   private final AtomicLong lastSaleNanos = new AtomicLong(Long.MIN_VALUE);
 
   void add(LoadStatistics other) {
@@ -33,58 +33,58 @@ final class LoadStatistics {
     retries.add(other.retries.sum());
     lostConnections.add(other.lostConnections.sum());
     askedToWait.add(other.askedToWait.sum());
-    other.refusals.forEach(
-        (code, count) -> refusals.computeIfAbsent(code, _ -> new LongAdder()).add(count.sum()));
+    other.rejections.forEach(
+        (code, count) -> rejections.computeIfAbsent(code, _ -> new LongAdder()).add(count.sum()));
     holdMicros.add(other.holdMicros);
     holdWireMicros.add(other.holdWireMicros);
     lastSaleNanos.accumulateAndGet(other.lastSaleNanos.get(), Math::max);
   }
 
   /** A hold request has ended, retries included. */
-  void holdEnded(FinalReply reply) {
+  void recordHold(FinalReply reply) {
     attempts.increment();
     if (reply.ok()) {
       holds.increment();
-      holdMicros.recordValue(micros(reply.nanos()));
+      holdMicros.recordValue(micros(reply.latencyNanos()));
       holdWireMicros.recordValue(micros(reply.wireNanos()));
     }
-    ended(reply);
+    recordOutcome(reply);
   }
 
   /** A booking request has ended, retries included. */
-  void bookingEnded(FinalReply reply) {
+  void recordBooking(FinalReply reply) {
     if (reply.ok()) {
       bookings.increment();
       lastSaleNanos.accumulateAndGet(reply.endNanos(), Math::max);
     }
-    ended(reply);
+    recordOutcome(reply);
   }
 
   /** Any other request has ended, retries included. */
-  void ended(FinalReply reply) {
+  void recordOutcome(FinalReply reply) {
     switch (reply.verdict()) {
       case OK -> {
         // Counted by kind.
       }
-      case FAILED -> refusals.computeIfAbsent(reply.code(), _ -> new LongAdder()).increment();
+      case FAILED -> rejections.computeIfAbsent(reply.code(), _ -> new LongAdder()).increment();
       case UNKNOWN -> unknown.increment();
     }
   }
 
-  void retried() {
+  void recordRetry() {
     retries.increment();
   }
 
-  void connectionLost() {
+  void recordLostConnection() {
     lostConnections.increment();
   }
 
-  void askedToWait() {
+  void recordRetryAfter() {
     askedToWait.increment();
   }
 
   private static long micros(long nanos) {
-    return Math.clamp(TimeUnit.NANOSECONDS.toMicros(nanos), 0, LONGEST_MICROS);
+    return Math.clamp(TimeUnit.NANOSECONDS.toMicros(nanos), 0, MAX_MICROS);
   }
 
   long attempts() {
@@ -102,7 +102,7 @@ final class LoadStatistics {
   }
 
   /** Requests with an unknown outcome. */
-  long unknown() {
+  long unknownOutcomes() {
     return unknown.sum();
   }
 
@@ -114,19 +114,19 @@ final class LoadStatistics {
     return lostConnections.sum();
   }
 
-  long askedToWaitCount() {
+  long retryAfterCount() {
     return askedToWait.sum();
   }
 
   /** Rejected requests by code, in the order of the codes. */
-  Map<String, Long> refusals() {
+  Map<String, Long> rejectionsByCode() {
     Map<String, Long> counted = new TreeMap<>();
-    refusals.forEach((code, count) -> counted.put(code, count.sum()));
+    rejections.forEach((code, count) -> counted.put(code, count.sum()));
     return counted;
   }
 
-  long refusalCount() {
-    return refusals.values().stream().mapToLong(LongAdder::sum).sum();
+  long rejectionCount() {
+    return rejections.values().stream().mapToLong(LongAdder::sum).sum();
   }
 
   /** Returns the time of the last acknowledged booking, or the default if there was none. */

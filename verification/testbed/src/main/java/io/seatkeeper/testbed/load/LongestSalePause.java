@@ -18,7 +18,7 @@ final class LongestSalePause {
    * @param wanted whether the sale wants buyers now
    * @param lastSaleNanos the start time if nothing was sold yet
    */
-  void look(boolean wanted, long lastSaleNanos, long nowNanos) {
+  void sample(boolean wanted, long lastSaleNanos, long nowNanos) {
     if (!wanted) {
       sinceNanos = nowNanos;
     } else if (lastSaleNanos - sinceNanos > 0) {

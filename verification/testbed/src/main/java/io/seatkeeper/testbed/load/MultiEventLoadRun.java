@@ -35,8 +35,8 @@ public final class MultiEventLoadRun implements AutoCloseable {
     try {
       // All events' fans together open no more than one process can.
       OnSaleOptions possible =
-          options.within(SimulatedBuyerPool.mostConnections(options.urls().size()));
-      for (OnSaleOptions each : possible.each(events)) {
+          options.withMaxConnections(SimulatedBuyerPool.maxConnections(options.urls().size()));
+      for (OnSaleOptions each : possible.splitByEvent(events)) {
         if (opened.sales.containsKey(each.event())) {
           throw new OnSaleException("The event " + each.event() + " is named twice. Name it once.");
         }
@@ -58,7 +58,8 @@ public final class MultiEventLoadRun implements AutoCloseable {
     Map<String, CompletableFuture<SaleResult>> running = new LinkedHashMap<>();
     sales.forEach(
         (event, onSaleLoadRun) ->
-            running.put(event, BackgroundTask.start("sale of " + event, onSaleLoadRun::end)));
+            running.put(
+                event, BackgroundTask.start("sale of " + event, onSaleLoadRun::sellAndVerify)));
     List<SaleResult> endings = new ArrayList<>();
     Map<String, LoadReport> byEvent = new LinkedHashMap<>();
     for (Map.Entry<String, CompletableFuture<SaleResult>> each : running.entrySet()) {
@@ -104,7 +105,7 @@ public final class MultiEventLoadRun implements AutoCloseable {
 
   public SaleProgress progress() {
     LoadStatistics statistics = new LoadStatistics();
-    sales.values().forEach(onSaleLoadRun -> statistics.add(onSaleLoadRun.figures()));
+    sales.values().forEach(onSaleLoadRun -> statistics.add(onSaleLoadRun.statistics()));
     return SaleProgress.sum(
         sales.values().stream().map(OnSaleLoadRun::progress).toList(), statistics);
   }

@@ -15,7 +15,7 @@ final class NewestCausalToken {
   private String newest = "";
 
   /** Ignores an empty token. */
-  synchronized void seen(String token) {
+  synchronized void update(String token) {
     if (!token.isEmpty() && !token.equals(newest)) {
       newest = newer(newest, token);
     }

@@ -55,11 +55,11 @@ final class NodeEndpointHealth {
   }
 
   /** Returns the remaining backoff; 0 or less for none. */
-  synchronized long avoidedNanos(long nowNanos) {
+  synchronized long backoffNanos(long nowNanos) {
     return avoidedUntilNanos - nowNanos;
   }
 
-  synchronized void answered() {
+  synchronized void recordSuccess() {
     failures = 0;
     answeredNanos = System.nanoTime();
     avoidedUntilNanos = answeredNanos;
@@ -69,14 +69,14 @@ final class NodeEndpointHealth {
    * Counts as a failure only if the node has responded to nobody since then; otherwise it is just
    * busy.
    */
-  synchronized void silent(long ofGeneration, long sinceNanos) {
+  synchronized void recordTimeout(long ofGeneration, long sinceNanos) {
     if (answeredNanos - sinceNanos < 0) {
-      failed(ofGeneration);
+      recordFailure(ofGeneration);
     }
   }
 
   /** Ignores failures of an earlier generation's connections. */
-  synchronized void failed(long ofGeneration) {
+  synchronized void recordFailure(long ofGeneration) {
     if (ofGeneration != generation) {
       return;
     }

@@ -19,9 +19,9 @@ final class NonBlockingConnection<P> implements AutoCloseable {
 
   private final SocketChannel channel;
 
-  private byte[] begun = NOTHING;
+  private byte[] partialResponse = NOTHING;
 
-  private @Nullable P person;
+  private @Nullable P client;
 
   private NonBlockingConnection(SocketChannel channel) {
     this.channel = channel;
@@ -29,12 +29,12 @@ final class NonBlockingConnection<P> implements AutoCloseable {
 
   /** Connects, and has a selector tell when a response comes: the connection is its attachment. */
   static <P> NonBlockingConnection<P> open(
-      InetSocketAddress to, NonBlockingConnectionPool.Greeting greeting, Selector selector)
+      InetSocketAddress to, NonBlockingConnectionPool.Handshake greeting, Selector selector)
       throws IOException {
     SocketChannel channel = SocketChannel.open(to);
     try {
       channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-      greeting.greet(channel);
+      greeting.perform(channel);
       channel.configureBlocking(false);
       NonBlockingConnection<P> connection = new NonBlockingConnection<>(channel);
       channel.register(selector, SelectionKey.OP_READ, connection);
@@ -50,7 +50,7 @@ final class NonBlockingConnection<P> implements AutoCloseable {
    * was read.
    */
   void send(ByteBuffer request, P asking) throws IOException {
-    person = asking;
+    client = asking;
     channel.write(request);
     if (request.hasRemaining()) {
       throw new IOException("the connection does not take a whole request");
@@ -59,20 +59,20 @@ final class NonBlockingConnection<P> implements AutoCloseable {
 
   /** Returns whether the response is complete. The parser belongs to one thread. */
   boolean read(ResponseParser parser) throws IOException {
-    if (channel.read(parser.startWith(begun)) < 0) {
+    if (channel.read(parser.resumeBuffer(partialResponse)) < 0) {
       throw new EOFException("the server has closed the connection");
     }
-    if (parser.complete()) {
-      begun = NOTHING;
+    if (parser.isComplete()) {
+      partialResponse = NOTHING;
       return true;
     }
-    begun = parser.soFar();
+    partialResponse = parser.receivedBytes();
     return false;
   }
 
-  @Nullable P leave() {
-    P waited = person;
-    person = null;
+  @Nullable P detachClient() {
+    P waited = client;
+    client = null;
     return waited;
   }
 

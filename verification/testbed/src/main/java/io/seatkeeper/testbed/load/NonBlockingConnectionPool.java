@@ -20,7 +20,7 @@ import java.util.Set;
  */
 public final class NonBlockingConnectionPool<P> implements AutoCloseable {
   private final List<InetSocketAddress> addresses;
-  private final Greeting greeting;
+  private final Handshake greeting;
   private final Selector selector;
   private final ResponseParser parser;
   private final Listener<P> listener;
@@ -31,8 +31,8 @@ public final class NonBlockingConnectionPool<P> implements AutoCloseable {
 
   /** Prepares a new connection. It may block. */
   @FunctionalInterface
-  public interface Greeting {
-    void greet(SocketChannel channel) throws IOException;
+  public interface Handshake {
+    void perform(SocketChannel channel) throws IOException;
   }
 
   public interface Listener<P> {
@@ -41,10 +41,10 @@ public final class NonBlockingConnectionPool<P> implements AutoCloseable {
      *
      * @throws IOException if the response is unexpected
      */
-    void answered(P person) throws IOException;
+    void onResponse(P client) throws IOException;
 
     /** The connection broke: the server may or may not have acted. */
-    void lost(P person) throws IOException;
+    void onConnectionLost(P client) throws IOException;
   }
 
   NonBlockingConnectionPool(InetSocketAddress address, ResponseParser parser, Listener<P> listener)
@@ -55,7 +55,7 @@ public final class NonBlockingConnectionPool<P> implements AutoCloseable {
   /** Creates a pool whose connections go to the addresses in turn. */
   public NonBlockingConnectionPool(
       List<InetSocketAddress> addresses,
-      Greeting greeting,
+      Handshake greeting,
       ResponseParser parser,
       Listener<P> listener)
       throws IOException {
@@ -82,19 +82,19 @@ public final class NonBlockingConnectionPool<P> implements AutoCloseable {
     return !idle.isEmpty();
   }
 
-  int count() {
+  int size() {
     return count;
   }
 
-  public int busy() {
+  public int busyCount() {
     return count - idle.size();
   }
 
   /** Sends a request over a connection that is idle. */
-  public void ask(P person, ByteBuffer request) {
+  public void send(P client, ByteBuffer request) {
     NonBlockingConnection<P> connection = idle.remove();
     try {
-      connection.send(request, person);
+      connection.send(request, client);
     } catch (IOException _) {
       broken.add(connection);
     }
@@ -105,32 +105,32 @@ public final class NonBlockingConnectionPool<P> implements AutoCloseable {
    *
    * @throws IOException if a broken connection cannot be replaced
    */
-  public void hear() throws IOException {
-    selector.select(this::hear, 1);
+  public void poll() throws IOException {
+    selector.select(this::readResponse, 1);
     for (NonBlockingConnection<P> connection : broken) {
       connection.close();
       idle.add(openOne());
-      P person = connection.leave();
-      if (person != null) {
-        listener.lost(person);
+      P client = connection.detachClient();
+      if (client != null) {
+        listener.onConnectionLost(client);
       }
     }
     broken.clear();
   }
 
   @SuppressWarnings("unchecked") // only this puts attachments there
-  private void hear(SelectionKey key) {
+  private void readResponse(SelectionKey key) {
     NonBlockingConnection<P> connection = (NonBlockingConnection<P>) key.attachment();
     try {
       if (!connection.read(parser)) {
         return;
       }
-      P person = connection.leave();
-      if (person == null) {
+      P client = connection.detachClient();
+      if (client == null) {
         throw new IOException("an answer to nobody");
       }
       idle.addFirst(connection);
-      listener.answered(person);
+      listener.onResponse(client);
       if (idle.peekFirst() == connection) {
         // All take their turns: the node closes what is not used for long.
         idle.addLast(idle.removeFirst());

@@ -35,7 +35,7 @@ record ObjectQuantity(String label, int quantity) {
     return objects;
   }
 
-  static int people(List<ObjectQuantity> places) {
+  static int totalQuantity(List<ObjectQuantity> places) {
     return places.stream().mapToInt(ObjectQuantity::quantity).sum();
   }
 }

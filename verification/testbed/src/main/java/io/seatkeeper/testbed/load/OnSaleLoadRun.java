@@ -45,7 +45,7 @@ public final class OnSaleLoadRun implements AutoCloseable {
   private final NewestCausalToken newest = new NewestCausalToken();
   private final BuyerPacer buyerPacer;
   private final HistoryRecorder history;
-  private final @Nullable QueuePoller line;
+  private final @Nullable QueuePoller queue;
   private volatile long startNanos;
   private volatile boolean stopped;
   private volatile boolean outageExpected;
@@ -58,24 +58,24 @@ public final class OnSaleLoadRun implements AutoCloseable {
         new ConnectionPool(options.urls(), options.secretKey(), Math.max(2, options.urls().size()));
     this.caller = new RetryingCaller(watching, BuyerRetryPolicy.PATIENT, statistics);
     String event = "/v1/events/" + options.event();
-    LoadHttpResponse chart = answer(event + "/chart");
+    LoadHttpResponse chart = fetch(event + "/chart");
     // Every owner is named only to the secret key: asking for one tells whether the key is right.
-    answer(event + "/owners?limit=1");
-    this.line = QueuePoller.ifOn(watching, event);
-    this.buyerPacer = line == null ? turnstile() : BuyerPacer.atWaitingRoom(options.fans());
-    ClientVenueModel venue = ChartResponseParser.read(chart.body());
-    LoadHttpResponse first = answer(event + "/objects");
+    fetch(event + "/owners?limit=1");
+    this.queue = QueuePoller.startIfEnabled(watching, event);
+    this.buyerPacer = queue == null ? newPacer() : BuyerPacer.atWaitingRoom(options.fans());
+    ClientVenueModel venue = ChartResponseParser.parse(chart.body());
+    LoadHttpResponse first = fetch(event + "/objects");
     this.history =
         options.history() == null
             ? HistoryRecorder.none()
-            : HistoryRecorder.to(options.history(), options.event(), options.fans(), venue);
+            : HistoryRecorder.open(options.history(), options.event(), options.fans(), venue);
     this.poller =
         new SeatMapPoller(
             watching,
             venue,
             event + "/objects",
             first,
-            hasty() ? HASTY_POLL_MILLIS : LEISURELY_POLL_MILLIS,
+            isUnpaced() ? HASTY_POLL_MILLIS : LEISURELY_POLL_MILLIS,
             new SeatMapHistory(venue, history));
     this.startNanos = System.nanoTime();
   }
@@ -97,35 +97,39 @@ public final class OnSaleLoadRun implements AutoCloseable {
     }
     try {
       return new OnSaleLoadRun(
-          options.within(SimulatedBuyerPool.mostConnections(options.urls().size())));
+          options.withMaxConnections(SimulatedBuyerPool.maxConnections(options.urls().size())));
     } catch (IOException | IllegalArgumentException e) {
       throw new OnSaleException(String.valueOf(e.getMessage()), e);
     } catch (DecodeException | ClassCastException | NullPointerException e) {
       throw new OnSaleException(
-          where(options) + " does not answer as a Seatkeeper node does. Check the URL.", e);
+          formatUrls(options) + " does not answer as a Seatkeeper node does. Check the URL.", e);
     }
   }
 
-  private BuyerPacer turnstile() {
+  private BuyerPacer newPacer() {
     return new BuyerPacer(
-        hasty()
+        isUnpaced()
             ? BuyerPacer.Pace.AT_ONCE
             : BuyerPacer.Pace.evenly(TimeUnit.SECONDS.toMillis(options.paceSeconds())),
         options.fans());
   }
 
-  private LoadHttpResponse answer(String path) throws IOException, InterruptedException {
-    LoadHttpResponse response = watching.exchange(LoadHttpRequest.get(path)).answer();
+  private LoadHttpResponse fetch(String path) throws IOException, InterruptedException {
+    LoadHttpResponse response = watching.exchange(LoadHttpRequest.get(path)).response();
     for (int read = 1; response.status() == 503 && read < FIRST_READS; read++) {
       Thread.sleep(FIRST_READ_PAUSE_MILLIS);
-      response = watching.exchange(LoadHttpRequest.get(path)).answer();
+      response = watching.exchange(LoadHttpRequest.get(path)).response();
     }
     if (response.status() == 401 || response.status() == 403) {
       throw new IOException("The server does not accept the key. Use a secret one.");
     }
     if (response.status() == 404) {
       throw new IOException(
-          "There is no event " + options.event() + " at " + where(options) + ". Check its key.");
+          "There is no event "
+              + options.event()
+              + " at "
+              + formatUrls(options)
+              + ". Check its key.");
     }
     if (response.status() != 200) {
       throw new IOException("GET " + path + " was answered " + response.status() + ".");
@@ -133,11 +137,11 @@ public final class OnSaleLoadRun implements AutoCloseable {
     return response;
   }
 
-  private static String where(OnSaleOptions options) {
+  private static String formatUrls(OnSaleOptions options) {
     return String.join(", ", options.urls().stream().map(URI::toString).toList());
   }
 
-  private boolean hasty() {
+  private boolean isUnpaced() {
     return options.paceSeconds() == 0;
   }
 
@@ -147,38 +151,38 @@ public final class OnSaleLoadRun implements AutoCloseable {
    * @throws OnSaleException when verification is impossible, or the history is incomplete
    */
   public LoadReport run() throws OnSaleException, InterruptedException {
-    return end().report();
+    return sellAndVerify().report();
   }
 
-  SaleResult end() throws OnSaleException, InterruptedException {
-    simulatedBuyerPool.come(sale(), runName);
-    if (line != null) {
-      awaitDoors(line);
+  SaleResult sellAndVerify() throws OnSaleException, InterruptedException {
+    simulatedBuyerPool.startBuyers(sharedBuyerState(), runName);
+    if (queue != null) {
+      awaitAdmission(queue);
     }
     startNanos = System.nanoTime();
     LoadGeneratorMonitor monitor = LoadGeneratorMonitor.start();
     LongestSalePause longestSalePause = new LongestSalePause(startNanos);
-    boolean soldOut = supervise(longestSalePause);
+    boolean soldOut = admitUntilEnd(longestSalePause);
     buyerPacer.close();
-    LoadGeneratorUsage loadGeneratorUsage = monitor.read();
-    simulatedBuyerPool.awaitHome();
+    LoadGeneratorUsage loadGeneratorUsage = monitor.stopAndReport();
+    simulatedBuyerPool.awaitBuyers();
     long lastSaleNanos = statistics.lastSaleNanos(System.nanoTime());
     try {
       // What fans have walked away from still ends meanwhile.
-      SaleConsistencyCount count = count(history, holdMillis() + LAPSE_MILLIS);
+      SaleConsistencyCount count = verifySale(history, holdMillis() + LAPSE_MILLIS);
       history.close();
-      if (count.acknowledged() == 0 && !stopped && poller.view().free() > 0) {
-        count = count.with("nobody was sold anything, although places are free");
+      if (count.acknowledged() == 0 && !stopped && poller.latestSnapshot().free() > 0) {
+        count = count.withFault("nobody was sold anything, although places are free");
       }
       long stoodMillis = TimeUnit.NANOSECONDS.toMillis(longestSalePause.nanos());
       // By then whatever was held has come back twice: what stops the sale is not one slow fan.
       if (stoodMillis >= STANDSTILL_MILLIS + 2 * holdMillis()) {
         count =
-            count.with(
+            count.withFault(
                 "nothing was sold for " + stoodMillis / 1000 + " s although places were free");
       }
       return new SaleResult(
-          poller.house().seats(),
+          poller.venue().totalCapacity(),
           count,
           soldOut,
           options.fans(),
@@ -199,47 +203,48 @@ public final class OnSaleLoadRun implements AutoCloseable {
     return BackgroundTask.start("sale of " + options.event(), this::run);
   }
 
-  private SimulatedBuyer.Sale sale() {
-    SeatChooser chooser = new SeatChooser(poller.house(), options.favour());
+  private SimulatedBuyer.Sale sharedBuyerState() {
+    SeatChooser chooser = new SeatChooser(poller.venue(), options.favour());
     return new SimulatedBuyer.Sale(
-        poller, chooser, buyerPacer, habits(), ledger, newest, statistics, history, line);
+        poller, chooser, buyerPacer, buyerProfile(), ledger, newest, statistics, history, queue);
   }
 
   private long holdMillis() {
-    return line == null ? habits().holdMillis() : line.insideMillis();
+    return queue == null ? buyerProfile().holdMillis() : queue.sessionMillis();
   }
 
-  private BuyerProfile habits() {
-    return hasty() ? BuyerProfile.HASTY : BuyerProfile.LEISURELY;
+  private BuyerProfile buyerProfile() {
+    return isUnpaced() ? BuyerProfile.HASTY : BuyerProfile.LEISURELY;
   }
 
   /** Lets buyers join the queue until admission begins or the run ends. */
-  private void awaitDoors(QueuePoller joined) throws InterruptedException {
+  private void awaitAdmission(QueuePoller joined) throws InterruptedException {
     long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(options.seconds());
     while (!stopped
-        && !joined.seen().moves()
-        && !poller.view().soldOut()
+        && !joined.latestStatus().isAdmitting()
+        && !poller.latestSnapshot().soldOut()
         && System.nanoTime() - endNanos < 0) {
-      buyerPacer.turn(poller.view(), 0);
+      buyerPacer.adjustPermits(poller.latestSnapshot(), 0);
       Thread.sleep(TURN_MILLIS);
     }
   }
 
   /** Admits buyers until the sale ends. Returns whether it sold out. */
-  private boolean supervise(LongestSalePause longestSalePause) throws InterruptedException {
+  private boolean admitUntilEnd(LongestSalePause longestSalePause) throws InterruptedException {
     long endNanos = startNanos + TimeUnit.SECONDS.toNanos(options.seconds());
     while (!stopped && System.nanoTime() < endNanos) {
-      SeatMapSnapshot snapshot = poller.view();
+      SeatMapSnapshot snapshot = poller.latestSnapshot();
       if (snapshot.soldOut()) {
         return true;
       }
       boolean wanted =
-          buyerPacer.turn(snapshot, elapsedMillis()) && (line == null || line.seen().moves());
-      longestSalePause.look(
+          buyerPacer.adjustPermits(snapshot, elapsedMillis())
+              && (queue == null || queue.latestStatus().isAdmitting());
+      longestSalePause.sample(
           wanted && !outageExpected, statistics.lastSaleNanos(startNanos), System.nanoTime());
       Thread.sleep(TURN_MILLIS);
     }
-    return poller.view().soldOut();
+    return poller.latestSnapshot().soldOut();
   }
 
   /**
@@ -248,7 +253,7 @@ public final class OnSaleLoadRun implements AutoCloseable {
    * @throws OnSaleException when the server does not report it
    */
   public SaleConsistencyCount check() throws OnSaleException, InterruptedException {
-    return count(HistoryRecorder.none(), GLANCE_MILLIS);
+    return verifySale(HistoryRecorder.none(), GLANCE_MILLIS);
   }
 
   /** While the caller keeps the server down on purpose, selling nothing is not a fault. */
@@ -257,15 +262,15 @@ public final class OnSaleLoadRun implements AutoCloseable {
   }
 
   /** Verifies the sale, and records the read in the history. */
-  private SaleConsistencyCount count(HistoryRecorder told, long patienceMillis)
+  private SaleConsistencyCount verifySale(HistoryRecorder told, long timeoutMillis)
       throws OnSaleException, InterruptedException {
     BookingLedger.Snapshot before = ledger.snapshot();
     long countNanos = System.nanoTime();
     String token = newest.token();
     try {
       FinalSeatOwnership ownership =
-          FinalSeatOwnership.read(caller, poller.house(), options.event(), newest, patienceMillis);
-      ownership.tell(told, token, countNanos);
+          FinalSeatOwnership.read(caller, poller.venue(), options.event(), newest, timeoutMillis);
+      ownership.recordInHistory(told, token, countNanos);
       SaleVerifier.Verdict verdict =
           SaleVerifier.verify(before, ledger.snapshot(), runName, ownership);
       return new SaleConsistencyCount(
@@ -281,37 +286,37 @@ public final class OnSaleLoadRun implements AutoCloseable {
   }
 
   public SaleProgress progress() {
-    SeatMapSnapshot snapshot = poller.view();
+    SeatMapSnapshot snapshot = poller.latestSnapshot();
     return new SaleProgress(
         elapsedMillis(),
-        poller.house().seats(),
+        poller.venue().totalCapacity(),
         snapshot.free(),
         snapshot.held(),
         snapshot.booked(),
         statistics.attempts(),
         statistics.holds(),
         statistics.bookings(),
-        statistics.refusalCount(),
+        statistics.rejectionCount(),
         statistics.retries(),
         statistics.holdMillis(50),
         statistics.holdMillis(99));
   }
 
   /** Returns an empty string if the event has no waiting room. */
-  public String lineWords() {
-    if (line == null) {
+  public String describeQueue() {
+    if (queue == null) {
       return "";
     }
-    QueuePoller.Seen seen = line.seen();
+    QueuePoller.QueueStatus seen = queue.latestStatus();
     return String.format(
         Locale.ROOT,
         "waiting room: %s, %,d people in line, %,d called",
         seen.state(),
-        seen.people(),
+        seen.queueLength(),
         seen.called());
   }
 
-  LoadStatistics figures() {
+  LoadStatistics statistics() {
     return statistics;
   }
 
@@ -329,8 +334,8 @@ public final class OnSaleLoadRun implements AutoCloseable {
     stopped = true;
     buyerPacer.close();
     poller.close();
-    if (line != null) {
-      line.close();
+    if (queue != null) {
+      queue.close();
     }
     simulatedBuyerPool.close();
     watching.close();

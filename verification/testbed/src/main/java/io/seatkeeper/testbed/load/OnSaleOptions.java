@@ -83,9 +83,9 @@ public record OnSaleOptions(
    * another node, has another seed and writes its history to a file of its own, whose name ends
    * with the event's key.
    */
-  public List<OnSaleOptions> each(List<String> events) {
+  public List<OnSaleOptions> splitByEvent(List<String> events) {
     if (events.size() == 1) {
-      return List.of(of(events.getFirst(), urls, fans, connections, seed, history));
+      return List.of(copyWith(events.getFirst(), urls, fans, connections, seed, history));
     }
     List<OnSaleOptions> runs = new ArrayList<>();
     for (int number = 0; number < events.size(); number++) {
@@ -93,11 +93,11 @@ public record OnSaleOptions(
       Collections.rotate(rotated, -number);
       String name = events.get(number);
       runs.add(
-          of(
+          copyWith(
               name,
               rotated,
-              share(fans, number, events.size()),
-              connections == ONE_EACH ? ONE_EACH : share(connections, number, events.size()),
+              evenShare(fans, number, events.size()),
+              connections == ONE_EACH ? ONE_EACH : evenShare(connections, number, events.size()),
               // Fans are seeded by their number from here: runs are further apart than they reach.
               seed + number * 1_000_000_007L,
               history == null ? null : history.resolveSibling(history.getFileName() + "." + name)));
@@ -106,13 +106,13 @@ public record OnSaleOptions(
   }
 
   /** This run, with shared connections where there cannot be one for each buyer. */
-  OnSaleOptions within(int mostConnections) {
+  OnSaleOptions withMaxConnections(int mostConnections) {
     return connections != ONE_EACH || fans <= mostConnections
         ? this
-        : of(event, urls, fans, mostConnections, seed, history);
+        : copyWith(event, urls, fans, mostConnections, seed, history);
   }
 
-  private OnSaleOptions of(
+  private OnSaleOptions copyWith(
       String name,
       List<URI> nodes,
       int someFans,
@@ -133,7 +133,7 @@ public record OnSaleOptions(
   }
 
   /** One part of a whole that is shared out as evenly as it goes; at least 1. */
-  private static int share(int whole, int part, int parts) {
+  private static int evenShare(int whole, int part, int parts) {
     return Math.max(1, whole / parts + (part < whole % parts ? 1 : 0));
   }
 }

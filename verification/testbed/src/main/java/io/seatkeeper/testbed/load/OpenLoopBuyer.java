@@ -14,19 +14,19 @@ final class OpenLoopBuyer {
   OverloadTestEvent.@Nullable Pair seats;
 
   /** Rejections in the current step. */
-  int refusals;
+  int rejections;
 
   /** Hold attempts, each for other seats and with a new idempotency key. */
   int holds;
 
   /** The intended send time of the next request. */
-  long wantedNanos;
+  long dueNanos;
 
   long sentNanos;
 
-  long preparedNanos;
+  long tokenReceivedNanos;
 
-  long backNanos;
+  long wakeNanos;
 
   /** The next buyer in the same slot of the timer wheel. */
   @Nullable OpenLoopBuyer next;
@@ -41,8 +41,8 @@ final class OpenLoopBuyer {
     this.number = number;
   }
 
-  void goOn(Step to) {
+  void advanceTo(Step to) {
     step = to;
-    refusals = 0;
+    rejections = 0;
   }
 }

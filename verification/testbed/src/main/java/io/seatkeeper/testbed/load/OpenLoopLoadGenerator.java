@@ -47,13 +47,13 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
   private final SplittableRandom random = new SplittableRandom();
   private final PurchaseRequestEncoder requests;
   private final LoadEventSupply loadEventSupply;
-  private final RawHttpResponse answer = new RawHttpResponse();
+  private final RawHttpResponse response = new RawHttpResponse();
   private final NonBlockingConnectionPool<OpenLoopBuyer> connections;
   private final BuyerTimerWheel buyerTimerWheel = new BuyerTimerWheel(System.nanoTime());
   private final ConnectionWaitQueue queue = new ConnectionWaitQueue();
   private OpenLoopRecorder recorder = new OpenLoopRecorder(0, 1, System.nanoTime());
   private Arrivals arrivals = new Arrivals(0, 0);
-  private long people;
+  private long buyerCount;
 
   /** Buyers with a lower number are dropped unless they hold seats. */
   private long firstOfRun;
@@ -66,7 +66,7 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
       throws IOException {
     this.requests = new PurchaseRequestEncoder(address, secretKey, run, HOLD_MILLIS);
     this.loadEventSupply = loadEventSupply;
-    this.connections = new NonBlockingConnectionPool<>(address, answer, new Steps());
+    this.connections = new NonBlockingConnectionPool<>(address, response, new ResponseHandler());
   }
 
   /** Puts events on sale for an existing chart, and connects. */
@@ -94,19 +94,19 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
 
   /**
    * Sends buyers at a fixed rate. Those who hold seats at the end finish in the next run or in
-   * {@link #settle}; the others are dropped.
+   * {@link #drain}; the others are dropped.
    *
    * @param seats the expected maximum of seats sold
    */
-  public OpenLoopStatistics come(double perSecond, int seconds, long seats)
+  public OpenLoopStatistics runAtRate(double perSecond, int seconds, long seats)
       throws IOException, OnSaleException, InterruptedException {
-    loadEventSupply.prepare(seats);
+    loadEventSupply.createEventsFor(seats);
     return run(new Arrivals(perSecond, 0), seconds);
   }
 
   /** Keeps a fixed number of buyers active, without think time. */
-  public OpenLoopStatistics serve(int atOnce, int seconds) throws IOException {
-    return run(new Arrivals(0, Math.min(atOnce, connections.count())), seconds);
+  public OpenLoopStatistics runClosedLoop(int atOnce, int seconds) throws IOException {
+    return run(new Arrivals(0, Math.min(atOnce, connections.size())), seconds);
   }
 
   private OpenLoopStatistics run(Arrivals coming, int seconds) throws IOException {
@@ -116,23 +116,23 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
     OpenLoopRecorder measured = new OpenLoopRecorder(coming.perSecond(), seconds, startNanos);
     recorder = measured;
     arrivals = coming;
-    sendHome();
+    dropBuyersWithoutHolds();
     long nowNanos = startNanos;
     long due = 0;
     while (nowNanos - endNanos < 0) {
       buyerTimerWheel.moveDue(nowNanos, queue);
       if (coming.perSecond() > 0) {
-        due = comeIn(due, nowNanos - startNanos, coming.perSecond());
+        due = enqueueArrivals(due, nowNanos - startNanos, coming.perSecond());
       }
-      askInTurn();
-      for (int more = coming.atOnce() - connections.busy(); more > 0; more--) {
-        ask(newcomer(nowNanos));
+      sendQueued();
+      for (int more = coming.atOnce() - connections.busyCount(); more > 0; more--) {
+        sendNextRequest(newBuyer(nowNanos));
       }
-      connections.hear();
+      connections.poll();
       nowNanos = System.nanoTime();
     }
-    measured.stillInLine(queue.size());
-    return measured.figures(
+    measured.recordStillQueued(queue.size());
+    return measured.statistics(
         (nowNanos - startNanos) / 1e9, threads.getCurrentThreadCpuTime() - startThreadNanos);
   }
 
@@ -140,93 +140,93 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
    * Queues the buyers who are due, and returns the total due so far. If this thread is late it
    * skips some, because their wait would be its own and not the node's.
    */
-  private long comeIn(long before, long sinceNanos, double perSecond) {
+  private long enqueueArrivals(long before, long sinceNanos, double perSecond) {
     long due = (long) (sinceNanos * perSecond / 1e9) + 1;
     if (due > before) {
-      recorder.late(sinceNanos - (long) (before * 1e9 / perSecond), due - before);
+      recorder.recordLateness(sinceNanos - (long) (before * 1e9 / perSecond), due - before);
       long most = (long) Math.ceil(MAX_LATE_NANOS * perSecond / 1e9);
       long nowNanos = System.nanoTime();
       for (long more = Math.min(due - before, most); more > 0; more--) {
-        queue.add(newcomer(nowNanos));
+        queue.add(newBuyer(nowNanos));
       }
     }
     return due;
   }
 
-  private OpenLoopBuyer newcomer(long nowNanos) {
-    recorder.came();
-    OpenLoopBuyer openLoopBuyer = new OpenLoopBuyer(people++);
-    openLoopBuyer.wantedNanos = nowNanos;
+  private OpenLoopBuyer newBuyer(long nowNanos) {
+    recorder.recordArrival();
+    OpenLoopBuyer openLoopBuyer = new OpenLoopBuyer(buyerCount++);
+    openLoopBuyer.dueNanos = nowNanos;
     return openLoopBuyer;
   }
 
-  private void sendHome() {
-    firstOfRun = people;
-    queue.sendHome();
-    buyerTimerWheel.sendHome();
+  private void dropBuyersWithoutHolds() {
+    firstOfRun = buyerCount;
+    queue.dropBuyersWithoutHolds();
+    buyerTimerWheel.dropBuyersWithoutHolds();
   }
 
-  private void askInTurn() throws IOException {
+  private void sendQueued() throws IOException {
     while (connections.anyIdle() && !queue.isEmpty()) {
-      ask(queue.remove());
+      sendNextRequest(queue.remove());
     }
   }
 
-  private void ask(OpenLoopBuyer openLoopBuyer) throws IOException {
+  private void sendNextRequest(OpenLoopBuyer openLoopBuyer) throws IOException {
     openLoopBuyer.sentNanos = System.nanoTime();
     if (openLoopBuyer.step == OpenLoopBuyer.Step.TOKEN) {
-      connections.ask(openLoopBuyer, requests.token());
+      connections.send(openLoopBuyer, requests.encodeTokenRequest());
       return;
     }
     OverloadTestEvent.Pair seats =
-        openLoopBuyer.seats == null ? loadEventSupply.take() : openLoopBuyer.seats;
+        openLoopBuyer.seats == null ? loadEventSupply.takeSeatPair() : openLoopBuyer.seats;
     if (seats == null) {
       // The next show is about to go on sale.
-      later(openLoopBuyer, 0);
+      scheduleAfter(openLoopBuyer, 0);
       return;
     }
     openLoopBuyer.seats = seats;
-    connections.ask(
+    connections.send(
         openLoopBuyer,
         openLoopBuyer.step == OpenLoopBuyer.Step.HOLD
-            ? requests.hold(openLoopBuyer, seats)
-            : requests.booking(openLoopBuyer, seats));
+            ? requests.encodeHold(openLoopBuyer, seats)
+            : requests.encodeBooking(openLoopBuyer, seats));
   }
 
-  private void later(OpenLoopBuyer openLoopBuyer, long nanos) {
-    openLoopBuyer.backNanos = System.nanoTime() + nanos;
+  private void scheduleAfter(OpenLoopBuyer openLoopBuyer, long nanos) {
+    openLoopBuyer.wakeNanos = System.nanoTime() + nanos;
     buyerTimerWheel.add(openLoopBuyer);
   }
 
   /** Backs off as the page does: exponentially or by {@code Retry-After}, with jitter. */
-  private void comeBack(OpenLoopBuyer openLoopBuyer, int askedSeconds) {
+  private void scheduleRetry(OpenLoopBuyer openLoopBuyer, int askedSeconds) {
     if (openLoopBuyer.step != OpenLoopBuyer.Step.BOOKING && openLoopBuyer.number < firstOfRun) {
       return;
     }
-    if (++openLoopBuyer.refusals == MAX_REFUSALS) {
-      recorder.gaveUp();
+    if (++openLoopBuyer.rejections == MAX_REFUSALS) {
+      recorder.recordAbandonment();
       return;
     }
-    long own = FIRST_WAIT_MILLIS << (openLoopBuyer.refusals - 1);
+    long own = FIRST_WAIT_MILLIS << (openLoopBuyer.rejections - 1);
     long millis = Math.min(LONGEST_WAIT_MILLIS, Math.max(own, 1000L * askedSeconds));
-    later(openLoopBuyer, (long) (millis * 1e6 * (1 + 0.5 * random.nextDouble())));
+    scheduleAfter(openLoopBuyer, (long) (millis * 1e6 * (1 + 0.5 * random.nextDouble())));
   }
 
   /** Waits until all buyers with holds have paid, and drops the others. */
-  public void settle() throws IOException {
+  public void drain() throws IOException {
     long giveUpNanos = System.nanoTime() + SETTLE_NANOS;
-    sendHome();
-    while ((connections.busy() > 0 || !queue.isEmpty() || buyerTimerWheel.waiting() > 0)
+    dropBuyersWithoutHolds();
+    while ((connections.busyCount() > 0 || !queue.isEmpty() || buyerTimerWheel.size() > 0)
         && System.nanoTime() - giveUpNanos < 0) {
       buyerTimerWheel.moveDue(System.nanoTime(), queue);
-      askInTurn();
-      connections.hear();
+      sendQueued();
+      connections.poll();
     }
   }
 
-  /** Restores the node's memory use. Call it after {@link #settle}. */
-  public void endShows() throws OnSaleException, InterruptedException {
-    loadEventSupply.endOld();
+  /** Restores the node's memory use. Call it after {@link #drain}. */
+  public void deleteUsedEvents() throws OnSaleException, InterruptedException {
+    loadEventSupply.deleteUsedEvents();
   }
 
   @Override
@@ -235,69 +235,73 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
     loadEventSupply.close();
   }
 
-  private final class Steps implements NonBlockingConnectionPool.Listener<OpenLoopBuyer> {
+  private final class ResponseHandler implements NonBlockingConnectionPool.Listener<OpenLoopBuyer> {
     @Override
-    public void answered(OpenLoopBuyer openLoopBuyer) throws IOException {
+    public void onResponse(OpenLoopBuyer openLoopBuyer) throws IOException {
       long nowNanos = System.nanoTime();
-      long takenNanos = nowNanos - openLoopBuyer.wantedNanos;
-      int status = answer.status();
+      long takenNanos = nowNanos - openLoopBuyer.dueNanos;
+      int status = response.status();
       if (status >= 300) {
-        turnedAway(openLoopBuyer, takenNanos, nowNanos);
+        onRejection(openLoopBuyer, takenNanos, nowNanos);
         return;
       }
       switch (openLoopBuyer.step) {
         case TOKEN -> {
           if (openLoopBuyer.number >= firstOfRun) {
-            openLoopBuyer.holdToken = answer.holdToken();
-            openLoopBuyer.goOn(OpenLoopBuyer.Step.HOLD);
-            openLoopBuyer.preparedNanos = nowNanos;
-            ask(openLoopBuyer);
+            openLoopBuyer.holdToken = response.holdToken();
+            openLoopBuyer.advanceTo(OpenLoopBuyer.Step.HOLD);
+            openLoopBuyer.tokenReceivedNanos = nowNanos;
+            sendNextRequest(openLoopBuyer);
           }
         }
         case HOLD -> {
-          recorder.held(takenNanos, nowNanos - openLoopBuyer.preparedNanos, nowNanos);
-          openLoopBuyer.goOn(OpenLoopBuyer.Step.BOOKING);
+          recorder.recordHold(takenNanos, nowNanos - openLoopBuyer.tokenReceivedNanos, nowNanos);
+          openLoopBuyer.advanceTo(OpenLoopBuyer.Step.BOOKING);
           if (arrivals.atOnce() > 0) {
-            openLoopBuyer.wantedNanos = nowNanos;
-            ask(openLoopBuyer);
+            openLoopBuyer.dueNanos = nowNanos;
+            sendNextRequest(openLoopBuyer);
           } else {
-            later(openLoopBuyer, random.nextLong(LEAST_THINKING_NANOS, MAX_THINKING_NANOS));
+            scheduleAfter(openLoopBuyer, random.nextLong(LEAST_THINKING_NANOS, MAX_THINKING_NANOS));
           }
         }
-        case BOOKING -> recorder.booked(takenNanos);
+        case BOOKING -> recorder.recordBooking(takenNanos);
       }
     }
 
-    private void turnedAway(OpenLoopBuyer openLoopBuyer, long takenNanos, long nowNanos) {
-      int status = answer.status();
+    private void onRejection(OpenLoopBuyer openLoopBuyer, long takenNanos, long nowNanos) {
+      int status = response.status();
       boolean booking = openLoopBuyer.step == OpenLoopBuyer.Step.BOOKING;
       if (status == UNAVAILABLE || status == TOO_MANY) {
-        recorder.refused(
-            booking, answer.retryAfterSeconds() < 0, takenNanos, openLoopBuyer.sentNanos, nowNanos);
+        recorder.recordRejection(
+            booking,
+            response.retryAfterSeconds() < 0,
+            takenNanos,
+            openLoopBuyer.sentNanos,
+            nowNanos);
         OverloadTestEvent.Pair seats = openLoopBuyer.seats;
         if (!booking && seats != null) {
-          loadEventSupply.giveBack(seats);
+          loadEventSupply.returnSeatPair(seats);
           openLoopBuyer.seats = null;
         }
-        comeBack(openLoopBuyer, answer.retryAfterSeconds());
+        scheduleRetry(openLoopBuyer, response.retryAfterSeconds());
       } else if (booking && (status == GONE || status == CONFLICT)) {
-        recorder.holdEnded();
+        recorder.recordExpiredHold();
       } else if (status == GONE) {
-        openLoopBuyer.goOn(OpenLoopBuyer.Step.TOKEN);
+        openLoopBuyer.advanceTo(OpenLoopBuyer.Step.TOKEN);
         queue.add(openLoopBuyer);
       } else {
-        lost(openLoopBuyer);
+        onConnectionLost(openLoopBuyer);
       }
     }
 
     /** The outcome is unknown: repeats a booking, or holds other seats. */
     @Override
-    public void lost(OpenLoopBuyer openLoopBuyer) {
-      recorder.otherwise();
+    public void onConnectionLost(OpenLoopBuyer openLoopBuyer) {
+      recorder.recordError();
       if (openLoopBuyer.step != OpenLoopBuyer.Step.BOOKING) {
         openLoopBuyer.seats = null;
       }
-      comeBack(openLoopBuyer, 0);
+      scheduleRetry(openLoopBuyer, 0);
     }
   }
 }

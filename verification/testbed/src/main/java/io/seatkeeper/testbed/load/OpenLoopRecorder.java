@@ -43,16 +43,16 @@ final class OpenLoopRecorder {
     return new Histogram(LONGEST_MICROS, 3);
   }
 
-  void came() {
+  void recordArrival() {
     came++;
   }
 
   /** Records buyers who were skipped, or late by at most that time. */
-  void late(long nanos, long count) {
+  void recordLateness(long nanos, long count) {
     late.recordValueWithCount(micros(nanos), count);
   }
 
-  void stillInLine(int count) {
+  void recordStillQueued(int count) {
     stillInLine = count;
   }
 
@@ -61,38 +61,39 @@ final class OpenLoopRecorder {
    *
    * @param preparedNanos the time since the buyer got a token
    */
-  void held(long takenNanos, long preparedNanos, long nowNanos) {
+  void recordHold(long takenNanos, long preparedNanos, long nowNanos) {
     preparedHolds.recordValue(micros(preparedNanos));
     long micros = micros(takenNanos);
     holds.recordValue(micros);
-    holdsBySecond.get(second(nowNanos)).recordValue(micros);
+    holdsBySecond.get(secondIndex(nowNanos)).recordValue(micros);
   }
 
-  void booked(long takenNanos) {
+  void recordBooking(long takenNanos) {
     bookings.recordValue(micros(takenNanos));
   }
 
-  void refused(boolean booking, boolean silently, long takenNanos, long sentNanos, long nowNanos) {
+  void recordRejection(
+      boolean booking, boolean silently, long takenNanos, long sentNanos, long nowNanos) {
     sentRefusals.recordValue(micros(nowNanos - sentNanos));
     refusals.recordValue(micros(takenNanos));
-    refusedBySecond[second(nowNanos)]++;
+    refusedBySecond[secondIndex(nowNanos)]++;
     refusedSilently += silently ? 1 : 0;
     bookingsRefused += booking ? 1 : 0;
   }
 
-  void gaveUp() {
+  void recordAbandonment() {
     gaveUp++;
   }
 
-  void holdEnded() {
+  void recordExpiredHold() {
     holdsEnded++;
   }
 
-  void otherwise() {
+  void recordError() {
     otherwise++;
   }
 
-  private int second(long nowNanos) {
+  private int secondIndex(long nowNanos) {
     return Math.clamp((nowNanos - startNanos) / 1_000_000_000, 0, seconds - 1);
   }
 
@@ -105,42 +106,45 @@ final class OpenLoopRecorder {
    *
    * @param threadNanos the sending thread's CPU time
    */
-  OpenLoopStatistics figures(double takenSeconds, long threadNanos) {
+  OpenLoopStatistics statistics(double takenSeconds, long threadNanos) {
     List<OpenLoopStatistics.Second> each = new ArrayList<>();
     for (int second = 0; second < seconds; second++) {
       Histogram held = holdsBySecond.get(second);
-      double p99 = held.getTotalCount() == 0 ? Double.NaN : millis(held, 99);
+      double p99 = held.getTotalCount() == 0 ? Double.NaN : percentileMillis(held, 99);
       each.add(new OpenLoopStatistics.Second(held.getTotalCount(), refusedBySecond[second], p99));
     }
     return new OpenLoopStatistics(
         SEATS * bookings.getTotalCount() / takenSeconds,
-        new OpenLoopStatistics.People(
+        new OpenLoopStatistics.Buyers(
             offeredPerSecond,
             came / takenSeconds,
             bookings.getTotalCount(),
             gaveUp,
             holdsEnded,
             stillInLine),
-        answers(holds, takenSeconds),
-        millis(preparedHolds, 99),
-        answers(bookings, takenSeconds),
-        new OpenLoopStatistics.Refusals(
+        summarise(holds, takenSeconds),
+        percentileMillis(preparedHolds, 99),
+        summarise(bookings, takenSeconds),
+        new OpenLoopStatistics.Rejections(
             refusals.getTotalCount() / takenSeconds,
-            millis(refusals, 99),
-            millis(sentRefusals, 99),
+            percentileMillis(refusals, 99),
+            percentileMillis(sentRefusals, 99),
             refusedSilently,
             bookingsRefused),
         otherwise,
         each,
-        new OpenLoopStatistics.Sender(threadNanos / 1e9 / takenSeconds, millis(late, 99)));
+        new OpenLoopStatistics.Sender(
+            threadNanos / 1e9 / takenSeconds, percentileMillis(late, 99)));
   }
 
-  private static OpenLoopStatistics.Answers answers(Histogram micros, double seconds) {
-    return new OpenLoopStatistics.Answers(
-        micros.getTotalCount() / seconds, millis(micros, 50), millis(micros, 99));
+  private static OpenLoopStatistics.Responses summarise(Histogram micros, double seconds) {
+    return new OpenLoopStatistics.Responses(
+        micros.getTotalCount() / seconds,
+        percentileMillis(micros, 50),
+        percentileMillis(micros, 99));
   }
 
-  private static double millis(Histogram micros, double percentile) {
+  private static double percentileMillis(Histogram micros, double percentile) {
     return micros.getValueAtPercentile(percentile) / 1000.0;
   }
 }

@@ -9,18 +9,18 @@ import java.util.List;
  * @param holds that were let in, with the token that each of them needs first
  * @param preparedHoldP99Millis how long holds took once their people had the token
  * @param bookings that were carried out
- * @param otherwise requests answered in no way that belongs to a sale, or not at all
+ * @param errors requests answered in no way that belongs to a sale, or not at all
  * @param seconds one by one
  * @param sender of all this
  */
 public record OpenLoopStatistics(
     double seatsPerSecond,
-    People people,
-    Answers holds,
+    Buyers buyers,
+    Responses holds,
     double preparedHoldP99Millis,
-    Answers bookings,
-    Refusals refusals,
-    long otherwise,
+    Responses bookings,
+    Rejections rejections,
+    long errors,
     List<Second> seconds,
     Sender sender) {
   private static final double NEARLY_ALL = 0.98;
@@ -33,31 +33,35 @@ public record OpenLoopStatistics(
    * The buyers' outcomes.
    *
    * @param offeredPerSecond the scheduled rate; 0 in a closed loop
-   * @param camePerSecond the actual rate, lower if the sender could not keep up
+   * @param arrivedPerSecond the actual rate, lower if the sender could not keep up
    * @param gaveUp after too many rejections
    * @param holdsEnded holds that expired before payment
-   * @param stillInLine buyers waiting for a connection at the end
+   * @param stillQueued buyers waiting for a connection at the end
    */
-  public record People(
+  public record Buyers(
       double offeredPerSecond,
-      double camePerSecond,
-      long gotThrough,
+      double arrivedPerSecond,
+      long completed,
       long gaveUp,
       long holdsEnded,
-      long stillInLine) {}
+      long stillQueued) {}
 
   /** Successful requests, with latency from the intended send time. */
-  public record Answers(double perSecond, double p50Millis, double p99Millis) {}
+  public record Responses(double perSecond, double p50Millis, double p99Millis) {}
 
   /**
    * Requests answered 503 or 429.
    *
    * @param onceSentP99Millis without the wait for a connection
-   * @param silent those without {@code Retry-After}
+   * @param withoutRetryAfter those without {@code Retry-After}
    * @param ofBookings those of people who wanted to pay
    */
-  public record Refusals(
-      double perSecond, double p99Millis, double onceSentP99Millis, long silent, long ofBookings) {}
+  public record Rejections(
+      double perSecond,
+      double p99Millis,
+      double onceSentP99Millis,
+      long withoutRetryAfter,
+      long ofBookings) {}
 
   /**
    * One second.
@@ -76,6 +80,6 @@ public record OpenLoopStatistics(
 
   /** Whether more people were due than could be sent. */
   public boolean senderWasLimit() {
-    return people.camePerSecond() < NEARLY_ALL * people.offeredPerSecond();
+    return buyers.arrivedPerSecond() < NEARLY_ALL * buyers.offeredPerSecond();
   }
 }

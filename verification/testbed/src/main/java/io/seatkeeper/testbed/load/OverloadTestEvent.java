@@ -17,11 +17,11 @@ final class OverloadTestEvent {
     this.pairs = pairs;
   }
 
-  String event() {
+  String key() {
     return event;
   }
 
-  Pair pair(int number) {
+  Pair seatPair(int number) {
     return new Pair(this, number);
   }
 

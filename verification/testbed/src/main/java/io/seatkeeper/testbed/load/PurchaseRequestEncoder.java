@@ -51,33 +51,33 @@ final class PurchaseRequestEncoder {
     return text.getBytes(ISO_8859_1);
   }
 
-  ByteBuffer token() {
+  ByteBuffer encodeTokenRequest() {
     buffer.clear().put(POST).put(TOKENS).put(headers).put(CONTENT_LENGTH);
     PaddedNumber.write(buffer, tokenBody.length, 2);
     return buffer.put(BODY).put(tokenBody).flip();
   }
 
   /** Each call is a new attempt, with its own idempotency key. */
-  ByteBuffer hold(OpenLoopBuyer openLoopBuyer, OverloadTestEvent.Pair seats) {
+  ByteBuffer encodeHold(OpenLoopBuyer openLoopBuyer, OverloadTestEvent.Pair seats) {
     openLoopBuyer.holds++;
-    begin(seats, HOLDS, openLoopBuyer, (char) ('a' + openLoopBuyer.holds % 26));
+    writeHeaders(seats, HOLDS, openLoopBuyer, (char) ('a' + openLoopBuyer.holds % 26));
     int length = HOLD_TOKEN.length + openLoopBuyer.holdToken.length + OBJECTS.length;
     PaddedNumber.write(buffer, length + seats.labels().length + END.length, 4);
-    return objects(openLoopBuyer, seats).put(END).flip();
+    return writeTokenAndSeats(openLoopBuyer, seats).put(END).flip();
   }
 
   /** Each call encodes the same request. */
-  ByteBuffer booking(OpenLoopBuyer openLoopBuyer, OverloadTestEvent.Pair seats) {
-    begin(seats, BOOKINGS, openLoopBuyer, 'B');
+  ByteBuffer encodeBooking(OpenLoopBuyer openLoopBuyer, OverloadTestEvent.Pair seats) {
+    writeHeaders(seats, BOOKINGS, openLoopBuyer, 'B');
     int length = HOLD_TOKEN.length + openLoopBuyer.holdToken.length + OBJECTS.length;
     int order = ORDER.length + run.length + NUMBER_DIGITS + ORDER_END.length;
     PaddedNumber.write(buffer, length + seats.labels().length + order, 4);
-    objects(openLoopBuyer, seats).put(ORDER).put(run);
+    writeTokenAndSeats(openLoopBuyer, seats).put(ORDER).put(run);
     PaddedNumber.write(buffer, openLoopBuyer.number, NUMBER_DIGITS);
     return buffer.put(ORDER_END).flip();
   }
 
-  private void begin(
+  private void writeHeaders(
       OverloadTestEvent.Pair seats, byte[] step, OpenLoopBuyer openLoopBuyer, char what) {
     buffer.clear().put(POST).put(seats.path()).put(step).put(headers);
     buffer.put(IDEMPOTENCY_KEY).put(run);
@@ -85,7 +85,7 @@ final class PurchaseRequestEncoder {
     buffer.put((byte) what).put(CONTENT_LENGTH);
   }
 
-  private ByteBuffer objects(OpenLoopBuyer openLoopBuyer, OverloadTestEvent.Pair seats) {
+  private ByteBuffer writeTokenAndSeats(OpenLoopBuyer openLoopBuyer, OverloadTestEvent.Pair seats) {
     return buffer
         .put(BODY)
         .put(HOLD_TOKEN)

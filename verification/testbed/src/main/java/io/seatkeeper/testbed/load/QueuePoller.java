@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Polls the queue of an event's waiting room on one thread, on behalf of all buyers. */
 final class QueuePoller implements AutoCloseable {
-  private static final long LOOK_MILLIS = 500;
+  private static final long POLL_MILLIS = 500;
   private static final int OK = 200;
   private static final int UNKNOWN = 404;
 
@@ -20,20 +20,25 @@ final class QueuePoller implements AutoCloseable {
   private final long insideMillis;
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread looking;
-  private volatile Seen seen;
+  private volatile QueueStatus status;
 
   /**
    * The queue at one moment.
    *
    * @param called positions below this may enter
-   * @param doorsInMillis the time until the sale opens; 0 once it has
+   * @param opensInMillis the time until the sale opens; 0 once it has
    * @param seed of the draw; empty until there is one
    */
-  record Seen(
-      String state, long people, long called, long doorsInMillis, long drawnPeople, Bytes seed) {
-    static Seen of(JsonObject line) {
+  record QueueStatus(
+      String state,
+      long queueLength,
+      long called,
+      long opensInMillis,
+      long drawnPeople,
+      Bytes seed) {
+    static QueueStatus of(JsonObject line) {
       JsonObject draw = line.getJsonObject("draw", new JsonObject());
-      return new Seen(
+      return new QueueStatus(
           line.getString("state", ""),
           line.getLong("people", 0L),
           line.getLong("called", 0L),
@@ -42,24 +47,24 @@ final class QueuePoller implements AutoCloseable {
           Bytes.copyOf(HexFormat.of().parseHex(draw.getString("seed", ""))));
     }
 
-    boolean moves() {
+    boolean isAdmitting() {
       return state.equals("moving");
     }
   }
 
-  private QueuePoller(ConnectionPool pool, String path, long insideMillis, Seen first) {
+  private QueuePoller(ConnectionPool pool, String path, long insideMillis, QueueStatus first) {
     this.pool = pool;
     this.path = path;
     this.insideMillis = insideMillis;
-    this.seen = first;
-    this.looking = Thread.ofVirtual().name("line watch").start(this::look);
+    this.status = first;
+    this.looking = Thread.ofVirtual().name("line watch").start(this::pollLoop);
   }
 
   /** Returns null if the event has no enabled waiting room. */
-  static @Nullable QueuePoller ifOn(ConnectionPool pool, String event)
+  static @Nullable QueuePoller startIfEnabled(ConnectionPool pool, String event)
       throws IOException, InterruptedException {
     LoadHttpResponse response =
-        pool.exchange(LoadHttpRequest.get(event + "/waiting-room")).answer();
+        pool.exchange(LoadHttpRequest.get(event + "/waiting-room")).response();
     if (response.status() == UNKNOWN) {
       // A build from before waiting rooms.
       return null;
@@ -71,29 +76,29 @@ final class QueuePoller implements AutoCloseable {
     if (!room.getBoolean("on", false)) {
       return null;
     }
-    LoadHttpResponse line = pool.exchange(LoadHttpRequest.get(event + "/line")).answer();
+    LoadHttpResponse line = pool.exchange(LoadHttpRequest.get(event + "/line")).response();
     return new QueuePoller(
         pool,
         event + "/line",
         room.getLong("insideMillis"),
-        Seen.of(new JsonObject(line.status() == OK ? line.body() : "{}")));
+        QueueStatus.of(new JsonObject(line.status() == OK ? line.body() : "{}")));
   }
 
-  Seen seen() {
-    return seen;
+  QueueStatus latestStatus() {
+    return status;
   }
 
-  long insideMillis() {
+  long sessionMillis() {
     return insideMillis;
   }
 
-  private void look() {
+  private void pollLoop() {
     try {
-      while (!closing.await(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+      while (!closing.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
         try {
-          LoadHttpResponse response = pool.exchange(LoadHttpRequest.get(path)).answer();
+          LoadHttpResponse response = pool.exchange(LoadHttpRequest.get(path)).response();
           if (response.status() == OK) {
-            seen = Seen.of(new JsonObject(response.body()));
+            status = QueueStatus.of(new JsonObject(response.body()));
           }
         } catch (IOException | DecodeException _) {
           // No node is there: fans know what they saw last, and the next look tries again.

@@ -28,17 +28,17 @@ public final class RawHttpResponse implements ResponseParser {
   private int bodyStart;
 
   @Override
-  public ByteBuffer startWith(byte[] begun) {
+  public ByteBuffer resumeBuffer(byte[] begun) {
     return buffer.clear().put(begun);
   }
 
   @Override
-  public byte[] soFar() {
+  public byte[] receivedBytes() {
     return Arrays.copyOf(bytes, buffer.position());
   }
 
   @Override
-  public boolean complete() throws IOException {
+  public boolean isComplete() throws IOException {
     int end = buffer.position();
     int contentLength = -1;
     retryAfterSeconds = -1;
@@ -50,13 +50,13 @@ public final class RawHttpResponse implements ResponseParser {
       if (line + 1 < end && bytes[line] == '\r') {
         return hasBody(line + 2, contentLength, end);
       }
-      if (isAt(CONTENT_LENGTH, line, end)) {
-        contentLength = number(line + CONTENT_LENGTH.length, end);
-      } else if (isAt(RETRY_AFTER, line, end)) {
-        retryAfterSeconds = number(line + RETRY_AFTER.length, end);
+      if (isHeaderAt(CONTENT_LENGTH, line, end)) {
+        contentLength = parseNumber(line + CONTENT_LENGTH.length, end);
+      } else if (isHeaderAt(RETRY_AFTER, line, end)) {
+        retryAfterSeconds = parseNumber(line + RETRY_AFTER.length, end);
       }
     }
-    return more(end);
+    return checkRoomForMore(end);
   }
 
   private boolean hasBody(int start, int contentLength, int end) throws IOException {
@@ -67,18 +67,18 @@ public final class RawHttpResponse implements ResponseParser {
       throw new IOException("more than one answer to one request");
     }
     bodyStart = start;
-    status = number(STATUS_AT, STATUS_AT + 3);
-    return start + contentLength == end || more(end);
+    status = parseNumber(STATUS_AT, STATUS_AT + 3);
+    return start + contentLength == end || checkRoomForMore(end);
   }
 
-  private static boolean more(int end) throws IOException {
+  private static boolean checkRoomForMore(int end) throws IOException {
     if (end == MAX_BYTES) {
       throw new IOException("an answer of more than " + MAX_BYTES + " bytes");
     }
     return false;
   }
 
-  private int number(int from, int end) {
+  private int parseNumber(int from, int end) {
     int number = 0;
     for (int at = from; at < end && bytes[at] != '\r'; at++) {
       if (bytes[at] >= '0' && bytes[at] <= '9') {
@@ -89,7 +89,7 @@ public final class RawHttpResponse implements ResponseParser {
   }
 
   /** Whether a header begins at a place, in whichever case. */
-  private boolean isAt(byte[] name, int place, int end) {
+  private boolean isHeaderAt(byte[] name, int place, int end) {
     if (place + name.length > end) {
       return false;
     }
@@ -116,7 +116,7 @@ public final class RawHttpResponse implements ResponseParser {
    * @throws IOException when there is none in it
    */
   public byte[] holdToken() throws IOException {
-    int from = behind(HOLD_TOKEN, bodyStart);
+    int from = indexAfter(HOLD_TOKEN, bodyStart);
     return Arrays.copyOfRange(bytes, from, endOfText(from));
   }
 
@@ -129,7 +129,7 @@ public final class RawHttpResponse implements ResponseParser {
     List<String> labels = new ArrayList<>(count);
     int from = bodyStart;
     for (int number = 0; number < count; number++) {
-      from = behind(LABEL, from);
+      from = indexAfter(LABEL, from);
       labels.add(new String(bytes, from, endOfText(from) - from, UTF_8));
     }
     return labels;
@@ -140,15 +140,15 @@ public final class RawHttpResponse implements ResponseParser {
    *
    * @throws IOException when there is none
    */
-  public String text(byte[] prefix) throws IOException {
-    int from = behind(prefix, bodyStart);
+  public String stringAfter(byte[] prefix) throws IOException {
+    int from = indexAfter(prefix, bodyStart);
     return new String(bytes, from, endOfText(from) - from, UTF_8);
   }
 
   /** The value of a header whose name is given in lower case, with its colon; empty for none. */
   public String header(byte[] name) {
     for (int at = STATUS_AT; at < bodyStart; at++) {
-      if (bytes[at] == '\n' && isAt(name, at + 1, bodyStart)) {
+      if (bytes[at] == '\n' && isHeaderAt(name, at + 1, bodyStart)) {
         int from = at + 1 + name.length;
         int to = from;
         while (bytes[to] != '\r') {
@@ -160,8 +160,8 @@ public final class RawHttpResponse implements ResponseParser {
     return "";
   }
 
-  public boolean says(byte[] text) {
-    return find(text, bodyStart) >= 0;
+  public boolean bodyContains(byte[] text) {
+    return indexOf(text, bodyStart) >= 0;
   }
 
   @Override
@@ -169,15 +169,15 @@ public final class RawHttpResponse implements ResponseParser {
     return status + " " + new String(bytes, bodyStart, buffer.position() - bodyStart, UTF_8);
   }
 
-  private int behind(byte[] text, int from) throws IOException {
-    int found = find(text, from);
+  private int indexAfter(byte[] text, int from) throws IOException {
+    int found = indexOf(text, from);
     if (found < 0) {
       throw new IOException("an answer without " + new String(text, UTF_8));
     }
     return found + text.length;
   }
 
-  private int find(byte[] text, int from) {
+  private int indexOf(byte[] text, int from) {
     int last = buffer.position() - text.length;
     for (int at = from; at <= last; at++) {
       if (bytes[at] == text[0]

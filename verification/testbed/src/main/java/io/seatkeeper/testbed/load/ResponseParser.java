@@ -9,14 +9,14 @@ import java.nio.ByteBuffer;
  */
 public interface ResponseParser {
   /** Resets the buffer to a partial response, and returns it for reading the rest. */
-  ByteBuffer startWith(byte[] begun);
+  ByteBuffer resumeBuffer(byte[] begun);
 
-  byte[] soFar();
+  byte[] receivedBytes();
 
   /**
    * Whether the whole response has arrived.
    *
    * @throws IOException if it is malformed, too long, or followed by another
    */
-  boolean complete() throws IOException;
+  boolean isComplete() throws IOException;
 }

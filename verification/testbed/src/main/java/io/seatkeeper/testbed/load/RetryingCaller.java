@@ -27,7 +27,7 @@ final class RetryingCaller {
      * @param uncertain whether it may have been applied
      * @param random from 0 to below 1
      */
-    boolean before(int sends, long askedMillis, boolean uncertain, double random)
+    boolean awaitRetry(int sends, long askedMillis, boolean uncertain, double random)
         throws InterruptedException;
   }
 
@@ -66,29 +66,29 @@ final class RetryingCaller {
       LoadHttpResponse response = null;
       long wireNanos = 0;
       try {
-        ClusterTransport.Timed timed = transport.exchange(request);
-        response = timed.answer();
+        ClusterTransport.TimedResponse timed = transport.exchange(request);
+        response = timed.response();
         wireNanos = timed.wireNanos();
       } catch (NotSentException _) {
-        statistics.connectionLost();
+        statistics.recordLostConnection();
       } catch (IOException _) {
-        statistics.connectionLost();
+        statistics.recordLostConnection();
         maybeDone = true;
       }
       if (response != null && !worthRetrying(response.status())) {
-        return reply(response, maybeDone, sends, startNanos, wireNanos);
+        return toFinalReply(response, maybeDone, sends, startNanos, wireNanos);
       }
       maybeDone |= response != null && response.status() != 503 && response.status() != 429;
       long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
       long askedMillis = response == null ? 0 : response.retryAfterMillis();
       if (askedMillis > 0) {
-        statistics.askedToWait();
+        statistics.recordRetryAfter();
       }
-      if (!retries.allows(elapsedMillis)
-          || !pause.before(sends, askedMillis, maybeDone, random.getAsDouble())) {
-        return givenUp(response, maybeDone, sends, startNanos, wireNanos);
+      if (!retries.allowsRetry(elapsedMillis)
+          || !pause.awaitRetry(sends, askedMillis, maybeDone, random.getAsDouble())) {
+        return exhaustedReply(response, maybeDone, sends, startNanos, wireNanos);
       }
-      statistics.retried();
+      statistics.recordRetry();
     }
   }
 
@@ -96,13 +96,13 @@ final class RetryingCaller {
     return status == 429 || status >= 500;
   }
 
-  private static FinalReply reply(
+  private static FinalReply toFinalReply(
       LoadHttpResponse response, boolean maybeDone, int sends, long startNanos, long wireNanos) {
     boolean ok = response.status() < 400;
     return new FinalReply(
         ok ? FinalReply.Verdict.OK : FinalReply.Verdict.FAILED,
         response.status(),
-        ok ? "" : code(response),
+        ok ? "" : problemCode(response),
         response.body(),
         response.causalToken(),
         sends,
@@ -112,7 +112,7 @@ final class RetryingCaller {
         maybeDone && !ok);
   }
 
-  private static FinalReply givenUp(
+  private static FinalReply exhaustedReply(
       @Nullable LoadHttpResponse response,
       boolean maybeDone,
       int sends,
@@ -121,7 +121,7 @@ final class RetryingCaller {
     return new FinalReply(
         maybeDone ? FinalReply.Verdict.UNKNOWN : FinalReply.Verdict.FAILED,
         response == null ? 0 : response.status(),
-        response == null ? "" : code(response),
+        response == null ? "" : problemCode(response),
         response == null ? "" : response.body(),
         "",
         sends,
@@ -132,7 +132,7 @@ final class RetryingCaller {
   }
 
   /** The problem's code, or the bare status where there is none. */
-  private static String code(LoadHttpResponse response) {
+  private static String problemCode(LoadHttpResponse response) {
     try {
       return new JsonObject(response.body()).getString("code", "HTTP_" + response.status());
     } catch (DecodeException | ClassCastException _) {

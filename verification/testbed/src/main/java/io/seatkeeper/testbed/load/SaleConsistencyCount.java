@@ -19,7 +19,7 @@ public record SaleConsistencyCount(
     faults = List.copyOf(faults);
   }
 
-  SaleConsistencyCount with(String fault) {
+  SaleConsistencyCount withFault(String fault) {
     List<String> more = new ArrayList<>(faults);
     more.add(fault);
     return new SaleConsistencyCount(acknowledged, sold, doubleSold, lostAcks, false, more);

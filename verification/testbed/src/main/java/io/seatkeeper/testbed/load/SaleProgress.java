@@ -41,7 +41,7 @@ public record SaleProgress(
         statistics.attempts(),
         statistics.holds(),
         statistics.bookings(),
-        statistics.refusalCount(),
+        statistics.rejectionCount(),
         statistics.retries(),
         statistics.holdMillis(50),
         statistics.holdMillis(99));

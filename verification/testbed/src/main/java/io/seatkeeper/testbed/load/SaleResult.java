@@ -20,8 +20,8 @@ record SaleResult(
     long fans,
     long startNanos,
     long lastSaleNanos,
-    LoadStatistics figures,
-    LoadGeneratorUsage strain,
+    LoadStatistics statistics,
+    LoadGeneratorUsage generatorUsage,
     long longestPauseMillis) {
 
   /** Combines one or more concurrent sales. */
@@ -30,7 +30,7 @@ record SaleResult(
     long firstNanos = endings.getFirst().startNanos();
     long lastNanos = endings.getFirst().lastSaleNanos();
     for (SaleResult saleResult : endings) {
-      figures.add(saleResult.figures());
+      figures.add(saleResult.statistics());
       firstNanos = saleResult.startNanos() - firstNanos < 0 ? saleResult.startNanos() : firstNanos;
       lastNanos =
           saleResult.lastSaleNanos() - lastNanos > 0 ? saleResult.lastSaleNanos() : lastNanos;
@@ -43,7 +43,7 @@ record SaleResult(
         firstNanos,
         lastNanos,
         figures,
-        LoadGeneratorUsage.highest(endings.stream().map(SaleResult::strain).toList()),
+        LoadGeneratorUsage.highest(endings.stream().map(SaleResult::generatorUsage).toList()),
         endings.stream().mapToLong(SaleResult::longestPauseMillis).max().orElse(0));
   }
 
@@ -54,25 +54,25 @@ record SaleResult(
         count.sold(),
         count.doubleSold(),
         count.lostAcks(),
-        figures.attempts(),
-        figures.holds() / seconds,
-        figures.holdMillis(50),
-        figures.holdMillis(99),
+        statistics.attempts(),
+        statistics.holds() / seconds,
+        statistics.holdMillis(50),
+        statistics.holdMillis(99),
         seconds,
         count.ok(),
         soldOut,
         fans,
-        figures.holds(),
-        figures.bookings(),
-        figures.unknown(),
-        figures.retries(),
-        figures.lostConnections(),
-        figures.holdWireMillis(50),
-        figures.holdWireMillis(99),
-        figures.refusals(),
+        statistics.holds(),
+        statistics.bookings(),
+        statistics.unknownOutcomes(),
+        statistics.retries(),
+        statistics.lostConnections(),
+        statistics.holdWireMillis(50),
+        statistics.holdWireMillis(99),
+        statistics.rejectionsByCode(),
         count.faults(),
-        strain,
-        figures.askedToWaitCount(),
+        generatorUsage,
+        statistics.retryAfterCount(),
         longestPauseMillis / 1_000.0);
   }
 }

@@ -16,7 +16,7 @@ import java.util.TreeSet;
  * and no object may ever have been acknowledged to two orders.
  */
 final class SaleVerifier {
-  private static final int FAULTS_TOLD = 20;
+  private static final int MAX_FAULTS = 20;
 
   private final FinalSeatOwnership ownership;
   private final BookingLedger.Snapshot before;
@@ -77,18 +77,18 @@ final class SaleVerifier {
     countOwners();
     countAcknowledged();
     long lostAcks = countLost();
-    explainOrders();
+    checkBookedOrders();
     checkAreas();
     if (ownership.map().fenced()) {
-      fault("the event is fenced: a promise broke in it, and it sells nothing any more");
+      addFault("the event is fenced: a promise broke in it, and it sells nothing any more");
     }
-    if (ownership.quiet()) {
+    if (ownership.stable()) {
       compareWithMap();
     }
     long sold =
         ownership.owned().stream()
-            .filter(FinalSeatOwnership.Owned::booked)
-            .mapToLong(FinalSeatOwnership.Owned::quantity)
+            .filter(FinalSeatOwnership.OwnerShare::booked)
+            .mapToLong(FinalSeatOwnership.OwnerShare::quantity)
             .sum();
     return new Verdict(sold, soldTwice.size() + oversold, lostAcks, faults, faultCount);
   }
@@ -96,13 +96,13 @@ final class SaleVerifier {
   /** Fills {@code bookedByOrder}; an object with two owners is sold twice. */
   private void countOwners() {
     Set<String> owned = new HashSet<>();
-    for (FinalSeatOwnership.Owned each : ownership.owned()) {
-      int object = ownership.house().indexOf(each.label());
+    for (FinalSeatOwnership.OwnerShare each : ownership.owned()) {
+      int object = ownership.venue().indexOf(each.label());
       if (object < 0) {
-        fault("the server names an owner of " + each.label() + ", which is not in the chart");
-      } else if (!ownership.house().area(object) && !owned.add(each.label())) {
+        addFault("the server names an owner of " + each.label() + ", which is not in the chart");
+      } else if (!ownership.venue().isArea(object) && !owned.add(each.label())) {
         soldTwice.add(each.label());
-        fault(each.label() + " has two owners at the end");
+        addFault(each.label() + " has two owners at the end");
       }
       if (each.booked()) {
         bookedByOrder
@@ -118,24 +118,24 @@ final class SaleVerifier {
     Map<String, Long> soldInArea = new HashMap<>();
     for (BookingLedger.Entry entry : after.acknowledged()) {
       for (ObjectQuantity place : entry.places()) {
-        int object = ownership.house().indexOf(place.label());
-        if (object >= 0 && ownership.house().area(object)) {
+        int object = ownership.venue().indexOf(place.label());
+        if (object >= 0 && ownership.venue().isArea(object)) {
           soldInArea.merge(place.label(), (long) place.quantity(), Long::sum);
           continue;
         }
         String other = orderOf.putIfAbsent(place.label(), entry.order());
         if (other != null) {
           soldTwice.add(place.label());
-          fault(place.label() + " was acknowledged to " + other + " and to " + entry.order());
+          addFault(place.label() + " was acknowledged to " + other + " and to " + entry.order());
         }
       }
     }
     soldInArea.forEach(
         (label, quantity) -> {
-          long beyond = quantity - ownership.house().capacity(ownership.house().indexOf(label));
+          long beyond = quantity - ownership.venue().capacity(ownership.venue().indexOf(label));
           if (beyond > 0) {
             oversold += beyond;
-            fault("area " + label + " was acknowledged to " + beyond + " people too many");
+            addFault("area " + label + " was acknowledged to " + beyond + " people too many");
           }
         });
   }
@@ -147,7 +147,7 @@ final class SaleVerifier {
       for (ObjectQuantity place : entry.places()) {
         if (kept.getOrDefault(place.label(), 0) < place.quantity()) {
           lost++;
-          fault("the acknowledged order " + entry.order() + " has lost " + place.label());
+          addFault("the acknowledged order " + entry.order() + " has lost " + place.label());
           break;
         }
       }
@@ -156,32 +156,32 @@ final class SaleVerifier {
   }
 
   /** Every booking under a buyer's order must be one that was asked for and not rejected. */
-  private void explainOrders() {
+  private void checkBookedOrders() {
     bookedByOrder.forEach(
         (order, kept) -> {
           if (order.startsWith(run + "-")) {
-            explain(order, kept);
+            checkBookedOrder(order, kept);
           }
         });
   }
 
-  private void explain(String order, Map<String, Integer> kept) {
+  private void checkBookedOrder(String order, Map<String, Integer> kept) {
     BookingLedger.Entry entry = after.entries().get(order);
     if (entry == null) {
-      fault("nobody asked for the order " + order);
+      addFault("nobody asked for the order " + order);
       return;
     }
     if (entry.verdict() == FinalReply.Verdict.FAILED) {
-      fault("the order " + order + " was refused and is booked");
+      addFault("the order " + order + " was refused and is booked");
       return;
     }
     Map<String, Integer> asked = new HashMap<>();
     entry.places().forEach(place -> asked.merge(place.label(), place.quantity(), Integer::sum));
     // Pages read while the order was carried out may show a part of it.
     BookingLedger.Entry earlier = before.entries().get(order);
-    boolean settled = ownership.quiet() || (earlier != null && earlier.acknowledged());
+    boolean settled = ownership.stable() || (earlier != null && earlier.acknowledged());
     if (settled && !asked.equals(kept)) {
-      fault("the order " + order + " asked for " + asked + " and has " + kept);
+      addFault("the order " + order + " asked for " + asked + " and has " + kept);
     }
   }
 
@@ -191,34 +191,34 @@ final class SaleVerifier {
         .areas()
         .forEach(
             (object, area) -> {
-              String label = ownership.house().label(object);
+              String label = ownership.venue().label(object);
               long taken = (long) area.held() + area.booked();
-              if (area.capacity() != ownership.house().capacity(object)) {
-                fault("area " + label + " has another capacity than in the chart");
+              if (area.capacity() != ownership.venue().capacity(object)) {
+                addFault("area " + label + " has another capacity than in the chart");
               }
               if (taken > area.capacity()) {
                 oversold += taken - area.capacity();
-                fault("area " + label + " has more people than its capacity");
+                addFault("area " + label + " has more people than its capacity");
               }
             });
   }
 
   private void compareWithMap() {
     Map<String, long[]> shares = new HashMap<>();
-    for (FinalSeatOwnership.Owned each : ownership.owned()) {
+    for (FinalSeatOwnership.OwnerShare each : ownership.owned()) {
       shares.computeIfAbsent(each.label(), _ -> new long[2])[each.booked() ? 1 : 0] +=
           each.quantity();
     }
     long[] nothing = new long[2];
-    for (int object = 0; object < ownership.house().objectCount(); object++) {
-      String label = ownership.house().label(object);
+    for (int object = 0; object < ownership.venue().objectCount(); object++) {
+      String label = ownership.venue().label(object);
       long[] owned = shares.getOrDefault(label, nothing);
       SeatMapSnapshot.AreaCount area = ownership.map().areas().get(object);
       long held = area != null ? area.held() : ownership.map().isHeld(object) ? 1 : 0;
       long booked = area != null ? area.booked() : ownership.map().isBooked(object) ? 1 : 0;
       boolean twice = soldTwice.contains(label);
       if (!twice && (owned[0] != held || owned[1] != booked)) {
-        fault(
+        addFault(
             label
                 + (" has " + owned[0] + " held and " + owned[1] + " booked by its owners, but ")
                 + (held + " and " + booked + " on the map"));
@@ -226,9 +226,9 @@ final class SaleVerifier {
     }
   }
 
-  private void fault(String sentence) {
+  private void addFault(String sentence) {
     faultCount++;
-    if (faults.size() < FAULTS_TOLD) {
+    if (faults.size() < MAX_FAULTS) {
       faults.add(sentence);
     }
   }

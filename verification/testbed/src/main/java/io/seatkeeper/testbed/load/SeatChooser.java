@@ -6,7 +6,7 @@ import java.util.random.RandomGenerator;
 
 /** Picks places from the map as a buyer would by hand. */
 final class SeatChooser {
-  private static final int LOOKS = 4;
+  private static final int ATTEMPTS = 4;
 
   private final ClientVenueModel venue;
   private final double favour;
@@ -35,12 +35,12 @@ final class SeatChooser {
   List<ObjectQuantity> choose(
       SeatMapSnapshot snapshot, RandomGenerator random, int party, boolean choosy) {
     List<ObjectQuantity> best = List.of();
-    if (snapshot.freeObjects() == 0) {
+    if (snapshot.freeObjectCount() == 0) {
       return chooseArea(snapshot, random, party);
     }
-    for (int look = 0; look < LOOKS && best.size() < party; look++) {
+    for (int look = 0; look < ATTEMPTS && best.size() < party; look++) {
       List<ObjectQuantity> seen =
-          around(snapshot, startingPoint(snapshot, random, choosy), party, random);
+          freeSeatsAround(snapshot, startingPoint(snapshot, random, choosy), party, random);
       if (seen.size() > best.size()) {
         best = seen;
       }
@@ -50,10 +50,10 @@ final class SeatChooser {
 
   /** Picks room in an area; empty when no area has any. */
   List<ObjectQuantity> chooseArea(SeatMapSnapshot snapshot, RandomGenerator random, int party) {
-    if (snapshot.openAreas() == 0) {
+    if (snapshot.openAreaCount() == 0) {
       return List.of();
     }
-    int area = snapshot.openArea(random.nextInt(snapshot.openAreas()));
+    int area = snapshot.openArea(random.nextInt(snapshot.openAreaCount()));
     SeatMapSnapshot.AreaCount count = snapshot.areas().get(area);
     int room = count == null ? 0 : count.free();
     return List.of(new ObjectQuantity(venue.label(area), Math.clamp(party, 1, Math.max(1, room))));
@@ -62,11 +62,11 @@ final class SeatChooser {
   private int startingPoint(SeatMapSnapshot snapshot, RandomGenerator random, boolean choosy) {
     double wish = random.nextDouble();
     double rank = choosy ? Math.pow(wish, favour) : wish;
-    return snapshot.freeObject((int) (rank * snapshot.freeObjects()));
+    return snapshot.freeObject((int) (rank * snapshot.freeObjectCount()));
   }
 
   /** The free neighbours around an object, it included: as many as the party needs, in a row. */
-  private List<ObjectQuantity> around(
+  private List<ObjectQuantity> freeSeatsAround(
       SeatMapSnapshot snapshot, int start, int party, RandomGenerator random) {
     int first = start;
     int last = start;

@@ -29,13 +29,14 @@ final class SeatMapHistory {
   }
 
   /** The token to bring; empty when there is no history. */
-  String token() {
+  String causalToken() {
     return newest;
   }
 
-  void saw(SeatMapSnapshot snapshot, LoadHttpResponse response, long startNanos, long endNanos)
+  void recordMap(
+      SeatMapSnapshot snapshot, LoadHttpResponse response, long startNanos, long endNanos)
       throws InterruptedException {
-    if (!history.isKept()) {
+    if (!history.isRecording()) {
       return;
     }
     JsonArray saw = new JsonArray();
@@ -69,7 +70,7 @@ final class SeatMapHistory {
             endNanos,
             endNanos - startNanos,
             false);
-    history.read(WATCHER, "map", "session", newest, response.causalToken(), saw, reply);
+    history.recordRead(WATCHER, "map", "session", newest, response.causalToken(), saw, reply);
     newest = response.causalToken();
   }
 }

@@ -15,7 +15,7 @@ final class SeatMapPoller implements AutoCloseable {
   private final ClientVenueModel venue;
   private final String path;
   private final long pollMillis;
-  private final SeatMapHistory seen;
+  private final SeatMapHistory history;
   private final Thread poller;
   private final CountDownLatch closing = new CountDownLatch(1);
   private volatile SeatMapSnapshot snapshot;
@@ -28,25 +28,25 @@ final class SeatMapPoller implements AutoCloseable {
       String path,
       LoadHttpResponse first,
       long pollMillis,
-      SeatMapHistory seen)
+      SeatMapHistory history)
       throws InterruptedException {
     this.pool = pool;
     this.venue = venue;
     this.path = path;
     this.pollMillis = pollMillis;
-    this.seen = seen;
+    this.history = history;
     this.snapshot = SeatMapSnapshot.parse(venue, first.body());
     this.entityTag = first.entityTag();
     long nowNanos = System.nanoTime();
-    seen.saw(snapshot, first, nowNanos, nowNanos);
+    history.recordMap(snapshot, first, nowNanos, nowNanos);
     this.poller = Thread.ofVirtual().name("map poller").start(this::poll);
   }
 
-  SeatMapSnapshot view() {
+  SeatMapSnapshot latestSnapshot() {
     return snapshot;
   }
 
-  ClientVenueModel house() {
+  ClientVenueModel venue() {
     return venue;
   }
 
@@ -55,11 +55,12 @@ final class SeatMapPoller implements AutoCloseable {
       while (!closing.await(pollMillis, TimeUnit.MILLISECONDS)) {
         try {
           LoadHttpRequest request =
-              LoadHttpRequest.getUnlessSame(path, entityTag).notBefore(seen.token());
+              LoadHttpRequest.getIfNoneMatch(path, entityTag)
+                  .withCausalToken(history.causalToken());
           long startNanos = System.nanoTime();
-          LoadHttpResponse response = pool.exchange(request).answer();
+          LoadHttpResponse response = pool.exchange(request).response();
           if (response.status() == 200) {
-            take(response, startNanos);
+            applyResponse(response, startNanos);
           }
         } catch (IOException _) {
           // No node is there: fans go on with what they saw last, and the next poll tries again.
@@ -70,10 +71,11 @@ final class SeatMapPoller implements AutoCloseable {
     }
   }
 
-  private void take(LoadHttpResponse response, long startNanos) throws InterruptedException {
+  private void applyResponse(LoadHttpResponse response, long startNanos)
+      throws InterruptedException {
     long endNanos = System.nanoTime();
     SeatMapSnapshot fresh = SeatMapSnapshot.parse(venue, response.body());
-    seen.saw(fresh, response, startNanos, endNanos);
+    history.recordMap(fresh, response, startNanos, endNanos);
     if (fresh.version() >= snapshot.version()) {
       snapshot = fresh;
       entityTag = response.entityTag();

@@ -153,7 +153,7 @@ final class SeatMapSnapshot {
   }
 
   /** Excludes areas. */
-  int freeObjects() {
+  int freeObjectCount() {
     return freeBestFirst.length;
   }
 
@@ -162,7 +162,7 @@ final class SeatMapSnapshot {
     return freeBestFirst[rank];
   }
 
-  int openAreas() {
+  int openAreaCount() {
     return openAreas.length;
   }
 

@@ -28,8 +28,8 @@ final class SimulatedBuyer implements Runnable {
   private final SplittableRandom random;
   private final BuyerBackoff buyerBackoff;
   private final RetryingCaller caller;
-  private final ConsistencyReadProbe onlooker;
-  private final @Nullable SimulatedQueueVisitor inLine;
+  private final ConsistencyReadProbe readProbe;
+  private final @Nullable SimulatedQueueVisitor queueVisitor;
   private int requests;
   private int orders;
   private boolean tokenEnded;
@@ -37,21 +37,21 @@ final class SimulatedBuyer implements Runnable {
   /**
    * The state shared by all buyers of a run.
    *
-   * @param line null without a waiting room
+   * @param queue null without a waiting room
    */
   record Sale(
       SeatMapPoller map,
       SeatChooser chooser,
-      BuyerPacer turnstile,
-      BuyerProfile habits,
+      BuyerPacer pacer,
+      BuyerProfile profile,
       BookingLedger ledger,
       NewestCausalToken newest,
-      LoadStatistics figures,
+      LoadStatistics statistics,
       HistoryRecorder history,
-      @Nullable QueuePoller line) {}
+      @Nullable QueuePoller queue) {}
 
   /** A hold, with its deadline on this machine's clock. */
-  private record Held(String token, List<ObjectQuantity> places, long deadlineNanos) {}
+  private record ActiveHold(String token, List<ObjectQuantity> places, long deadlineNanos) {}
 
   SimulatedBuyer(
       int number, String run, String event, Sale sale, ClusterTransport line, long seed) {
@@ -60,27 +60,28 @@ final class SimulatedBuyer implements Runnable {
     this.event = event;
     this.sale = sale;
     this.random = new SplittableRandom(seed);
-    this.buyerBackoff = new BuyerBackoff(sale.turnstile(), BuyerRetryPolicy.PATIENT);
-    this.caller = new RetryingCaller(line, BuyerRetryPolicy.PATIENT, sale.figures(), buyerBackoff);
-    this.onlooker = new ConsistencyReadProbe(number, event, caller, sale.history(), ~seed);
-    QueuePoller watched = sale.line();
-    this.inLine =
+    this.buyerBackoff = new BuyerBackoff(sale.pacer(), BuyerRetryPolicy.PATIENT);
+    this.caller =
+        new RetryingCaller(line, BuyerRetryPolicy.PATIENT, sale.statistics(), buyerBackoff);
+    this.readProbe = new ConsistencyReadProbe(number, event, caller, sale.history(), ~seed);
+    QueuePoller watched = sale.queue();
+    this.queueVisitor =
         watched == null
             ? null
             : new SimulatedQueueVisitor(
-                event, sale.turnstile(), watched, caller, buyerBackoff, random.nextLong());
+                event, sale.pacer(), watched, caller, buyerBackoff, random.nextLong());
   }
 
   @Override
   public void run() {
     try {
-      while (sale.turnstile().enter()) {
+      while (sale.pacer().awaitAdmission()) {
         try {
           shop();
         } finally {
-          sale.turnstile().leave();
+          sale.pacer().releaseSlot();
         }
-        buyerBackoff.stayAway();
+        buyerBackoff.awaitNextVisit();
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -89,55 +90,62 @@ final class SimulatedBuyer implements Runnable {
 
   private void shop() throws InterruptedException {
     String key = nextKey();
-    FinalReply reply = inLine == null ? holdToken(key) : comeIn(inLine);
+    FinalReply reply =
+        queueVisitor == null ? requestHoldToken(key) : enterThroughQueue(queueVisitor);
     if (reply == null) {
       return;
     }
-    sale.figures().ended(reply);
-    JsonObject answer = json(reply);
+    sale.statistics().recordOutcome(reply);
+    JsonObject answer = parseBody(reply);
     String token = answer.getString("holdToken", "");
-    sale.history().end(asked("token", key, token, "", List.of()), List.of(), reply);
+    sale.history().endRequest(historyRequest("token", key, token, "", List.of()), List.of(), reply);
     if (!reply.ok() || token.isEmpty()) {
       return;
     }
-    long leaseMillis = answer.getLong("remainingMillis", sale.habits().holdMillis());
+    long leaseMillis = answer.getLong("remainingMillis", sale.profile().holdMillis());
     long deadlineNanos = reply.endNanos() + TimeUnit.MILLISECONDS.toNanos(leaseMillis);
-    buyerBackoff.tokenUntil(deadlineNanos);
+    buyerBackoff.setTokenExpiry(deadlineNanos);
     List<ObjectQuantity> places = hold(token);
     if (!places.isEmpty()) {
-      decide(new Held(token, places, deadlineNanos));
-    } else if (inLine != null) {
+      bookOrAbandon(new ActiveHold(token, places, deadlineNanos));
+    } else if (queueVisitor != null) {
       // Others wait for a place inside.
-      endToken(new Held(token, places, deadlineNanos));
+      endToken(new ActiveHold(token, places, deadlineNanos));
     }
   }
 
-  private FinalReply holdToken(String key) throws InterruptedException {
-    JsonObject body = new JsonObject().put("holdMillis", sale.habits().holdMillis());
+  private FinalReply requestHoldToken(String key) throws InterruptedException {
+    JsonObject body = new JsonObject().put("holdMillis", sale.profile().holdMillis());
     return call(LoadHttpRequest.post("/v1/hold-tokens", key, body.encode()));
   }
 
-  private @Nullable FinalReply comeIn(SimulatedQueueVisitor line) throws InterruptedException {
-    FinalReply reply = line.comeIn();
+  private @Nullable FinalReply enterThroughQueue(SimulatedQueueVisitor line)
+      throws InterruptedException {
+    FinalReply reply = line.joinAndEnter();
     if (reply != null) {
-      sale.history().begin();
+      sale.history().beginRequest();
     }
     return reply;
   }
 
   /** Tries to hold until something is held, or the buyer has had enough. */
   private List<ObjectQuantity> hold(String token) throws InterruptedException {
-    int party = BuyerProfile.party(random);
+    int party = BuyerProfile.randomPartySize(random);
     int taste = random.nextInt(100);
     tokenEnded = false;
     for (int attempt = 0;
-        attempt < HOLD_ATTEMPTS && !tokenEnded && !buyerBackoff.away() && !sale.turnstile().over();
+        attempt < HOLD_ATTEMPTS
+            && !tokenEnded
+            && !buyerBackoff.hasAbandonedVisit()
+            && !sale.pacer().isClosed();
         attempt++) {
-      SeatMapSnapshot snapshot = sale.map().view();
-      boolean ending = ending(snapshot);
-      boolean best = attempt == 0 && taste < sale.habits().bestPercent() && !ending;
+      SeatMapSnapshot snapshot = sale.map().latestSnapshot();
+      boolean ending = isNearlySoldOut(snapshot);
+      boolean best = attempt == 0 && taste < sale.profile().bestPercent() && !ending;
       boolean stand =
-          attempt < 2 && taste >= 100 - sale.habits().areaPercent() && snapshot.openAreas() > 0;
+          attempt < 2
+              && taste >= 100 - sale.profile().areaPercent()
+              && snapshot.openAreaCount() > 0;
       List<ObjectQuantity> wanted =
           best
               ? List.of()
@@ -182,23 +190,23 @@ final class SimulatedBuyer implements Runnable {
       String operation, String token, List<ObjectQuantity> asked, JsonObject body)
       throws InterruptedException {
     String key = nextKey();
-    FinalReply reply = change("/holds", key, body);
-    sale.figures().holdEnded(reply);
+    FinalReply reply = postToEvent("/holds", key, body);
+    sale.statistics().recordHold(reply);
     tokenEnded = reply.status() == GONE;
     List<ObjectQuantity> held =
         reply.ok()
-            ? ObjectQuantity.parse(json(reply).getJsonArray("objects", new JsonArray()))
+            ? ObjectQuantity.parse(parseBody(reply).getJsonArray("objects", new JsonArray()))
             : List.of();
-    sale.history().end(asked(operation, key, token, "", asked), held, reply);
-    onlooker.lookAt(held.isEmpty() ? asked : held, token, "");
+    sale.history().endRequest(historyRequest(operation, key, token, "", asked), held, reply);
+    readProbe.maybeReadObject(held.isEmpty() ? asked : held, token, "");
     return held;
   }
 
-  private void decide(Held held) throws InterruptedException {
+  private void bookOrAbandon(ActiveHold held) throws InterruptedException {
     int mood = random.nextInt(100);
-    boolean ending = ending(sale.map().view());
-    if (!ending && mood < sale.habits().abandonPercent()) {
-      think(sale.habits().thinkMillis());
+    boolean ending = isNearlySoldOut(sale.map().latestSnapshot());
+    if (!ending && mood < sale.profile().abandonPercent()) {
+      think(sale.profile().thinkMillis());
       switch (random.nextInt(3)) {
         case 0 -> release(held);
         case 1 -> endToken(held);
@@ -208,13 +216,13 @@ final class SimulatedBuyer implements Runnable {
       }
       return;
     }
-    int late = 100 - sale.habits().latePercent();
-    if (ending || mood < late - sale.habits().ditherPercent()) {
-      think(ending ? Math.min(50, sale.habits().thinkMillis()) : sale.habits().thinkMillis());
+    int late = 100 - sale.profile().latePercent();
+    if (ending || mood < late - sale.profile().ditherPercent()) {
+      think(ending ? Math.min(50, sale.profile().thinkMillis()) : sale.profile().thinkMillis());
     } else if (mood < late) {
       long leftNanos = held.deadlineNanos() - System.nanoTime();
       Thread.sleep(
-          TimeUnit.NANOSECONDS.toMillis(Math.max(0, (long) (leftNanos * around(1.0, 0.05)))));
+          TimeUnit.NANOSECONDS.toMillis(Math.max(0, (long) (leftNanos * randomAround(1.0, 0.05)))));
     } else if (!isStillOpenAfter(held.deadlineNanos() + LATE_NANOS)) {
       return;
     }
@@ -223,13 +231,13 @@ final class SimulatedBuyer implements Runnable {
 
   /** Waits until a moment; false when the sale is over before. */
   private boolean isStillOpenAfter(long nanos) throws InterruptedException {
-    while (System.nanoTime() - nanos < 0 && !sale.turnstile().over()) {
+    while (System.nanoTime() - nanos < 0 && !sale.pacer().isClosed()) {
       Thread.sleep(LOOK_MILLIS);
     }
-    return !sale.turnstile().over();
+    return !sale.pacer().isClosed();
   }
 
-  private void book(Held held) throws InterruptedException {
+  private void book(ActiveHold held) throws InterruptedException {
     String order = run + "-" + number + "-o" + ++orders;
     String key = nextKey();
     JsonObject body =
@@ -238,52 +246,57 @@ final class SimulatedBuyer implements Runnable {
             .put("holdToken", held.token())
             .put("order", order)
             .put("ignoreChannels", true);
-    sale.ledger().asked(order, held.places());
-    FinalReply reply = change("/bookings", key, body);
-    sale.ledger().ended(order, reply.verdict());
-    sale.figures().bookingEnded(reply);
+    sale.ledger().recordRequest(order, held.places());
+    FinalReply reply = postToEvent("/bookings", key, body);
+    sale.ledger().recordOutcome(order, reply.verdict());
+    sale.statistics().recordBooking(reply);
     List<ObjectQuantity> saw = reply.ok() ? held.places() : List.of();
-    sale.history().end(asked("book", key, order, held.token(), held.places()), saw, reply);
-    onlooker.lookAt(held.places(), held.token(), order);
+    sale.history()
+        .endRequest(historyRequest("book", key, order, held.token(), held.places()), saw, reply);
+    readProbe.maybeReadObject(held.places(), held.token(), order);
   }
 
-  private void release(Held held) throws InterruptedException {
+  private void release(ActiveHold held) throws InterruptedException {
     String key = nextKey();
     JsonObject body =
         new JsonObject()
             .put("objects", ObjectQuantity.json(held.places()))
             .put("holdToken", held.token());
-    FinalReply reply = change("/releases", key, body);
-    sale.figures().ended(reply);
-    sale.history().end(asked("release", key, held.token(), "", held.places()), List.of(), reply);
-    onlooker.lookAt(held.places(), held.token(), "");
+    FinalReply reply = postToEvent("/releases", key, body);
+    sale.statistics().recordOutcome(reply);
+    sale.history()
+        .endRequest(
+            historyRequest("release", key, held.token(), "", held.places()), List.of(), reply);
+    readProbe.maybeReadObject(held.places(), held.token(), "");
   }
 
-  private void endToken(Held held) throws InterruptedException {
+  private void endToken(ActiveHold held) throws InterruptedException {
     FinalReply reply = call(LoadHttpRequest.delete("/v1/hold-tokens/" + held.token()));
-    sale.figures().ended(reply);
-    sale.history().end(asked("end", "", held.token(), "", held.places()), List.of(), reply);
+    sale.statistics().recordOutcome(reply);
+    sale.history()
+        .endRequest(historyRequest("end", "", held.token(), "", held.places()), List.of(), reply);
   }
 
-  private FinalReply change(String end, String key, JsonObject body) throws InterruptedException {
+  private FinalReply postToEvent(String end, String key, JsonObject body)
+      throws InterruptedException {
     FinalReply reply = call(LoadHttpRequest.post("/v1/events/" + event + end, key, body.encode()));
-    sale.newest().seen(reply.causalToken());
-    onlooker.given(reply.causalToken());
+    sale.newest().update(reply.causalToken());
+    readProbe.updateCausalToken(reply.causalToken());
     return reply;
   }
 
-  private HistoryRecorder.Asked asked(
+  private HistoryRecorder.WriteRequest historyRequest(
       String operation, String key, String subject, String holdToken, List<ObjectQuantity> places) {
-    return new HistoryRecorder.Asked(number, operation, key, subject, holdToken, places);
+    return new HistoryRecorder.WriteRequest(number, operation, key, subject, holdToken, places);
   }
 
   private FinalReply call(LoadHttpRequest request) throws InterruptedException {
-    sale.history().begin();
+    sale.history().beginRequest();
     return caller.call(request, random::nextDouble);
   }
 
   /** Returns an empty object for a failed or malformed response, which counts as a rejection. */
-  private static JsonObject json(FinalReply reply) {
+  private static JsonObject parseBody(FinalReply reply) {
     try {
       return reply.ok() ? new JsonObject(reply.body()) : new JsonObject();
     } catch (DecodeException _) {
@@ -292,7 +305,7 @@ final class SimulatedBuyer implements Runnable {
   }
 
   /** Whether so little is left that buyers take what they get, and pay at once. */
-  private static boolean ending(SeatMapSnapshot snapshot) {
+  private static boolean isNearlySoldOut(SeatMapSnapshot snapshot) {
     return snapshot.free() * 50 < snapshot.free() + snapshot.held() + snapshot.booked();
   }
 
@@ -300,7 +313,7 @@ final class SimulatedBuyer implements Runnable {
     Thread.sleep(random.nextLong(mostMillis / 4, mostMillis + 1));
   }
 
-  private double around(double middle, double reach) {
+  private double randomAround(double middle, double reach) {
     return middle - reach + 2 * reach * random.nextDouble();
   }
 

@@ -40,7 +40,7 @@ final class SimulatedBuyerPool implements AutoCloseable {
    * Returns the limit on dedicated connections. Nodes on this machine probably have the same file
    * descriptor limit.
    */
-  static int mostConnections(int nodes) {
+  static int maxConnections(int nodes) {
     long most = (long) MAX_TO_ONE_NODE * nodes;
     if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
       most = Math.min(most, unix.getMaxFileDescriptorCount() * 3 / 4);
@@ -48,14 +48,14 @@ final class SimulatedBuyerPool implements AutoCloseable {
     return Math.clamp(most, 1, Integer.MAX_VALUE);
   }
 
-  void come(SimulatedBuyer.Sale sale, String run) {
+  void startBuyers(SimulatedBuyer.Sale sale, String run) {
     for (int number = 1; number <= options.fans(); number++) {
       int fan = number;
-      fans.add(Thread.ofVirtual().name("fan " + fan).start(() -> shop(fan, sale, run)));
+      fans.add(Thread.ofVirtual().name("fan " + fan).start(() -> runBuyer(fan, sale, run)));
     }
   }
 
-  private void shop(int number, SimulatedBuyer.Sale sale, String run) {
+  private void runBuyer(int number, SimulatedBuyer.Sale sale, String run) {
     long seed = options.seed() + number;
     if (shared != null) {
       new SimulatedBuyer(number, run, options.event(), sale, shared, seed).run();
@@ -68,7 +68,7 @@ final class SimulatedBuyerPool implements AutoCloseable {
   }
 
   /** Waits, with a timeout, for all buyers to finish after the pacer has closed. */
-  void awaitHome() throws InterruptedException {
+  void awaitBuyers() throws InterruptedException {
     long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(GOING_HOME_MILLIS);
     for (Thread fan : fans) {
       fan.join(Duration.ofNanos(Math.max(1, deadlineNanos - System.nanoTime())));

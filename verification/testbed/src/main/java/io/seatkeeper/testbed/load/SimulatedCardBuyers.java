@@ -31,8 +31,8 @@ public final class SimulatedCardBuyers {
   private final Cards cards;
   private final long seed;
   private final Queue<String> orders = new ConcurrentLinkedQueue<>();
-  private final AtomicLong asked = new AtomicLong();
-  private final List<Thread> people = new ArrayList<>();
+  private final AtomicLong requestCount = new AtomicLong();
+  private final List<Thread> threads = new ArrayList<>();
   private volatile boolean ending;
 
   /** The payment provider's browser API. */
@@ -41,7 +41,7 @@ public final class SimulatedCardBuyers {
     String token(long drawn);
 
     /** The buyer approves the payment with this secret, or leaves it. */
-    void answer(String approval);
+    void respondToChallenge(String approval);
   }
 
   /** The key must be the secret key of the event's workspace. */
@@ -53,10 +53,10 @@ public final class SimulatedCardBuyers {
     this.seed = seed;
   }
 
-  public void begin(int count) {
+  public void start(int count) {
     for (int number = 0; number < count; number++) {
       SplittableRandom random = new SplittableRandom(seed * 1_000_003 + number);
-      people.add(Thread.ofVirtual().name("card-buyer").start(() -> buyOn(random)));
+      threads.add(Thread.ofVirtual().name("card-buyer").start(() -> buyUntilStopped(random)));
     }
   }
 
@@ -65,15 +65,15 @@ public final class SimulatedCardBuyers {
    *
    * @return all orders that they opened, by their references
    */
-  public List<String> end() throws InterruptedException {
+  public List<String> stopAndListOrders() throws InterruptedException {
     ending = true;
-    for (Thread person : people) {
+    for (Thread person : threads) {
       person.join();
     }
     return List.copyOf(orders);
   }
 
-  private void buyOn(SplittableRandom random) {
+  private void buyUntilStopped(SplittableRandom random) {
     try {
       while (!ending) {
         buy(random);
@@ -123,7 +123,7 @@ public final class SimulatedCardBuyers {
       }
       String approval = known.getString("approval");
       if (approval != null) {
-        cards.answer(approval);
+        cards.respondToChallenge(approval);
         body.put("approval", approval);
       }
       Thread.sleep(LOOK_MILLIS);
@@ -132,12 +132,12 @@ public final class SimulatedCardBuyers {
 
   private FinalReply post(String path, JsonObject body, SplittableRandom random)
       throws InterruptedException {
-    String key = "card-%d-%d".formatted(seed, asked.incrementAndGet());
+    String key = "card-%d-%d".formatted(seed, requestCount.incrementAndGet());
     return caller.call(LoadHttpRequest.post(path, key, body.encode()), random::nextDouble);
   }
 
   /** Reads a resource of the event; an empty object on failure. */
-  JsonObject read(String path) throws InterruptedException {
+  JsonObject fetchEventResource(String path) throws InterruptedException {
     FinalReply reply = caller.call(LoadHttpRequest.get(event + path), () -> 0.5);
     return reply.ok() ? new JsonObject(reply.body()) : new JsonObject();
   }

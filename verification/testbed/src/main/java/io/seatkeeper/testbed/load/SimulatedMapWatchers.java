@@ -64,7 +64,7 @@ public final class SimulatedMapWatchers implements AutoCloseable {
     return watchers;
   }
 
-  public void upTo(long ofVersion) {
+  public void setTargetVersion(long ofVersion) {
     version = ofVersion;
     count = new Count(0, 0);
   }
@@ -80,10 +80,10 @@ public final class SimulatedMapWatchers implements AutoCloseable {
     try {
       while (closing.getCount() > 0) {
         for (int more = AT_ONCE; more > 0 && connected < people; more--) {
-          come(address, request);
+          connectWatcher(address, request);
           connected++;
         }
-        selector.select(this::hear, 5);
+        selector.select(this::readFeed, 5);
         long nowNanos = System.nanoTime();
         if (nowNanos - countedNanos > TimeUnit.MILLISECONDS.toNanos(200)) {
           countedNanos = nowNanos;
@@ -94,25 +94,25 @@ public final class SimulatedMapWatchers implements AutoCloseable {
       // There are no more connections to be had: those who are missing are seen in the count.
       recount();
     } finally {
-      leave();
+      disconnectAll();
     }
   }
 
-  private void come(InetSocketAddress address, byte[] request) throws IOException {
+  private void connectWatcher(InetSocketAddress address, byte[] request) throws IOException {
     SocketChannel channel = SocketChannel.open(address);
     channel.write(ByteBuffer.wrap(request));
     channel.configureBlocking(false);
-    channel.register(selector, SelectionKey.OP_READ, new Ear());
+    channel.register(selector, SelectionKey.OP_READ, new FeedState());
   }
 
-  private void hear(SelectionKey key) {
-    Ear ear = (Ear) key.attachment();
+  private void readFeed(SelectionKey key) {
+    FeedState feed = (FeedState) key.attachment();
     try {
       int length = ((SocketChannel) key.channel()).read(buffer.clear());
       if (length < 0) {
         key.interestOps(0);
       } else {
-        ear.hear(new String(buffer.array(), 0, length, US_ASCII));
+        feed.parseChunk(new String(buffer.array(), 0, length, US_ASCII));
       }
     } catch (IOException _) {
       key.interestOps(0);
@@ -124,16 +124,16 @@ public final class SimulatedMapWatchers implements AutoCloseable {
     int shown = 0;
     int upToDate = 0;
     for (SelectionKey key : selector.keys()) {
-      Ear ear = (Ear) key.attachment();
-      shown += ear.shown ? 1 : 0;
-      upToDate += ear.version >= upTo ? 1 : 0;
+      FeedState feed = (FeedState) key.attachment();
+      shown += feed.shown ? 1 : 0;
+      upToDate += feed.version >= upTo ? 1 : 0;
     }
     if (upTo == version) {
       count = new Count(shown, upToDate);
     }
   }
 
-  private void leave() {
+  private void disconnectAll() {
     for (SelectionKey key : selector.keys()) {
       try {
         key.channel().close();
@@ -159,12 +159,12 @@ public final class SimulatedMapWatchers implements AutoCloseable {
     }
   }
 
-  private static final class Ear {
+  private static final class FeedState {
     private String end = "";
     private boolean shown;
     private long version = -1;
 
-    void hear(String piece) {
+    void parseChunk(String piece) {
       String text = end + piece;
       shown |= text.contains("event: snapshot");
       int changed = text.lastIndexOf(CHANGED);

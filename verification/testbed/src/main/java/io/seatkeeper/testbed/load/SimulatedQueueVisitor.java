@@ -16,24 +16,24 @@ final class SimulatedQueueVisitor {
   private static final int GONE_PERCENT = 10;
 
   private final String event;
-  private final QueuePoller line;
+  private final QueuePoller queue;
   private final BuyerPacer buyerPacer;
   private final BuyerBackoff buyerBackoff;
   private final RetryingCaller caller;
   private final SplittableRandom random;
   private final QueueDrawHasher hashes = new QueueDrawHasher();
 
-  private record Kept(Bytes slip, JsonObject entry, long before, boolean late) {}
+  private record QueuePlace(Bytes slip, JsonObject entry, long before, boolean late) {}
 
   SimulatedQueueVisitor(
       String event,
       BuyerPacer buyerPacer,
-      QueuePoller line,
+      QueuePoller queue,
       RetryingCaller caller,
       BuyerBackoff buyerBackoff,
       long seed) {
     this.event = event;
-    this.line = line;
+    this.queue = queue;
     this.buyerPacer = buyerPacer;
     this.buyerBackoff = buyerBackoff;
     this.caller = caller;
@@ -41,71 +41,73 @@ final class SimulatedQueueVisitor {
   }
 
   /** Returns null if the buyer was not admitted. */
-  @Nullable FinalReply comeIn() throws InterruptedException {
+  @Nullable FinalReply joinAndEnter() throws InterruptedException {
     // People who join before the doors come one after the other, most of them early.
-    if (!buyerPacer.rest(random.nextLong(1 + line.seen().doorsInMillis() / 3))) {
+    if (!buyerPacer.sleepUnlessClosed(
+        random.nextLong(1 + queue.latestStatus().opensInMillis() / 3))) {
       return null;
     }
-    Kept place = join();
-    if (place == null || !isCalled(place) || random.nextInt(100) < GONE_PERCENT) {
+    QueuePlace place = join();
+    if (place == null || !awaitTurn(place) || random.nextInt(100) < GONE_PERCENT) {
       return null;
     }
-    FinalReply reply = ask("/line/entries", place.entry());
-    while (buyerBackoff.away() && !buyerPacer.over()) {
+    FinalReply reply = postToEvent("/line/entries", place.entry());
+    while (buyerBackoff.hasAbandonedVisit() && !buyerPacer.isClosed()) {
       // Others are to choose first.
-      buyerBackoff.stayAway();
-      reply = ask("/line/entries", place.entry());
+      buyerBackoff.awaitNextVisit();
+      reply = postToEvent("/line/entries", place.entry());
     }
     return reply;
   }
 
-  private @Nullable Kept join() throws InterruptedException {
+  private @Nullable QueuePlace join() throws InterruptedException {
     byte[] secret = new byte[QueueDrawHasher.SECRET_BYTES];
     random.nextBytes(secret);
-    byte[] slip = hashes.slip(event, secret);
-    FinalReply reply = ask("/line", new JsonObject().put("slip", text(slip)));
+    byte[] slip = hashes.entryHash(event, secret);
+    FinalReply reply = postToEvent("/line", new JsonObject().put("slip", base64Url(slip)));
     if (!reply.ok()) {
       // The draw closes, or the sale is over.
-      buyerPacer.rest(LOOK_MILLIS);
+      buyerPacer.sleepUnlessClosed(LOOK_MILLIS);
       return null;
     }
     JsonObject place = new JsonObject(reply.body());
     JsonObject entry =
         new JsonObject()
-            .put("secret", text(secret))
+            .put("secret", base64Url(secret))
             .put("batch", place.getInteger("batch"))
             .put("leaf", place.getInteger("leaf"))
             .put("path", place.getString("path"));
-    return new Kept(Bytes.copyOf(slip), entry, place.getLong("before"), place.getBoolean("late"));
+    return new QueuePlace(
+        Bytes.copyOf(slip), entry, place.getLong("before"), place.getBoolean("late"));
   }
 
   /** Waits for the buyer's turn; false when the sale is over before. */
-  private boolean isCalled(Kept place) throws InterruptedException {
-    while (position(place) >= line.seen().called()) {
-      if (!buyerPacer.rest(random.nextLong(LOOK_MILLIS, 2 * LOOK_MILLIS))) {
+  private boolean awaitTurn(QueuePlace place) throws InterruptedException {
+    while (position(place) >= queue.latestStatus().called()) {
+      if (!buyerPacer.sleepUnlessClosed(random.nextLong(LOOK_MILLIS, 2 * LOOK_MILLIS))) {
         return false;
       }
     }
     return true;
   }
 
-  private long position(Kept place) {
+  private long position(QueuePlace place) {
     if (place.late()) {
       return place.before() + place.entry().getInteger("leaf");
     }
-    QueuePoller.Seen seen = line.seen();
+    QueuePoller.QueueStatus seen = queue.latestStatus();
     byte[] seed = seen.seed().toArray();
     return seed.length == 0
         ? Long.MAX_VALUE
-        : hashes.position(seed, place.slip().toArray(), seen.drawnPeople());
+        : hashes.drawPosition(seed, place.slip().toArray(), seen.drawnPeople());
   }
 
-  private FinalReply ask(String path, JsonObject body) throws InterruptedException {
+  private FinalReply postToEvent(String path, JsonObject body) throws InterruptedException {
     return caller.call(
         LoadHttpRequest.post("/v1/events/" + event + path, "", body.encode()), random::nextDouble);
   }
 
-  private static String text(byte[] bytes) {
+  private static String base64Url(byte[] bytes) {
     return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
   }
 }

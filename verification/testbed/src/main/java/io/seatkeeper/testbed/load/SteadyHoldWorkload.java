@@ -100,12 +100,12 @@ public final class SteadyHoldWorkload implements AutoCloseable {
 
   private List<String> freeSeats() throws IOException, InterruptedException {
     String path = "/v1/events/" + options.event();
-    ClientVenueModel venue = ChartResponseParser.read(get(path + "/chart"));
-    SeatMapSnapshot map = SeatMapSnapshot.parse(venue, get(path + "/objects"));
+    ClientVenueModel venue = ChartResponseParser.parse(fetchBody(path + "/chart"));
+    SeatMapSnapshot map = SeatMapSnapshot.parse(venue, fetchBody(path + "/objects"));
     return map.freeLabels(venue);
   }
 
-  private String get(String path) throws IOException, InterruptedException {
+  private String fetchBody(String path) throws IOException, InterruptedException {
     FinalReply reply = caller.call(LoadHttpRequest.get(path), () -> 0.5);
     if (!reply.ok()) {
       throw new IOException("GET " + path + " was answered " + reply.status() + " " + reply.code());
@@ -127,7 +127,7 @@ public final class SteadyHoldWorkload implements AutoCloseable {
    */
   public void awaitEveryClient(long millis) throws OnSaleException, InterruptedException {
     long nowNanos = System.nanoTime();
-    while (!everyClientSince(nowNanos)) {
+    while (!haveAllHeldSince(nowNanos)) {
       String failed = failure.get();
       if (failed != null) {
         throw new OnSaleException(failed);
@@ -139,7 +139,7 @@ public final class SteadyHoldWorkload implements AutoCloseable {
     }
   }
 
-  private boolean everyClientSince(long nanos) {
+  private boolean haveAllHeldSince(long nanos) {
     synchronized (lock) {
       for (long start : lastStartNanos) {
         if (start - nanos < 0) {
@@ -158,7 +158,7 @@ public final class SteadyHoldWorkload implements AutoCloseable {
     }
   }
 
-  private void acknowledged(int client, FinalReply reply) {
+  private void recordHold(int client, FinalReply reply) {
     synchronized (lock) {
       long nowNanos = System.nanoTime();
       longestNanos = Math.max(longestNanos, nowNanos - lastAckNanos);
@@ -195,14 +195,14 @@ public final class SteadyHoldWorkload implements AutoCloseable {
         while (!closing && failure.get() == null) {
           long agedNanos = System.nanoTime() - madeNanos;
           if (token.isEmpty() || agedNanos > TimeUnit.MILLISECONDS.toNanos(RENEW_MILLIS)) {
-            token = token();
+            token = fetchHoldToken();
             madeNanos = System.nanoTime();
           }
           JsonObject body =
               new JsonObject().put("holdToken", token).put("objects", ObjectQuantity.json(seats));
           String release = body.encode();
-          acknowledged(number, ask("/holds", body.put("ignoreChannels", true).encode()));
-          ask("/releases", release);
+          recordHold(number, postToEvent("/holds", body.put("ignoreChannels", true).encode()));
+          postToEvent("/releases", release);
           Thread.sleep(options.pauseMillis());
         }
       } catch (IOException | DecodeException e) {
@@ -214,12 +214,13 @@ public final class SteadyHoldWorkload implements AutoCloseable {
       }
     }
 
-    private String token() throws IOException, InterruptedException {
+    private String fetchHoldToken() throws IOException, InterruptedException {
       String body = new JsonObject().put("holdMillis", HOLD_MILLIS).encode();
       return new JsonObject(send("/v1/hold-tokens", body).body()).getString("holdToken", "");
     }
 
-    private FinalReply ask(String end, String body) throws IOException, InterruptedException {
+    private FinalReply postToEvent(String end, String body)
+        throws IOException, InterruptedException {
       return send("/v1/events/" + options.event() + end, body);
     }
 

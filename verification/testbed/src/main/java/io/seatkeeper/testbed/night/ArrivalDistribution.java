@@ -20,7 +20,7 @@ final class ArrivalDistribution {
     this.doorsSeconds = doorsMillis / 1000.0;
   }
 
-  long until(long millis) {
+  long arrivalsUntil(long millis) {
     double seconds = millis / 1000.0;
     double rushFrom = doorsSeconds - RUSH_SECONDS;
     double share = EARLY * Math.clamp(seconds / rushFrom, 0, 1);

@@ -7,13 +7,13 @@ import java.util.stream.IntStream;
 /**
  * The per-second capacity of the machines in a simulated on-sale. Nodes terminate TLS themselves.
  *
- * @param looks that one node answers
+ * @param polls that one node answers
  * @param joins that one node takes
  * @param handshakes of TLS, on one node
  * @param gigabits that one node sends
  * @param payments that the provider takes
  */
-record ClusterCapacityModel(int looks, int joins, int handshakes, int gigabits, int payments) {
+record ClusterCapacityModel(int polls, int joins, int handshakes, int gigabits, int payments) {
 
   /** Polls and joins as {@code bench line} measured them on two cores; the rest is assumed. */
   static final ClusterCapacityModel USUAL = new ClusterCapacityModel(65_000, 29_000, 4000, 1, 25);
@@ -35,31 +35,32 @@ record ClusterCapacityModel(int looks, int joins, int handshakes, int gigabits, 
   record Load(String what, double share, int overSeconds) {}
 
   /** A CDN serves everything but joins, over persistent connections. */
-  List<Load> loads(List<QueueTrafficModel.Second> seconds, int nodes, boolean cdn) {
+  List<Load> resourceLoads(List<QueueTrafficModel.Second> seconds, int nodes, boolean cdn) {
     double own = cdn ? 0 : 1;
     return List.of(
-        load(
+        resourceLoad(
             "the nodes' processors",
             seconds,
             each ->
                 (each.joins() / joins
                         + own
-                            * ((each.looks() + each.pages() * PAGE_FILES) / looks
+                            * ((each.polls() + each.pages() * PAGE_FILES) / polls
                                 + each.pages() / handshakes))
                     / nodes),
-        load(
+        resourceLoad(
             "the nodes' network",
             seconds,
-            each -> (each.joins() * JOIN_BYTES + own * bytes(each)) * 8 / 1e9 / gigabits / nodes),
-        load("the payment provider", seconds, each -> each.payments() / payments));
+            each ->
+                (each.joins() * JOIN_BYTES + own * bytesSent(each)) * 8 / 1e9 / gigabits / nodes),
+        resourceLoad("the payment provider", seconds, each -> each.payments() / payments));
   }
 
   /** Returns the bytes that polls and pages send in that second. */
-  static double bytes(QueueTrafficModel.Second second) {
-    return second.looks() * LOOK_BYTES + second.pages() * (PAGE_BYTES + HANDSHAKE_BYTES);
+  static double bytesSent(QueueTrafficModel.Second second) {
+    return second.polls() * LOOK_BYTES + second.pages() * (PAGE_BYTES + HANDSHAKE_BYTES);
   }
 
-  private static Load load(
+  private static Load resourceLoad(
       String what,
       List<QueueTrafficModel.Second> seconds,
       ToDoubleFunction<QueueTrafficModel.Second> share) {

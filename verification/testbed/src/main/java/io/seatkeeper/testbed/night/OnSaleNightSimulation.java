@@ -42,7 +42,7 @@ final class OnSaleNightSimulation {
   private final ArrivalDistribution arrivalDistribution;
   private final QueueTrafficModel model = new QueueTrafficModel();
   private final List<String> faults = new ArrayList<>();
-  private WaitingRoomAdmitter doors = new WaitingRoomAdmitter();
+  private WaitingRoomAdmitter admitter = new WaitingRoomAdmitter();
   private long awayMillis;
   private long awayUntil;
   private long kills;
@@ -79,67 +79,68 @@ final class OnSaleNightSimulation {
 
   OnSaleSimulationReport run() {
     long now = 0;
-    while (event.show().counts().booked() < options.seats() && now < LONGEST_MILLIS) {
+    while (event.eventView().counts().booked() < options.seats() && now < LONGEST_MILLIS) {
       now += TICK_MILLIS;
       if (now % 1000 == 0) {
-        model.pass(
-            arrivalDistribution.until(now),
-            members.people(),
-            visitors.payments(),
-            event.room().isDrawn());
+        model.advanceSecond(
+            arrivalDistribution.arrivalsUntil(now),
+            members.size(),
+            visitors.paymentAttempts(),
+            event.waitingRoom().isDrawn());
       }
       if (now % KILL_EVERY_MILLIS == 0) {
-        kill(now);
+        killLeader(now);
       }
       if (now < awayUntil) {
         awayMillis += TICK_MILLIS;
         continue;
       }
-      event.time(1 + now - awayMillis, START_WALL_MILLIS + now + agreedError());
+      event.setClocks(1 + now - awayMillis, START_WALL_MILLIS + now + medianClockError());
       event.apply(new Command.Tick());
-      join(now);
-      draw(now);
-      visitors.act(now);
+      joinArrivals(now);
+      advanceDraw(now);
+      visitors.runStepsUntil(now);
       if (now % 1000 == 0) {
-        moveDoor(now);
+        advanceAdmission(now);
       }
       if (now % (now > SimulatedNightEvent.OPENS_BEFORE_MILLIS ? 60_000 : 600_000) == 30_000) {
-        progress.accept(told(now));
+        progress.accept(formatProgress(now));
       }
     }
-    check();
+    checkAdmissionOrder();
     faults.addAll(visitors.faults());
     return new OnSaleSimulationReport(
         options,
-        members.people(),
+        members.size(),
         mostJoined,
-        event.room().batches(),
-        event.entries(),
+        event.waitingRoom().batchCount(),
+        event.logEntryCount(),
         kills,
-        event.room().called(),
-        visitors.letIn(),
-        visitors.heldBack(),
-        visitors.bought(),
-        options.seats() - event.show().counts().booked(),
+        event.waitingRoom().calledCount(),
+        visitors.admittedCount(),
+        visitors.deferredCount(),
+        visitors.purchaseCount(),
+        options.seats() - event.eventView().counts().booked(),
         now - SimulatedNightEvent.OPENS_BEFORE_MILLIS,
-        responseTimeModel.answered(),
+        responseTimeModel.responseCount(),
         responseTimeModel.quantileMillis(500),
         responseTimeModel.quantileMillis(990),
-        visitors.payments() - visitors.bought(),
-        new TrafficReport(model.seconds(), model.gaveUp(), options.machines(), options.nodes()),
+        visitors.paymentAttempts() - visitors.purchaseCount(),
+        new TrafficReport(
+            model.seconds(), model.abandonedCount(), options.machines(), options.nodes()),
         faults);
   }
 
   /** After a short outage, the next leader knows only the log. */
-  private void kill(long now) {
+  private void killLeader(long now) {
     awayUntil = now + 1000;
-    responseTimeModel.awayUntil(awayUntil);
-    doors = new WaitingRoomAdmitter();
+    responseTimeModel.setUnavailableUntil(awayUntil);
+    admitter = new WaitingRoomAdmitter();
     kills++;
   }
 
   /** Returns the median error of three voters' clocks, one of which may be hours off. */
-  private long agreedError() {
+  private long medianClockError() {
     long[] errors = {
       random.nextLong(-100, 100),
       random.nextLong(-100, 100),
@@ -150,12 +151,12 @@ final class OnSaleNightSimulation {
   }
 
   /** Pages of people who come in the draw's last moments join right after it. */
-  private void join(long now) {
+  private void joinArrivals(long now) {
     long closes = SimulatedNightEvent.OPENS_BEFORE_MILLIS - SimulatedNightEvent.DRAW_BEFORE_MILLIS;
-    if (now >= closes - QUIET_MILLIS && !event.room().draw().closed()) {
+    if (now >= closes - QUIET_MILLIS && !event.waitingRoom().latestDraw().closed()) {
       return;
     }
-    long waiting = arrivalDistribution.until(now) - members.people();
+    long waiting = arrivalDistribution.arrivalsUntil(now) - members.size();
     long more = Math.min(waiting, Math.max(1, options.people() / 400));
     mostJoined = Math.max(mostJoined, more);
     for (int node = 0; node < options.nodes() && more > 0; node++) {
@@ -166,56 +167,60 @@ final class OnSaleNightSimulation {
     }
   }
 
-  private void draw(long now) {
-    QueueDraw draw = event.room().draw();
+  private void advanceDraw(long now) {
+    QueueDraw draw = event.waitingRoom().latestDraw();
     if (draw.closed() && seedAt == Long.MAX_VALUE) {
       seedAt = now + SEED_MILLIS;
     }
     if (draw.closed() && !draw.isDrawn() && now >= seedAt) {
-      long steps = event.room().plan().chainSteps();
+      long steps = event.waitingRoom().settings().chainSteps();
       byte[] milestones =
           Objects.requireNonNull(
-              DrawSeedChain.milestones(draw.line().toArray(), steps, () -> true));
-      event.apply(new RecordSeed(event.event(), draw.line(), Bytes.copyOf(milestones)));
-      members.drawn(event.room().draw());
+              DrawSeedChain.milestones(draw.queueHash().toArray(), steps, () -> true));
+      event.apply(new RecordSeed(event.event(), draw.queueHash(), Bytes.copyOf(milestones)));
+      members.applyDraw(event.waitingRoom().latestDraw());
     }
   }
 
-  private void moveDoor(long now) {
-    MoveDoor move = doors.move(event.view(), event.show(), now, responseTimeModel.wasQuick());
+  private void advanceAdmission(long now) {
+    MoveDoor move =
+        admitter.nextAdmission(
+            event.shardView(), event.eventView(), now, responseTimeModel.metLatencyGoal());
     if (move != null) {
       event.apply(move);
-      visitors.call(now);
+      visitors.scheduleCalled(now);
     }
   }
 
   /** Everybody who came in stood where the draw says, and was called. */
-  private void check() {
-    WaitingRoomView room = event.room();
+  private void checkAdmissionOrder() {
+    WaitingRoomView room = event.waitingRoom();
     QueueDrawHasher hashes = new QueueDrawHasher();
-    byte[] seed = DrawSeedChain.seed(room.draw().milestones().toArray());
-    for (int number = 0; number < room.entries(); number++) {
-      AdmittedVisitor visitor = room.entry(number);
-      boolean late = visitor.proof().batch() >= room.draw().batches();
+    byte[] seed = DrawSeedChain.seed(room.latestDraw().milestones().toArray());
+    for (int number = 0; number < room.admissionCount(); number++) {
+      AdmittedVisitor visitor = room.admission(number);
+      boolean late = visitor.proof().batch() >= room.latestDraw().batches();
       long place =
           late
-              ? room.peopleBefore(visitor.proof().batch()) + visitor.proof().leaf()
-              : hashes.position(seed, visitor.slip().toArray(), room.draw().people());
-      if (place != visitor.position() || place >= room.called()) {
-        faults.add("somebody came in from place " + place + " of " + room.called() + " called");
+              ? room.joinedBefore(visitor.proof().batch()) + visitor.proof().leaf()
+              : hashes.drawPosition(
+                  seed, visitor.queueEntry().toArray(), room.latestDraw().people());
+      if (place != visitor.position() || place >= room.calledCount()) {
+        faults.add(
+            "somebody came in from place " + place + " of " + room.calledCount() + " called");
       }
     }
   }
 
-  private String told(long now) {
-    WaitingRoomView room = event.room();
+  private String formatProgress(long now) {
+    WaitingRoomView room = event.waitingRoom();
     return String.format(
         Locale.ROOT,
         "%+4d min: %,d joined, %,d called, %,d came in, %,d seats sold",
         (now - SimulatedNightEvent.OPENS_BEFORE_MILLIS) / 60_000,
-        room.people(),
-        room.called(),
-        room.entries(),
-        event.show().counts().booked());
+        room.joinedCount(),
+        room.calledCount(),
+        room.admissionCount(),
+        event.eventView().counts().booked());
   }
 }

@@ -58,7 +58,7 @@ public final class OnSaleSimulationCommand implements Callable<Integer> {
       paramLabel = "PER-SECOND",
       description =
           "Queue polls that one node can serve; see 'bench line' (default: ${DEFAULT-VALUE}).")
-  private int looks = ClusterCapacityModel.USUAL.looks();
+  private int looks = ClusterCapacityModel.USUAL.polls();
 
   @Option(
       names = "--joins",
@@ -111,6 +111,6 @@ public final class OnSaleSimulationCommand implements Callable<Integer> {
     OnSaleSimulationReport report = simulation.run();
     System.out.println(report.text());
     System.out.println(report.json());
-    return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
+    return report.ok() ? ExitCode.OK : ExitCode.NOT_VERIFIED;
   }
 }

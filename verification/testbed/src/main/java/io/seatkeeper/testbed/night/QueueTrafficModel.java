@@ -21,7 +21,7 @@ final class QueueTrafficModel {
   private static final double RELOADS_A_MINUTE = 0.05;
   private static final int SECONDS_AHEAD = 64;
 
-  private final double[] seen = new double[SECONDS_AHEAD];
+  private final double[] visible = new double[SECONDS_AHEAD];
   private final double[] hidden = new double[SECONDS_AHEAD];
   private final List<Second> seconds = new ArrayList<>();
   private long came;
@@ -35,14 +35,14 @@ final class QueueTrafficModel {
    *
    * @param pages each on a new connection, with its TLS handshake
    */
-  record Second(double pages, double looks, double joins, double payments) {}
+  record Second(double pages, double polls, double joins, double payments) {}
 
   /**
    * One more second has passed.
    *
    * @param drawn whether people know their places
    */
-  void pass(long allCame, long allJoined, long allPayments, boolean drawn) {
+  void advanceSecond(long allCame, long allJoined, long allPayments, boolean drawn) {
     double fresh = (allCame - came) * DEVICES;
     double stay = drawn ? 1 - GIVE_UP_A_MINUTE / 60 : 1;
     gaveUp += open * (1 - stay) / DEVICES;
@@ -55,8 +55,8 @@ final class QueueTrafficModel {
                 / QueuePollingInterval.OFTEN_MILLIS
             : 0;
     double looks =
-        look(seen, fresh * (1 - HIDDEN_SHARE), 1, stay)
-            + look(hidden, fresh * HIDDEN_SHARE, QueuePollingInterval.HIDDEN, stay);
+        takeDuePolls(visible, fresh * (1 - HIDDEN_SHARE), 1, stay)
+            + takeDuePolls(hidden, fresh * HIDDEN_SHARE, QueuePollingInterval.HIDDEN, stay);
     seconds.add(
         new Second(
             fresh + reloads,
@@ -69,7 +69,7 @@ final class QueueTrafficModel {
   }
 
   /** Returns the polls due in this second, and reschedules them. */
-  private double look(double[] due, double fresh, int slower, double stay) {
+  private double takeDuePolls(double[] due, double fresh, int slower, double stay) {
     for (int at = 0; at < due.length; at++) {
       due[at] *= stay;
     }
@@ -88,7 +88,7 @@ final class QueueTrafficModel {
     return List.copyOf(seconds);
   }
 
-  long gaveUp() {
+  long abandonedCount() {
     return Math.round(gaveUp);
   }
 }

@@ -21,12 +21,12 @@ final class ResponseTimeModel {
     this.millisEach = 1000.0 / answersPerSecond;
   }
 
-  void awayUntil(long millis) {
+  void setUnavailableUntil(long millis) {
     freeAtMillis = Math.max(freeAtMillis, (double) millis);
   }
 
   /** Returns the request's latency in milliseconds. */
-  long answer(long nowMillis) {
+  long serveRequest(long nowMillis) {
     freeAtMillis = Math.max(freeAtMillis, (double) nowMillis) + millisEach;
     long wait = (long) Math.ceil(freeAtMillis - nowMillis);
     waits.addLong(wait);
@@ -36,14 +36,14 @@ final class ResponseTimeModel {
   }
 
   /** Whether nearly all were answered in time since the last call. */
-  boolean wasQuick() {
+  boolean metLatencyGoal() {
     boolean quick = slow * 100 <= asked;
     asked = 0;
     slow = 0;
     return quick;
   }
 
-  long answered() {
+  long responseCount() {
     return waits.size();
   }
 

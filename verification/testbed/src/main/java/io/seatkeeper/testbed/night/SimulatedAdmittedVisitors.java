@@ -69,41 +69,45 @@ final class SimulatedAdmittedVisitors {
   }
 
   /** Schedules all called visitors, and checks that the next in the queue is rejected. */
-  void call(long nowMillis) {
-    long called = event.room().called();
+  void scheduleCalled(long nowMillis) {
+    long called = event.waitingRoom().calledCount();
     for (int person = members.nextCalled(called);
         person >= 0;
         person = members.nextCalled(called)) {
       int mood = random.nextInt(100);
       if (mood >= NEVER_PERCENT + ASLEEP_PERCENT) {
-        add(nowMillis + random.nextInt(500, 5000), Kind.ENTER, person, 0, 0);
+        schedule(nowMillis + random.nextInt(500, 5000), Kind.ENTER, person, 0, 0);
       } else if (mood >= NEVER_PERCENT) {
-        add(nowMillis + random.nextInt(20_000, 900_000), Kind.ENTER, person, 0, 0);
+        schedule(nowMillis + random.nextInt(20_000, 900_000), Kind.ENTER, person, 0, 0);
       }
     }
-    int front = members.front();
-    if (front >= 0 && !isRefused(ask(front), Rejection.NOT_YOUR_TURN)) {
+    int front = members.firstUncalled();
+    if (front >= 0 && !isRejected(requestAdmission(front), Rejection.NOT_YOUR_TURN)) {
       faults.add("somebody who was not called was not held back: number " + front);
     }
   }
 
-  private Outcome ask(int person) {
+  private Outcome requestAdmission(int person) {
     return event.apply(
-        new Enter(event.event(), lease(person + 1L), members.slip(person), members.proof(person)));
+        new Enter(
+            event.event(),
+            lease(person + 1L),
+            members.entryHash(person),
+            members.merkleProof(person)));
   }
 
-  private void add(long millis, Kind kind, int person, long token, int tries) {
+  private void schedule(long millis, Kind kind, int person, long token, int tries) {
     steps.add(new Step(millis, sequence++, kind, person, token, tries));
   }
 
-  void act(long untilMillis) {
+  void runStepsUntil(long untilMillis) {
     while (!steps.isEmpty() && steps.peek().millis() <= untilMillis) {
       Step step = steps.remove();
-      long answered = step.millis() + responseTimeModel.answer(step.millis());
+      long answered = step.millis() + responseTimeModel.serveRequest(step.millis());
       switch (step.kind()) {
         case ENTER -> enter(step, answered);
         case HOLD -> hold(step, answered);
-        case DECIDE -> decide(step);
+        case DECIDE -> payOrAbandon(step);
       }
     }
   }
@@ -115,13 +119,13 @@ final class SimulatedAdmittedVisitors {
 
   private void enter(Step step, long answered) {
     long token = step.person() + 1L;
-    Outcome outcome = ask(step.person());
+    Outcome outcome = requestAdmission(step.person());
     if (outcome instanceof Outcome.Entered) {
       letIn++;
-      add(answered + random.nextInt(2000, 15_000), Kind.HOLD, step.person(), token, 0);
-    } else if (isRefused(outcome, Rejection.ROOM_FULL)) {
+      schedule(answered + random.nextInt(2000, 15_000), Kind.HOLD, step.person(), token, 0);
+    } else if (isRejected(outcome, Rejection.ROOM_FULL)) {
       heldBack++;
-      add(answered + random.nextInt(2000, 4000), Kind.ENTER, step.person(), 0, 0);
+      schedule(answered + random.nextInt(2000, 4000), Kind.ENTER, step.person(), 0, 0);
     } else {
       faults.add("somebody who was called was not let in: " + outcome);
     }
@@ -144,19 +148,20 @@ final class SimulatedAdmittedVisitors {
                 false,
                 ChannelAccess.ofBuyer(List.of(), "")));
     if (outcome instanceof Outcome.ObjectsHeld) {
-      add(answered + random.nextInt(15_000, 120_000), Kind.DECIDE, step.person(), step.token(), 0);
-    } else if (isRefused(outcome, Rejection.NO_BEST_AVAILABLE) && step.tries() < TRIES) {
+      schedule(
+          answered + random.nextInt(15_000, 120_000), Kind.DECIDE, step.person(), step.token(), 0);
+    } else if (isRejected(outcome, Rejection.NO_BEST_AVAILABLE) && step.tries() < TRIES) {
       long again = answered + random.nextInt(2000, 10_000);
-      add(again, Kind.HOLD, step.person(), step.token(), step.tries() + 1);
-    } else if (isRefused(outcome, Rejection.NO_BEST_AVAILABLE)
-        || isRefused(outcome, Rejection.TOKEN_EXPIRED)) {
+      schedule(again, Kind.HOLD, step.person(), step.token(), step.tries() + 1);
+    } else if (isRejected(outcome, Rejection.NO_BEST_AVAILABLE)
+        || isRejected(outcome, Rejection.TOKEN_EXPIRED)) {
       event.apply(new Command.EndToken(lease(step.token())));
     } else {
       faults.add("somebody who was let in could not choose: " + outcome);
     }
   }
 
-  private void decide(Step step) {
+  private void payOrAbandon(Step step) {
     if (random.nextInt(100) < GIVES_BACK_PERCENT) {
       event.apply(new Command.EndToken(lease(step.token())));
       return;
@@ -175,7 +180,7 @@ final class SimulatedAdmittedVisitors {
     payments++;
     if (random.nextInt(100) < DECLINED_PERCENT) {
       event.apply(new OrderCommand.FailOrder(event.event(), order));
-      add(
+      schedule(
           step.millis() + random.nextInt(15_000, 45_000),
           Kind.DECIDE,
           step.person(),
@@ -191,7 +196,7 @@ final class SimulatedAdmittedVisitors {
     }
   }
 
-  private static boolean isRefused(Outcome outcome, Rejection why) {
+  private static boolean isRejected(Outcome outcome, Rejection why) {
     return outcome instanceof Refused refused && refused.rejection() == why;
   }
 
@@ -199,20 +204,20 @@ final class SimulatedAdmittedVisitors {
     return List.copyOf(faults);
   }
 
-  long letIn() {
+  long admittedCount() {
     return letIn;
   }
 
   /** Returns the admissions that were retried because the sale was at capacity. */
-  long heldBack() {
+  long deferredCount() {
     return heldBack;
   }
 
-  long payments() {
+  long paymentAttempts() {
     return payments;
   }
 
-  long bought() {
+  long purchaseCount() {
     return bought;
   }
 }

@@ -104,7 +104,7 @@ final class SimulatedNightEvent {
                 false,
                 1));
       }
-      arena.run(row);
+      arena.addRun(row);
     }
     return arena.build();
   }
@@ -114,7 +114,7 @@ final class SimulatedNightEvent {
   }
 
   /** Entries of the log since people could join. */
-  long entries() {
+  long logEntryCount() {
     return entries;
   }
 
@@ -123,7 +123,7 @@ final class SimulatedNightEvent {
   }
 
   /** Lets time pass: the log's own by a leader's clock, the wall's by what the voters agree on. */
-  void time(long newLogMillis, long newWallMillis) {
+  void setClocks(long newLogMillis, long newWallMillis) {
     logMillis = newLogMillis;
     wallMillis = newWallMillis;
   }
@@ -133,15 +133,15 @@ final class SimulatedNightEvent {
     return engine.apply(entries, logMillis, wallMillis, Request.unkeyed(command)).outcome();
   }
 
-  ShardView view() {
+  ShardView shardView() {
     return engine.view();
   }
 
-  EventView show() {
+  EventView eventView() {
     return Objects.requireNonNull(engine.view().event(event));
   }
 
-  WaitingRoomView room() {
-    return Objects.requireNonNull(show().room());
+  WaitingRoomView waitingRoom() {
+    return Objects.requireNonNull(eventView().room());
   }
 }

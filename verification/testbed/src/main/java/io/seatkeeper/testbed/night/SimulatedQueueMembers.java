@@ -36,37 +36,37 @@ final class SimulatedQueueMembers {
     this.seed = seed;
   }
 
-  int people() {
+  int size() {
     return people;
   }
 
   /** Returns the batch that one node collects in a quarter of a second. */
   LogSlips join(int event, int more) {
     firsts.addLong(people);
-    List<byte[]> slips = slips(people, more);
+    List<byte[]> slips = entryHashes(people, more);
     people += more;
     return new LogSlips(event, Bytes.copyOf(new MerkleTree(hashes, slips).root()), more);
   }
 
-  private List<byte[]> slips(int from, int count) {
+  private List<byte[]> entryHashes(int from, int count) {
     List<byte[]> slips = new ArrayList<>(count);
     for (int person = from; person < from + count; person++) {
-      slips.add(slip(hashes, person));
+      slips.add(entryHash(hashes, person));
     }
     return slips;
   }
 
-  private byte[] slip(QueueDrawHasher with, long person) {
+  private byte[] entryHash(QueueDrawHasher with, long person) {
     ByteBuffer secret =
         ByteBuffer.allocate(QueueDrawHasher.SECRET_BYTES).putLong(seed).putLong(person);
-    return with.slip(SimulatedNightEvent.EVENT, secret.array());
+    return with.entryHash(SimulatedNightEvent.EVENT, secret.array());
   }
 
-  Bytes slip(int person) {
-    return Bytes.copyOf(slip(hashes, person));
+  Bytes entryHash(int person) {
+    return Bytes.copyOf(entryHash(hashes, person));
   }
 
-  void drawn(QueueDraw draw) {
+  void applyDraw(QueueDraw draw) {
     byte[] chosen = DrawSeedChain.seed(draw.milestones().toArray());
     long[] places = new long[(int) draw.people()];
     int parts = 64;
@@ -79,7 +79,7 @@ final class SimulatedQueueMembers {
               for (int person = (int) ((long) places.length * part / parts);
                   person < until;
                   person++) {
-                long place = own.position(chosen, slip(own, person), places.length);
+                long place = own.drawPosition(chosen, entryHash(own, person), places.length);
                 places[person] = place << 32 | person;
               }
             });
@@ -89,7 +89,7 @@ final class SimulatedQueueMembers {
 
   /** Returns the next member below the called position, or -1. */
   int nextCalled(long called) {
-    int person = front();
+    int person = firstUncalled();
     long place = next >= drawn.length ? next : drawn[next] >>> 32;
     if (person < 0 || place >= called) {
       return -1;
@@ -99,15 +99,15 @@ final class SimulatedQueueMembers {
   }
 
   /** Returns the first member who is not called yet, or -1. */
-  int front() {
+  int firstUncalled() {
     return next >= people ? -1 : next >= drawn.length ? next : (int) drawn[next];
   }
 
-  MerkleProof proof(int person) {
+  MerkleProof merkleProof(int person) {
     int batch = batchOf(person);
     int first = (int) firsts.getLong(batch);
     int until = batch + 1 < firsts.size() ? (int) firsts.getLong(batch + 1) : people;
-    MerkleTree tree = new MerkleTree(hashes, slips(first, until - first));
+    MerkleTree tree = new MerkleTree(hashes, entryHashes(first, until - first));
     return new MerkleProof(batch, person - first, Bytes.copyOf(tree.path(person - first)));
   }
 

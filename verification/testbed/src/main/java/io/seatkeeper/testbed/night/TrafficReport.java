@@ -16,17 +16,17 @@ import org.jspecify.annotations.Nullable;
 record TrafficReport(
     List<QueueTrafficModel.Second> seconds, long gaveUp, ClusterCapacityModel machines, int nodes) {
 
-  long most(ToDoubleFunction<QueueTrafficModel.Second> what) {
+  long peakPerSecond(ToDoubleFunction<QueueTrafficModel.Second> what) {
     return Math.round(seconds.stream().mapToDouble(what).max().orElse(0));
   }
 
-  private long all(ToDoubleFunction<QueueTrafficModel.Second> what) {
+  private long total(ToDoubleFunction<QueueTrafficModel.Second> what) {
     return Math.round(seconds.stream().mapToDouble(what).sum());
   }
 
   /** Returns null if nothing is overloaded. */
   ClusterCapacityModel.@Nullable Load firstToBreak(boolean cdn) {
-    return machines.loads(seconds, nodes, cdn).stream()
+    return machines.resourceLoads(seconds, nodes, cdn).stream()
         .filter(load -> load.overSeconds() >= 0)
         .min(Comparator.comparingInt(ClusterCapacityModel.Load::overSeconds))
         .orElse(null);
@@ -41,21 +41,21 @@ record TrafficReport(
         without a CDN: %s
         behind a CDN: %s
         """,
-        all(QueueTrafficModel.Second::looks),
-        all(QueueTrafficModel.Second::pages),
+        total(QueueTrafficModel.Second::polls),
+        total(QueueTrafficModel.Second::pages),
         gaveUp,
-        most(QueueTrafficModel.Second::looks),
-        most(QueueTrafficModel.Second::pages),
-        most(QueueTrafficModel.Second::joins),
-        most(QueueTrafficModel.Second::payments),
-        most(ClusterCapacityModel::bytes) * 8 / 1e9,
+        peakPerSecond(QueueTrafficModel.Second::polls),
+        peakPerSecond(QueueTrafficModel.Second::pages),
+        peakPerSecond(QueueTrafficModel.Second::joins),
+        peakPerSecond(QueueTrafficModel.Second::payments),
+        peakPerSecond(ClusterCapacityModel::bytesSent) * 8 / 1e9,
         verdict(false),
         verdict(true));
   }
 
   private String verdict(boolean cdn) {
     String shares =
-        machines.loads(seconds, nodes, cdn).stream()
+        machines.resourceLoads(seconds, nodes, cdn).stream()
             .map(load -> String.format(Locale.ROOT, "%s %,.0f %%", load.what(), 100 * load.share()))
             .collect(Collectors.joining(", "));
     ClusterCapacityModel.Load first = firstToBreak(cdn);
@@ -79,13 +79,13 @@ record TrafficReport(
 
   JsonObject json() {
     return new JsonObject()
-        .put("looks", all(QueueTrafficModel.Second::looks))
-        .put("pages", all(QueueTrafficModel.Second::pages))
+        .put("looks", total(QueueTrafficModel.Second::polls))
+        .put("pages", total(QueueTrafficModel.Second::pages))
         .put("gaveUp", gaveUp)
-        .put("mostLooks", most(QueueTrafficModel.Second::looks))
-        .put("mostPages", most(QueueTrafficModel.Second::pages))
-        .put("mostJoins", most(QueueTrafficModel.Second::joins))
-        .put("mostPayments", most(QueueTrafficModel.Second::payments))
+        .put("mostLooks", peakPerSecond(QueueTrafficModel.Second::polls))
+        .put("mostPages", peakPerSecond(QueueTrafficModel.Second::pages))
+        .put("mostJoins", peakPerSecond(QueueTrafficModel.Second::joins))
+        .put("mostPayments", peakPerSecond(QueueTrafficModel.Second::payments))
         .put("breaksFirst", nameOf(firstToBreak(false)))
         .put("breaksFirstBehindCdn", nameOf(firstToBreak(true)));
   }

@@ -38,7 +38,7 @@ final class HttpPurchaseProtocol implements PurchaseProtocol {
   }
 
   /** The key of the event that has a pair of seats. */
-  static String event(long pair) {
+  static String eventKey(long pair) {
     return "sale-" + pair / Purchase.PER_EVENT;
   }
 
@@ -48,24 +48,28 @@ final class HttpPurchaseProtocol implements PurchaseProtocol {
   }
 
   @Override
-  public void greet(SocketChannel channel) {
+  public void handshake(SocketChannel channel) {
     // HTTP begins with the first request.
   }
 
   @Override
-  public ByteBuffer request(PurchaseStep step, Purchase purchase) {
-    String event = "/v1/events/" + event(purchase.pair);
+  public ByteBuffer encodeRequest(PurchaseStep step, Purchase purchase) {
+    String event = "/v1/events/" + eventKey(purchase.pair);
     String order = event + "/orders/" + purchase.order;
     String key = "{\"key\":\"" + purchase.orderKey + "\",";
     String request =
         switch (step) {
-          case TOKEN -> write("POST /v1/hold-tokens", "{}", step, purchase);
-          case HOLD -> write("POST " + event + "/holds", seats(purchase), step, purchase);
-          case RELEASE -> write("POST " + event + "/releases", seats(purchase), step, purchase);
-          case ORDER -> write("POST " + event + "/orders", token(purchase) + "}", step, purchase);
-          case BUYER -> write("PUT " + order + "/buyer", key + buyer(purchase), step, purchase);
+          case TOKEN -> formatRequest("POST /v1/hold-tokens", "{}", step, purchase);
+          case HOLD ->
+              formatRequest("POST " + event + "/holds", seatsJson(purchase), step, purchase);
+          case RELEASE ->
+              formatRequest("POST " + event + "/releases", seatsJson(purchase), step, purchase);
+          case ORDER ->
+              formatRequest("POST " + event + "/orders", tokenJson(purchase) + "}", step, purchase);
+          case BUYER ->
+              formatRequest("PUT " + order + "/buyer", key + buyerJson(purchase), step, purchase);
           case PAYMENT ->
-              write(
+              formatRequest(
                   "POST " + order + "/payment",
                   key + "\"card\":{\"number\":\"4242424242424242\"}}",
                   step,
@@ -78,23 +82,23 @@ final class HttpPurchaseProtocol implements PurchaseProtocol {
     return ByteBuffer.wrap(request.getBytes(UTF_8));
   }
 
-  private String write(String target, String body, PurchaseStep step, Purchase purchase) {
+  private String formatRequest(String target, String body, PurchaseStep step, Purchase purchase) {
     return (target + headers + "content-type: application/json\r\n")
         + ("idempotency-key: purchase-" + purchase.number + "-" + step.name() + "\r\n")
         + ("content-length: " + body.getBytes(UTF_8).length + "\r\n\r\n" + body);
   }
 
-  private static String token(Purchase purchase) {
+  private static String tokenJson(Purchase purchase) {
     return "{\"holdToken\":\"" + purchase.holdToken + "\"";
   }
 
-  private static String seats(Purchase purchase) {
+  private static String seatsJson(Purchase purchase) {
     int first = (int) (2 * (purchase.pair % Purchase.PER_EVENT));
-    return (token(purchase) + ",\"objects\":[\"" + BenchVenueLayout.label(first) + "\",\"")
-        + (BenchVenueLayout.label(first + 1) + "\"]}");
+    return (tokenJson(purchase) + ",\"objects\":[\"" + BenchVenueLayout.seatLabel(first) + "\",\"")
+        + (BenchVenueLayout.seatLabel(first + 1) + "\"]}");
   }
 
-  private static String buyer(Purchase purchase) {
+  private static String buyerJson(Purchase purchase) {
     return ("\"name\":\"" + NAMES.get((int) (purchase.number % NAMES.size())))
         + ("\",\"mail\":\"buyer." + purchase.number + "@example.org\",\"language\":\"en\"}");
   }
@@ -105,18 +109,18 @@ final class HttpPurchaseProtocol implements PurchaseProtocol {
     if (status == UNAVAILABLE || status == OUTCOME_UNKNOWN || status == ACCEPTED) {
       return false;
     }
-    if (status >= REDIRECTION || (step == PurchaseStep.TICKETS && !response.says(CODE))) {
+    if (status >= REDIRECTION || (step == PurchaseStep.TICKETS && !response.bodyContains(CODE))) {
       throw new IOException("The step " + step + " got " + response);
     }
     switch (step) {
-      case TOKEN -> purchase.holdToken = response.text(HOLD_TOKEN);
+      case TOKEN -> purchase.holdToken = response.stringAfter(HOLD_TOKEN);
       case ORDER -> {
-        purchase.order = response.text(ORDER);
-        purchase.orderKey = response.text(KEY);
+        purchase.order = response.stringAfter(ORDER);
+        purchase.orderKey = response.stringAfter(KEY);
       }
       case PAYMENT -> {
         purchase.causalToken = response.header(CAUSAL_TOKEN);
-        return response.says(CAPTURED);
+        return response.bodyContains(CAPTURED);
       }
       default -> {}
     }

@@ -45,7 +45,7 @@ final class K6CrossCheck {
     List<String> lines = new ArrayList<>();
     lines.add("%n%s: purchases per second, and each step's p50 (ms)".formatted(target.system()));
     lines.add(
-        PurchaseReport.row(
+        PurchaseReport.formatRow(
             "",
             Stream.concat(Stream.of("clients", "purchases/s"), STEPS.stream().map(String::valueOf))
                 .toArray(String[]::new)));
@@ -103,7 +103,7 @@ final class K6CrossCheck {
             script.toString());
     try (AttachedProcess process =
         AttachedProcess.start(command, nodes.folder().resolve("k6.log"))) {
-      process.ended().join();
+      process.onExit().join();
       JsonObject metrics =
           Files.exists(summary)
               ? new JsonObject(Files.readString(summary)).getJsonObject("metrics")
@@ -125,7 +125,7 @@ final class K6CrossCheck {
         IntStream.rangeClosed(0, STEPS.size())
             .mapToObj(column -> Median.of(turns.stream().map(turn -> turn.get(column)).toList()))
             .map(median -> String.format(Locale.ROOT, "%,.2f", median));
-    return PurchaseReport.row(
+    return PurchaseReport.formatRow(
         name, Stream.concat(Stream.of(String.valueOf(clients)), cells).toArray(String[]::new));
   }
 }

@@ -41,7 +41,7 @@ final class PostgresDeployment implements Deployment {
     nextPair += purchases;
     try (SocketChannel channel = SocketChannel.open(server.address())) {
       PostgresPurchaseProtocol protocol = new PostgresPurchaseProtocol();
-      protocol.greet(channel);
+      protocol.handshake(channel);
       protocol.addSeats(channel, first, nextPair);
     }
     return LongStream.range(first, nextPair).mapToObj(pair -> new Purchase(pair, pair)).toList();

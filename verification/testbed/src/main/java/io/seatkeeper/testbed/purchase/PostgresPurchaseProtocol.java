@@ -92,8 +92,8 @@ final class PostgresPurchaseProtocol implements PurchaseProtocol {
   }
 
   @Override
-  public void greet(SocketChannel channel) throws IOException {
-    wire.greet(channel, List.of(ADD_SEATS, HOLD, ORDER, BUYER, CONFIRM, CAPTURE));
+  public void handshake(SocketChannel channel) throws IOException {
+    wire.handshake(channel, List.of(ADD_SEATS, HOLD, ORDER, BUYER, CONFIRM, CAPTURE));
   }
 
   /** Inserts the seats of a range of pairs, on a blocking channel. */
@@ -102,7 +102,7 @@ final class PostgresPurchaseProtocol implements PurchaseProtocol {
   }
 
   @Override
-  public ByteBuffer request(PurchaseStep step, Purchase purchase) {
+  public ByteBuffer encodeRequest(PurchaseStep step, Purchase purchase) {
     Statement statement =
         switch (step) {
           case HOLD -> HOLD;

@@ -29,7 +29,8 @@ final class ProxyProcesses {
       throws IOException, InterruptedException {
     Path program =
         ExecutableFinder.find("haproxy")
-            .orElseThrow(() -> new IOException(PortWaiter.missing("HAProxy", "haproxy")));
+            .orElseThrow(
+                () -> new IOException(PortWaiter.notInstalledMessage("HAProxy", "haproxy")));
     Path config = nodes.folder().resolve("haproxy.cfg");
     try (InputStream shipped = ProxyProcesses.class.getResourceAsStream("/haproxy/haproxy.cfg")) {
       Files.copy(Objects.requireNonNull(shipped), config);
@@ -49,7 +50,7 @@ final class ProxyProcesses {
     PortWaiter.await(
         "HAProxy", process, new InetSocketAddress(InetAddress.ofLiteral(HOST), port), _ -> {});
     URI url = URI.create("http://" + HOST + ":" + port);
-    return nodes.at(PurchaseSystem.HAPROXY3, url, List.of(process.pid()));
+    return nodes.targetAt(PurchaseSystem.HAPROXY3, url, List.of(process.pid()));
   }
 
   static PurchaseTarget gateway(SeatkeeperDeployment nodes, ShutdownCleanup cleanup)
@@ -57,6 +58,6 @@ final class ProxyProcesses {
     NodeProcess gateway =
         new NodeLauncher(nodes.folder(), cleanup)
             .startGateway(nodes.folder().resolve("gateway.log"), "", nodes.gatewayPorts());
-    return nodes.at(PurchaseSystem.GATEWAY3, gateway.url(), List.of(gateway.pid()));
+    return nodes.targetAt(PurchaseSystem.GATEWAY3, gateway.url(), List.of(gateway.pid()));
   }
 }

@@ -105,12 +105,12 @@ final class PurchaseBench {
       CpuMeter meter = new CpuMeter(target.processes());
       Map<PurchaseStep, Histogram> latencies =
           load.run(purchases, target.deployment().stepsUpToPayment());
-      report.add(system, Figure.PAID_PER_SECOND, purchases.size() / meter.seconds());
+      report.add(system, Figure.PAID_PER_SECOND, purchases.size() / meter.elapsedSeconds());
       report.addLatencies(system, latencies);
       if (target.deployment() instanceof SeatkeeperDeployment nodes) {
         report.addLatencies(system, load.run(purchases, List.of(PurchaseStep.TICKETS)));
         nodes.awaitMessages();
-        report.add(system, Figure.COMPLETE_PER_SECOND, purchases.size() / meter.seconds());
+        report.add(system, Figure.COMPLETE_PER_SECOND, purchases.size() / meter.elapsedSeconds());
       }
       report.add(system, Figure.CPU_MICROS, meter.microsEach(purchases.size()));
     }

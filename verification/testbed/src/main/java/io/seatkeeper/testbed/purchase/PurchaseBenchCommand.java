@@ -139,7 +139,7 @@ public final class PurchaseBenchCommand implements Callable<Integer> {
               Runtime.getRuntime().availableProcessors(),
               Math.min(before, after),
               Math.max(before, after));
-          return ExitCode.WELL;
+          return ExitCode.OK;
         });
   }
 
@@ -181,6 +181,6 @@ public final class PurchaseBenchCommand implements Callable<Integer> {
       PurchaseSystem system, ProgramClasspath build, ShutdownCleanup cleanup)
       throws IOException, OnSaleException, InterruptedException {
     SeatkeeperDeployment node = SeatkeeperDeployment.start(1, build, cleanup);
-    return node.at(system, node.urls().getFirst(), List.of());
+    return node.targetAt(system, node.urls().getFirst(), List.of());
   }
 }

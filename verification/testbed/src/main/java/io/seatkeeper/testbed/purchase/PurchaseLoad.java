@@ -36,7 +36,7 @@ final class PurchaseLoad implements AutoCloseable, ClosedLoopDriver.Workload<Pur
             target.system().toString(),
             List.of(target.address()),
             Math.min(clients, target.maxConnections()),
-            protocol::greet,
+            protocol::handshake,
             protocol.parser(),
             this);
   }
@@ -80,7 +80,7 @@ final class PurchaseLoad implements AutoCloseable, ClosedLoopDriver.Workload<Pur
 
   @Override
   public ByteBuffer encodeRequest(Purchase purchase) {
-    return protocol.request(steps.get(purchase.step), purchase);
+    return protocol.encodeRequest(steps.get(purchase.step), purchase);
   }
 
   @Override

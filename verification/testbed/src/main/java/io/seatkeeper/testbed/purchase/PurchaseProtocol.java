@@ -10,10 +10,10 @@ interface PurchaseProtocol {
   ResponseParser parser();
 
   /** Makes a new connection ready; it is still blocking. */
-  void greet(SocketChannel channel) throws IOException;
+  void handshake(SocketChannel channel) throws IOException;
 
   /** It must be sent before the next one is encoded. */
-  ByteBuffer request(PurchaseStep step, Purchase purchase);
+  ByteBuffer encodeRequest(PurchaseStep step, Purchase purchase);
 
   /**
    * Reads the last response.

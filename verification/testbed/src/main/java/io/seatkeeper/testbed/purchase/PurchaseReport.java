@@ -80,23 +80,23 @@ final class PurchaseReport {
             options.clients(),
             options.purchases(),
             options.turns()));
-    lines.add(row("", "paid/s", "x postgres", "complete/s", "CPU (us)", "in holds"));
+    lines.add(formatRow("", "paid/s", "x postgres", "complete/s", "CPU (us)", "in holds"));
     systems.forEach(system -> lines.add(summary(system)));
     for (PurchaseSystem system : systems) {
       lines.add("");
-      lines.add(row(system.toString(), "p50 (ms)", "p99 (ms)", "CPU (us)"));
+      lines.add(formatRow(system.toString(), "p50 (ms)", "p99 (ms)", "CPU (us)"));
       for (PurchaseStep step : PurchaseStep.values()) {
         if (values.containsKey(new Key(system, step, Figure.CPU_MICROS))) {
           lines.add(
-              row(
+              formatRow(
                   "  " + step,
-                  number(median(system, step, Figure.P50_MILLIS), 1),
-                  number(median(system, step, Figure.P99_MILLIS), 1),
-                  number(median(system, step, Figure.CPU_MICROS), 0)));
+                  formatNumber(median(system, step, Figure.P50_MILLIS), 1),
+                  formatNumber(median(system, step, Figure.P99_MILLIS), 1),
+                  formatNumber(median(system, step, Figure.CPU_MICROS), 0)));
         }
       }
       if (values.containsKey(new Key(system, null, Figure.BACKLOG_LEFT))) {
-        lines.add(backlog(system));
+        lines.add(formatBacklog(system));
       }
     }
     return String.join(System.lineSeparator(), lines);
@@ -105,16 +105,16 @@ final class PurchaseReport {
   private String summary(PurchaseSystem system) {
     double paid = median(system, null, Figure.PAID_PER_SECOND);
     double cpu = median(system, null, Figure.CPU_MICROS);
-    return row(
+    return formatRow(
         system.toString(),
-        number(paid, 0),
-        number(paid / median(system.peer(), null, Figure.PAID_PER_SECOND), 2),
-        number(median(system, null, Figure.COMPLETE_PER_SECOND), 0),
-        number(cpu, 0),
-        number(cpu / median(system, PurchaseStep.HOLD, Figure.CPU_MICROS), 0));
+        formatNumber(paid, 0),
+        formatNumber(paid / median(system.peer(), null, Figure.PAID_PER_SECOND), 2),
+        formatNumber(median(system, null, Figure.COMPLETE_PER_SECOND), 0),
+        formatNumber(cpu, 0),
+        formatNumber(cpu / median(system, PurchaseStep.HOLD, Figure.CPU_MICROS), 0));
   }
 
-  private String backlog(PurchaseSystem system) {
+  private String formatBacklog(PurchaseSystem system) {
     double without = median(system, null, Figure.HOLD_P99_MILLIS);
     double with = median(system, null, Figure.BACKLOG_HOLD_P99_MILLIS);
     return String.format(
@@ -127,11 +127,11 @@ final class PurchaseReport {
         median(system, null, Figure.BACKLOG_LEFT));
   }
 
-  private static String number(double value, int decimals) {
+  private static String formatNumber(double value, int decimals) {
     return Double.isFinite(value) ? String.format(Locale.ROOT, "%,." + decimals + "f", value) : "-";
   }
 
-  static String row(String name, String... cells) {
+  static String formatRow(String name, String... cells) {
     StringBuilder row = new StringBuilder("%-12s".formatted(name));
     for (String cell : cells) {
       row.append("%12s".formatted(cell));

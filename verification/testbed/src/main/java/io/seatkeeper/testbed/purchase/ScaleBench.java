@@ -36,7 +36,7 @@ record ScaleBench(int shards, int purchases, Duration settle) {
               size, shards, JVM, SETTINGS, ProgramClasspath.STARTERS, cleanup);
       PurchaseTarget target =
           size == 1
-              ? nodes.at(PurchaseSystem.SEATKEEPER1, nodes.urls().getFirst(), List.of())
+              ? nodes.targetAt(PurchaseSystem.SEATKEEPER1, nodes.urls().getFirst(), List.of())
               : ProxyProcesses.haproxy(nodes, cleanup);
       List<Purchase> all = nodes.prepareAcross(EVENTS, 2 * purchases);
       Thread.sleep(size == 1 ? Duration.ZERO : settle);
@@ -46,14 +46,16 @@ record ScaleBench(int shards, int purchases, Duration settle) {
       Thread.sleep(REST);
       double[] idle =
           resting.stream()
-              .mapToDouble(each -> each.microsEach(purchases) / each.seconds())
+              .mapToDouble(each -> each.microsEach(purchases) / each.elapsedSeconds())
               .toArray();
 
       List<CpuMeter> selling = meters(nodes);
       sell(nodes, target, all.subList(purchases, all.size()));
       return IntStream.range(0, size)
           .mapToDouble(
-              at -> selling.get(at).microsEach(purchases) - idle[at] * selling.get(at).seconds())
+              at ->
+                  selling.get(at).microsEach(purchases)
+                      - idle[at] * selling.get(at).elapsedSeconds())
           .map(micros -> micros / MICROS_PER_MILLI)
           .toArray();
     }

@@ -73,7 +73,7 @@ public final class ScaleBenchCommand implements Callable<Integer> {
       for (int size : sizes) {
         System.out.println(row(bench.measure(size)));
       }
-      return ExitCode.WELL;
+      return ExitCode.OK;
     } catch (OnSaleException | IOException e) {
       throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
     }

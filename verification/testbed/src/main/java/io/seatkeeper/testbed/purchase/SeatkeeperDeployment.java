@@ -82,12 +82,12 @@ final class SeatkeeperDeployment implements Deployment {
       node.configure(
           cluster.nodes(), clusterSettings + settings(gatewayPorts.getLast(), mails.port()));
     }
-    cluster.runs(build);
+    cluster.setBuild(build);
     cluster.start();
     SeatkeeperDeployment deployment =
         new SeatkeeperDeployment(cluster, launcher.folder(), gatewayPorts, mails, webhooks);
-    try (EventSetup setup = deployment.setup()) {
-      setup.importDrawing(CHART, BenchVenueLayout.drawing());
+    try (EventSetup setup = deployment.openSetup()) {
+      setup.importDrawing(CHART, BenchVenueLayout.chartJson());
       setup.replace("/v1/profile", new JsonObject().put("name", "Harbour Arena"));
     }
     deployment.pauseWebhook(false);
@@ -104,12 +104,12 @@ final class SeatkeeperDeployment implements Deployment {
         .formatted(gatewayPort, mailPort);
   }
 
-  private EventSetup setup() throws IOException {
+  private EventSetup openSetup() throws IOException {
     return new EventSetup(cluster.urls(), cluster.secretKey());
   }
 
   /** The deployment as reached at an address. */
-  PurchaseTarget at(PurchaseSystem system, URI url, List<Long> proxies) throws IOException {
+  PurchaseTarget targetAt(PurchaseSystem system, URI url, List<Long> proxies) throws IOException {
     InetSocketAddress address = new InetSocketAddress(url.getHost(), url.getPort());
     PurchaseProtocol protocol = new HttpPurchaseProtocol(address, publicKey());
     return new PurchaseTarget(system, this, address, protocol, Integer.MAX_VALUE, proxies);
@@ -150,7 +150,7 @@ final class SeatkeeperDeployment implements Deployment {
   }
 
   void pauseWebhook(boolean paused) throws IOException, OnSaleException, InterruptedException {
-    try (EventSetup setup = setup()) {
+    try (EventSetup setup = openSetup()) {
       setup.replace(
           "/v1/webhooks/shop",
           new JsonObject()
@@ -173,7 +173,7 @@ final class SeatkeeperDeployment implements Deployment {
       prepared.add(new Purchase(nextNumber++, nextPair++));
     }
     for (; pairsOnSale < nextPair; pairsOnSale += Purchase.PER_EVENT) {
-      putOnSale(HttpPurchaseProtocol.event(pairsOnSale));
+      putOnSale(HttpPurchaseProtocol.eventKey(pairsOnSale));
     }
     return prepared;
   }
@@ -182,7 +182,7 @@ final class SeatkeeperDeployment implements Deployment {
   List<Purchase> prepareAcross(int events, int purchases)
       throws IOException, OnSaleException, InterruptedException {
     for (long event = 0; event < events; event++) {
-      putOnSale(HttpPurchaseProtocol.event(event * Purchase.PER_EVENT));
+      putOnSale(HttpPurchaseProtocol.eventKey(event * Purchase.PER_EVENT));
     }
     return LongStream.range(0, purchases)
         .mapToObj(each -> new Purchase(each, each % events * Purchase.PER_EVENT + each / events))
@@ -209,7 +209,7 @@ final class SeatkeeperDeployment implements Deployment {
     Instant starts = Instant.now().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofDays(90));
     JsonObject place =
         new JsonObject().put("name", "Harbour Arena").put("street", "Quay 1").put("town", "Kiel");
-    try (EventSetup setup = setup()) {
+    try (EventSetup setup = openSetup()) {
       setup.createEvent(event, CHART, "The Summer Tour");
       setup.setPrices(event);
       setup.replace(
@@ -226,6 +226,6 @@ final class SeatkeeperDeployment implements Deployment {
 
   @Override
   public List<Long> processes() {
-    return cluster.view().members().stream().map(member -> member.process().pid()).toList();
+    return cluster.status().members().stream().map(member -> member.process().pid()).toList();
   }
 }

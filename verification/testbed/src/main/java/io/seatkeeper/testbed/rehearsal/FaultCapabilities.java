@@ -28,7 +28,7 @@ public final class FaultCapabilities implements AutoCloseable {
   private static final int HANGING_MEGABYTES = 1024;
 
   private final boolean wanted;
-  private final Set<RehearsedFault.Way> possible = EnumSet.noneOf(RehearsedFault.Way.class);
+  private final Set<RehearsedFault.Variant> possible = EnumSet.noneOf(RehearsedFault.Variant.class);
   private final List<String> leftOut = new ArrayList<>();
   private final Map<String, ClockSkewInjector> clocks = new LinkedHashMap<>();
   private @Nullable NetworkFaultInjector network;
@@ -39,7 +39,7 @@ public final class FaultCapabilities implements AutoCloseable {
 
   private FaultCapabilities(Set<FaultKind> kinds) {
     this.wanted = !kinds.isEmpty();
-    kinds.forEach(kind -> possible.addAll(kind.ways()));
+    kinds.forEach(kind -> possible.addAll(kind.variants()));
   }
 
   /**
@@ -55,7 +55,7 @@ public final class FaultCapabilities implements AutoCloseable {
     FaultCapabilities faultCapabilities = new FaultCapabilities(kinds);
     List<String> all = new ArrayList<>(nodes);
     if (nodes.size() == NetworkFaultInjector.MAX_NODES
-        && faultCapabilities.possible.remove(RehearsedFault.Way.NODE_ADDED)) {
+        && faultCapabilities.possible.remove(RehearsedFault.Variant.NODE_ADDED)) {
       faultCapabilities.leftOut.add("add-node: the cluster already has its maximum size");
     } else if (kinds.contains(FaultKind.ADD_NODE)) {
       all.add("n" + (nodes.size() + 1));
@@ -78,7 +78,7 @@ public final class FaultCapabilities implements AutoCloseable {
     try {
       network = NetworkFaultInjector.open(nodes.size());
     } catch (FaultUnavailableException e) {
-      leaveOut("cut", FaultKind.CUT.ways(), e);
+      skipFault("cut", FaultKind.CUT.variants(), e);
     }
   }
 
@@ -92,7 +92,7 @@ public final class FaultCapabilities implements AutoCloseable {
         clocks.put(node, ClockSkewInjector.open(folder.resolve("clock-" + node)));
       }
     } catch (FaultUnavailableException e) {
-      leaveOut("clock", FaultKind.CLOCK.ways(), e);
+      skipFault("clock", FaultKind.CLOCK.variants(), e);
     }
   }
 
@@ -107,33 +107,33 @@ public final class FaultCapabilities implements AutoCloseable {
       disk = FullDiskInjector.mount(data.apply(last), DISK_MEGABYTES);
       diskNode = last;
     } catch (FaultUnavailableException e) {
-      leaveOut("disk (one that fills)", List.of(RehearsedFault.Way.DISK_FULL), e);
+      skipFault("disk (one that fills)", List.of(RehearsedFault.Variant.DISK_FULL), e);
     }
     String first = nodes.getFirst();
     try {
       hangingDisk = HangingDisk.mount(data.apply(first), HANGING_MEGABYTES);
       hangingNode = first;
     } catch (FaultUnavailableException e) {
-      leaveOut("disk (one that hangs)", List.of(RehearsedFault.Way.DISK_HUNG), e);
+      skipFault("disk (one that hangs)", List.of(RehearsedFault.Variant.DISK_HUNG), e);
     }
   }
 
-  private void leaveOut(
-      String what, List<RehearsedFault.Way> ways, FaultUnavailableException reason) {
+  private void skipFault(
+      String what, List<RehearsedFault.Variant> ways, FaultUnavailableException reason) {
     possible.removeAll(ways);
     leftOut.add(what + ": " + reason.getMessage());
   }
 
-  boolean wanted() {
+  boolean anyRequested() {
     return wanted;
   }
 
-  Set<RehearsedFault.Way> possible() {
+  Set<RehearsedFault.Variant> availableVariants() {
     return possible;
   }
 
   /** Returns the requested faults that are unavailable, with the reasons. */
-  public List<String> leftOut() {
+  public List<String> skippedFaults() {
     return List.copyOf(leftOut);
   }
 
@@ -143,7 +143,7 @@ public final class FaultCapabilities implements AutoCloseable {
   }
 
   /** The command that a node's process is started by; empty for none. */
-  public List<String> prefix(String node) {
+  public List<String> commandPrefix(String node) {
     return network == null ? List.of() : network.prefix(node);
   }
 
@@ -154,15 +154,15 @@ public final class FaultCapabilities implements AutoCloseable {
   }
 
   NetworkFaultInjector network() {
-    return needed(network);
+    return requireAvailable(network);
   }
 
   ClockSkewInjector clock(String node) {
-    return needed(clocks.get(node));
+    return requireAvailable(clocks.get(node));
   }
 
   FullDiskInjector disk() {
-    return needed(disk);
+    return requireAvailable(disk);
   }
 
   /** The node whose disk can be filled. */
@@ -171,7 +171,7 @@ public final class FaultCapabilities implements AutoCloseable {
   }
 
   HangingDisk hangingDisk() {
-    return needed(hangingDisk);
+    return requireAvailable(hangingDisk);
   }
 
   /** The node whose disk can hang. */
@@ -179,7 +179,7 @@ public final class FaultCapabilities implements AutoCloseable {
     return hangingNode;
   }
 
-  private static <T> T needed(@Nullable T lab) {
+  private static <T> T requireAvailable(@Nullable T lab) {
     if (lab == null) {
       throw new IllegalStateException("this fault was left out");
     }

@@ -23,10 +23,10 @@ import java.util.function.LongSupplier;
  */
 final class FaultInjector {
   /** Longer than a start, a join and a repair take on a busy machine. */
-  private static final long WHOLE_MILLIS = 60_000;
+  private static final long RECOVERY_MILLIS = 60_000;
 
   private static final int MAX_ADDED_SHARDS = 3;
-  private static final long LEAST_STEP_SECONDS = 2;
+  private static final long MIN_STEP_SECONDS = 2;
   private static final long MAX_STEP_SECONDS = TimeUnit.HOURS.toSeconds(6);
 
   private final RehearsalTarget rehearsalTarget;
@@ -52,18 +52,21 @@ final class FaultInjector {
    * @throws IOException if that fails; the cluster may be left degraded
    */
   InjectedFault inject(RehearsedFault fault) throws IOException, InterruptedException {
-    if (fault.way() == RehearsedFault.Way.DISK_HUNG && fault.atLeader()) {
-      rehearsalTarget.lead(faultCapabilities.hangingNode());
+    if (fault.variant() == RehearsedFault.Variant.DISK_HUNG && fault.atLeader()) {
+      rehearsalTarget.transferLeadership(faultCapabilities.hangingNode());
     }
     String leader = rehearsalTarget.leader().orElse("");
-    String node = target(fault, leader);
+    String node = chooseTargetNode(fault, leader);
     long startMillis = clockMillis.getAsLong();
-    int ends = fault.way() == RehearsedFault.Way.DISK_FULL ? rehearsalTarget.ends(node) : 0;
+    int ends =
+        fault.variant() == RehearsedFault.Variant.DISK_FULL
+            ? rehearsalTarget.unexpectedExitCount(node)
+            : 0;
     String what =
-        switch (fault.way()) {
+        switch (fault.variant()) {
           case KILLED -> kill(node, fault);
           case PAUSED -> pause(node, fault);
-          case ISOLATED, DEAF, MUTE, PARTED, OUT_OF_REACH -> cut(node, leader, fault);
+          case ISOLATED, DEAF, MUTE, PARTED, OUT_OF_REACH -> partitionNetwork(node, leader, fault);
           case CLOCK_SET -> setClock(node, fault);
           case DISK_FULL -> fillDisk(fault);
           case DISK_HUNG -> hangDisk(fault);
@@ -76,16 +79,16 @@ final class FaultInjector {
         };
     long endMillis = clockMillis.getAsLong();
     boolean whole =
-        fault.way() == RehearsedFault.Way.REPLACED
-            ? rehearsalTarget.awaitReady(WHOLE_MILLIS)
-            : rehearsalTarget.awaitWhole(WHOLE_MILLIS);
-    if (fault.way() == RehearsedFault.Way.DISK_FULL) {
-      boolean ended = rehearsalTarget.ends(node) > ends;
+        fault.variant() == RehearsedFault.Variant.REPLACED
+            ? rehearsalTarget.awaitReady(RECOVERY_MILLIS)
+            : rehearsalTarget.awaitHealthy(RECOVERY_MILLIS);
+    if (fault.variant() == RehearsedFault.Variant.DISK_FULL) {
+      boolean ended = rehearsalTarget.unexpectedExitCount(node) > ends;
       what += ended ? " and ended itself" : " and did not need any room meanwhile";
     }
     return new InjectedFault(
         ++number,
-        fault.way().kind().word(),
+        fault.variant().kind().cliName(),
         what,
         node,
         node.equals(leader),
@@ -116,18 +119,18 @@ final class FaultInjector {
         + " (admin shards --add)";
   }
 
-  private String target(RehearsedFault fault, String leader) {
-    if (fault.way() == RehearsedFault.Way.NODE_ADDED) {
+  private String chooseTargetNode(RehearsedFault fault, String leader) {
+    if (fault.variant() == RehearsedFault.Variant.NODE_ADDED) {
       return "n" + (rehearsalTarget.nodes().size() + 1);
     }
-    if (fault.way() == RehearsedFault.Way.DISK_FULL) {
+    if (fault.variant() == RehearsedFault.Variant.DISK_FULL) {
       return faultCapabilities.diskNode();
     }
-    if (fault.way() == RehearsedFault.Way.DISK_HUNG) {
+    if (fault.variant() == RehearsedFault.Variant.DISK_HUNG) {
       return faultCapabilities.hangingNode();
     }
     List<String> nodes = rehearsalTarget.nodes();
-    if (fault.way() == RehearsedFault.Way.REPLACED) {
+    if (fault.variant() == RehearsedFault.Variant.REPLACED) {
       nodes = nodes.stream().filter(node -> !replaced.contains(node)).toList();
     }
     List<String> others = nodes.stream().filter(node -> !node.equals(leader)).toList();
@@ -141,22 +144,23 @@ final class FaultInjector {
     rehearsalTarget.kill(node);
     Thread.sleep(fault.lastsMillis());
     rehearsalTarget.start(node);
-    return "killed with SIGKILL, started again " + seconds(fault.lastsMillis()) + " later";
+    return "killed with SIGKILL, started again " + formatSeconds(fault.lastsMillis()) + " later";
   }
 
   private String pause(String node, RehearsedFault fault) throws IOException, InterruptedException {
     try (PausedProcess _ = PausedProcess.pause(rehearsalTarget.pid(node))) {
       Thread.sleep(fault.lastsMillis());
     }
-    return "stopped with SIGSTOP for " + seconds(fault.lastsMillis());
+    return "stopped with SIGSTOP for " + formatSeconds(fault.lastsMillis());
   }
 
-  private String cut(String node, String leader, RehearsedFault fault) throws InterruptedException {
+  private String partitionNetwork(String node, String leader, RehearsedFault fault)
+      throws InterruptedException {
     NetworkFaultInjector network = faultCapabilities.network();
     List<String> others =
         rehearsalTarget.nodes().stream().filter(each -> !each.equals(node)).toList();
     String what;
-    switch (fault.way()) {
+    switch (fault.variant()) {
       case DEAF -> {
         others.forEach(other -> network.cutOneWay(other, node));
         what = "heard no other node";
@@ -184,20 +188,20 @@ final class FaultInjector {
     } finally {
       network.heal();
     }
-    return what + " for " + seconds(fault.lastsMillis());
+    return what + " for " + formatSeconds(fault.lastsMillis());
   }
 
   /** Steps the clock by seconds to hours in either direction. Steps accumulate. */
   private String setClock(String node, RehearsedFault fault) {
     SplittableRandom random = new SplittableRandom(fault.choice());
-    double span = Math.log((double) MAX_STEP_SECONDS / LEAST_STEP_SECONDS);
-    long seconds = Math.round(LEAST_STEP_SECONDS * Math.exp(random.nextDouble() * span));
+    double span = Math.log((double) MAX_STEP_SECONDS / MIN_STEP_SECONDS);
+    long seconds = Math.round(MIN_STEP_SECONDS * Math.exp(random.nextDouble() * span));
     Duration step = Duration.ofSeconds(random.nextBoolean() ? seconds : -seconds);
     faultCapabilities.clock(node).step(step);
     return "had its wall clock set "
         + (step.isNegative() ? "back" : "forward")
         + " by "
-        + words(step.abs());
+        + formatDuration(step.abs());
   }
 
   private String fillDisk(RehearsedFault fault) throws IOException, InterruptedException {
@@ -208,23 +212,23 @@ final class FaultInjector {
     } finally {
       disk.makeRoom();
     }
-    return "had a full disk for " + seconds(fault.lastsMillis());
+    return "had a full disk for " + formatSeconds(fault.lastsMillis());
   }
 
   private String hangDisk(RehearsedFault fault) throws IOException {
     faultCapabilities.hangingDisk().hang(fault.lastsMillis());
-    return "had a disk that hung for " + seconds(fault.lastsMillis());
+    return "had a disk that hung for " + formatSeconds(fault.lastsMillis());
   }
 
   /** The node loses everything that it acknowledged after the copy. */
   private String restoreData(String node, RehearsedFault fault)
       throws IOException, InterruptedException {
-    Path data = rehearsalTarget.data(node);
+    Path data = rehearsalTarget.dataDirectory(node);
     Path copy = data.resolveSibling("copy");
     rehearsalTarget.kill(node);
     FullDiskInjector.copy(data, copy);
     rehearsalTarget.start(node);
-    if (!rehearsalTarget.awaitWhole(WHOLE_MILLIS)) {
+    if (!rehearsalTarget.awaitHealthy(RECOVERY_MILLIS)) {
       throw new IOException(node + " did not come back from being copied.");
     }
     Thread.sleep(fault.lastsMillis());
@@ -235,14 +239,14 @@ final class FaultInjector {
     Files.delete(copy);
     rehearsalTarget.start(node);
     return "was killed, and started on a copy of its directory that was made "
-        + seconds(fault.lastsMillis())
+        + formatSeconds(fault.lastsMillis())
         + " of selling before";
   }
 
   private String loseData(String node, RehearsedFault fault)
       throws IOException, InterruptedException {
     rehearsalTarget.kill(node);
-    FullDiskInjector.empty(rehearsalTarget.data(node));
+    FullDiskInjector.empty(rehearsalTarget.dataDirectory(node));
     Thread.sleep(fault.lastsMillis());
     rehearsalTarget.join(node);
     rehearsalTarget.start(node);
@@ -257,9 +261,9 @@ final class FaultInjector {
       replaced.clear();
     }
     rehearsalTarget.kill(node);
-    FullDiskInjector.empty(rehearsalTarget.data(node));
+    FullDiskInjector.empty(rehearsalTarget.dataDirectory(node));
     Thread.sleep(fault.lastsMillis());
-    rehearsalTarget.enter(node);
+    rehearsalTarget.enterAsNewNode(node);
     rehearsalTarget.start(node);
     return "got an empty machine, and entered as a new node (admin enter)";
   }
@@ -268,8 +272,8 @@ final class FaultInjector {
   private String tearTail(String node, RehearsedFault fault)
       throws IOException, InterruptedException {
     rehearsalTarget.kill(node);
-    Path data = rehearsalTarget.data(node);
-    Optional<TornWriteInjector.Torn> torn =
+    Path data = rehearsalTarget.dataDirectory(node);
+    Optional<TornWriteInjector.TornEntry> torn =
         TornWriteInjector.tear(data, new SplittableRandom(fault.choice()));
     Thread.sleep(fault.lastsMillis());
     rehearsalTarget.start(node);
@@ -283,11 +287,11 @@ final class FaultInjector {
         .orElse("was killed; its log had no end to tear");
   }
 
-  private static String seconds(long millis) {
+  private static String formatSeconds(long millis) {
     return String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
   }
 
-  private static String words(Duration time) {
+  private static String formatDuration(Duration time) {
     if (time.toMinutes() < 2) {
       return time.toSeconds() + " s";
     }

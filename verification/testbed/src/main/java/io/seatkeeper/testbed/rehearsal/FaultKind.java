@@ -27,17 +27,19 @@ public enum FaultKind {
   /** The payment provider is slow, drops connections or is overloaded. */
   PAYMENT;
 
-  static Set<FaultKind> ofNodes() {
+  static Set<FaultKind> nodeFaults() {
     return EnumSet.complementOf(EnumSet.of(PAYMENT));
   }
 
   /** Returns the variants from which nodes can recover. */
-  List<RehearsedFault.Way> ways() {
-    return Arrays.stream(RehearsedFault.Way.values()).filter(way -> way.kind() == this).toList();
+  List<RehearsedFault.Variant> variants() {
+    return Arrays.stream(RehearsedFault.Variant.values())
+        .filter(way -> way.kind() == this)
+        .toList();
   }
 
   /** Its name on the command line and in reports. */
-  public String word() {
+  public String cliName() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
@@ -46,9 +48,9 @@ public enum FaultKind {
    *
    * @throws IllegalArgumentException when there is none; the message names those that there are
    */
-  public static FaultKind of(String word) {
+  public static FaultKind parse(String word) {
     return Arrays.stream(values())
-        .filter(kind -> kind.word().equals(word.strip()))
+        .filter(kind -> kind.cliName().equals(word.strip()))
         .findFirst()
         .orElseThrow(
             () ->
@@ -56,7 +58,8 @@ public enum FaultKind {
                     "There is no kind of fault '"
                         + word
                         + "'. Choose from "
-                        + String.join(", ", Arrays.stream(values()).map(FaultKind::word).toList())
+                        + String.join(
+                            ", ", Arrays.stream(values()).map(FaultKind::cliName).toList())
                         + "."));
   }
 }

@@ -14,18 +14,19 @@ import java.util.SplittableRandom;
  * of a kind occurs before any repeats, so even a short rehearsal covers most of them.
  */
 final class FaultPlan {
-  private static final long LEAST_CALM_MILLIS = 300;
+  private static final long MIN_CALM_MILLIS = 300;
   private static final long MAX_CALM_MILLIS = 1_500;
 
   private final SplittableRandom random;
-  private final Map<FaultKind, List<RehearsedFault.Way>> ways = new EnumMap<>(FaultKind.class);
-  private final Map<FaultKind, Deque<RehearsedFault.Way>> left = new EnumMap<>(FaultKind.class);
+  private final Map<FaultKind, List<RehearsedFault.Variant>> ways = new EnumMap<>(FaultKind.class);
+  private final Map<FaultKind, Deque<RehearsedFault.Variant>> left = new EnumMap<>(FaultKind.class);
   private final Deque<FaultKind> round = new ArrayDeque<>();
 
-  FaultPlan(long seed, Collection<RehearsedFault.Way> possible) {
+  FaultPlan(long seed, Collection<RehearsedFault.Variant> possible) {
     this.random = new SplittableRandom(seed);
     for (FaultKind kind : FaultKind.values()) {
-      List<RehearsedFault.Way> here = kind.ways().stream().filter(possible::contains).toList();
+      List<RehearsedFault.Variant> here =
+          kind.variants().stream().filter(possible::contains).toList();
       if (!here.isEmpty()) {
         ways.put(kind, here);
         left.put(kind, new ArrayDeque<>());
@@ -38,27 +39,27 @@ final class FaultPlan {
   }
 
   /** Leaves a kind out of all later rounds. */
-  void drop(FaultKind kind) {
+  void excludeKind(FaultKind kind) {
     ways.remove(kind);
   }
 
-  RehearsedFault next() {
+  RehearsedFault nextFault() {
     if (round.isEmpty()) {
       round.addAll(shuffled(List.copyOf(ways.keySet())));
     }
     FaultKind kind = round.remove();
-    Deque<RehearsedFault.Way> some = left.getOrDefault(kind, new ArrayDeque<>());
+    Deque<RehearsedFault.Variant> some = left.getOrDefault(kind, new ArrayDeque<>());
     if (some.isEmpty()) {
       some.addAll(shuffled(ways.getOrDefault(kind, List.of())));
     }
-    RehearsedFault.Way way = some.remove();
+    RehearsedFault.Variant way = some.remove();
     return new RehearsedFault(
         way,
         random.nextBoolean(),
         random.nextLong(),
-        random.nextLong(way.leastMillis(), way.mostMillis() + 1),
+        random.nextLong(way.minMillis(), way.maxMillis() + 1),
         // Whoever replaces machines goes on as soon as all nodes say that they are ready.
-        kind == FaultKind.REPLACE ? 0 : random.nextLong(LEAST_CALM_MILLIS, MAX_CALM_MILLIS + 1));
+        kind == FaultKind.REPLACE ? 0 : random.nextLong(MIN_CALM_MILLIS, MAX_CALM_MILLIS + 1));
   }
 
   private <T> List<T> shuffled(List<T> ordered) {

@@ -7,36 +7,36 @@ import io.vertx.core.json.JsonObject;
  *
  * @param number from 1
  * @param kind its kind's word
- * @param what what was done, as people say it
+ * @param description what was done, as people say it
  * @param node whom it befell
- * @param led whether that one led then
+ * @param wasLeader whether that one led then
  * @param startMillis when it began, since the rehearsal's start
  * @param endMillis when it was over, or undone
- * @param wholeMillis when the cluster was whole again; below 0 when it was not in time
+ * @param recoveredMillis when the cluster was whole again; below 0 when it was not in time
  * @param gapMillis the longest time in which nobody was acknowledged anything from its start until
  *     the cluster was whole; known only once the sale was read
  */
 record InjectedFault(
     int number,
     String kind,
-    String what,
+    String description,
     String node,
-    boolean led,
+    boolean wasLeader,
     long startMillis,
     long endMillis,
-    long wholeMillis,
+    long recoveredMillis,
     long gapMillis) {
-  InjectedFault seenBy(SaleTimeline timeline, long untilMillis) {
-    long until = wholeMillis < 0 ? untilMillis : Math.min(wholeMillis, untilMillis);
+  InjectedFault withGapFrom(SaleTimeline timeline, long untilMillis) {
+    long until = recoveredMillis < 0 ? untilMillis : Math.min(recoveredMillis, untilMillis);
     return new InjectedFault(
         number,
         kind,
-        what,
+        description,
         node,
-        led,
+        wasLeader,
         startMillis,
         endMillis,
-        wholeMillis,
+        recoveredMillis,
         timeline.longestGap(startMillis, until).millis());
   }
 
@@ -44,12 +44,12 @@ record InjectedFault(
     return new JsonObject()
         .put("number", number)
         .put("kind", kind)
-        .put("what", what)
+        .put("what", description)
         .put("node", node)
-        .put("led", led)
+        .put("led", wasLeader)
         .put("startMs", startMillis)
         .put("endMs", endMillis)
-        .put("wholeMs", wholeMillis)
+        .put("wholeMs", recoveredMillis)
         .put("gapMs", gapMillis);
   }
 }

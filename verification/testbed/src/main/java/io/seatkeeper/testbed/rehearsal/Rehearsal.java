@@ -63,36 +63,36 @@ public final class Rehearsal {
   private final List<String> reasons = new ArrayList<>();
   private final UnexpectedNodeExits unexpectedNodeExits;
   private @Nullable LoadReport sale;
-  private @Nullable CardPaymentAudit money;
+  private @Nullable CardPaymentAudit paymentAudit;
   private long sellsFromMillis;
   private long sellsUntilMillis;
 
   /**
    * The rehearsal's options.
    *
-   * @param leastFaults the sale is extended by up to a minute to reach this number
+   * @param minFaults the sale is extended by up to a minute to reach this number
    * @param setting its seed chooses the faults
    * @param history the file for the buyers' requests and responses
-   * @param undertaking runs before the first fault
+   * @param operatorAction runs before the first fault
    * @param payments null for no card payments
    */
   public record Options(
       long seconds,
-      int leastFaults,
+      int minFaults,
       int fans,
-      RehearsalReport.Setting setting,
+      RehearsalReport.Environment setting,
       Path history,
-      Undertaking undertaking,
+      OperatorAction operatorAction,
       boolean waitingRoom,
       @Nullable RehearsedPayments payments) {}
 
   /** An operator's action during the sale. */
   @FunctionalInterface
-  public interface Undertaking {
-    Undertaking NONE = () -> "";
+  public interface OperatorAction {
+    OperatorAction NONE = () -> "";
 
     /** Returns the reason for a failure; empty on success. */
-    String carryOut() throws InterruptedException;
+    String perform() throws InterruptedException;
   }
 
   private Rehearsal(
@@ -122,7 +122,7 @@ public final class Rehearsal {
       throws OnSaleException, IOException, InterruptedException {
     Rehearsal rehearsal = new Rehearsal(options, rehearsalTarget, faultCapabilities, progress);
     rehearsal.sell();
-    return rehearsal.look(check);
+    return rehearsal.verifyAndReport(check);
   }
 
   private void sell() throws OnSaleException, IOException, InterruptedException {
@@ -136,7 +136,7 @@ public final class Rehearsal {
       if (options.waitingRoom()) {
         // It opens while the event is on sale: there is no draw, people come in as they joined.
         setup.openWaitingRoom(EVENT, INSIDE, INSIDE, INSIDE);
-        setup.paceDoor(EVENT, PEOPLE_A_MINUTE);
+        setup.limitAdmissionRate(EVENT, PEOPLE_A_MINUTE);
       }
     }
     OnSaleOptions sale =
@@ -154,64 +154,67 @@ public final class Rehearsal {
     try (MultiEventLoadRun multiEventLoadRun = MultiEventLoadRun.open(sale, List.of(EVENT))) {
       CompletableFuture<MultiEventLoadRun.Result> result = multiEventLoadRun.start();
       if (options.payments() != null) {
-        options.payments().begin(rehearsalTarget);
+        options.payments().startBuyers(rehearsalTarget);
       }
       sellsFromMillis = elapsedMillis();
-      befall(multiEventLoadRun);
+      injectFaults(multiEventLoadRun);
       multiEventLoadRun.stop();
       sellsUntilMillis = elapsedMillis();
       if (options.payments() != null) {
         progress.accept("Waiting until all payments are over ...");
-        money = options.payments().end();
+        paymentAudit = options.payments().stopAndAudit();
       }
       progress.accept("Counting ...");
       this.sale = result.get(COUNT_SECONDS, TimeUnit.SECONDS).total();
     } catch (ExecutionException e) {
-      reasons.add("The sale broke off: " + message(e));
+      reasons.add("The sale broke off: " + failureMessage(e));
     } catch (TimeoutException _) {
       reasons.add(
-          "The sale was not counted within " + COUNT_SECONDS + " s. " + rehearsalTarget.words());
+          "The sale was not counted within "
+              + COUNT_SECONDS
+              + " s. "
+              + rehearsalTarget.describeProblems());
     }
   }
 
-  private static String message(ExecutionException e) {
+  private static String failureMessage(ExecutionException e) {
     Throwable cause = e.getCause() == null ? e : e.getCause();
     return cause instanceof OnSaleException ? String.valueOf(cause.getMessage()) : cause.toString();
   }
 
   /** Injects faults until the sale ends, then waits for recovery. */
-  private void befall(MultiEventLoadRun multiEventLoadRun) throws InterruptedException {
-    FaultPlan plan = new FaultPlan(options.setting().seed(), faultCapabilities.possible());
+  private void injectFaults(MultiEventLoadRun multiEventLoadRun) throws InterruptedException {
+    FaultPlan plan = new FaultPlan(options.setting().seed(), faultCapabilities.availableVariants());
     FaultInjector injector =
         new FaultInjector(rehearsalTarget, faultCapabilities, this::elapsedMillis);
     long endMillis = elapsedMillis() + TimeUnit.SECONDS.toMillis(options.seconds());
     Thread.sleep(WARM_MILLIS);
-    String why = options.undertaking().carryOut();
-    List<String> ends = unexpectedNodeExits.look();
+    String why = options.operatorAction().perform();
+    List<String> ends = unexpectedNodeExits.pollNewExits();
     // What did not go as it should tells of its nodes itself.
     reasons.addAll(why.isEmpty() ? ends : List.of(why));
     int misfits = 0;
     while (!plan.isEmpty() && misfits < MISFITS && reasons.isEmpty()) {
-      RehearsedFault fault = plan.next();
-      long overtime = faults.size() < options.leastFaults() ? OVERTIME_MILLIS : 0;
-      if (elapsedMillis() + fault.way().wholeMillis() > endMillis + overtime) {
+      RehearsedFault fault = plan.nextFault();
+      long overtime = faults.size() < options.minFaults() ? OVERTIME_MILLIS : 0;
+      if (elapsedMillis() + fault.variant().totalMillis() > endMillis + overtime) {
         misfits++;
       } else {
         inject(injector, fault, multiEventLoadRun);
-        if (!injector.canRepeat(fault.way().kind())) {
-          plan.drop(fault.way().kind());
+        if (!injector.canRepeat(fault.variant().kind())) {
+          plan.excludeKind(fault.variant().kind());
         }
       }
     }
     Thread.sleep(Math.max(0, endMillis - elapsedMillis()));
-    reasons.addAll(unexpectedNodeExits.look());
-    if (faults.isEmpty() && faultCapabilities.wanted() && reasons.isEmpty()) {
+    reasons.addAll(unexpectedNodeExits.pollNewExits());
+    if (faults.isEmpty() && faultCapabilities.anyRequested() && reasons.isEmpty()) {
       reasons.add(
           "No fault befell any node: give it more time with --seconds, or ask for faults that can"
               + " be had here.");
     }
-    if (!rehearsalTarget.awaitWhole(WHOLE_MILLIS) && reasons.isEmpty()) {
-      reasons.add("In the end not all nodes were well. " + rehearsalTarget.words());
+    if (!rehearsalTarget.awaitHealthy(WHOLE_MILLIS) && reasons.isEmpty()) {
+      reasons.add("In the end not all nodes were well. " + rehearsalTarget.describeProblems());
     }
   }
 
@@ -221,7 +224,7 @@ public final class Rehearsal {
     try {
       InjectedFault injectedFault = injector.inject(fault);
       faults.add(injectedFault);
-      reasons.addAll(unexpectedNodeExits.look());
+      reasons.addAll(unexpectedNodeExits.pollNewExits());
       progress.accept(
           String.format(
               Locale.ROOT,
@@ -229,24 +232,28 @@ public final class Rehearsal {
               injectedFault.startMillis() / 1000,
               multiEventLoadRun.progress().booked(),
               injectedFault.node(),
-              injectedFault.led() ? " (leader)" : "",
-              injectedFault.what()));
-      if (injectedFault.wholeMillis() < 0) {
+              injectedFault.wasLeader() ? " (leader)" : "",
+              injectedFault.description()));
+      if (injectedFault.recoveredMillis() < 0) {
         reasons.add(
             "After "
                 + injectedFault.node()
                 + " "
-                + injectedFault.what()
+                + injectedFault.description()
                 + ", the cluster was not whole again in time. "
-                + rehearsalTarget.words());
+                + rehearsalTarget.describeProblems());
       }
       Thread.sleep(fault.calmMillis());
     } catch (IOException e) {
-      reasons.add("A fault could not be undone: " + e.getMessage() + " " + rehearsalTarget.words());
+      reasons.add(
+          "A fault could not be undone: "
+              + e.getMessage()
+              + " "
+              + rehearsalTarget.describeProblems());
     }
   }
 
-  private RehearsalReport look(HistoryVerdict.Check check) throws InterruptedException {
+  private RehearsalReport verifyAndReport(HistoryVerdict.Check check) throws InterruptedException {
     if (sale != null && !sale.ok()) {
       reasons.addAll(sale.faults());
     }
@@ -257,7 +264,7 @@ public final class Rehearsal {
     if (!differences.isEmpty()) {
       reasons.add(differences);
     }
-    reasons.addAll(unexpectedNodeExits.look());
+    reasons.addAll(unexpectedNodeExits.pollNewExits());
     HistoryVerdict verdict = null;
     SaleTimeline timeline = new SaleTimeline(List.of());
     try {
@@ -285,15 +292,15 @@ public final class Rehearsal {
     RehearsalReport report =
         new RehearsalReport(
             options.setting(),
-            faults.stream().map(fault -> fault.seenBy(seen, sellsUntilMillis)).toList(),
-            faultCapabilities.leftOut(),
+            faults.stream().map(fault -> fault.withGapFrom(seen, sellsUntilMillis)).toList(),
+            faultCapabilities.skippedFaults(),
             sale,
             verdict,
             (sellsUntilMillis - sellsFromMillis) / 1000.0,
-            timeline.seconds(sellsUntilMillis),
+            timeline.perSecond(sellsUntilMillis),
             gap,
             reasons);
-    return money == null ? report : report.with(money);
+    return paymentAudit == null ? report : report.withPaymentAudit(paymentAudit);
   }
 
   private long elapsedMillis() {

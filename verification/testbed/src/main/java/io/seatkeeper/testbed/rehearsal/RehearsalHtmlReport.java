@@ -80,15 +80,15 @@ public final class RehearsalHtmlReport {
             STYLE,
             report.ok() ? "well" : "ill",
             report.ok() ? "Every promise was kept" : "Not every promise was kept",
-            setting(),
-            reasons(),
-            figures(),
+            renderEnvironment(),
+            renderFailures(),
+            renderFigures(),
             TimelineSvgChart.svg(report),
-            faults(),
-            method());
+            renderFaults(),
+            renderMethodology());
   }
 
-  private String setting() {
+  private String renderEnvironment() {
     return String.format(
         Locale.ROOT,
         "%d nodes on one machine with %d cores, whose disk makes %,d small writes a second durable;"
@@ -100,38 +100,39 @@ public final class RehearsalHtmlReport {
         report.setting().seed());
   }
 
-  private String reasons() {
+  private String renderFailures() {
     return report.ok()
         ? ""
         : "<ul>"
             + report.reasons().stream()
-                .map(reason -> "<li>" + HtmlEscaper.escaped(reason) + "</li>")
+                .map(reason -> "<li>" + HtmlEscaper.escape(reason) + "</li>")
                 .collect(Collectors.joining("\n"))
             + "</ul>\n";
   }
 
-  private String figures() {
+  private String renderFigures() {
     return "<dl>"
-        + figure("faults", String.valueOf(report.faults().size()))
-        + figure("places sold a second", String.valueOf(report.soldPerSecond()))
-        + figure("sold twice", RehearsalReport.counted(report.doubleSold()))
-        + figure("acknowledged and lost", RehearsalReport.counted(report.lostAcks()))
-        + figure("linearizable", report.linearizable() ? "yes" : "no")
-        + figure(
+        + renderFigure("faults", String.valueOf(report.faults().size()))
+        + renderFigure("places sold a second", String.valueOf(report.soldPerSecond()))
+        + renderFigure("sold twice", RehearsalReport.formatCount(report.doubleSold()))
+        + renderFigure("acknowledged and lost", RehearsalReport.formatCount(report.lostAcks()))
+        + renderFigure("linearizable", report.linearizable() ? "yes" : "no")
+        + renderFigure(
             "longest without a sale",
             String.format(Locale.ROOT, "%.1f s", report.gap().millis() / 1000.0))
         + "</dl>\n";
   }
 
-  private static String figure(String name, String value) {
-    return "<div><dt>" + name + "</dt><dd>" + HtmlEscaper.escaped(value) + "</dd></div>\n";
+  private static String renderFigure(String name, String value) {
+    return "<div><dt>" + name + "</dt><dd>" + HtmlEscaper.escape(value) + "</dd></div>\n";
   }
 
-  private String faults() {
-    String rows = report.faults().stream().map(this::row).collect(Collectors.joining("\n"));
+  private String renderFaults() {
+    String rows =
+        report.faults().stream().map(this::renderFaultRow).collect(Collectors.joining("\n"));
     String leftOut =
         report.leftOut().stream()
-            .map(left -> "<p>Left out: " + HtmlEscaper.escaped(left) + "</p>")
+            .map(left -> "<p>Left out: " + HtmlEscaper.escape(left) + "</p>")
             .collect(Collectors.joining("\n"));
     return """
     <h2>Faults</h2>
@@ -147,12 +148,12 @@ public final class RehearsalHtmlReport {
         .formatted(leftOut, rows);
   }
 
-  private String row(InjectedFault fault) {
+  private String renderFaultRow(InjectedFault fault) {
     String whole =
-        fault.wholeMillis() < 0
+        fault.recoveredMillis() < 0
             ? "not in time"
             : String.format(
-                Locale.ROOT, "%.1f s", (fault.wholeMillis() - fault.startMillis()) / 1000.0);
+                Locale.ROOT, "%.1f s", (fault.recoveredMillis() - fault.startMillis()) / 1000.0);
     return String.format(
         Locale.ROOT,
         "<tr><td>%d</td><td>%.1f s</td><td class='%s'>%s</td><td>%s%s %s</td><td>%.1f s</td>"
@@ -162,13 +163,13 @@ public final class RehearsalHtmlReport {
         fault.kind(),
         fault.kind(),
         fault.node(),
-        fault.led() ? " (leader)" : "",
-        HtmlEscaper.escaped(fault.what()),
+        fault.wasLeader() ? " (leader)" : "",
+        HtmlEscaper.escape(fault.description()),
         fault.gapMillis() / 1000.0,
         whole);
   }
 
-  private String method() {
+  private String renderMethodology() {
     StringBuilder text = new StringBuilder("<h2>How it was looked at</h2>\n");
     LoadReport sale = report.sale();
     if (sale != null) {

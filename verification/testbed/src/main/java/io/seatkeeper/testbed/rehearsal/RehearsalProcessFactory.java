@@ -18,9 +18,10 @@ import java.util.Optional;
  * those fault injectors are available, and is configured so that rare events happen often.
  *
  * @param classes what comes before this program's own classes in the nodes; empty for nothing
- * @param more further lines of the nodes' configuration
+ * @param extraSettings further lines of the nodes' configuration
  */
-record RehearsalProcessFactory(FaultCapabilities labs, List<Path> classes, String more)
+record RehearsalProcessFactory(
+    FaultCapabilities capabilities, List<Path> classes, String extraSettings)
     implements ClusterProcessFactory {
   /** Another node takes a lost voter's place soon. */
   private static final String REPAIR = "  repair-after-millis: 3000\n";
@@ -42,34 +43,34 @@ record RehearsalProcessFactory(FaultCapabilities labs, List<Path> classes, Strin
   public ProcessSupervisor.Child serve(LocalNode node, ProgramClasspath build, List<String> options)
       throws IOException, InterruptedException {
     Map<String, String> environment = new HashMap<>(SHARED_MACHINE.environment());
-    environment.putAll(labs.environment(node.name()));
+    environment.putAll(capabilities.environment(node.name()));
     return NodeProcess.start(
         node.log(),
         new NodeProcess.Surroundings(
-            labs.prefix(node.name()), environment, classes, build.classPath()),
+            capabilities.commandPrefix(node.name()), environment, classes, build.classPath()),
         options);
   }
 
   @Override
-  public AdminCommandResult admin(Path folder, ProgramClasspath build, List<String> arguments)
+  public AdminCommandResult runAdmin(Path folder, ProgramClasspath build, List<String> arguments)
       throws IOException, InterruptedException {
     return AdminCommandResult.run(folder, build, arguments);
   }
 
   @Override
   public String host(String node) {
-    return labs.host(node);
+    return capabilities.host(node);
   }
 
   @Override
   public String settings() {
     // A replaced node must get its vote because it came, not because time has passed.
-    boolean replaces = labs.possible().contains(RehearsedFault.Way.REPLACED);
-    return (replaces ? "" : REPAIR) + LOG + more;
+    boolean replaces = capabilities.availableVariants().contains(RehearsedFault.Variant.REPLACED);
+    return (replaces ? "" : REPAIR) + LOG + extraSettings;
   }
 
   @Override
-  public Optional<Path> haproxy() {
+  public Optional<Path> findHaproxy() {
     return Optional.empty();
   }
 }

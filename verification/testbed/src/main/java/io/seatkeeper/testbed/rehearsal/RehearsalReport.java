@@ -19,51 +19,51 @@ import org.jspecify.annotations.Nullable;
  * @param sale the count from the outside; null when it could not be made
  * @param history null when the histories could not be read
  * @param seconds how long was sold
- * @param line the sale, second by second
+ * @param timeline the sale, second by second
  * @param gap the longest time in which nobody got anything although somebody asked
  * @param reasons why it is not well; empty when it is
- * @param money what became of the money that was paid by card; null where nobody did
+ * @param paymentAudit what became of the money that was paid by card; null where nobody did
  */
 public record RehearsalReport(
-    Setting setting,
+    Environment setting,
     List<InjectedFault> faults,
     List<String> leftOut,
     @Nullable LoadReport sale,
     @Nullable HistoryVerdict history,
     double seconds,
-    List<SaleTimeline.Second> line,
+    List<SaleTimeline.Second> timeline,
     SaleTimeline.Gap gap,
     List<String> reasons,
-    @Nullable CardPaymentAudit money) {
-  public record Setting(int nodes, long seed, int cores, long diskWritesPerSecond) {}
+    @Nullable CardPaymentAudit paymentAudit) {
+  public record Environment(int nodes, long seed, int cores, long diskWritesPerSecond) {}
 
   private static final long NOT_COUNTED = -1;
 
   RehearsalReport(
-      Setting setting,
+      Environment setting,
       List<InjectedFault> faults,
       List<String> leftOut,
       @Nullable LoadReport sale,
       @Nullable HistoryVerdict history,
       double seconds,
-      List<SaleTimeline.Second> line,
+      List<SaleTimeline.Second> timeline,
       SaleTimeline.Gap gap,
       List<String> reasons) {
-    this(setting, faults, leftOut, sale, history, seconds, line, gap, reasons, null);
+    this(setting, faults, leftOut, sale, history, seconds, timeline, gap, reasons, null);
   }
 
   public RehearsalReport {
     faults = List.copyOf(faults);
     leftOut = List.copyOf(leftOut);
-    line = List.copyOf(line);
+    timeline = List.copyOf(timeline);
     reasons = List.copyOf(reasons);
   }
 
-  RehearsalReport with(CardPaymentAudit counted) {
+  RehearsalReport withPaymentAudit(CardPaymentAudit counted) {
     List<String> all = new ArrayList<>(reasons);
     all.addAll(counted.faults());
     return new RehearsalReport(
-        setting, faults, leftOut, sale, history, seconds, line, gap, all, counted);
+        setting, faults, leftOut, sale, history, seconds, timeline, gap, all, counted);
   }
 
   public boolean ok() {
@@ -83,7 +83,7 @@ public record RehearsalReport(
   }
 
   double soldPerSecond() {
-    long sold = line.stream().mapToLong(SaleTimeline.Second::sold).sum();
+    long sold = timeline.stream().mapToLong(SaleTimeline.Second::sold).sum();
     return Math.round(sold / Math.max(1, seconds) * 10) / 10.0;
   }
 
@@ -116,8 +116,8 @@ public record RehearsalReport(
     if (sale != null) {
       json.put("sale", new JsonObject(sale.json()));
     }
-    if (money != null) {
-      json.put("money", money.json());
+    if (paymentAudit != null) {
+      json.put("money", paymentAudit.json());
     }
     return json.put("faultList", list).encode();
   }
@@ -146,17 +146,17 @@ public record RehearsalReport(
                         "nothing sold for longest, %.1f s, while %s%s %s",
                         fault.gapMillis() / 1000.0,
                         fault.node(),
-                        fault.led() ? " (leader)" : "",
-                        fault.what())));
+                        fault.wasLeader() ? " (leader)" : "",
+                        fault.description())));
     lines.add(
         String.format(
             Locale.ROOT,
             "sold twice %s   acknowledged and lost %s   linearizable %s",
-            counted(doubleSold()),
-            counted(lostAcks()),
+            formatCount(doubleSold()),
+            formatCount(lostAcks()),
             linearizable() ? "yes" : "NO"));
-    if (money != null) {
-      lines.add(money.text());
+    if (paymentAudit != null) {
+      lines.add(paymentAudit.text());
     }
     leftOut.forEach(left -> lines.add("left out: " + left));
     if (ok()) {
@@ -168,7 +168,7 @@ public record RehearsalReport(
     return String.join(System.lineSeparator(), lines);
   }
 
-  static String counted(long number) {
+  static String formatCount(long number) {
     return number == NOT_COUNTED ? "not counted" : String.format(Locale.ROOT, "%,d", number);
   }
 }

@@ -23,7 +23,7 @@ public interface RehearsalTarget {
   Optional<String> leader();
 
   /** Has a node lead, if the cluster can do that now. */
-  void lead(String node) throws InterruptedException;
+  void transferLeadership(String node) throws InterruptedException;
 
   /** A node's process; 0 while it has none that works. */
   long pid(String node);
@@ -39,12 +39,12 @@ public interface RehearsalTarget {
   void start(String node);
 
   /** Returns the number of exits and failed starts that were not injected. */
-  int ends(String node);
+  int unexpectedExitCount(String node);
 
   /** Returns the output of the node's last exit. */
-  String lastWords(String node);
+  String lastOutput(String node);
 
-  Path data(String node);
+  Path dataDirectory(String node);
 
   /**
    * Makes a node's emptied data directory a new node's of the cluster, as {@code admin join} does.
@@ -59,7 +59,7 @@ public interface RehearsalTarget {
    *
    * @throws IOException when that does not work; the message says why
    */
-  void enter(String node) throws IOException, InterruptedException;
+  void enterAsNewNode(String node) throws IOException, InterruptedException;
 
   /** Joins and starts one more node; does not wait for it. */
   void addNode() throws IOException, InterruptedException;
@@ -71,7 +71,7 @@ public interface RehearsalTarget {
   boolean awaitReady(long millis) throws InterruptedException;
 
   /** Waits until every node is ready and has its place in every log; false when it takes longer. */
-  boolean awaitWhole(long millis) throws InterruptedException;
+  boolean awaitHealthy(long millis) throws InterruptedException;
 
   /**
    * Waits until every node is at the same entry of every log, with the same state hash.
@@ -80,5 +80,5 @@ public interface RehearsalTarget {
    */
   String awaitAgreement(long millis) throws InterruptedException;
 
-  String words();
+  String describeProblems();
 }

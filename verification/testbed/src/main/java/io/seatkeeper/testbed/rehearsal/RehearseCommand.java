@@ -144,26 +144,26 @@ public final class RehearseCommand implements Callable<Integer> {
     NumberBounds.check("--seconds", seconds, 10, 3_600);
     NumberBounds.check("--least-faults", leastFaults, 0, 1_000);
     NumberBounds.check("--fans", fans, 10, 1_000);
-    Set<FaultKind> kinds = kinds();
+    Set<FaultKind> kinds = selectedFaultKinds();
     try (ShutdownCleanup cleanup = ShutdownCleanup.atExit()) {
       Path folder =
           data == null
               ? cleanup.add(TemporaryFolder.create("seatkeeper-rehearsal-")).path()
-              : emptyFolder(data.toAbsolutePath());
-      RehearsedUpgrade upgrade = upgrade(folder);
+              : requireEmptyFolder(data.toAbsolutePath());
+      RehearsedUpgrade upgrade = planUpgrade(folder);
       RehearsalReport result = rehearse(kinds, folder, upgrade, cleanup);
       System.out.println(result.text());
-      write(result, upgrade);
-      return result.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
+      writeReports(result, upgrade);
+      return result.ok() ? ExitCode.OK : ExitCode.NOT_VERIFIED;
     } catch (OnSaleException | IOException e) {
       throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
     }
   }
 
-  private Set<FaultKind> kinds() {
+  private Set<FaultKind> selectedFaultKinds() {
     Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class);
     try {
-      faults.forEach(word -> kinds.add(FaultKind.of(word)));
+      faults.forEach(word -> kinds.add(FaultKind.parse(word)));
     } catch (IllegalArgumentException e) {
       throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
     }
@@ -176,10 +176,10 @@ public final class RehearseCommand implements Callable<Integer> {
       }
       kinds.add(FaultKind.KILL);
     }
-    return kinds.isEmpty() && upgradeFrom == null ? FaultKind.ofNodes() : kinds;
+    return kinds.isEmpty() && upgradeFrom == null ? FaultKind.nodeFaults() : kinds;
   }
 
-  private static Path emptyFolder(Path folder) throws IOException {
+  private static Path requireEmptyFolder(Path folder) throws IOException {
     Files.createDirectories(folder);
     try (var inside = Files.list(folder)) {
       if (inside.findAny().isPresent()) {
@@ -189,7 +189,7 @@ public final class RehearseCommand implements Callable<Integer> {
     return folder;
   }
 
-  private RehearsedUpgrade upgrade(Path folder) {
+  private RehearsedUpgrade planUpgrade(Path folder) {
     if (upgradeFrom == null) {
       if (upgradeTo != null) {
         throw new CommandException(ExitCode.USAGE, "--upgrade-to requires --upgrade-from.");
@@ -199,7 +199,7 @@ public final class RehearseCommand implements Callable<Integer> {
     return new RehearsedUpgrade(
         folder,
         ProgramClasspath.at(upgradeFrom),
-        upgradeTo == null ? ProgramClasspath.running() : ProgramClasspath.at(upgradeTo));
+        upgradeTo == null ? ProgramClasspath.current() : ProgramClasspath.at(upgradeTo));
   }
 
   private RehearsalReport rehearse(
@@ -211,14 +211,14 @@ public final class RehearseCommand implements Callable<Integer> {
     FaultCapabilities faultCapabilities =
         FaultCapabilities.open(kinds, names, node -> folder.resolve(node).resolve("data"), folder);
     cleanup.add((ShutdownCleanup.Part) faultCapabilities::close);
-    faultCapabilities.leftOut().forEach(left -> System.out.println("left out: " + left));
+    faultCapabilities.skippedFaults().forEach(left -> System.out.println("left out: " + left));
     RehearsedPayments payments =
         kinds.contains(FaultKind.PAYMENT)
             ? cleanup.add(RehearsedPayments.prepare(folder, drawn))
             : null;
     LocalCluster cluster =
         cleanup.add(
-            LocalCluster.in(
+            LocalCluster.prepare(
                 new LocalCluster.Options(nodes, 1, false, FreePort.any(), folder),
                 new RehearsalProcessFactory(
                     faultCapabilities,
@@ -226,7 +226,7 @@ public final class RehearseCommand implements Callable<Integer> {
                     payments == null ? "" : payments.settings()),
                 System.out::println));
     System.out.println("Starting " + nodes + " nodes (seed " + drawn + ") ...");
-    cluster.runs(upgrade.from());
+    cluster.setBuild(upgrade.initialBuild());
     cluster.start();
     RehearsedCluster stage = cleanup.add(new RehearsedCluster(cluster, names));
     return Rehearsal.run(
@@ -234,7 +234,7 @@ public final class RehearseCommand implements Callable<Integer> {
             seconds,
             leastFaults,
             fans,
-            new RehearsalReport.Setting(
+            new RehearsalReport.Environment(
                 nodes, drawn, Runtime.getRuntime().availableProcessors(), diskWritesPerSecond),
             folder.resolve("history"),
             upgrade,
@@ -242,11 +242,11 @@ public final class RehearseCommand implements Callable<Integer> {
             payments),
         stage,
         faultCapabilities,
-        RehearseCommand::check,
+        RehearseCommand::checkHistories,
         System.out::println);
   }
 
-  private static HistoryVerdict check(List<Path> histories) throws IOException {
+  private static HistoryVerdict checkHistories(List<Path> histories) throws IOException {
     try {
       LinearizabilityResult verdict = LinearizabilityChecker.check(histories);
       return new HistoryVerdict(
@@ -260,9 +260,9 @@ public final class RehearseCommand implements Callable<Integer> {
     }
   }
 
-  private void write(RehearsalReport result, RehearsedUpgrade upgrade) throws IOException {
+  private void writeReports(RehearsalReport result, RehearsedUpgrade upgrade) throws IOException {
     if (json != null) {
-      Files.writeString(json, upgrade.addedTo(result.json()) + System.lineSeparator());
+      Files.writeString(json, upgrade.addResultToJson(result.json()) + System.lineSeparator());
     }
     Path page = report != null || json == null ? report : json.resolveSibling("rehearsal.html");
     if (page != null) {

@@ -36,7 +36,7 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
   private final LocalCluster cluster;
   private final List<String> nodes;
   private final ClusterSetup operator;
-  private final HttpClient client = NodeReadiness.client();
+  private final HttpClient client = NodeReadiness.newHttpClient();
   private String shard = "main";
   private volatile boolean closed;
 
@@ -64,13 +64,13 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
 
   @Override
   public Optional<String> leader() {
-    return cluster.view().leader(shard).map(LocalClusterStatus.Member::name);
+    return cluster.status().leader(shard).map(LocalClusterStatus.Member::name);
   }
 
   @Override
-  public void lead(String node) throws InterruptedException {
+  public void transferLeadership(String node) throws InterruptedException {
     try {
-      operator.transfer(shard, node);
+      operator.transferLeadership(shard, node);
       long startNanos = System.nanoTime();
       while (!leader().equals(Optional.of(node))
           && System.nanoTime() - startNanos < TimeUnit.MILLISECONDS.toNanos(LEAD_MILLIS)) {
@@ -99,7 +99,7 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
   }
 
   @Override
-  public Path data(String node) {
+  public Path dataDirectory(String node) {
     return cluster.node(node).data();
   }
 
@@ -110,9 +110,9 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
   }
 
   @Override
-  public void enter(String node) throws IOException, InterruptedException {
+  public void enterAsNewNode(String node) throws IOException, InterruptedException {
     checkOpen();
-    cluster.enter(node);
+    cluster.enterAsNewNode(node);
   }
 
   @Override
@@ -128,7 +128,7 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
     await(
         MEMBERS_MILLIS,
         () ->
-            hellos().stream()
+            peerStatuses().stream()
                 .flatMap(node -> node.groups().stream())
                 .allMatch(log -> log.peers().size() == nodes.size()));
     try {
@@ -153,16 +153,16 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
   }
 
   @Override
-  public boolean awaitWhole(long millis) throws InterruptedException {
-    return await(millis, () -> ready() && inPlace());
+  public boolean awaitHealthy(long millis) throws InterruptedException {
+    return await(millis, () -> ready() && hasFullMembership());
   }
 
   @FunctionalInterface
-  private interface Question {
+  private interface Condition {
     boolean holds() throws InterruptedException;
   }
 
-  private static boolean await(long millis, Question question) throws InterruptedException {
+  private static boolean await(long millis, Condition question) throws InterruptedException {
     long startNanos = System.nanoTime();
     while (!question.holds()) {
       if (System.nanoTime() - startNanos > TimeUnit.MILLISECONDS.toNanos(millis)) {
@@ -175,21 +175,21 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
 
   private boolean ready() throws InterruptedException {
     for (String node : nodes) {
-      if (pid(node) == 0 || !NodeReadiness.ask(client, cluster.node(node).url()).ready()) {
+      if (pid(node) == 0 || !NodeReadiness.fetch(client, cluster.node(node).url()).ready()) {
         return false;
       }
     }
     return true;
   }
 
-  private boolean inPlace() {
-    List<PeerStatus> hellos = hellos();
-    return hellos.size() == nodes.size()
-        && hellos.stream().allMatch(status -> inPlace(status, hellos));
+  private boolean hasFullMembership() {
+    List<PeerStatus> statuses = peerStatuses();
+    return statuses.size() == nodes.size()
+        && statuses.stream().allMatch(status -> hasFullMembership(status, statuses));
   }
 
   /** Whether a node is in every log, has as many voters there as there should be, and a leader. */
-  private boolean inPlace(PeerStatus node, List<PeerStatus> all) {
+  private boolean hasFullMembership(PeerStatus node, List<PeerStatus> all) {
     Set<String> ids = all.stream().map(PeerStatus::node).collect(Collectors.toSet());
     return node.groups().stream()
         .allMatch(
@@ -202,16 +202,16 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
               return voters.size() == Math.min(MAX_VOTERS, nodes.size())
                   && ids.containsAll(voters)
                   && log.peers().stream().anyMatch(peer -> peer.id().equals(node.node()))
-                  && all.stream().filter(each -> leads(each, log.group())).count() == 1;
+                  && all.stream().filter(each -> isLeader(each, log.group())).count() == 1;
             });
   }
 
-  private static boolean leads(PeerStatus node, String group) {
+  private static boolean isLeader(PeerStatus node, String group) {
     return node.groups().stream().anyMatch(log -> log.group().equals(group) && log.leads());
   }
 
   /** Returns the status of the nodes that respond. */
-  private List<PeerStatus> hellos() {
+  private List<PeerStatus> peerStatuses() {
     try {
       return operator.hellos();
     } catch (PeerUnreachableException | PeerRefusedException _) {
@@ -223,8 +223,8 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
   public String awaitAgreement(long millis) throws InterruptedException {
     long startNanos = System.nanoTime();
     while (true) {
-      List<PeerStatus> hellos = hellos();
-      String differences = differences(hellos);
+      List<PeerStatus> statuses = peerStatuses();
+      String differences = describeDivergence(statuses);
       if (differences.isEmpty()
           || System.nanoTime() - startNanos > TimeUnit.MILLISECONDS.toNanos(millis)) {
         return differences;
@@ -234,20 +234,25 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
   }
 
   /** Returns an empty string if all nodes have the same index and hash. */
-  private String differences(List<PeerStatus> hellos) {
-    if (hellos.size() != nodes.size()) {
-      return "Only " + hellos.size() + " of " + nodes.size() + " nodes answer. " + words();
+  private String describeDivergence(List<PeerStatus> statuses) {
+    if (statuses.size() != nodes.size()) {
+      return "Only "
+          + statuses.size()
+          + " of "
+          + nodes.size()
+          + " nodes answer. "
+          + describeProblems();
     }
-    return hellos.getFirst().groups().stream()
-        .map(log -> differences(log.group(), hellos))
+    return statuses.getFirst().groups().stream()
+        .map(log -> describeDivergence(log.group(), statuses))
         .filter(difference -> !difference.isEmpty())
         .collect(Collectors.joining(" "));
   }
 
-  private static String differences(String group, List<PeerStatus> hellos) {
+  private static String describeDivergence(String group, List<PeerStatus> statuses) {
     Set<String> states = new TreeSet<>();
     List<String> words = new ArrayList<>();
-    for (PeerStatus status : hellos) {
+    for (PeerStatus status : statuses) {
       for (PeerStatus.Log log : status.groups()) {
         if (log.group().equals(group)) {
           String state = "%016x at entry %d".formatted(log.stateHash(), log.appliedIndex());
@@ -262,30 +267,30 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
   }
 
   @Override
-  public int ends(String node) {
-    return cluster.supervisor(node).status().ends();
+  public int unexpectedExitCount(String node) {
+    return cluster.supervisor(node).status().failures();
   }
 
   /** The line that it ended with, where it has one; otherwise the last of what it logged. */
   @Override
-  public String lastWords(String node) {
-    String words = cluster.supervisor(node).status().lastWords();
+  public String lastOutput(String node) {
+    String words = cluster.supervisor(node).status().lastOutput();
     int line = words.lastIndexOf(LAST_LINE);
     String last = line < 0 ? words : words.substring(line + LAST_LINE.length());
     return last.substring(Math.max(0, last.length() - MAX_WORDS)).strip();
   }
 
   @Override
-  public String words() {
+  public String describeProblems() {
     List<String> ill = new ArrayList<>();
-    for (LocalClusterStatus.Member member : cluster.view().members()) {
+    for (LocalClusterStatus.Member member : cluster.status().members()) {
       if (!member.health().ready()) {
-        ill.add(member.name() + " is not ready (" + why(member) + ")");
+        ill.add(member.name() + " is not ready (" + notReadyReason(member) + ")");
       }
     }
-    List<PeerStatus> hellos = hellos();
-    hellos.stream()
-        .filter(status -> !inPlace(status, hellos))
+    List<PeerStatus> statuses = peerStatuses();
+    statuses.stream()
+        .filter(status -> !hasFullMembership(status, statuses))
         .forEach(
             status ->
                 ill.add(
@@ -296,9 +301,9 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
   }
 
   /** Returns the node's own reason, or else its last output. */
-  private String why(LocalClusterStatus.Member member) {
+  private String notReadyReason(LocalClusterStatus.Member member) {
     String reason = member.health().reason();
-    String words = reason.isEmpty() ? lastWords(member.name()) : reason;
+    String words = reason.isEmpty() ? lastOutput(member.name()) : reason;
     return member.process().state().toString().toLowerCase(Locale.ROOT)
         + (words.isEmpty() ? "" : ": " + words);
   }

@@ -9,8 +9,9 @@ package io.seatkeeper.testbed.rehearsal;
  * @param lastsMillis how long, where it lasts
  * @param calmMillis how long nothing happens afterwards
  */
-record RehearsedFault(Way way, boolean atLeader, long choice, long lastsMillis, long calmMillis) {
-  enum Way {
+record RehearsedFault(
+    Variant variant, boolean atLeader, long choice, long lastsMillis, long calmMillis) {
+  enum Variant {
     KILLED(FaultKind.KILL, 500, 2_500, 9_000),
     PAUSED(FaultKind.PAUSE, 1_500, 4_000, 9_000),
     /** Nothing passes between the node and the other nodes. */
@@ -37,30 +38,30 @@ record RehearsedFault(Way way, boolean atLeader, long choice, long lastsMillis, 
     SHARD_ADDED(FaultKind.ADD_SHARD, 0, 0, 9_000);
 
     private final FaultKind kind;
-    private final long leastMillis;
-    private final long mostMillis;
-    private final long wholeMillis;
+    private final long minMillis;
+    private final long maxMillis;
+    private final long totalMillis;
 
-    Way(FaultKind kind, long leastMillis, long mostMillis, long wholeMillis) {
+    Variant(FaultKind kind, long minMillis, long maxMillis, long totalMillis) {
       this.kind = kind;
-      this.leastMillis = leastMillis;
-      this.mostMillis = mostMillis;
-      this.wholeMillis = wholeMillis;
+      this.minMillis = minMillis;
+      this.maxMillis = maxMillis;
+      this.totalMillis = totalMillis;
     }
 
-    long leastMillis() {
-      return leastMillis;
+    long minMillis() {
+      return minMillis;
     }
 
-    long mostMillis() {
-      return mostMillis;
+    long maxMillis() {
+      return maxMillis;
     }
 
     /**
      * Returns the usual duration, including recovery. A fault that would end too late is skipped.
      */
-    long wholeMillis() {
-      return wholeMillis;
+    long totalMillis() {
+      return totalMillis;
     }
 
     FaultKind kind() {

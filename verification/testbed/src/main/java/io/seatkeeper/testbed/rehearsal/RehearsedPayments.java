@@ -11,7 +11,7 @@ import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.load.SimulatedCardBuyers;
 import io.seatkeeper.testbed.stripe.FakeStripeCard;
 import io.seatkeeper.testbed.stripe.FakeStripeServer;
-import io.seatkeeper.testbed.stripe.FakeStripeServer.Mood;
+import io.seatkeeper.testbed.stripe.FakeStripeServer.FailureMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ public final class RehearsedPayments implements ShutdownCleanup.Part {
   /** Of so many payments that need it, one is never approved. */
   private static final int FORGOTTEN_EVERY = 3;
 
-  private static final List<Mood> MOODS = List.of(Mood.values());
+  private static final List<FailureMode> MOODS = List.of(FailureMode.values());
 
   private final FakeStripeServer fakeStripeServer;
   private final Path keys;
@@ -73,18 +73,18 @@ public final class RehearsedPayments implements ShutdownCleanup.Part {
         .formatted(keys, fakeStripeServer.url());
   }
 
-  private synchronized Optional<Mood> mood() {
+  private synchronized Optional<FailureMode> randomFailure() {
     return random.nextInt(WRONG_EVERY) == 0
         ? Optional.of(MOODS.get(random.nextInt(MOODS.size())))
         : Optional.empty();
   }
 
-  private synchronized boolean isForgotten() {
+  private synchronized boolean skipsApproval() {
     return random.nextInt(FORGOTTEN_EVERY) == 0;
   }
 
   /** Puts an event with prices on sale, and lets people buy. */
-  void begin(RehearsalTarget rehearsalTarget)
+  void startBuyers(RehearsalTarget rehearsalTarget)
       throws OnSaleException, IOException, InterruptedException {
     try (EventSetup setup = new EventSetup(rehearsalTarget.urls(), rehearsalTarget.secretKey())) {
       setup.importDrawing(EVENT, BenchmarkVenue.drawing("Paid", PLACES));
@@ -93,11 +93,11 @@ public final class RehearsedPayments implements ShutdownCleanup.Part {
       setup.setPrices(EVENT);
       setup.awaitEverywhere(EVENT);
     }
-    fakeStripeServer.draw(this::mood);
+    fakeStripeServer.setFailureSource(this::randomFailure);
     buyers =
         new SimulatedCardBuyers(
             rehearsalTarget.urls(), rehearsalTarget.secretKey(), EVENT, cards(), seed);
-    buyers.begin(PEOPLE);
+    buyers.start(PEOPLE);
   }
 
   private SimulatedCardBuyers.Cards cards() {
@@ -111,8 +111,8 @@ public final class RehearsedPayments implements ShutdownCleanup.Part {
       }
 
       @Override
-      public void answer(String approval) {
-        if (!isForgotten()) {
+      public void respondToChallenge(String approval) {
+        if (!skipsApproval()) {
           fakeStripeServer.approve(approval, true);
         }
       }
@@ -120,13 +120,13 @@ public final class RehearsedPayments implements ShutdownCleanup.Part {
   }
 
   /** Lets the buyers finish without provider faults, then audits the payments. */
-  CardPaymentAudit end() throws InterruptedException {
+  CardPaymentAudit stopAndAudit() throws InterruptedException {
     if (buyers == null) {
       throw new IllegalStateException("nobody has begun to buy");
     }
-    List<String> orders = buyers.end();
-    fakeStripeServer.calm();
-    return CardPaymentAudit.of(
+    List<String> orders = buyers.stopAndListOrders();
+    fakeStripeServer.clearFailures();
+    return CardPaymentAudit.reconcile(
         buyers,
         orders,
         order -> new Money(fakeStripeServer.reserved(order), fakeStripeServer.taken(order)),

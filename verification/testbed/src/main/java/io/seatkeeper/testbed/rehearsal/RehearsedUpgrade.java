@@ -17,7 +17,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** An upgrade during a rehearsal, performed as {@code admin upgrade} does it. */
-final class RehearsedUpgrade implements Rehearsal.Undertaking {
+final class RehearsedUpgrade implements Rehearsal.OperatorAction {
   private static final long READY_MILLIS = 90_000;
   private static final long WATCH_MILLIS = 3_000;
 
@@ -35,16 +35,16 @@ final class RehearsedUpgrade implements Rehearsal.Undertaking {
     this.target = target;
   }
 
-  ProgramClasspath from() {
+  ProgramClasspath initialBuild() {
     return from;
   }
 
   @Override
-  public String carryOut() throws InterruptedException {
+  public String perform() throws InterruptedException {
     if (from.equals(target)) {
       return "";
     }
-    List<LocalNode> nodes = LocalNode.in(folder);
+    List<LocalNode> nodes = LocalNode.readAll(folder);
     Map<String, URI> urls = new LinkedHashMap<>();
     nodes.forEach(node -> urls.put(node.name(), node.url()));
     try (ClusterSetup operator =
@@ -57,12 +57,12 @@ final class RehearsedUpgrade implements Rehearsal.Undertaking {
       report = result;
       return result.result() == UpgradeReport.Result.UPGRADED
           ? ""
-          : "The upgrade was " + result.result().word() + ". " + result.reason();
+          : "The upgrade was " + result.result().label() + ". " + result.reason();
     }
   }
 
   /** A rehearsal's report with what came of the upgrade, where there was one. */
-  String addedTo(String json) {
+  String addResultToJson(String json) {
     UpgradeReport result = report;
     return result == null ? json : new JsonObject(json).put("upgrade", result.json()).encode();
   }

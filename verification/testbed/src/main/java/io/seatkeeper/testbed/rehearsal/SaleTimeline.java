@@ -22,7 +22,7 @@ import java.util.Set;
 final class SaleTimeline {
   private static final Set<String> BUYING = Set.of("hold", "best", "book");
 
-  private final List<Asked> asked;
+  private final List<TimedRequest> requests;
 
   /**
    * One request for a hold or a booking.
@@ -32,7 +32,7 @@ final class SaleTimeline {
    * @param booking whether it was for a booking
    * @param places the quantity granted
    */
-  record Asked(
+  record TimedRequest(
       long startMicros, long endMicros, boolean acknowledged, boolean booking, int places) {}
 
   /**
@@ -41,9 +41,9 @@ final class SaleTimeline {
    * @param sold places whose booking was acknowledged in it
    * @param holds holds acknowledged in it
    * @param medianMillis of these holds; below 0 for none
-   * @param mostMillis the longest of them
+   * @param maxMillis the longest of them
    */
-  record Second(int sold, int holds, double medianMillis, double mostMillis) {}
+  record Second(int sold, int holds, double medianMillis, double maxMillis) {}
 
   /**
    * A time in which nobody was acknowledged anything although somebody asked.
@@ -56,8 +56,9 @@ final class SaleTimeline {
     }
   }
 
-  SaleTimeline(List<Asked> asked) {
-    this.asked = asked.stream().sorted(Comparator.comparingLong(Asked::endMicros)).toList();
+  SaleTimeline(List<TimedRequest> requests) {
+    this.requests =
+        requests.stream().sorted(Comparator.comparingLong(TimedRequest::endMicros)).toList();
   }
 
   /**
@@ -67,12 +68,12 @@ final class SaleTimeline {
    * @throws IOException when one cannot be read
    */
   static SaleTimeline read(List<Path> histories, Instant start) throws IOException {
-    List<Asked> asked = new ArrayList<>();
+    List<TimedRequest> asked = new ArrayList<>();
     for (Path history : histories) {
       try (BufferedReader lines = Files.newBufferedReader(history)) {
         long offsetMicros = offsetMicros(lines.readLine(), start);
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-          add(asked, new JsonObject(line), offsetMicros);
+          addRequest(asked, new JsonObject(line), offsetMicros);
         }
       } catch (DecodeException | ClassCastException | NullPointerException e) {
         throw new IOException("The history " + history + " is not what a sale writes.", e);
@@ -86,7 +87,7 @@ final class SaleTimeline {
     return Duration.between(start, began).toNanos() / 1_000;
   }
 
-  private static void add(List<Asked> asked, JsonObject line, long offsetMicros) {
+  private static void addRequest(List<TimedRequest> asked, JsonObject line, long offsetMicros) {
     // The last line is no request.
     String operation = line.getString("operation", "");
     if (!BUYING.contains(operation)) {
@@ -94,15 +95,15 @@ final class SaleTimeline {
     }
     boolean acknowledged = "ok".equals(line.getString("outcome"));
     asked.add(
-        new Asked(
+        new TimedRequest(
             line.getLong("startMicros") + offsetMicros,
             line.getLong("endMicros") + offsetMicros,
             acknowledged,
             operation.equals("book"),
-            acknowledged ? places(line.getJsonArray("saw", new JsonArray())) : 0));
+            acknowledged ? countPlaces(line.getJsonArray("saw", new JsonArray())) : 0));
   }
 
-  private static int places(JsonArray objects) {
+  private static int countPlaces(JsonArray objects) {
     int places = 0;
     for (Object each : objects) {
       places += each instanceof JsonObject some ? some.getInteger("quantity", 1) : 1;
@@ -111,14 +112,14 @@ final class SaleTimeline {
   }
 
   /** The sale, second by second, of what was acknowledged until a moment. */
-  List<Second> seconds(long untilMillis) {
+  List<Second> perSecond(long untilMillis) {
     int count = (int) Math.max(1, Math.ceilDiv(untilMillis, 1_000));
     int[] sold = new int[count];
     List<List<Double>> millis = new ArrayList<>();
     for (int second = 0; second < count; second++) {
       millis.add(new ArrayList<>());
     }
-    for (Asked each : asked) {
+    for (TimedRequest each : requests) {
       if (each.endMicros() > untilMillis * 1_000) {
         break;
       }
@@ -154,17 +155,21 @@ final class SaleTimeline {
   Gap longestGap(long fromMillis, long untilMillis) {
     long until = untilMillis * 1_000;
     long[] acknowledged =
-        asked.stream().filter(Asked::acknowledged).mapToLong(Asked::endMicros).sorted().toArray();
+        requests.stream()
+            .filter(TimedRequest::acknowledged)
+            .mapToLong(TimedRequest::endMicros)
+            .sorted()
+            .toArray();
     Gap longest = new Gap(fromMillis, fromMillis);
     int at = 0;
     long lastMicros = fromMillis * 1_000;
     for (int next = 0; next <= acknowledged.length; next++) {
       long endMicros = next < acknowledged.length ? Math.min(acknowledged[next], until) : until;
-      while (at < asked.size() && asked.get(at).endMicros() <= lastMicros) {
+      while (at < requests.size() && requests.get(at).endMicros() <= lastMicros) {
         at++;
       }
       if ((endMicros - lastMicros) / 1_000 > longest.millis()) {
-        long from = firstAsked(at, lastMicros, endMicros);
+        long from = earliestRequestStart(at, lastMicros, endMicros);
         Gap gap = new Gap(from / 1_000, Math.max(from, endMicros) / 1_000);
         longest = gap.millis() > longest.millis() ? gap : longest;
       }
@@ -176,10 +181,10 @@ final class SaleTimeline {
   /**
    * Returns the earliest start of the requests that end after a moment, but not before that moment.
    */
-  private long firstAsked(int at, long lastMicros, long endMicros) {
+  private long earliestRequestStart(int at, long lastMicros, long endMicros) {
     long first = endMicros;
-    for (int later = at; later < asked.size(); later++) {
-      first = Math.min(first, asked.get(later).startMicros());
+    for (int later = at; later < requests.size(); later++) {
+      first = Math.min(first, requests.get(later).startMicros());
     }
     return Math.max(first, lastMicros);
   }

@@ -31,7 +31,7 @@ final class TimelineSvgChart {
   private TimelineSvgChart(RehearsalReport report, List<String> nodes) {
     this.report = report;
     this.nodes = nodes;
-    this.seconds = Math.max(1, report.line().size());
+    this.seconds = Math.max(1, report.timeline().size());
   }
 
   static String svg(RehearsalReport report) {
@@ -52,20 +52,20 @@ final class TimelineSvgChart {
             bottom + AXIS));
     shadeGap(bottom);
     shadeFaults(bottom);
-    axis(bottom);
-    sold();
-    latency();
-    lanes();
+    drawTimeAxis(bottom);
+    drawSales();
+    drawLatency();
+    drawFaultLanes();
     return svg.append("</svg>\n").toString();
   }
 
-  private double x(double second) {
+  private double secondToX(double second) {
     return LEFT + (WIDTH - LEFT - RIGHT) * Math.clamp(second / seconds, 0.0, 1.0);
   }
 
   private void shadeGap(int bottom) {
-    double from = x(report.gap().startMillis() / 1000.0);
-    double to = x(report.gap().endMillis() / 1000.0);
+    double from = secondToX(report.gap().startMillis() / 1000.0);
+    double to = secondToX(report.gap().endMillis() / 1000.0);
     svg.append(
         String.format(
             Locale.ROOT,
@@ -80,7 +80,7 @@ final class TimelineSvgChart {
 
   private void shadeFaults(int bottom) {
     for (InjectedFault fault : report.faults()) {
-      double from = x(fault.startMillis() / 1000.0);
+      double from = secondToX(fault.startMillis() / 1000.0);
       svg.append(
           String.format(
               Locale.ROOT,
@@ -91,7 +91,7 @@ final class TimelineSvgChart {
     }
   }
 
-  private void axis(int bottom) {
+  private void drawTimeAxis(int bottom) {
     int step =
         Arrays.stream(STEPS)
             .filter(each -> seconds / each <= TICKS)
@@ -102,28 +102,28 @@ final class TimelineSvgChart {
           String.format(
               Locale.ROOT,
               "<text class='axis' x='%.1f' y='%d' text-anchor='middle'>%d s</text>%n",
-              x(second),
+              secondToX(second),
               bottom + AXIS - 6,
               second));
     }
   }
 
-  private void sold() {
+  private void drawSales() {
     int most =
-        Math.max(1, report.line().stream().mapToInt(SaleTimeline.Second::sold).max().orElse(1));
-    heading(SOLD_TOP, "places sold in each second");
-    scale(SOLD_TOP, String.valueOf(most));
-    scale(SOLD_TOP + PANEL, "0");
-    double width = x(1) - x(0);
-    for (int second = 0; second < report.line().size(); second++) {
-      int sold = report.line().get(second).sold();
+        Math.max(1, report.timeline().stream().mapToInt(SaleTimeline.Second::sold).max().orElse(1));
+    drawHeading(SOLD_TOP, "places sold in each second");
+    drawScaleLabel(SOLD_TOP, String.valueOf(most));
+    drawScaleLabel(SOLD_TOP + PANEL, "0");
+    double width = secondToX(1) - secondToX(0);
+    for (int second = 0; second < report.timeline().size(); second++) {
+      int sold = report.timeline().get(second).sold();
       double height = (double) PANEL * sold / most;
       svg.append(
           String.format(
               Locale.ROOT,
               "<rect class='sold' x='%.1f' y='%.1f' width='%.1f' height='%.1f'>"
                   + "<title>second %d: %d places</title></rect>%n",
-              x(second) + width * 0.1,
+              secondToX(second) + width * 0.1,
               SOLD_TOP + PANEL - height,
               width * 0.8,
               height,
@@ -132,11 +132,11 @@ final class TimelineSvgChart {
     }
   }
 
-  private void latency() {
+  private void drawLatency() {
     double most =
-        report.line().stream().mapToDouble(SaleTimeline.Second::mostMillis).max().orElse(DECADE);
+        report.timeline().stream().mapToDouble(SaleTimeline.Second::maxMillis).max().orElse(DECADE);
     double top = Math.pow(DECADE, Math.max(1, Math.ceil(Math.log10(Math.max(1, most)))));
-    heading(LATENCY_TOP, "holds as buyers felt them: median and longest in each second");
+    drawHeading(LATENCY_TOP, "holds as buyers felt them: median and longest in each second");
     for (double millis = LEAST_MILLIS; millis <= top; millis *= DECADE) {
       double y = latencyY(millis, top);
       svg.append(
@@ -147,17 +147,18 @@ final class TimelineSvgChart {
               y,
               WIDTH - RIGHT,
               y));
-      scale(y, millis < 1000 ? Math.round(millis) + " ms" : Math.round(millis / 1000) + " s");
+      drawScaleLabel(
+          y, millis < 1000 ? Math.round(millis) + " ms" : Math.round(millis / 1000) + " s");
     }
     StringBuilder medians = new StringBuilder();
     boolean drawing = false;
-    for (int second = 0; second < report.line().size(); second++) {
-      SaleTimeline.Second each = report.line().get(second);
+    for (int second = 0; second < report.timeline().size(); second++) {
+      SaleTimeline.Second each = report.timeline().get(second);
       if (each.holds() == 0) {
         drawing = false;
         continue;
       }
-      double x = x(second + 0.5);
+      double x = secondToX(second + 0.5);
       medians.append(
           String.format(
               Locale.ROOT,
@@ -172,10 +173,10 @@ final class TimelineSvgChart {
               "<circle class='most' cx='%.1f' cy='%.1f' r='2'><title>second %d: median %.1f ms,"
                   + " longest %.0f ms of %d</title></circle>%n",
               x,
-              latencyY(each.mostMillis(), top),
+              latencyY(each.maxMillis(), top),
               second,
               each.medianMillis(),
-              each.mostMillis(),
+              each.maxMillis(),
               each.holds()));
     }
     svg.append("<path class='median' d='").append(medians).append("'/>\n");
@@ -187,11 +188,11 @@ final class TimelineSvgChart {
   }
 
   /** A lane for each node: what befell it, and how long the cluster was not whole then. */
-  private void lanes() {
-    heading(LANES_TOP, "faults, and until the cluster was whole again");
+  private void drawFaultLanes() {
+    drawHeading(LANES_TOP, "faults, and until the cluster was whole again");
     for (int lane = 0; lane < nodes.size(); lane++) {
       int middle = LANES_TOP + LANE * lane + LANE / 2;
-      scale(middle + 4, nodes.get(lane));
+      drawScaleLabel(middle + 4, nodes.get(lane));
       svg.append(
           String.format(
               Locale.ROOT,
@@ -202,10 +203,12 @@ final class TimelineSvgChart {
     }
     for (InjectedFault fault : report.faults()) {
       int top = LANES_TOP + LANE * Math.max(0, nodes.indexOf(fault.node())) + 4;
-      double from = x(fault.startMillis() / 1000.0);
-      double end = x(fault.endMillis() / 1000.0);
-      double whole = fault.wholeMillis() < 0 ? WIDTH - RIGHT : x(fault.wholeMillis() / 1000.0);
-      String title = HtmlEscaper.escaped(fault.number() + ": " + fault.node() + " " + fault.what());
+      double from = secondToX(fault.startMillis() / 1000.0);
+      double end = secondToX(fault.endMillis() / 1000.0);
+      double whole =
+          fault.recoveredMillis() < 0 ? WIDTH - RIGHT : secondToX(fault.recoveredMillis() / 1000.0);
+      String title =
+          HtmlEscaper.escape(fault.number() + ": " + fault.node() + " " + fault.description());
       svg.append(
           String.format(
               Locale.ROOT,
@@ -229,19 +232,19 @@ final class TimelineSvgChart {
     }
   }
 
-  private void heading(double top, String text) {
+  private void drawHeading(double top, String text) {
     svg.append(
         String.format(
             Locale.ROOT, "<text class='heading' x='%d' y='%.1f'>%s</text>%n", LEFT, top - 8, text));
   }
 
-  private void scale(double y, String text) {
+  private void drawScaleLabel(double y, String text) {
     svg.append(
         String.format(
             Locale.ROOT,
             "<text class='axis' x='%d' y='%.1f' text-anchor='end'>%s</text>%n",
             LEFT - 6,
             y,
-            HtmlEscaper.escaped(text)));
+            HtmlEscaper.escape(text)));
   }
 }

@@ -15,7 +15,7 @@ final class UnexpectedNodeExits {
 
   private final RehearsalTarget rehearsalTarget;
   private final String diskNode;
-  private final Map<String, Integer> seen = new HashMap<>();
+  private final Map<String, Integer> exitCounts = new HashMap<>();
 
   /**
    * Counts exits from now on.
@@ -25,16 +25,18 @@ final class UnexpectedNodeExits {
   UnexpectedNodeExits(RehearsalTarget rehearsalTarget, String diskNode) {
     this.rehearsalTarget = rehearsalTarget;
     this.diskNode = diskNode;
-    rehearsalTarget.nodes().forEach(node -> seen.put(node, rehearsalTarget.ends(node)));
+    rehearsalTarget
+        .nodes()
+        .forEach(node -> exitCounts.put(node, rehearsalTarget.unexpectedExitCount(node)));
   }
 
   /** Describes the exits since the last call that a full disk does not explain. */
-  List<String> look() {
+  List<String> pollNewExits() {
     List<String> found = new ArrayList<>();
     for (String node : rehearsalTarget.nodes()) {
-      int ends = rehearsalTarget.ends(node);
-      int before = Objects.requireNonNullElse(seen.put(node, ends), 0);
-      String words = rehearsalTarget.lastWords(node);
+      int ends = rehearsalTarget.unexpectedExitCount(node);
+      int before = Objects.requireNonNullElse(exitCounts.put(node, ends), 0);
+      String words = rehearsalTarget.lastOutput(node);
       if (ends > before && !(node.equals(diskNode) && words.contains(NO_ROOM))) {
         found.add(node + " ended itself: " + words);
       }

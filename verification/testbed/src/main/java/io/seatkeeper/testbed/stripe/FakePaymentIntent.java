@@ -28,12 +28,12 @@ final class FakePaymentIntent {
     this.live = live;
   }
 
-  String secret() {
+  String clientSecret() {
     return id + "_secret_" + Integer.toHexString(id.hashCode());
   }
 
   /** Includes pending refunds. */
-  long returned() {
+  long refundedAmount() {
     return refunds.stream()
         .filter(refund -> !"failed".equals(refund.get("status")))
         .mapToLong(refund -> (Long) refund.getOrDefault("amount", 0L))
@@ -44,7 +44,7 @@ final class FakePaymentIntent {
     return List.of(states).contains(status);
   }
 
-  Map<String, @Nullable Object> document() {
+  Map<String, @Nullable Object> toJsonMap() {
     Map<String, @Nullable Object> document = new LinkedHashMap<>();
     document.put("id", id);
     document.put("object", "payment_intent");
@@ -55,7 +55,7 @@ final class FakePaymentIntent {
     document.put("currency", currency);
     document.put("capture_method", "manual");
     document.put("status", status);
-    document.put("client_secret", secret());
+    document.put("client_secret", clientSecret());
     document.put("latest_charge", card == null ? null : "ch_" + id);
     document.put(
         "last_payment_error",

@@ -1,8 +1,8 @@
 package io.seatkeeper.testbed.stripe;
 
-import static io.seatkeeper.testbed.stripe.FakeStripeResponse.invalid;
+import static io.seatkeeper.testbed.stripe.FakeStripeResponse.error;
+import static io.seatkeeper.testbed.stripe.FakeStripeResponse.invalidRequest;
 import static io.seatkeeper.testbed.stripe.FakeStripeResponse.ok;
-import static io.seatkeeper.testbed.stripe.FakeStripeResponse.refused;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,8 +37,8 @@ final class FakeStripeAccount {
   private final Map<String, FakeStripeCard> tokens = new HashMap<>();
   private final Set<String> usedTokens = new HashSet<>();
   private final FakeStripeEvents events;
-  private int made;
-  private long least = 1;
+  private int lastId;
+  private long minAmount = 1;
 
   FakeStripeAccount(boolean live) {
     this.live = live;
@@ -49,13 +49,13 @@ final class FakeStripeAccount {
     return events;
   }
 
-  private void tell(String type, FakePaymentIntent intent) {
-    events.happened("payment_intent." + type, intent.document(), null);
+  private void emitIntentEvent(String type, FakePaymentIntent intent) {
+    events.emit("payment_intent." + type, intent.toJsonMap(), null);
   }
 
   /** A token for a card, as Stripe's script makes it in the browser. */
-  synchronized String token(FakeStripeCard card) {
-    String token = "ctoken_" + ++made;
+  synchronized String createCardToken(FakeStripeCard card) {
+    String token = "ctoken_" + ++lastId;
     tokens.put(token, card);
     return token;
   }
@@ -64,87 +64,88 @@ final class FakeStripeAccount {
     return List.copyOf(payments.values());
   }
 
-  synchronized void least(long amount) {
-    least = amount;
+  synchronized void setMinAmount(long amount) {
+    minAmount = amount;
   }
 
-  synchronized FakeStripeResponse create(Map<String, String> form) {
+  synchronized FakeStripeResponse createIntent(Map<String, String> form) {
     Map<String, String> metadata = new TreeMap<>();
     for (Map.Entry<String, String> field : form.entrySet()) {
       String name = field.getKey();
       if (name.startsWith(METADATA)) {
         metadata.put(name.substring(METADATA.length(), name.length() - 1), field.getValue());
       } else if (!FOR_CREATION.contains(name)) {
-        return invalid("parameter_unknown");
+        return invalidRequest("parameter_unknown");
       }
     }
     String amount = form.getOrDefault("amount", "");
     if (!amount.matches("[1-9][0-9]{0,7}")
         || !form.getOrDefault("currency", "").matches("[a-z]{3}")) {
-      return invalid("parameter_invalid_integer");
+      return invalidRequest("parameter_invalid_integer");
     }
-    if (Long.parseLong(amount) < least) {
-      return invalid("amount_too_small");
+    if (Long.parseLong(amount) < minAmount) {
+      return invalidRequest("amount_too_small");
     }
     if (!"manual".equals(form.get("capture_method"))) {
-      return invalid("parameter_missing");
+      return invalidRequest("parameter_missing");
     }
-    String id = ID + ++made;
+    String id = ID + ++lastId;
     FakePaymentIntent intent =
         new FakePaymentIntent(
             id, Long.parseLong(amount), String.valueOf(form.get("currency")), metadata, live);
     payments.put(id, intent);
-    return ok(intent.document());
+    return ok(intent.toJsonMap());
   }
 
-  synchronized FakeStripeResponse read(String id) {
+  synchronized FakeStripeResponse retrieveIntent(String id) {
     FakePaymentIntent intent = payments.get(id);
-    return intent == null ? unknown() : ok(intent.document());
+    return intent == null ? notFound() : ok(intent.toJsonMap());
   }
 
-  private static FakeStripeResponse unknown() {
-    return refused(404, "invalid_request_error", "resource_missing", null);
+  private static FakeStripeResponse notFound() {
+    return error(404, "invalid_request_error", "resource_missing", null);
   }
 
-  private static FakeStripeResponse late(FakePaymentIntent intent) {
-    return refused(
-        400, "invalid_request_error", "payment_intent_unexpected_state", intent.document());
+  private static FakeStripeResponse unexpectedState(FakePaymentIntent intent) {
+    return error(
+        400, "invalid_request_error", "payment_intent_unexpected_state", intent.toJsonMap());
   }
 
   synchronized FakeStripeResponse confirm(String id, Map<String, String> form) {
     FakePaymentIntent intent = payments.get(id);
     if (intent == null) {
-      return unknown();
+      return notFound();
     }
     if (!intent.isOneOf("requires_payment_method")) {
-      return late(intent);
+      return unexpectedState(intent);
     }
     String token = form.getOrDefault("confirmation_token", "");
     FakeStripeCard card = tokens.get(token);
     if (card == null) {
-      return invalid("resource_missing");
+      return invalidRequest("resource_missing");
     }
     if (!usedTokens.add(token)) {
-      return invalid("confirmation_token_already_used");
+      return invalidRequest("confirmation_token_already_used");
     }
     intent.card = card;
     intent.declined = card == FakeStripeCard.DECLINED;
     if (intent.declined) {
-      tell("payment_failed", intent);
-      return refused(402, "card_error", "card_declined", intent.document());
+      emitIntentEvent("payment_failed", intent);
+      return error(402, "card_error", "card_declined", intent.toJsonMap());
     }
     intent.status = card == FakeStripeCard.APPROVED ? "requires_action" : "requires_capture";
-    tell(card == FakeStripeCard.APPROVED ? "requires_action" : "amount_capturable_updated", intent);
-    return ok(intent.document());
+    emitIntentEvent(
+        card == FakeStripeCard.APPROVED ? "requires_action" : "amount_capturable_updated", intent);
+    return ok(intent.toJsonMap());
   }
 
   /** Completes the bank's challenge; false if none is pending. */
   synchronized boolean approve(String secret, boolean approved) {
     for (FakePaymentIntent intent : payments.values()) {
-      if (intent.secret().equals(secret) && intent.isOneOf("requires_action")) {
+      if (intent.clientSecret().equals(secret) && intent.isOneOf("requires_action")) {
         intent.status = approved ? "requires_capture" : "requires_payment_method";
         intent.declined = !approved;
-        tell(approved ? "amount_capturable_updated" : "payment_failed", intent);
+        emitIntentEvent(approved ? "amount_capturable_updated" : "payment_failed", intent);
         return true;
       }
     }
@@ -154,43 +155,43 @@ final class FakeStripeAccount {
   synchronized FakeStripeResponse capture(String id) {
     FakePaymentIntent intent = payments.get(id);
     if (intent == null) {
-      return unknown();
+      return notFound();
     }
     if (!intent.isOneOf("requires_capture")) {
-      return late(intent);
+      return unexpectedState(intent);
     }
     intent.status = "succeeded";
-    tell("succeeded", intent);
+    emitIntentEvent("succeeded", intent);
     if (intent.card == FakeStripeCard.DISPUTED) {
       dispute(intent, "needs_response");
     }
-    return ok(intent.document());
+    return ok(intent.toJsonMap());
   }
 
   /** The bank has changed its mind: the reservation is over. */
-  synchronized FakeStripeResponse refuseCapture(String id) {
+  synchronized FakeStripeResponse declineCapture(String id) {
     FakePaymentIntent intent = payments.get(id);
     if (intent == null) {
-      return unknown();
+      return notFound();
     }
     if (!intent.isOneOf("requires_capture")) {
-      return late(intent);
+      return unexpectedState(intent);
     }
     intent.status = "canceled";
-    return refused(402, "card_error", "card_declined", intent.document());
+    return error(402, "card_error", "card_declined", intent.toJsonMap());
   }
 
   synchronized FakeStripeResponse cancel(String id) {
     FakePaymentIntent intent = payments.get(id);
     if (intent == null) {
-      return unknown();
+      return notFound();
     }
     if (intent.isOneOf("succeeded", "canceled")) {
-      return late(intent);
+      return unexpectedState(intent);
     }
     intent.status = "canceled";
-    tell("canceled", intent);
-    return ok(intent.document());
+    emitIntentEvent("canceled", intent);
+    return ok(intent.toJsonMap());
   }
 
   private void dispute(FakePaymentIntent intent, String status) {
@@ -207,11 +208,11 @@ final class FakeStripeAccount {
     dispute.put("status", status);
     dispute.put("evidence_details", Map.of("due_by", 1_790_600_000));
     dispute.put("metadata", Map.of());
-    events.happened(over ? "charge.dispute.closed" : "charge.dispute.created", dispute, null);
+    events.emit(over ? "charge.dispute.closed" : "charge.dispute.created", dispute, null);
   }
 
   /** The bank has decided about the disputed payments of an order. */
-  synchronized void decide(String order, boolean won) {
+  synchronized void closeDisputes(String order, boolean won) {
     paymentsOf(order).forEach(intent -> dispute(intent, won ? "won" : "lost"));
   }
 
@@ -222,7 +223,7 @@ final class FakeStripeAccount {
   }
 
   /** The refunds of an order come back from the buyer's bank. */
-  synchronized void sendBack(String order) {
+  synchronized void failRefunds(String order) {
     for (FakePaymentIntent intent : paymentsOf(order)) {
       intent.refunds.stream()
           .filter(refund -> "succeeded".equals(refund.get("status")))
@@ -230,9 +231,9 @@ final class FakeStripeAccount {
               refund -> {
                 refund.put("status", "failed");
                 refund.put("failure_reason", "expired_or_canceled_card");
-                events.happened(
+                events.emit(
                     "refund.updated", new LinkedHashMap<>(refund), Map.of("status", "succeeded"));
-                events.happened("refund.failed", new LinkedHashMap<>(refund), null);
+                events.emit("refund.failed", new LinkedHashMap<>(refund), null);
               });
     }
   }
@@ -241,21 +242,21 @@ final class FakeStripeAccount {
   synchronized FakeStripeResponse search(String query) {
     Matcher status = STATUS.matcher(query);
     if (!status.find()) {
-      return invalid("parameter_invalid_string");
+      return invalidRequest("parameter_invalid_string");
     }
     Matcher noted = NOTED.matcher(query);
     boolean any = !noted.find();
     return ok(
-        list(
+        listObject(
             payments.values().stream()
                 .filter(intent -> intent.isOneOf(status.group(1)))
                 .filter(intent -> any || noted.group(2).equals(intent.metadata.get(noted.group(1))))
-                .map(FakePaymentIntent::document)
+                .map(FakePaymentIntent::toJsonMap)
                 .toList(),
             "search_result"));
   }
 
-  private static Map<String, @Nullable Object> list(
+  private static Map<String, @Nullable Object> listObject(
       List<Map<String, @Nullable Object>> data, String kind) {
     Map<String, @Nullable Object> list = new LinkedHashMap<>();
     list.put("object", kind);
@@ -268,25 +269,26 @@ final class FakeStripeAccount {
   synchronized FakeStripeResponse refund(Map<String, String> form) {
     FakePaymentIntent intent = payments.get(form.getOrDefault("payment_intent", ""));
     if (intent == null) {
-      return unknown();
+      return notFound();
     }
     if (!intent.isOneOf("succeeded")) {
-      return late(intent);
+      return unexpectedState(intent);
     }
     if (intent.disputed) {
       // Stripe documents both codes, so a client has to know both.
-      return invalid(form.containsKey("amount") ? "refund_disputed_payment" : "charge_disputed");
+      return invalidRequest(
+          form.containsKey("amount") ? "refund_disputed_payment" : "charge_disputed");
     }
-    long left = intent.amount - intent.returned();
+    long left = intent.amount - intent.refundedAmount();
     long amount = form.containsKey("amount") ? Long.parseLong(form.get("amount")) : left;
     if (left == 0) {
-      return invalid("charge_already_refunded");
+      return invalidRequest("charge_already_refunded");
     }
     if (amount < 1 || amount > left) {
-      return invalid("parameter_invalid_integer");
+      return invalidRequest("parameter_invalid_integer");
     }
     Map<String, @Nullable Object> refund = new LinkedHashMap<>();
-    refund.put("id", "re_" + ++made);
+    refund.put("id", "re_" + ++lastId);
     refund.put("object", "refund");
     refund.put("amount", amount);
     refund.put("currency", intent.currency);
@@ -294,18 +296,18 @@ final class FakeStripeAccount {
     refund.put("status", intent.card == FakeStripeCard.REFUNDED_LATER ? "pending" : "succeeded");
     boolean first = intent.refunds.isEmpty();
     intent.refunds.add(refund);
-    events.happened("refund.created", new LinkedHashMap<>(refund), null);
+    events.emit("refund.created", new LinkedHashMap<>(refund), null);
     if (first && intent.card == FakeStripeCard.REFUND_FAILS) {
       String order = String.valueOf(intent.metadata.get("seatkeeper_order"));
-      LATER.execute(() -> sendBack(order));
+      LATER.execute(() -> failRefunds(order));
     }
     return ok(new LinkedHashMap<>(refund));
   }
 
-  synchronized FakeStripeResponse refunds(String id) {
+  synchronized FakeStripeResponse listAndSettleRefunds(String id) {
     FakePaymentIntent intent = payments.get(id);
     if (intent == null) {
-      return unknown();
+      return notFound();
     }
     List<Map<String, @Nullable Object>> all = new ArrayList<>();
     intent.refunds.forEach(refund -> all.addFirst(new LinkedHashMap<>(refund)));
@@ -314,17 +316,17 @@ final class FakeStripeAccount {
         .forEach(
             refund -> {
               refund.put("status", "succeeded");
-              events.happened(
+              events.emit(
                   "refund.updated", new LinkedHashMap<>(refund), Map.of("status", "pending"));
             });
-    return ok(list(all, "list"));
+    return ok(listObject(all, "list"));
   }
 
   /** A page of all payments or of all refunds, newest first. Ignores when they were created. */
-  synchronized FakeStripeResponse page(boolean refunds, Map<String, String> form) {
+  synchronized FakeStripeResponse listPage(boolean refunds, Map<String, String> form) {
     List<Map<String, @Nullable Object>> all = new ArrayList<>();
     for (FakePaymentIntent intent : payments.values()) {
-      (refunds ? intent.refunds : List.of(intent.document())).forEach(all::addFirst);
+      (refunds ? intent.refunds : List.of(intent.toJsonMap())).forEach(all::addFirst);
     }
     int from =
         1
@@ -333,7 +335,7 @@ final class FakeStripeAccount {
                 .toList()
                 .indexOf(form.getOrDefault("starting_after", ""));
     int to = Math.min(all.size(), from + Integer.parseInt(form.getOrDefault("limit", "10")));
-    Map<String, @Nullable Object> page = list(all.subList(from, to), "list");
+    Map<String, @Nullable Object> page = listObject(all.subList(from, to), "list");
     page.put("has_more", to < all.size());
     return ok(page);
   }

@@ -19,14 +19,15 @@ final class FakeStripeBrowserApi {
     this.account = account;
   }
 
-  void answer(HttpExchange exchange, String path, String body) throws IOException {
+  void handle(HttpExchange exchange, String path, String body) throws IOException {
     exchange.getResponseHeaders().add("Access-Control-Allow-Origin", "*");
     switch (path) {
-      case "/stripe.js" -> send(exchange, "text/javascript", file("stripe.js"));
-      case "/card.html", "/bank.html" -> send(exchange, "text/html", file(path.substring(1)));
+      case "/stripe.js" -> send(exchange, "text/javascript", readResource("stripe.js"));
+      case "/card.html", "/bank.html" ->
+          send(exchange, "text/html", readResource(path.substring(1)));
       case "/token" -> {
         FakeStripeCard card = FakeStripeCard.of(body);
-        send(exchange, "text/plain", card == null ? "" : account.token(card));
+        send(exchange, "text/plain", card == null ? "" : account.createCardToken(card));
       }
       case "/approved", "/refused" ->
           send(
@@ -40,7 +41,7 @@ final class FakeStripeBrowserApi {
     }
   }
 
-  private static String file(String name) {
+  private static String readResource(String name) {
     try (@Nullable InputStream file = FakeStripeBrowserApi.class.getResourceAsStream(name)) {
       if (file == null) {
         throw new IllegalStateException(name + " is not on the class path");

@@ -46,12 +46,12 @@ final class FakeStripeEvents {
     }
   }
 
-  synchronized void sendTo(Webhook where, String signedWith) {
+  synchronized void setWebhook(Webhook where, String signedWith) {
     webhook = where;
     secret = signedWith;
   }
 
-  synchronized void deliver(Delivery other) {
+  synchronized void setDeliveryMode(Delivery other) {
     delivery = other;
     List<Event> waiting = List.copyOf(held);
     held.clear();
@@ -65,7 +65,7 @@ final class FakeStripeEvents {
    *
    * @param before the changed fields' previous values; null if the event has none
    */
-  synchronized void happened(
+  synchronized void emit(
       String type,
       Map<String, @Nullable Object> object,
       @Nullable Map<String, @Nullable Object> before) {
@@ -139,13 +139,13 @@ final class FakeStripeEvents {
             .toList();
     String after = form.get("ending_before");
     String before = form.get("starting_after");
-    if ((after != null && place(after) < 0) || (before != null && place(before) < 0)) {
-      return FakeStripeResponse.invalid("resource_missing");
+    if ((after != null && indexOf(after) < 0) || (before != null && indexOf(before) < 0)) {
+      return FakeStripeResponse.invalidRequest("resource_missing");
     }
     List<Event> wanted =
         found.stream()
-            .filter(event -> after == null || place(event.text("id")) > place(after))
-            .filter(event -> before == null || place(event.text("id")) < place(before))
+            .filter(event -> after == null || indexOf(event.text("id")) > indexOf(after))
+            .filter(event -> before == null || indexOf(event.text("id")) < indexOf(before))
             .toList();
     int most = Integer.parseInt(form.getOrDefault("limit", "10"));
     int size = Math.min(Math.min(most, PAGE), wanted.size());
@@ -162,7 +162,7 @@ final class FakeStripeEvents {
     return FakeStripeResponse.ok(list);
   }
 
-  private int place(String id) {
+  private int indexOf(String id) {
     for (int place = 0; place < all.size(); place++) {
       if (all.get(place).text("id").equals(id)) {
         return place;

@@ -18,7 +18,7 @@ record FakeStripeResponse(int status, Map<String, @Nullable Object> body) {
   }
 
   /** A rejection as Stripe words it; some carry the payment as it is now. */
-  static FakeStripeResponse refused(
+  static FakeStripeResponse error(
       int status, String type, String code, @Nullable Map<String, @Nullable Object> intent) {
     Map<String, @Nullable Object> error = new LinkedHashMap<>();
     error.put("type", type);
@@ -60,7 +60,7 @@ record FakeStripeResponse(int status, Map<String, @Nullable Object> body) {
     }
   }
 
-  static FakeStripeResponse invalid(String code) {
-    return refused(400, "invalid_request_error", code, null);
+  static FakeStripeResponse invalidRequest(String code) {
+    return error(400, "invalid_request_error", code, null);
   }
 }

@@ -46,9 +46,9 @@ public final class FakeStripeServer implements AutoCloseable {
   private final FakeStripeAccount account;
   private volatile boolean restricted;
   private volatile String secretKey;
-  private final Map<String, Done> done = new HashMap<>();
-  private final Queue<Mood> moods = new ConcurrentLinkedQueue<>();
-  private volatile Supplier<Optional<Mood>> temper = Optional::empty;
+  private final Map<String, StoredResponse> storedResponses = new HashMap<>();
+  private final Queue<FailureMode> queuedFailures = new ConcurrentLinkedQueue<>();
+  private volatile Supplier<Optional<FailureMode>> failureSource = Optional::empty;
   private final FakeStripeBrowserApi api;
   private final AtomicInteger refusals = new AtomicInteger();
   private volatile FakeStripeRateLimit limit =
@@ -56,7 +56,7 @@ public final class FakeStripeServer implements AutoCloseable {
   private final List<String> calls = Collections.synchronizedList(new ArrayList<>());
 
   /** The failure modes of a call. */
-  public enum Mood {
+  public enum FailureMode {
     /** Nothing happens: too many calls. */
     TOO_BUSY,
     /** The call takes effect, and the connection closes before the response. */
@@ -89,7 +89,7 @@ public final class FakeStripeServer implements AutoCloseable {
   }
 
   /** The request and response stored under an idempotency key. */
-  private record Done(String question, FakeStripeResponse answer) {}
+  private record StoredResponse(String question, FakeStripeResponse answer) {}
 
   /** Listens on a free port. */
   public FakeStripeServer(String secretKey) throws IOException {
@@ -109,7 +109,7 @@ public final class FakeStripeServer implements AutoCloseable {
 
   /** Returns the token that a browser would get for a card. */
   public String token(FakeStripeCard card) {
-    return account.token(card);
+    return account.createCardToken(card);
   }
 
   /** Completes the bank's challenge for the payment with this client secret. */
@@ -136,21 +136,21 @@ public final class FakeStripeServer implements AutoCloseable {
 
   /** Sends future events to an in-process receiver. */
   public void tell(Webhook webhook, String secret) {
-    account.events().sendTo(webhook, secret);
+    account.events().setWebhook(webhook, secret);
   }
 
-  public void deliver(Delivery delivery) {
-    account.events().deliver(delivery);
+  public void setDeliveryMode(Delivery delivery) {
+    account.events().setDeliveryMode(delivery);
   }
 
   /** The refunds of an order come back from the buyer's bank, perhaps weeks later. */
   public void sendBack(String order) {
-    account.sendBack(order);
+    account.failRefunds(order);
   }
 
   /** The refunds of an order that were under way are done. */
   public void settleRefunds(String order) {
-    account.paymentsOf(order).forEach(intent -> account.refunds(intent.id));
+    account.paymentsOf(order).forEach(intent -> account.listAndSettleRefunds(intent.id));
   }
 
   /** A signature as Stripe makes it now. */
@@ -161,7 +161,7 @@ public final class FakeStripeServer implements AutoCloseable {
 
   /** The bank has decided about the disputed payments of an order. */
   public void decide(String order, boolean won) {
-    account.decide(order, won);
+    account.closeDisputes(order, won);
   }
 
   /** Somebody ends the payments of an order in Stripe's Dashboard, or they ran out. */
@@ -177,28 +177,28 @@ public final class FakeStripeServer implements AutoCloseable {
   }
 
   /** Queues one failure for each of the next POST requests. */
-  public void next(Mood... others) {
-    moods.addAll(List.of(others));
+  public void failNextCalls(FailureMode... others) {
+    queuedFailures.addAll(List.of(others));
   }
 
   /** Sets the source of failures for future POST requests. */
-  public void draw(Supplier<Optional<Mood>> other) {
-    temper = other;
+  public void setFailureSource(Supplier<Optional<FailureMode>> other) {
+    failureSource = other;
   }
 
   /** Somebody rolls the secret key in Stripe's Dashboard: the one before is rejected. */
-  public void roll(String newSecretKey) {
+  public void rollSecretKey(String newSecretKey) {
     secretKey = newSecretKey;
   }
 
   /** The key may do nothing any more: somebody has taken its rights in Stripe's Dashboard. */
-  public void restrict(boolean other) {
+  public void restrictKey(boolean other) {
     restricted = other;
   }
 
   /** The least amount that the account takes, which depends on where it is paid out. */
-  public void least(long amount) {
-    account.least(amount);
+  public void setMinAmount(long amount) {
+    account.setMinAmount(amount);
   }
 
   /** Sets the rate limit for each kind of call. */
@@ -212,9 +212,9 @@ public final class FakeStripeServer implements AutoCloseable {
   }
 
   /** Nothing goes wrong from now on. */
-  public void calm() {
-    moods.clear();
-    temper = Optional::empty;
+  public void clearFailures() {
+    queuedFailures.clear();
+    failureSource = Optional::empty;
   }
 
   /** All calls so far, such as {@code POST /v1/payment_intents}. */
@@ -223,7 +223,7 @@ public final class FakeStripeServer implements AutoCloseable {
   }
 
   /** Returns the number of rate-limited calls. */
-  public int refusals() {
+  public int rateLimitedCount() {
     return refusals.get();
   }
 
@@ -231,7 +231,7 @@ public final class FakeStripeServer implements AutoCloseable {
   public long taken(String order) {
     return paymentsOf(order)
         .filter(intent -> intent.isOneOf("succeeded"))
-        .mapToLong(intent -> intent.amount - intent.returned())
+        .mapToLong(intent -> intent.amount - intent.refundedAmount())
         .sum();
   }
 
@@ -242,7 +242,7 @@ public final class FakeStripeServer implements AutoCloseable {
         .collect(
             Collectors.toMap(
                 intent -> intent.metadata.getOrDefault("seatkeeper_order", ""),
-                intent -> intent.amount - intent.returned(),
+                intent -> intent.amount - intent.refundedAmount(),
                 Long::sum));
   }
 
@@ -263,99 +263,98 @@ public final class FakeStripeServer implements AutoCloseable {
     String method = exchange.getRequestMethod();
     String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
     if (!path.startsWith("/v1/")) {
-      api.answer(exchange, path, body);
+      api.handle(exchange, path, body);
       return;
     }
     calls.add(method + " " + path);
     if (!("Bearer " + secretKey).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
       send(
           exchange,
-          FakeStripeResponse.refused(401, "invalid_request_error", "api_key_invalid", null),
+          FakeStripeResponse.error(401, "invalid_request_error", "api_key_invalid", null),
           false);
       return;
     }
     if (restricted) {
-      send(exchange, FakeStripeResponse.refused(403, "invalid_request_error", "", null), false);
+      send(exchange, FakeStripeResponse.error(403, "invalid_request_error", "", null), false);
       return;
     }
-    Mood mood = method.equals("POST") ? mood() : null;
-    if (mood == Mood.TOO_BUSY || !limit.permits(method + step(path))) {
+    FailureMode mood = method.equals("POST") ? nextFailure() : null;
+    if (mood == FailureMode.TOO_BUSY || !limit.permits(method + callKind(path))) {
       refusals.incrementAndGet();
       send(
           exchange,
-          FakeStripeResponse.refused(429, "invalid_request_error", "rate_limit", null),
+          FakeStripeResponse.error(429, "invalid_request_error", "rate_limit", null),
           false);
       return;
     }
-    if (mood == Mood.LOCKED) {
+    if (mood == FailureMode.LOCKED) {
       send(
           exchange,
-          FakeStripeResponse.refused(429, "invalid_request_error", "lock_timeout", null),
+          FakeStripeResponse.error(429, "invalid_request_error", "lock_timeout", null),
           false);
       return;
     }
-    if (mood == Mood.SLOW) {
+    if (mood == FailureMode.SLOW) {
       LockSupport.parkNanos(SLOW_NANOS);
     }
     String key = exchange.getRequestHeaders().getFirst("Idempotency-Key");
     String question = path + "?" + body;
     FakeStripeResponse answer;
     boolean again;
-    synchronized (done) {
-      Done before = key == null ? null : done.get(key);
+    synchronized (storedResponses) {
+      StoredResponse before = key == null ? null : storedResponses.get(key);
       again = before != null;
       if (before != null && !before.question.equals(question)) {
-        answer =
-            FakeStripeResponse.refused(400, "idempotency_error", "idempotency_key_reused", null);
+        answer = FakeStripeResponse.error(400, "idempotency_error", "idempotency_key_reused", null);
       } else if (before != null) {
         answer = before.answer;
-      } else if (mood == Mood.NO_CAPTURE && path.endsWith("/capture")) {
-        answer = account.refuseCapture(path.split("/", -1)[3]);
+      } else if (mood == FailureMode.NO_CAPTURE && path.endsWith("/capture")) {
+        answer = account.declineCapture(path.split("/", -1)[3]);
       } else {
         String form = method.equals("GET") ? exchange.getRequestURI().getRawQuery() : body;
         answer =
-            mood == Mood.FAULTY
-                ? FakeStripeResponse.refused(500, "api_error", "broken", null)
-                : answer(method, path, form(form));
-        if (mood == Mood.BROKEN) {
-          answer = FakeStripeResponse.refused(500, "api_error", "broken", null);
+            mood == FailureMode.FAULTY
+                ? FakeStripeResponse.error(500, "api_error", "broken", null)
+                : route(method, path, parseForm(form));
+        if (mood == FailureMode.BROKEN) {
+          answer = FakeStripeResponse.error(500, "api_error", "broken", null);
         }
         // What was refused before anything happened may be asked for again.
         if (key != null && method.equals("POST") && answer.status() != 400) {
-          done.put(key, new Done(question, answer));
+          storedResponses.put(key, new StoredResponse(question, answer));
         }
       }
     }
-    if (mood == Mood.CUT_LINE) {
+    if (mood == FailureMode.CUT_LINE) {
       exchange.close();
     } else {
       send(exchange, answer, again);
     }
   }
 
-  private @Nullable Mood mood() {
-    Mood next = moods.poll();
-    return next == null ? temper.get().orElse(null) : next;
+  private @Nullable FailureMode nextFailure() {
+    FailureMode next = queuedFailures.poll();
+    return next == null ? failureSource.get().orElse(null) : next;
   }
 
-  private static String step(String path) {
+  private static String callKind(String path) {
     return path.substring(path.lastIndexOf('/') + 1).replaceFirst("^pi_.*", "read");
   }
 
-  private FakeStripeResponse answer(String method, String path, Map<String, String> form) {
+  private FakeStripeResponse route(String method, String path, Map<String, String> form) {
     String[] parts = path.substring(1).split("/", -1);
     String id = parts.length > 2 ? parts[2] : "";
     String step = parts.length > 3 ? parts[3] : "";
     return switch (method + " " + (path.startsWith(INTENTS) ? "intent " + step : path)) {
-      case "POST intent " -> account.create(form);
+      case "POST intent " -> account.createIntent(form);
       case "GET intent " ->
           switch (id) {
-            case "" -> account.page(false, form);
+            case "" -> account.listPage(false, form);
             case "search" ->
                 searches
                     ? account.search(form.getOrDefault("query", ""))
-                    : FakeStripeResponse.refused(400, "invalid_request_error", "", null);
-            default -> account.read(id);
+                    : FakeStripeResponse.error(400, "invalid_request_error", "", null);
+            default -> account.retrieveIntent(id);
           };
       case "POST intent confirm" -> account.confirm(id, form);
       case "POST intent capture" -> account.capture(id);
@@ -364,13 +363,13 @@ public final class FakeStripeServer implements AutoCloseable {
       case "GET /v1/events" -> account.events().list(form);
       case "GET /v1/refunds" ->
           form.containsKey("payment_intent")
-              ? account.refunds(form.getOrDefault("payment_intent", ""))
-              : account.page(true, form);
-      default -> FakeStripeResponse.refused(404, "invalid_request_error", "url_invalid", null);
+              ? account.listAndSettleRefunds(form.getOrDefault("payment_intent", ""))
+              : account.listPage(true, form);
+      default -> FakeStripeResponse.error(404, "invalid_request_error", "url_invalid", null);
     };
   }
 
-  private static Map<String, String> form(@Nullable String text) {
+  private static Map<String, String> parseForm(@Nullable String text) {
     Map<String, String> form = new LinkedHashMap<>();
     for (String field : text == null || text.isEmpty() ? new String[0] : text.split("&", -1)) {
       int equals = field.indexOf('=');
@@ -395,7 +394,7 @@ public final class FakeStripeServer implements AutoCloseable {
   }
 
   /** Makes it an account in a country without the Search API. */
-  public void refuseSearches() {
+  public void disableSearch() {
     searches = false;
   }
 

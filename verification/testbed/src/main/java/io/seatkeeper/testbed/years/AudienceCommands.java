@@ -22,7 +22,7 @@ import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataLog;
 import io.seatkeeper.server.auth.OrderKeys;
-import io.seatkeeper.server.auth.OrderKeys.Naming;
+import io.seatkeeper.server.auth.OrderKeys.OrderIds;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
@@ -65,7 +65,7 @@ final class AudienceCommands {
       List.of("Ada Gruber", "Björn Okafor", "Céline Huber", "Dario Wagner", "Elif Pichler");
 
   private final Shard shard;
-  private final PersonalDataLog people;
+  private final PersonalDataLog personalData;
   private final HistoryPlan plan;
   private final OrderKeys orderKeys;
   private final SplittableRandom random = new SplittableRandom(1);
@@ -83,14 +83,14 @@ final class AudienceCommands {
 
   AudienceCommands(Node node, HistoryPlan plan) {
     this.shard = node.shard();
-    this.people = node.people();
+    this.personalData = node.personalData();
     this.plan = plan;
     this.orderKeys =
         new OrderKeys(shard.read(ShardView::workspaces).getFirst().tokenSecret().toArray());
   }
 
   /** The email address of an order's buyer. No address contains another. */
-  static String address(PlannedEvent event, int position) {
+  static String emailAddress(PlannedEvent event, int position) {
     return String.format(Locale.ROOT, "guest.%05d.%04d@example.org", event.number(), position);
   }
 
@@ -104,16 +104,16 @@ final class AudienceCommands {
     // Step by step, because a log does not keep the order of commands that are queued together.
     for (List<NamedPurchase> batch : batches(purchases)) {
       submit(batch, each -> shard.submit(new Request(hold(each.purchase()), newKey())));
-      submit(batch, each -> shard.submit(new Request(open(each), each.key())));
+      submit(batch, each -> shard.submit(new Request(openOrder(each), each.key())));
       submit(batch, each -> shard.submit(Request.unkeyed(confirm(each.purchase()))));
       submit(batch, each -> shard.submit(new Request(pay(each.purchase()), newKey())));
-      submit(batch, each -> people.change(List.of(buyer(each.purchase()))));
+      submit(batch, each -> personalData.submitChanges(List.of(storeBuyer(each.purchase()))));
     }
     awaitingEntry.add(purchases.stream().map(NamedPurchase::purchase).toList());
   }
 
   /** Scans every ticket of the oldest round that has no scans yet. */
-  void enter() throws IOException, InterruptedException, ExecutionException {
+  void scanTickets() throws IOException, InterruptedException, ExecutionException {
     List<Command> sheets = new ArrayList<>();
     awaitingEntry.remove().stream()
         .gather(Gatherers.windowFixed(plan.rate().orders()))
@@ -138,10 +138,10 @@ final class AudienceCommands {
             });
     for (int position = 0; position < rate.orders(); position++) {
       RequestKey key;
-      Naming naming;
+      OrderIds naming;
       do {
         key = newKey();
-        naming = orderKeys.naming(event.group(), key, 0);
+        naming = orderKeys.deriveIds(event.group(), key, 0);
       } while (!references.add(naming.reference()));
       int[] seats =
           IntStream.range(rate.firstSeat(position), rate.firstSeat(position + 1))
@@ -166,7 +166,7 @@ final class AudienceCommands {
         ChannelAccess.GENERAL);
   }
 
-  private Command open(NamedPurchase named) {
+  private Command openOrder(NamedPurchase named) {
     Purchase purchase = named.purchase();
     return new OpenOrder(
         purchase.seats().event(),
@@ -179,27 +179,27 @@ final class AudienceCommands {
   }
 
   private static Command confirm(Purchase purchase) {
-    return new ConfirmOrder(purchase.seats().event(), purchase.reference(), payment(purchase));
+    return new ConfirmOrder(purchase.seats().event(), purchase.reference(), paymentId(purchase));
   }
 
   private static Command pay(Purchase purchase) {
     return new RecordPayment(
-        purchase.seats().event(), purchase.reference(), payment(purchase), true);
+        purchase.seats().event(), purchase.reference(), paymentId(purchase), true);
   }
 
-  private static String payment(Purchase purchase) {
+  private static String paymentId(Purchase purchase) {
     return "payment_" + HexFormat.of().toHexDigits(purchase.token());
   }
 
   /** Named as {@code PersonalDataStore} would; the benchmark's search checks that. */
-  private static PersonalDataChange buyer(Purchase purchase) {
+  private static PersonalDataChange storeBuyer(Purchase purchase) {
     PlannedEvent event = purchase.event();
     Buyer buyer =
         new Buyer(
             event.key(),
             purchase.reference(),
             NAMES.get(purchase.position() % NAMES.size()),
-            address(event, purchase.position()),
+            emailAddress(event, purchase.position()),
             "de",
             true,
             List.of(),
@@ -229,7 +229,8 @@ final class AudienceCommands {
       }
     }
     int number = 0;
-    for (List<Scan> sheet : scans.stream().gather(Gatherers.windowFixed(ScanChunk.MOST)).toList()) {
+    for (List<Scan> sheet :
+        scans.stream().gather(Gatherers.windowFixed(ScanChunk.MAX_SCANS)).toList()) {
       String name =
           String.format(
               Locale.ROOT,

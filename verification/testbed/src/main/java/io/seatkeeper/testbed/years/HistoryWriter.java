@@ -53,10 +53,10 @@ final class HistoryWriter {
     organiser.openVenue();
     for (int round = 0; round <= plan.soldRounds(); round++) {
       clock.advanceTo(plan.soldAt(round));
-      clock.await("The personal data log did not open", () -> node.people().isOpen() ? 0 : 1);
+      clock.await("The personal data log did not open", () -> node.personalData().isOpen() ? 0 : 1);
       int over = round - plan.rate().roundsAhead() - 1;
       if (over >= 0) {
-        audience.enter();
+        audience.scanTickets();
       }
       if (round < plan.soldRounds()) {
         organiser.putOnSale(round);
@@ -87,7 +87,7 @@ final class HistoryWriter {
     }
     clock.advanceAndRunTasks(Duration.ofMinutes(1));
     PageRequests.awaitReadModel(client);
-    for (var status : node.replicas()) {
+    for (var status : node.replicaStatuses()) {
       takeSnapshot(node.replica(status.shard()));
     }
   }
@@ -109,10 +109,12 @@ final class HistoryWriter {
   private void awaitClosedSales(List<PlannedEvent> events)
       throws IOException, InterruptedException {
     Set<String> keys = events.stream().map(PlannedEvent::key).collect(Collectors.toSet());
-    clock.await("Past events are still on sale", () -> node.shard().read(view -> open(view, keys)));
+    clock.await(
+        "Past events are still on sale",
+        () -> node.shard().read(view -> countOpenSales(view, keys)));
   }
 
-  private static long open(ShardView view, Set<String> keys) {
+  private static long countOpenSales(ShardView view, Set<String> keys) {
     return view.residentEvents().stream()
         .filter(event -> keys.contains(event.key()) && event.sale().state() != SaleState.CLOSED)
         .count();
@@ -124,14 +126,14 @@ final class HistoryWriter {
         IntStream.range(0, soldRounds)
             // Spares listing the events of rounds that were due long ago.
             .filter(round -> plan.overAt(round).plus(ARCHIVED_AFTER).isAfter(now))
-            .mapToLong(round -> notDue(round, now))
+            .mapToLong(round -> countNotDue(round, now))
             .sum();
     clock.await(
         "Events that are due for the archive are still in memory",
         () -> node.shard().read(ShardView::eventCount) - notDue);
   }
 
-  private long notDue(int round, Instant now) {
+  private long countNotDue(int round, Instant now) {
     boolean changedRecently = plan.overAt(round).plus(QUIET).isAfter(now);
     return plan.events(round).stream()
         .filter(

@@ -91,7 +91,7 @@ final class PageRequests {
         get("/metrics", "/metrics"),
         new PageRequest("saving details, then /", this::publicListAfterChange),
         hold(),
-        creation());
+        eventCreation());
   }
 
   /** The list is cached, and either of the two requests may be the one that rebuilds it. */
@@ -112,7 +112,7 @@ final class PageRequests {
     return new PageRequest("a hold", () -> client.post(coming.path() + "/releases", seat), hold);
   }
 
-  private PageRequest creation() {
+  private PageRequest eventCreation() {
     AtomicInteger created = new AtomicInteger();
     return new PageRequest(
         "creating an event",
@@ -134,7 +134,7 @@ final class PageRequests {
   }
 
   private String searchBuyer(PlannedEvent event) throws IOException, InterruptedException {
-    return search(AudienceCommands.address(event, 0));
+    return search(AudienceCommands.emailAddress(event, 0));
   }
 
   private String search(String text) throws IOException, InterruptedException {

@@ -83,8 +83,8 @@ final class YearsBench {
    * @throws IOException if a node fails, or does not show its history
    */
   YearsReport measure(HistoryPlan plan, Path folder) throws IOException, InterruptedException {
-    History tenth = write(plan.tenth(), folder.resolve("tenth"));
-    History whole = write(plan, folder.resolve("whole"));
+    History tenth = writeHistory(plan.tenth(), folder.resolve("tenth"));
+    History whole = writeHistory(plan, folder.resolve("whole"));
     progress.accept("Measuring ...");
     List<Cost> costs = new ArrayList<>();
     costs.add(restartTime(tenth, whole));
@@ -93,16 +93,16 @@ final class YearsBench {
     try (YearsNodeProcess _ = small.process();
         YearsNodeProcess _ = large.process()) {
       // A task's first run after a start is not idling.
-      small.process().advance(MINUTE);
-      large.process().advance(MINUTE);
-      costs.add(heap("live heap after a restart", small, large));
+      small.process().advanceClock(MINUTE);
+      large.process().advanceClock(MINUTE);
+      costs.add(measureHeap("live heap after a restart", small, large));
       costs.add(idleCpu(small.process(), large.process()));
       PageRequests ofTenth = new PageRequests(small.client(), tenth.plan());
       PageRequests ofWhole = new PageRequests(large.client(), whole.plan());
       costs.addAll(latencies(ofTenth.all(), ofWhole.all()));
       ofTenth.verifyHistory();
       ofWhole.verifyHistory();
-      costs.add(heap("live heap after the requests", small, large));
+      costs.add(measureHeap("live heap after the requests", small, large));
     }
     List<Cost> others =
         List.of(
@@ -113,13 +113,14 @@ final class YearsBench {
         plan, costs, others, machine.getSystemLoadAverage() / machine.getAvailableProcessors());
   }
 
-  private History write(HistoryPlan plan, Path folder) throws IOException, InterruptedException {
+  private History writeHistory(HistoryPlan plan, Path folder)
+      throws IOException, InterruptedException {
     progress.accept("Writing " + plan.pastRounds() + " rounds of the " + plan.name() + " ...");
     Duration offset;
     long heapBytes;
     try (YearsNodeProcess node = cleanup.add(YearsNodeProcess.start(folder, Duration.ZERO))) {
       node.awaitReady();
-      offset = node.write(plan, progress);
+      offset = node.writeHistory(plan, progress);
       heapBytes = node.liveHeapBytes();
     }
     try (Stream<Path> files = Files.walk(folder.resolve("data"))) {
@@ -152,7 +153,7 @@ final class YearsBench {
     return node.startMillis();
   }
 
-  private static Cost heap(String name, RunningNode small, RunningNode large)
+  private static Cost measureHeap(String name, RunningNode small, RunningNode large)
       throws IOException, InterruptedException {
     return new Cost(
         name, "MB", small.process().liveHeapBytes() / MB, large.process().liveHeapBytes() / MB, "");
@@ -163,8 +164,8 @@ final class YearsBench {
       throws IOException, InterruptedException {
     CpuMeter ofTenth = new CpuMeter(List.of(small.pid()));
     CpuMeter ofWhole = new CpuMeter(List.of(large.pid()));
-    small.advance(MINUTE);
-    large.advance(MINUTE);
+    small.advanceClock(MINUTE);
+    large.advanceClock(MINUTE);
     Thread.sleep(options.idle());
     return new Cost("idle CPU", "%", ofTenth.percentOfCore(), ofWhole.percentOfCore(), "");
   }

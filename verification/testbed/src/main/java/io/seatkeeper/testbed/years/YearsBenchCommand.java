@@ -100,15 +100,16 @@ public final class YearsBenchCommand implements Callable<Integer> {
       throw new CommandException(ExitCode.USAGE, "--keep must name a folder that does not exist.");
     }
     boolean ok = true;
-    for (Scenario scenario : scenarios.stream().map(YearsBenchCommand::named).distinct().toList()) {
+    for (Scenario scenario :
+        scenarios.stream().map(YearsBenchCommand::parseScenario).distinct().toList()) {
       YearsReport report = measure(scenario);
       System.out.println(report.text() + System.lineSeparator());
       ok &= report.ok();
     }
-    return ok ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
+    return ok ? ExitCode.OK : ExitCode.NOT_VERIFIED;
   }
 
-  private static Scenario named(String name) {
+  private static Scenario parseScenario(String name) {
     for (Scenario scenario : Scenario.values()) {
       if (scenario.name().equalsIgnoreCase(name)) {
         return scenario;

@@ -17,7 +17,7 @@ import java.util.UUID;
  * other threads would add a constant to every latency, and make ratios look better.
  */
 record YearsClient(URI url, String secretKey) {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Duration PAUSE = Duration.ofMillis(10);
   private static final String JSON = "application/json";
 
@@ -49,7 +49,7 @@ record YearsClient(URI url, String secretKey) {
     String key = method.equals("POST") ? UUID.randomUUID().toString() : "";
     long began = System.nanoTime();
     Response response = sendOnce(method, path, key, contentType, body);
-    while (response.isTemporary() && System.nanoTime() - began < PATIENCE.toNanos()) {
+    while (response.isTemporary() && System.nanoTime() - began < TIMEOUT.toNanos()) {
       Thread.sleep(PAUSE);
       response = sendOnce(method, path, key, contentType, body);
     }
@@ -64,7 +64,7 @@ record YearsClient(URI url, String secretKey) {
       throws IOException {
     var connection = (HttpURLConnection) url.resolve(path).toURL().openConnection(Proxy.NO_PROXY);
     connection.setRequestMethod(method);
-    connection.setReadTimeout((int) PATIENCE.toMillis());
+    connection.setReadTimeout((int) TIMEOUT.toMillis());
     connection.setRequestProperty("Accept", "*/*");
     connection.setRequestProperty("Authorization", "Bearer " + secretKey);
     if (!key.isEmpty()) {

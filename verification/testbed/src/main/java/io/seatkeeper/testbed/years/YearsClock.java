@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 record YearsClock(AdjustableTime time, Scheduler scheduler) {
   private static final Duration POLL = Duration.ofMillis(10);
   private static final Duration NUDGE_AFTER = Duration.ofMillis(500);
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   Instant now() {
     return time.instant();
@@ -35,8 +35,8 @@ record YearsClock(AdjustableTime time, Scheduler scheduler) {
     long nanos = time.nanos();
     long began = System.nanoTime();
     while (!scheduler.hasCaughtUpTo(nanos)) {
-      if (System.nanoTime() - began > PATIENCE.toNanos()) {
-        throw new IOException("A periodic task ran for more than " + PATIENCE.toSeconds() + " s.");
+      if (System.nanoTime() - began > TIMEOUT.toNanos()) {
+        throw new IOException("A periodic task ran for more than " + TIMEOUT.toSeconds() + " s.");
       }
       Thread.sleep(POLL);
     }
@@ -58,14 +58,9 @@ record YearsClock(AdjustableTime time, Scheduler scheduler) {
         smallest = left;
         shrank = now;
         nudged = now;
-      } else if (now - shrank > PATIENCE.toNanos()) {
+      } else if (now - shrank > TIMEOUT.toNanos()) {
         throw new IOException(
-            failure
-                + " after "
-                + PATIENCE.toSeconds()
-                + " s without progress ("
-                + left
-                + " left).");
+            failure + " after " + TIMEOUT.toSeconds() + " s without progress (" + left + " left).");
       } else if (now - nudged > NUDGE_AFTER.toNanos()) {
         time.advance(Duration.ofMinutes(1));
         nudged = now;

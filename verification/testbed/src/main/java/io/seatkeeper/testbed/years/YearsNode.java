@@ -47,7 +47,7 @@ final class YearsNode {
   public static void main(String[] arguments) {
     try {
       serve(Path.of(arguments[0]), Duration.parse(arguments[1]));
-      System.exit(ExitCode.WELL);
+      System.exit(ExitCode.OK);
     } catch (Exception e) {
       fail(e.toString(), e);
     }

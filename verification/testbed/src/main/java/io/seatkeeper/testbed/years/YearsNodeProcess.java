@@ -56,7 +56,7 @@ final class YearsNodeProcess implements ShutdownCleanup.Part {
   }
 
   YearsClient awaitReady() throws IOException, InterruptedException {
-    URI url = URI.create(result(_ -> {}));
+    URI url = URI.create(readResult(_ -> {}));
     return new YearsClient(url, Files.readString(folder.resolve(YearsNode.KEY_FILE)));
   }
 
@@ -65,13 +65,13 @@ final class YearsNodeProcess implements ShutdownCleanup.Part {
   }
 
   /** Returns the offset with which the node must be restarted. */
-  Duration write(HistoryPlan plan, Consumer<String> progress)
+  Duration writeHistory(HistoryPlan plan, Consumer<String> progress)
       throws IOException, InterruptedException {
     return Duration.parse(instruct(YearsNode.WRITE + plan.encode(), progress));
   }
 
   /** Returns when the periodic tasks that became due have run. */
-  void advance(Duration duration) throws IOException, InterruptedException {
+  void advanceClock(Duration duration) throws IOException, InterruptedException {
     instruct(YearsNode.ADVANCE + duration, _ -> {});
   }
 
@@ -84,10 +84,10 @@ final class YearsNodeProcess implements ShutdownCleanup.Part {
       throws IOException, InterruptedException {
     input.write(instruction + "\n");
     input.flush();
-    return result(progress);
+    return readResult(progress);
   }
 
-  private String result(Consumer<String> progress) throws IOException, InterruptedException {
+  private String readResult(Consumer<String> progress) throws IOException, InterruptedException {
     String last = "";
     for (String line = output.readLine(); line != null; line = output.readLine()) {
       if (line.startsWith(YearsNode.RESULT)) {

@@ -44,12 +44,12 @@ record YearsReport(HistoryPlan plan, List<Cost> costs, List<Cost> others, double
     lines.add(
         String.format(Locale.ROOT, "%-30s %12s %12s %6s", "", "a tenth", "the whole", "ratio"));
     lines.add(String.format(Locale.ROOT, COUNT, "days", days(plan.tenth()), days(plan)));
-    lines.add(count("past events", rate.events()));
-    lines.add(count("their orders", (long) rate.events() * rate.orders()));
-    lines.add(count("their scans", (long) rate.events() * rate.tickets()));
-    costs.forEach(cost -> lines.add(line(cost, cost.grows() ? "GROWS" : "")));
+    lines.add(formatCount("past events", rate.events()));
+    lines.add(formatCount("their orders", (long) rate.events() * rate.orders()));
+    lines.add(formatCount("their scans", (long) rate.events() * rate.tickets()));
+    costs.forEach(cost -> lines.add(formatCost(cost, cost.grows() ? "GROWS" : "")));
     lines.add("Without a target:");
-    others.forEach(cost -> lines.add(line(cost, "")));
+    others.forEach(cost -> lines.add(formatCost(cost, "")));
     lines.add("Restarts begin at a fresh snapshot. Latencies are medians after a warm-up.");
     if (loadPerCore > BUSY_LOAD) {
       lines.add(
@@ -76,7 +76,7 @@ record YearsReport(HistoryPlan plan, List<Cost> costs, List<Cost> others, double
     return Duration.between(plan.start(), plan.soldAt(plan.pastRounds())).toDays();
   }
 
-  private String count(String name, long perRound) {
+  private String formatCount(String name, long perRound) {
     return String.format(
         Locale.ROOT,
         COUNT,
@@ -85,7 +85,7 @@ record YearsReport(HistoryPlan plan, List<Cost> costs, List<Cost> others, double
         perRound * plan.pastRounds());
   }
 
-  private static String line(Cost cost, String verdict) {
+  private static String formatCost(Cost cost, String verdict) {
     return String.format(
             Locale.ROOT,
             "%-30s %9.2f %-2s %9.2f %-2s %6.2f %-5s %s",

@@ -152,7 +152,7 @@ class PaymentRushTest {
         all.stream().collect(Collectors.groupingBy(Bought::state, Collectors.counting())),
         all.stream().mapToLong(Bought::waitedMillis).max().orElseThrow() / 1000,
         fakeStripeServer.calls().size(),
-        fakeStripeServer.refusals(),
+        fakeStripeServer.rateLimitedCount(),
         told.get());
     return all;
   }
@@ -169,7 +169,7 @@ class PaymentRushTest {
       PaymentProcessor node = nodes.get(random.nextInt(nodes.size()));
       try {
         Future<Standing> flight = node.pay(order, card);
-        if (!node.isWaiting(order)) {
+        if (!node.isQueued(order)) {
           flight.get(CLOCK.realNanos(PATIENCE_MILLIS * 1_000_000), TimeUnit.NANOSECONDS);
         }
       } catch (TimeoutException | ExecutionException _) {
@@ -178,7 +178,7 @@ class PaymentRushTest {
         told.incrementAndGet();
       }
       state = house.order(order).state();
-      PaymentQueuePosition line = node.ahead(order);
+      PaymentQueuePosition line = node.queuePosition(order);
       long pauseMillis = line == null ? 1_000 : Math.clamp(line.waitMillis() / 3, 1_000, 10_000);
       CLOCK.pause(state == OrderState.OPEN ? TimeUnit.MILLISECONDS.toNanos(pauseMillis) : 0);
     }
@@ -186,7 +186,7 @@ class PaymentRushTest {
     while (state == OrderState.CONFIRMED) {
       // The money is taken by who has begun with that, or by the settler.
       CLOCK.pause(SETTLE_NANOS);
-      nodes.getFirst().settle(order);
+      nodes.getFirst().reconcile(order);
       state = house.order(order).state();
     }
     return new Bought(order, state, waitedMillis);

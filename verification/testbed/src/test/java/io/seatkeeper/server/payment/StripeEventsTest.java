@@ -67,7 +67,7 @@ class StripeEventsTest {
               StripeSettings.of(KEYS)
                   .at(fakeStripeServer.url(), fakeStripeServer.url())
                   .asking(100_000, NEVER)
-                  .readingEvents(eventsEvery),
+                  .withEventPollInterval(eventsEvery),
               new Scheduler(TimeSource.SYSTEM));
       provider = Objects.requireNonNull(settings.providers().test());
       payments = new PaymentProcessor(house, settings, TimeSource.SYSTEM);
@@ -75,7 +75,7 @@ class StripeEventsTest {
           new ProviderEventHandler(
               house,
               settings,
-              payments::lookAfter,
+              payments::reconcileLater,
               (order, dispute) -> disputes.put(order.reference(), dispute),
               TimeSource.SYSTEM);
     }
@@ -104,7 +104,7 @@ class StripeEventsTest {
   }
 
   private void refund(OrderName order) throws InterruptedException {
-    house.take(order, CancelOrder::new);
+    house.submit(order, CancelOrder::new);
     node.payments.refund(order);
     assertThat(house.order(order).state()).isEqualTo(OrderState.REFUNDED);
   }
@@ -136,15 +136,15 @@ class StripeEventsTest {
 
   @Test
   void shouldAskNothingWhenEventsOnlyRepeatWhatOrdersKnow() throws InterruptedException {
-    fakeStripeServer.deliver(Delivery.TWICE);
+    fakeStripeServer.setDeliveryMode(Delivery.TWICE);
     paid(house.open(1), FakeStripeCard.GOOD);
-    fakeStripeServer.deliver(Delivery.HELD);
+    fakeStripeServer.setDeliveryMode(Delivery.HELD);
     paid(house.open(2), FakeStripeCard.GOOD);
     node.close();
     node = new Node(NEVER);
     List<String> before = fakeStripeServer.calls();
     // Reversed, and to a node that did not take part.
-    fakeStripeServer.deliver(Delivery.ONCE);
+    fakeStripeServer.setDeliveryMode(Delivery.ONCE);
 
     OrderName last = house.open(3);
     AwaitsBuyer asked = (AwaitsBuyer) node.pay(last, FakeStripeCard.APPROVED);
@@ -166,7 +166,7 @@ class StripeEventsTest {
     fakeStripeServer.sendBack(order.reference());
 
     Until.holds("the money is due", () -> state(order) == OrderState.REFUND_DUE);
-    assertThat(house.order(order).marks().failedRefunds()).containsExactly(first);
+    assertThat(house.order(order).annotations().failedRefunds()).containsExactly(first);
     assertThat(house.order(order).refundDue()).isEqualTo(5000);
   }
 
@@ -189,7 +189,7 @@ class StripeEventsTest {
     OrderName order = house.open(1);
     paid(order, FakeStripeCard.GOOD);
     refund(order);
-    fakeStripeServer.deliver(Delivery.NEVER);
+    fakeStripeServer.setDeliveryMode(Delivery.NEVER);
     fakeStripeServer.sendBack(order.reference());
     OrderName approved = house.open(2);
     AwaitsBuyer asked = (AwaitsBuyer) node.pay(approved, FakeStripeCard.APPROVED);
@@ -198,7 +198,7 @@ class StripeEventsTest {
     try (Node other = new Node(NEVER)) {
       Until.holds("the money is due", () -> state(order) == OrderState.REFUND_DUE);
       Until.holds("the places are booked", () -> state(approved) == OrderState.CAPTURED);
-      assertThat(other.payments.underWay()).isZero();
+      assertThat(other.payments.inFlightCount()).isZero();
     }
   }
 
@@ -206,7 +206,7 @@ class StripeEventsTest {
   void shouldNoteARefundThatWasUnderWay() throws InterruptedException {
     OrderName order = house.open(1);
     paid(order, FakeStripeCard.REFUNDED_LATER);
-    house.take(order, CancelOrder::new);
+    house.submit(order, CancelOrder::new);
     try {
       node.payments.refund(order);
     } catch (ProblemException e) {
@@ -223,7 +223,7 @@ class StripeEventsTest {
     OrderName order = house.open(1);
     paid(order, FakeStripeCard.GOOD);
     fakeStripeServer.refund(order.reference(), 1500);
-    house.take(order, CancelOrder::new);
+    house.submit(order, CancelOrder::new);
 
     node.payments.refund(order);
 
@@ -255,7 +255,7 @@ class StripeEventsTest {
   void shouldSayWhyADisputedPaymentCannotBeRefunded() {
     OrderName order = house.open(1);
     paid(order, FakeStripeCard.DISPUTED);
-    house.take(order, CancelOrder::new);
+    house.submit(order, CancelOrder::new);
 
     assertThatThrownBy(() -> node.payments.refund(order))
         .isInstanceOf(ProblemException.class)
@@ -289,7 +289,7 @@ class StripeEventsTest {
   @Test
   void shouldTellBuyersWhenTheKeyWasRolledAndKeepTheirPlaces() {
     OrderName order = house.open(1);
-    fakeStripeServer.roll("sk_test_another");
+    fakeStripeServer.rollSecretKey("sk_test_another");
 
     assertThat(node.payments.pay(order, new Card(fakeStripeServer.token(FakeStripeCard.GOOD))))
         .failsWithin(Duration.ofSeconds(60))
@@ -297,9 +297,9 @@ class StripeEventsTest {
         .withRootCauseInstanceOf(ProblemException.class)
         .withMessageContaining("rejects this shop's requests");
     assertThat(state(order)).isEqualTo(OrderState.OPEN);
-    assertThat(node.payments.refused()).isPositive();
+    assertThat(node.payments.rejectedCalls()).isPositive();
 
-    fakeStripeServer.roll(KEYS.secret());
+    fakeStripeServer.rollSecretKey(KEYS.secret());
     node.pay(order, FakeStripeCard.GOOD);
     assertThat(state(order)).isEqualTo(OrderState.CAPTURED);
   }

@@ -14,7 +14,7 @@ import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.testbed.stripe.FakeStripeCard;
 import io.seatkeeper.testbed.stripe.FakeStripeServer;
 import io.seatkeeper.testbed.stripe.FakeStripeServer.Delivery;
-import io.seatkeeper.testbed.stripe.FakeStripeServer.Mood;
+import io.seatkeeper.testbed.stripe.FakeStripeServer.FailureMode;
 import io.seatkeeper.testsupport.TestSeed;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
@@ -78,12 +78,13 @@ class StripeWalkTest {
         StripeSettings.of(KEYS)
             .at(fakeStripeServer.url(), fakeStripeServer.url())
             .asking(100_000, Duration.ofMillis(20))
-            .readingEvents(Duration.ofMillis(50));
+            .withEventPollInterval(Duration.ofMillis(50));
     PaymentSettings payments = StripeProvider.settings(settings, new Scheduler(TimeSource.SYSTEM));
     provider = Objects.requireNonNull(payments.providers().test());
     node = new PaymentProcessor(house, payments, TimeSource.SYSTEM);
     handler =
-        new ProviderEventHandler(house, payments, node::lookAfter, (_, _) -> {}, TimeSource.SYSTEM);
+        new ProviderEventHandler(
+            house, payments, node::reconcileLater, (_, _) -> {}, TimeSource.SYSTEM);
   }
 
   private void end() {
@@ -102,7 +103,7 @@ class StripeWalkTest {
       for (int step = 0; step < 1 + random.nextInt(8); step++) {
         walk(order);
       }
-      fakeStripeServer.calm();
+      fakeStripeServer.clearFailures();
       house.pass(OrderHouse.LONGEST_MILLIS);
 
       String name = "purchase %d of -Dseatkeeper.seed=%d".formatted(walk, SEED);
@@ -110,7 +111,7 @@ class StripeWalkTest {
       OrderState state = house.order(order).state();
       assertThat(house.booked() - bookedBefore).as(name).isEqualTo(state.isBooked() ? 1 : 0);
       if (state == OrderState.CAPTURED && random.nextInt(3) == 0) {
-        house.take(order, CancelOrder::new);
+        house.submit(order, CancelOrder::new);
       }
       if (house.order(order).state() == OrderState.REFUND_DUE) {
         Until.holds(name + " is returned", () -> isReturned(order));
@@ -119,7 +120,8 @@ class StripeWalkTest {
       ends.merge(state, 1, Integer::sum);
     }
     Until.holds("whatever came back is due", () -> returned.stream().allMatch(this::isOwned));
-    assertThat(returned).anyMatch(order -> !house.order(order).marks().failedRefunds().isEmpty());
+    assertThat(returned)
+        .anyMatch(order -> !house.order(order).annotations().failedRefunds().isEmpty());
     assertThat(ends.keySet())
         .contains(OrderState.CAPTURED, OrderState.EXPIRED, OrderState.CANCELLED, OrderState.FAILED);
   }
@@ -149,16 +151,16 @@ class StripeWalkTest {
         end();
         begin();
       }
-      case 1 -> fakeStripeServer.next(Mood.BROKEN);
-      case 2 -> fakeStripeServer.next(Mood.CUT_LINE, Mood.CUT_LINE);
+      case 1 -> fakeStripeServer.failNextCalls(FailureMode.BROKEN);
+      case 2 -> fakeStripeServer.failNextCalls(FailureMode.CUT_LINE, FailureMode.CUT_LINE);
       case 3 -> fakeStripeServer.approve(approval, random.nextInt(4) > 0);
-      case 4 -> node.settle(order);
+      case 4 -> node.reconcile(order);
       case 5 -> {
         if (random.nextInt(3) == 0) {
-          house.take(order, CancelOrder::new);
+          house.submit(order, CancelOrder::new);
         }
       }
-      case 6 -> fakeStripeServer.deliver(DELIVERIES.get(random.nextInt(DELIVERIES.size())));
+      case 6 -> fakeStripeServer.setDeliveryMode(DELIVERIES.get(random.nextInt(DELIVERIES.size())));
       case 7 -> {
         if (random.nextInt(3) == 0) {
           fakeStripeServer.cancel(order.reference());
@@ -181,7 +183,7 @@ class StripeWalkTest {
   /** Whether log and provider agree, as they do in the end, looked after again and again. */
   private boolean isAtRest(OrderName order) {
     try {
-      node.settle(order);
+      node.reconcile(order);
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }

@@ -64,7 +64,7 @@ class ClusterSizeBenchTest {
 
   private LocalCluster start(FakeCluster program, int nodes) throws Exception {
     LocalCluster cluster =
-        LocalCluster.in(
+        LocalCluster.prepare(
             new LocalCluster.Options(
                 nodes, 1, false, FreePort.any(), folder.resolve("of-" + nodes)),
             program,

@@ -15,7 +15,7 @@ class CpuLoadProcessTest {
   void shouldTakeSomeOfTheProcessorUntilItIsClosed() throws Exception {
     CpuLoadProcess competing = CpuLoadProcess.start(List.of());
     try (competing) {
-      while (competing.share() < 0.05) {
+      while (competing.coreShare() < 0.05) {
         Thread.onSpinWait();
       }
     }

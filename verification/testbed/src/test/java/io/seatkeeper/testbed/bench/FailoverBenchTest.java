@@ -29,7 +29,7 @@ class FailoverBenchTest {
     List<String> said = new ArrayList<>();
     try (FakeCluster program = new FakeCluster(ELECTION_MILLIS, TRANSFER_MILLIS);
         LocalCluster cluster =
-            LocalCluster.in(
+            LocalCluster.prepare(
                 new LocalCluster.Options(3, 1, false, FreePort.any(), folder),
                 program,
                 said::add)) {

@@ -3,9 +3,9 @@ package io.seatkeeper.testbed.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.testbed.load.OpenLoopStatistics;
-import io.seatkeeper.testbed.load.OpenLoopStatistics.Answers;
-import io.seatkeeper.testbed.load.OpenLoopStatistics.People;
-import io.seatkeeper.testbed.load.OpenLoopStatistics.Refusals;
+import io.seatkeeper.testbed.load.OpenLoopStatistics.Buyers;
+import io.seatkeeper.testbed.load.OpenLoopStatistics.Rejections;
+import io.seatkeeper.testbed.load.OpenLoopStatistics.Responses;
 import io.seatkeeper.testbed.load.OpenLoopStatistics.Second;
 import io.seatkeeper.testbed.load.OpenLoopStatistics.Sender;
 import io.vertx.core.json.JsonObject;
@@ -20,7 +20,7 @@ class OverloadReportTest {
   private static final long MEGABYTE = 1024 * 1024;
   private static final Second AS_ALWAYS = new Second(1_000, 0, 3);
   private static final OpenLoopStatistics CALM = calm(Collections.nCopies(10, AS_ALWAYS));
-  private static final Refusals QUICK = new Refusals(9_000, 90, 0, 0, 0);
+  private static final Rejections QUICK = new Rejections(9_000, 90, 0, 0, 0);
 
   @Test
   void shouldBeContentWithANodeThatSellsAsMuchInAStorm() {
@@ -39,8 +39,8 @@ class OverloadReportTest {
 
   @Test
   void shouldFailANodeThatIsSlowToRefuseOrDoesNotSayWhenToComeBack() {
-    Refusals slow = new Refusals(9_000, 110, 0, 0, 0);
-    Refusals silent = new Refusals(9_000, 90, 0, 1, 0);
+    Rejections slow = new Rejections(9_000, 110, 0, 0, 0);
+    Rejections silent = new Rejections(9_000, 90, 0, 1, 0);
 
     assertThat(report(storm(9_100, 900, slow), CALM, 100).ok()).isFalse();
     assertThat(report(storm(9_100, 900, silent), CALM, 100).ok()).isFalse();
@@ -93,46 +93,50 @@ class OverloadReportTest {
 
   @Test
   void shouldReportTheTurnWithTheMedianShareOfThePeak() {
-    List<OverloadReport.Storm> turns =
+    List<OverloadReport.Phase> turns =
         DoubleStream.of(9_900, 7_000, 8_000, 9_500, 9_100)
             .mapToObj(seats -> report(storm(seats, 900, QUICK), CALM, 100).three())
             .toList();
 
-    assertThat(OverloadReport.Storm.median(turns).during().seatsPerSecond()).isEqualTo(9_100);
+    assertThat(OverloadReport.Phase.median(turns).during().seatsPerSecond()).isEqualTo(9_100);
   }
 
   private static OverloadReport report(
       OpenLoopStatistics during, OpenLoopStatistics after, long heapMegabytes) {
     OverloadReport.Memory memory =
         new OverloadReport.Memory(MEGABYTE, heapMegabytes * MEGABYTE, MEGABYTE, MEGABYTE);
-    OverloadReport.Storm storm = new OverloadReport.Storm(BEST, CALM, during, after, memory);
+    OverloadReport.Phase storm = new OverloadReport.Phase(BEST, CALM, during, after, memory);
     return new OverloadReport(2, 0, storm, storm);
   }
 
   private static OpenLoopStatistics calm(List<Second> seconds) {
-    return figures(2_000, 3, new Refusals(0, 0, 0, 0, 0), seconds, 1_000);
+    return figures(2_000, 3, new Rejections(0, 0, 0, 0, 0), seconds, 1_000);
   }
 
   private static OpenLoopStatistics storm(
-      double seatsPerSecond, double holdP99, Refusals refusals) {
+      double seatsPerSecond, double holdP99, Rejections refusals) {
     return storm(seatsPerSecond, holdP99, refusals, 15_000);
   }
 
   private static OpenLoopStatistics storm(
-      double seatsPerSecond, double holdP99, Refusals refusals, double due) {
+      double seatsPerSecond, double holdP99, Rejections refusals, double due) {
     return figures(seatsPerSecond, holdP99, refusals, List.of(), due);
   }
 
   private static OpenLoopStatistics figures(
-      double seatsPerSecond, double holdP99, Refusals refusals, List<Second> seconds, double due) {
+      double seatsPerSecond,
+      double holdP99,
+      Rejections refusals,
+      List<Second> seconds,
+      double due) {
     double people = seatsPerSecond / 2;
     double came = Math.min(due, 15_000);
     return new OpenLoopStatistics(
         seatsPerSecond,
-        new People(due, came, (long) (20 * people), 0, 0, 0),
-        new Answers(people, 1, holdP99),
+        new Buyers(due, came, (long) (20 * people), 0, 0, 0),
+        new Responses(people, 1, holdP99),
         holdP99,
-        new Answers(people, 1, 5),
+        new Responses(people, 1, 5),
         refusals,
         0,
         seconds,

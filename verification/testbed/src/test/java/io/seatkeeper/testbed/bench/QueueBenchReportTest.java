@@ -30,7 +30,7 @@ class QueueBenchReportTest {
   void shouldReadARecordedAnswer() {
     String answer = "HTTP/1.1 201 Created\r\nx-one: 1\r\ncontent-length: 2\r\n\r\n{}";
 
-    RecordedResponse recorded = RecordedResponse.of(answer.getBytes(ISO_8859_1));
+    RecordedResponse recorded = RecordedResponse.parse(answer.getBytes(ISO_8859_1));
 
     assertThat(recorded.status()).isEqualTo(201);
     assertThat(recorded.headers().stream().map(CharSequence::toString))

@@ -37,7 +37,7 @@ class ClusterDemoTest {
   void start() throws Exception {
     program = new FakeCluster(100, 20);
     cluster =
-        LocalCluster.in(
+        LocalCluster.prepare(
             new LocalCluster.Options(3, 1, true, FreePort.any(), folder), program, _ -> {});
     cluster.start();
   }
@@ -52,14 +52,14 @@ class ClusterDemoTest {
   void shouldSellOutAndEndWithOneLineOfJson() throws Exception {
     int exitCode = demo(new Demo.Options(20, 1, 60, true, 0, 1, null, false)).sell(_ -> 0);
 
-    assertThat(exitCode).isEqualTo(ExitCode.WELL);
+    assertThat(exitCode).isEqualTo(ExitCode.OK);
     JsonObject report = new JsonObject(lines().getLast());
     assertThat(report.getLong("seats")).isEqualTo(SEATS);
     assertThat(report.getLong("sold")).isEqualTo(SEATS);
     assertThat(report.getLong("lostAcks")).isZero();
     assertThat(report.getBoolean("ok")).isTrue();
     assertThat(report.getLong("kills")).isZero();
-    assertThat(lines()).contains("Watch it sell out: " + cluster.front() + "/e/demo-1#fans=20");
+    assertThat(lines()).contains("Watch it sell out: " + cluster.frontUrl() + "/e/demo-1#fans=20");
   }
 
   @Test
@@ -75,7 +75,7 @@ class ClusterDemoTest {
 
     int exitCode = demo(new Demo.Options(20, 1, 60, false, 0, 1, null, false)).sell(typist);
 
-    assertThat(exitCode).isEqualTo(ExitCode.WELL);
+    assertThat(exitCode).isEqualTo(ExitCode.OK);
     assertThat(program.calls()).contains("kill n1").endsWith("serve n1");
     assertThat(lines())
         .anyMatch(line -> line.startsWith("Killed n1, which led main, process 1, with SIGKILL"))
@@ -95,7 +95,7 @@ class ClusterDemoTest {
 
     int exitCode = demo(new Demo.Options(20, 1, 60, false, 1, 7, null, false)).sell(typist);
 
-    assertThat(exitCode).isEqualTo(ExitCode.WELL);
+    assertThat(exitCode).isEqualTo(ExitCode.OK);
     assertThat(lines()).contains("  nodes killed: 2");
   }
 

@@ -22,10 +22,10 @@ class LoadReportFormatterTest {
     LoadReport left = sale(900, 9, 0.5);
 
     assertThat(LoadReportFormatter.of(left)).doesNotContain("well").endsWith("the count is right");
-    assertThat(LoadReportFormatter.of(left.demandingAll()))
+    assertThat(LoadReportFormatter.of(left.requiringSoldOut()))
         .contains("NOT WELL")
         .endsWith("  - 100 of 1000 places were not sold before the sale ended");
-    assertThat(LoadReportFormatter.byEvent(Map.of("gala", left)))
+    assertThat(LoadReportFormatter.formatByEvent(Map.of("gala", left)))
         .endsWith("0 lost: the count is right");
   }
 

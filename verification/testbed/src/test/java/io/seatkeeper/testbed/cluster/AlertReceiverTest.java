@@ -28,12 +28,12 @@ class AlertReceiverTest {
     try (AlertReceiver receiver = AlertReceiver.open()) {
       assertThat(post(receiver, MESSAGE)).isEqualTo(200);
 
-      assertThat(receiver.take())
+      assertThat(receiver.drainAlerts())
           .containsExactly(
               "Alert SeatkeeperNodeDown (page): n2 does not answer. Start it."
                   + " See docs/OPERATIONS.md#seatkeepernodedown.",
               "Alert SeatkeeperNoLeader is over: Nobody leads.");
-      assertThat(receiver.take()).isEmpty();
+      assertThat(receiver.drainAlerts()).isEmpty();
     }
   }
 
@@ -43,7 +43,7 @@ class AlertReceiverTest {
       assertThat(post(receiver, "{\"alerts\": [1]}")).isEqualTo(400);
       assertThat(post(receiver, "nonsense")).isEqualTo(400);
 
-      assertThat(receiver.take()).isEmpty();
+      assertThat(receiver.drainAlerts()).isEmpty();
     }
   }
 

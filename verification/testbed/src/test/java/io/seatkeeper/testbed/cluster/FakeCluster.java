@@ -61,12 +61,12 @@ public final class FakeCluster implements ClusterProcessFactory, AutoCloseable {
   }
 
   @Override
-  public Optional<Path> haproxy() {
+  public Optional<Path> findHaproxy() {
     return Optional.empty();
   }
 
   @Override
-  public AdminCommandResult admin(Path folder, ProgramClasspath build, List<String> arguments)
+  public AdminCommandResult runAdmin(Path folder, ProgramClasspath build, List<String> arguments)
       throws IOException {
     String verb = arguments.getFirst();
     String name = name(arguments);
@@ -82,7 +82,7 @@ public final class FakeCluster implements ClusterProcessFactory, AutoCloseable {
       Files.createFile(
           Files.createDirectories(config.resolveSibling("data")).resolve("node.id.new"));
     }
-    return new AdminCommandResult(ExitCode.WELL, "");
+    return new AdminCommandResult(ExitCode.OK, "");
   }
 
   @Override
@@ -174,7 +174,7 @@ public final class FakeCluster implements ClusterProcessFactory, AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<?> ended() {
+    public CompletableFuture<?> onExit() {
       return ended;
     }
 

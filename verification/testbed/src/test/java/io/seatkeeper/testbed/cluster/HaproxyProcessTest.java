@@ -35,7 +35,7 @@ import org.opentest4j.TestAbortedException;
 @Tag("integration")
 class HaproxyProcessTest {
   @TempDir private Path folder;
-  private final HttpClient client = NodeReadiness.client();
+  private final HttpClient client = NodeReadiness.newHttpClient();
   private FakeBackend one;
   private FakeBackend other;
 
@@ -73,7 +73,7 @@ class HaproxyProcessTest {
       one.recover();
       Until.holds("it is asked again", () -> ask(url).equals("one"));
 
-      assertThat(proxy.ended()).isNotDone();
+      assertThat(proxy.onExit()).isNotDone();
       ProcessHandle.of(proxy.pid()).orElseThrow().descendants().forEach(processes::add);
     }
     assertThat(processes).isNotEmpty();
@@ -103,7 +103,7 @@ class HaproxyProcessTest {
   private static Path program() {
     boolean required = "true".equals(System.getenv("SEATKEEPER_REQUIRE_PROGRAMS"));
     String reason = "the program haproxy is not installed (Debian package haproxy)";
-    Optional<Path> found = HaproxyProcess.program();
+    Optional<Path> found = HaproxyProcess.findExecutable();
     if (found.isPresent()) {
       return found.get();
     }

@@ -17,7 +17,7 @@ class LocalClusterStatusTest {
           List.of(
               member("n1", ProcessSupervisor.State.RUNNING, health(true, true, 100, false, 50)),
               member("n2", ProcessSupervisor.State.RUNNING, health(false, true, 90, true, 51)),
-              member("n3", ProcessSupervisor.State.STARTING, NodeReadiness.AWAY)));
+              member("n3", ProcessSupervisor.State.STARTING, NodeReadiness.UNREACHABLE)));
 
   @Test
   void shouldReadWhatANodeSaysOfItself() {
@@ -41,7 +41,7 @@ class LocalClusterStatusTest {
   @ValueSource(
       strings = {"", "[]", "<html>", "{}", "{\"ready\":1}", "{\"ready\":true,\"shards\":[1]}"})
   void shouldTakeWhatIsNoHealthForANodeThatIsAway(String text) {
-    assertThat(NodeReadiness.parse(text)).isEqualTo(NodeReadiness.AWAY);
+    assertThat(NodeReadiness.parse(text)).isEqualTo(NodeReadiness.UNREACHABLE);
   }
 
   @Test
@@ -56,7 +56,7 @@ class LocalClusterStatusTest {
 
   @Test
   void shouldShowNodesAndShards() {
-    assertThat(ClusterStatusFormatter.lines(VIEW))
+    assertThat(ClusterStatusFormatter.formatTable(VIEW))
         .containsExactly(
             "  node  process   state      restarts  URL",
             "  n1    11        ready             2  http://127.0.0.1:8081",
@@ -65,7 +65,7 @@ class LocalClusterStatusTest {
             "  shard     leader  index          n1          n2          n3",
             "  main      n1                    100          90           -",
             "  s1        n2                     50          51           -");
-    assertThat(ClusterStatusFormatter.line(VIEW))
+    assertThat(ClusterStatusFormatter.formatSummary(VIEW))
         .isEqualTo("n1 ready, n2 not ready, n3 starting; main led by n1, s1 led by n2");
   }
 

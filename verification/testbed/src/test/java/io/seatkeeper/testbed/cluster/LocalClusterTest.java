@@ -57,12 +57,14 @@ class LocalClusterTest {
               "serve n3");
       assertThat(said).containsExactly("Joining n2 ...", "Joining n3 ...");
       assertThat(cluster.secretKey()).isEqualTo(FakeNode.KEY);
-      assertThat(cluster.view().ready()).isTrue();
-      assertThat(cluster.view().leader("main")).map(LocalClusterStatus.Member::name).hasValue("n1");
+      assertThat(cluster.status().ready()).isTrue();
+      assertThat(cluster.status().leader("main"))
+          .map(LocalClusterStatus.Member::name)
+          .hasValue("n1");
       assertThat(cluster.urls()).hasSize(3).doesNotHaveDuplicates();
-      assertThat(cluster.balanced()).isFalse();
-      assertThat(cluster.front()).isEqualTo(cluster.urls().getFirst());
-      cluster.transfer("main", "n3");
+      assertThat(cluster.hasLoadBalancer()).isFalse();
+      assertThat(cluster.frontUrl()).isEqualTo(cluster.urls().getFirst());
+      cluster.transferLeadership("main", "n3");
       assertThat(program.calls()).endsWith("transfer n1 --shard main --to n3");
     }
     assertThat(program.calls()).endsWith("close n3", "close n2", "close n1");
@@ -120,7 +122,9 @@ class LocalClusterTest {
                               .filter(m -> m.process().restarts() == 1)
                               .isPresent()))
           .isTrue();
-      assertThat(cluster.view().leader("main")).map(LocalClusterStatus.Member::name).hasValue("n2");
+      assertThat(cluster.status().leader("main"))
+          .map(LocalClusterStatus.Member::name)
+          .hasValue("n2");
       assertThat(program.calls()).endsWith("kill n1", "serve n1");
     }
   }
@@ -130,18 +134,18 @@ class LocalClusterTest {
     try (LocalCluster cluster = cluster()) {
       cluster.start();
 
-      cluster.node("n2").build(new ProgramClasspath("/builds/next.jar"));
+      cluster.node("n2").assignBuild(new ProgramClasspath("/builds/next.jar"));
 
       Until.holds(
           "n2 runs it", () -> program.calls().getLast().equals("serve n2 with /builds/next.jar"));
       assertThat(program.calls()).contains("close n2").doesNotContain("close n1", "close n3");
-      cluster.node("n2").build(ProgramClasspath.STARTERS);
+      cluster.node("n2").assignBuild(ProgramClasspath.STARTERS);
       Until.holds("n2 runs what it ran", () -> program.calls().getLast().equals("serve n2"));
     }
   }
 
   private LocalCluster cluster() throws IOException {
     LocalCluster.Options options = new LocalCluster.Options(3, 2, true, FreePort.any(), folder);
-    return LocalCluster.in(options, program, said::add);
+    return LocalCluster.prepare(options, program, said::add);
   }
 }

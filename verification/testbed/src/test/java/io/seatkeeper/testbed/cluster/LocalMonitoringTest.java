@@ -40,10 +40,10 @@ class LocalMonitoringTest {
   void shouldUseTheOperatorsFilesAsTheyAre() throws IOException {
     write();
 
-    for (String name : MonitoringFiles.AS_THEY_ARE) {
+    for (String name : MonitoringFiles.VERBATIM_FILES) {
       assertThat(folder.resolve(name)).hasSameTextualContentAs(OPERATORS.resolve(name));
     }
-    assertThat(MonitoringFiles.AS_THEY_ARE).containsAll(rules());
+    assertThat(MonitoringFiles.VERBATIM_FILES).containsAll(rules());
   }
 
   @Test
@@ -59,7 +59,7 @@ class LocalMonitoringTest {
               labels: {cluster: local, instance: n2}
             """);
     assertThat(folder.resolve("alertmanagers.yml")).hasContent("- targets: ['127.0.0.1:9093']");
-    assertThat(Files.readString(files.alertmanager(), UTF_8))
+    assertThat(Files.readString(files.alertmanagerConfig(), UTF_8))
         .contains("- url: 'http://127.0.0.1:99/a?b=%27'")
         .doesNotContain("url: '$");
   }

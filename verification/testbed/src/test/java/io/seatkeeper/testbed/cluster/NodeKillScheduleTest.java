@@ -11,11 +11,11 @@ class NodeKillScheduleTest {
   void shouldKillOneNodeEachTimeTheTimeHasPassed() {
     NodeKillSchedule schedule = new NodeKillSchedule(1_000, 7);
 
-    assertThat(schedule.due(999, 3)).isEqualTo(-1);
-    assertThat(schedule.due(1_000, 3)).isBetween(0, 2);
-    assertThat(schedule.due(1_200, 3)).isEqualTo(-1);
-    assertThat(schedule.due(2_100, 3)).isBetween(0, 2);
-    assertThat(schedule.due(3_050, 3))
+    assertThat(schedule.nodeToKill(999, 3)).isEqualTo(-1);
+    assertThat(schedule.nodeToKill(1_000, 3)).isBetween(0, 2);
+    assertThat(schedule.nodeToKill(1_200, 3)).isEqualTo(-1);
+    assertThat(schedule.nodeToKill(2_100, 3)).isBetween(0, 2);
+    assertThat(schedule.nodeToKill(3_050, 3))
         .as("a late one does not bring the next one forward")
         .isEqualTo(-1);
   }
@@ -28,14 +28,14 @@ class NodeKillScheduleTest {
 
   @Test
   void shouldKillNobodyWithoutAnInterval() {
-    assertThat(new NodeKillSchedule(0, 7).due(Long.MAX_VALUE, 3)).isEqualTo(-1);
+    assertThat(new NodeKillSchedule(0, 7).nodeToKill(Long.MAX_VALUE, 3)).isEqualTo(-1);
   }
 
   private static List<Integer> victims(long seed) {
     NodeKillSchedule schedule = new NodeKillSchedule(10, seed);
     List<Integer> victims = new ArrayList<>();
     for (int kill = 1; kill <= 30; kill++) {
-      victims.add(schedule.due(kill * 10L, 3));
+      victims.add(schedule.nodeToKill(kill * 10L, 3));
     }
     return victims;
   }

@@ -51,7 +51,7 @@ class CheckDrawTest {
     StringWriter said = new StringWriter();
     int code =
         run(said, drawn.url().toString(), DrawnEvent.EVENT, LITTLE_WORK, "--save", file.toString());
-    assertThat(code).as(said.toString()).isEqualTo(ExitCode.WELL);
+    assertThat(code).as(said.toString()).isEqualTo(ExitCode.OK);
     saved = Files.readString(file, UTF_8);
   }
 
@@ -107,7 +107,7 @@ class CheckDrawTest {
 
   @Test
   void shouldFindARealDrawRight() throws IOException {
-    assertThat(check()).isEqualTo(ExitCode.WELL);
+    assertThat(check()).isEqualTo(ExitCode.OK);
 
     assertThat(said.toString())
         .contains("right  7 people in ")
@@ -193,7 +193,7 @@ class CheckDrawTest {
 
   @Test
   void shouldCompareTheHashThatAPageKept() throws IOException {
-    assertThat(check("--line", shown().getString("line"))).isEqualTo(ExitCode.WELL);
+    assertThat(check("--line", shown().getString("line"))).isEqualTo(ExitCode.OK);
     assertThat(check("--line", "00".repeat(QueueDrawHasher.BYTES)))
         .isEqualTo(ExitCode.NOT_VERIFIED);
 
@@ -204,10 +204,10 @@ class CheckDrawTest {
 
   @Test
   void shouldSayWhereSomebodyStands() throws IOException {
-    assertThat(check(own(drawn.somebody()))).isEqualTo(ExitCode.WELL);
+    assertThat(check(own(drawn.somebody()))).isEqualTo(ExitCode.OK);
     assertThat(said.toString()).containsPattern("Your place is [1-7] of 8; 8 are called.");
 
-    assertThat(check(own(drawn.late()))).isEqualTo(ExitCode.WELL);
+    assertThat(check(own(drawn.late()))).isEqualTo(ExitCode.OK);
     assertThat(said.toString()).contains("Your place is 8 of 8");
   }
 
@@ -233,7 +233,7 @@ class CheckDrawTest {
     StringWriter output = new StringWriter();
     String file = folder.resolve("saved.json").toString();
 
-    assertThat(run(output, said, LITTLE_WORK, "--from", file, "--json")).isEqualTo(ExitCode.WELL);
+    assertThat(run(output, said, LITTLE_WORK, "--from", file, "--json")).isEqualTo(ExitCode.OK);
 
     assertThat(new JsonObject(output.toString()).getBoolean("ok")).isTrue();
   }

@@ -116,7 +116,7 @@ final class DrawnEvent implements AutoCloseable {
 
   private Kept join(int number) {
     byte[] secret = "%016d".formatted(number).getBytes(UTF_8);
-    String slip = TEXT.encodeToString(new QueueDrawHasher().slip(EVENT, secret));
+    String slip = TEXT.encodeToString(new QueueDrawHasher().entryHash(EVENT, secret));
     String body = "{\"slip\":\"%s\"}".formatted(slip);
     Response place = server.send("POST", "/v1/events/" + EVENT + "/line", null, body, Map.of());
     if (place.status() != 201) {

@@ -29,7 +29,7 @@ class TornWriteInjectorTest {
       LogVerifier.VerifiedLog before = LogVerifier.verify(directory());
       byte[] whole = Files.readAllBytes(log);
 
-      TornWriteInjector.Torn torn = TornWriteInjector.tear(folder, random).orElseThrow();
+      TornWriteInjector.TornEntry torn = TornWriteInjector.tear(folder, random).orElseThrow();
 
       LogVerifier.VerifiedLog after = LogVerifier.verify(directory());
       assertThat(after.last()).as("seed %d", seed).isEqualTo(before.last());

@@ -2,8 +2,8 @@ package io.seatkeeper.testbed.history;
 
 import io.seatkeeper.testbed.history.HistoryEntry.Action;
 import io.seatkeeper.testbed.history.HistoryEntry.Ending;
+import io.seatkeeper.testbed.history.HistoryEntry.ObservedObject;
 import io.seatkeeper.testbed.history.HistoryEntry.Part;
-import io.seatkeeper.testbed.history.HistoryEntry.Seen;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -54,7 +54,8 @@ final class Naive {
       if (tells && !known) {
         continue;
       }
-      boolean session = entry.action().isRead() && entry.reading() == HistoryEntry.Reading.SESSION;
+      boolean session =
+          entry.action().isRead() && entry.reading() == HistoryEntry.Consistency.SESSION;
       if (!session || sessions) {
         long start = session ? Long.MIN_VALUE : entry.startMicros();
         acts.add(new Act(entry, "", start, known ? entry.endMicros() : Long.MAX_VALUE, known));
@@ -100,7 +101,7 @@ final class Naive {
   /** A read waits for what its client was told before, up to the answer whose token it brings. */
   private boolean waits(Act act, Set<Act> left) {
     HistoryEntry read = act.entry();
-    if (read == null || !read.action().isRead() || read.after().isEmpty()) {
+    if (read == null || !read.action().isRead() || read.sentToken().isEmpty()) {
       return false;
     }
     int upTo = 0;
@@ -109,7 +110,7 @@ final class Naive {
       if (entry != null
           && entry.fan() == read.fan()
           && entry.line() < read.line()
-          && entry.causal().equals(read.after())) {
+          && entry.receivedToken().equals(read.sentToken())) {
         upTo = Math.max(upTo, entry.line());
       }
     }
@@ -119,7 +120,7 @@ final class Naive {
           && entry.ok()
           && entry.fan() == read.fan()
           && entry.line() <= upTo
-          && !entry.causal().isEmpty()) {
+          && !entry.receivedToken().isEmpty()) {
         return true;
       }
     }
@@ -135,7 +136,7 @@ final class Naive {
     if (entry.action().isRead()) {
       return shows(entry, owners);
     }
-    int quantity = entry.asked().stream().mapToInt(Part::quantity).sum();
+    int quantity = entry.requested().stream().mapToInt(Part::quantity).sum();
     int held = owners.held().getOrDefault(entry.token(), 0);
     int booked = owners.booked().getOrDefault(entry.order(), 0);
     if (entry.ending() == Ending.REFUSED) {
@@ -175,7 +176,7 @@ final class Naive {
   private boolean shows(HistoryEntry entry, Owners owners) {
     int held = 0;
     int booked = 0;
-    for (Seen seen : entry.seen()) {
+    for (ObservedObject seen : entry.observed()) {
       held += seen.status().equals("held") ? seen.quantity() : 0;
       booked += seen.status().equals("booked") ? seen.quantity() : 0;
       if (seen.status().equals("booked")

@@ -63,7 +63,7 @@ class SearchAgainstNaiveTest {
   }
 
   private static ObjectHistoryCheck.Kind decide(HistoryFile file) {
-    List<ObjectHistory> places = HistoryPartitioner.of(file, new TokenLifetimes(file));
+    List<ObjectHistory> places = HistoryPartitioner.partition(file, new TokenLifetimes(file));
     return places.stream()
         .map(
             place ->
@@ -71,7 +71,7 @@ class SearchAgainstNaiveTest {
                         place,
                         LinearizationSearch.Bounds.USUAL,
                         new ViolationFormatter(file, false))
-                    .find())
+                    .findViolation())
         .map(ObjectHistoryCheck.Finding::kind)
         .findFirst()
         .orElse(ObjectHistoryCheck.Kind.WELL);

@@ -16,54 +16,54 @@ class BuyerBackoffTest {
 
   @Test
   void shouldWaitAsLongAsItWasTold() throws InterruptedException {
-    buyerBackoff.tokenUntil(inMillis(LONG_MILLIS));
+    buyerBackoff.setTokenExpiry(inMillis(LONG_MILLIS));
     long startNanos = System.nanoTime();
 
-    assertThat(buyerBackoff.before(1, 200, false, 0)).isTrue();
+    assertThat(buyerBackoff.awaitRetry(1, 200, false, 0)).isTrue();
 
     assertThat(System.nanoTime() - startNanos).isGreaterThanOrEqualTo(inNanos(200));
-    assertThat(buyerBackoff.away()).isFalse();
+    assertThat(buyerBackoff.hasAbandonedVisit()).isFalse();
   }
 
   @Test
   void shouldNotComeBackWithATokenThatHasEnded() throws InterruptedException {
-    buyerBackoff.tokenUntil(inMillis(2_000));
+    buyerBackoff.setTokenExpiry(inMillis(2_000));
 
-    assertThat(buyerBackoff.before(1, LONG_MILLIS, false, 0)).isFalse();
+    assertThat(buyerBackoff.awaitRetry(1, LONG_MILLIS, false, 0)).isFalse();
 
-    assertThat(buyerBackoff.away()).isTrue();
+    assertThat(buyerBackoff.hasAbandonedVisit()).isTrue();
   }
 
   @Test
   void shouldStayAwayAsLongAsItWasToldBeforeBeginningAnew() throws InterruptedException {
     long startNanos = System.nanoTime();
-    assertThat(buyerBackoff.before(1, 200, false, 0)).as("there is no token to keep").isFalse();
+    assertThat(buyerBackoff.awaitRetry(1, 200, false, 0)).as("there is no token to keep").isFalse();
 
-    buyerBackoff.stayAway();
+    buyerBackoff.awaitNextVisit();
 
     assertThat(System.nanoTime() - startNanos).isGreaterThanOrEqualTo(inNanos(199));
-    assertThat(buyerBackoff.away()).isFalse();
+    assertThat(buyerBackoff.hasAbandonedVisit()).isFalse();
   }
 
   @Test
   void shouldAskAgainSoonWhenNobodySaidWhen() throws InterruptedException {
-    assertThat(buyerBackoff.before(1, 0, false, 0)).isTrue();
+    assertThat(buyerBackoff.awaitRetry(1, 0, false, 0)).isTrue();
   }
 
   @Test
   void shouldAskForAnUnknownEndAlsoAfterTheTokensAndTheSales() throws InterruptedException {
-    buyerBackoff.tokenUntil(inMillis(0));
+    buyerBackoff.setTokenExpiry(inMillis(0));
     buyerPacer.close();
 
-    assertThat(buyerBackoff.before(1, LONG_MILLIS, true, 0)).isTrue();
+    assertThat(buyerBackoff.awaitRetry(1, LONG_MILLIS, true, 0)).isTrue();
   }
 
   @Test
   void shouldGoHomeAtOnceWhenTheSaleIsOver() throws InterruptedException {
-    buyerBackoff.tokenUntil(inMillis(2 * LONG_MILLIS));
+    buyerBackoff.setTokenExpiry(inMillis(2 * LONG_MILLIS));
     buyerPacer.close();
 
-    assertThat(buyerBackoff.before(1, LONG_MILLIS, false, 0)).isFalse();
+    assertThat(buyerBackoff.awaitRetry(1, LONG_MILLIS, false, 0)).isFalse();
   }
 
   private static long inMillis(long millis) {

@@ -19,9 +19,9 @@ class BuyerPacerTest {
   private final ClientVenueModel venue = house();
 
   private static ClientVenueModel house() {
-    List<ClientVenueModel.Thing> things = new ArrayList<>();
+    List<ClientVenueModel.BookableObject> things = new ArrayList<>();
     for (int seat = 0; seat < SEATS; seat++) {
-      things.add(new ClientVenueModel.Thing("S-" + seat, false, 1, -1, seat));
+      things.add(new ClientVenueModel.BookableObject("S-" + seat, false, 1, -1, seat));
     }
     return new ClientVenueModel(things);
   }
@@ -30,7 +30,7 @@ class BuyerPacerTest {
   void shouldLetEverybodyInWhenThereIsEnough() throws InterruptedException {
     BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 50);
 
-    buyerPacer.turn(withBooked(0), 0);
+    buyerPacer.adjustPermits(withBooked(0), 0);
 
     assertThat(entered(buyerPacer, 50)).isEqualTo(50);
   }
@@ -39,8 +39,8 @@ class BuyerPacerTest {
   void shouldLetFewInForTheLastSeats() throws InterruptedException {
     BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 50);
 
-    buyerPacer.turn(withBooked(SEATS - 2), 0);
-    buyerPacer.turn(withBooked(SEATS - 2), 10);
+    buyerPacer.adjustPermits(withBooked(SEATS - 2), 0);
+    buyerPacer.adjustPermits(withBooked(SEATS - 2), 10);
 
     assertThat(entered(buyerPacer, 50)).isEqualTo(6);
   }
@@ -48,10 +48,10 @@ class BuyerPacerTest {
   @Test
   void shouldLetInMoreOnceSomebodyLeaves() throws InterruptedException {
     BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 50);
-    buyerPacer.turn(withBooked(SEATS - 1), 0);
-    buyerPacer.leave();
+    buyerPacer.adjustPermits(withBooked(SEATS - 1), 0);
+    buyerPacer.releaseSlot();
 
-    buyerPacer.turn(withBooked(SEATS - 1), 10);
+    buyerPacer.adjustPermits(withBooked(SEATS - 1), 10);
 
     assertThat(entered(buyerPacer, 50)).isEqualTo(4);
   }
@@ -60,7 +60,7 @@ class BuyerPacerTest {
   void shouldKeepPace() throws InterruptedException {
     BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.evenly(10_000), 1_000);
 
-    buyerPacer.turn(withBooked(0), 1_000);
+    buyerPacer.adjustPermits(withBooked(0), 1_000);
 
     // A tenth of the time has passed: a hundred places should be taken, by forty parties.
     assertThat(entered(buyerPacer, 1_000)).isEqualTo(41);
@@ -70,7 +70,7 @@ class BuyerPacerTest {
   void shouldWaitWhenTheSaleIsAheadOfItsPace() throws InterruptedException {
     BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.evenly(10_000), 1_000);
 
-    buyerPacer.turn(withBooked(500), 1_000);
+    buyerPacer.adjustPermits(withBooked(500), 1_000);
 
     assertThat(entered(buyerPacer, 1_000)).isZero();
   }
@@ -82,16 +82,16 @@ class BuyerPacerTest {
     buyerPacer.close();
     buyerPacer.close();
 
-    assertThat(buyerPacer.enter()).isFalse();
-    assertThat(buyerPacer.over()).isTrue();
+    assertThat(buyerPacer.awaitAdmission()).isFalse();
+    assertThat(buyerPacer.isClosed()).isTrue();
   }
 
   @Test
   void shouldTakeBackPlacesThatNobodyCameForWhenLittleIsLeft() throws InterruptedException {
     BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 50);
-    buyerPacer.turn(withBooked(0), 0);
+    buyerPacer.adjustPermits(withBooked(0), 0);
 
-    buyerPacer.turn(withBooked(SEATS - 2), 10);
+    buyerPacer.adjustPermits(withBooked(SEATS - 2), 10);
 
     assertThat(entered(buyerPacer, 50)).isEqualTo(6);
   }
@@ -99,12 +99,12 @@ class BuyerPacerTest {
   @Test
   void shouldGiveThePlaceOfWhoWaitsOutsideToSomebodyElse() throws InterruptedException {
     BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 50);
-    buyerPacer.turn(withBooked(SEATS - 1), 0);
+    buyerPacer.adjustPermits(withBooked(SEATS - 1), 0);
     assertThat(entered(buyerPacer, 3)).isEqualTo(3);
     Thread waits = Thread.startVirtualThread(() -> stepOut(buyerPacer));
     Until.holds("somebody waits", () -> waits.getState() == Thread.State.TIMED_WAITING);
 
-    buyerPacer.turn(withBooked(SEATS - 1), 10);
+    buyerPacer.adjustPermits(withBooked(SEATS - 1), 10);
 
     assertThat(entered(buyerPacer, 50)).isEqualTo(1);
     buyerPacer.close();
@@ -120,7 +120,7 @@ class BuyerPacerTest {
     buyerPacer.close();
 
     assertThat(waits.join(Duration.ofSeconds(20))).isTrue();
-    assertThat(buyerPacer.rest(HOUR_MILLIS)).isFalse();
+    assertThat(buyerPacer.sleepUnlessClosed(HOUR_MILLIS)).isFalse();
   }
 
   @Test
@@ -128,15 +128,15 @@ class BuyerPacerTest {
     BuyerPacer paced = new BuyerPacer(BuyerPacer.Pace.evenly(10_000), 1_000);
     BuyerPacer hasty = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 1_000);
 
-    assertThat(paced.turn(withBooked(99), 1_000)).isFalse();
-    assertThat(paced.turn(withBooked(70), 1_000)).isTrue();
-    assertThat(hasty.turn(withBooked(SEATS - 1), 1_000)).isTrue();
-    assertThat(hasty.turn(withBooked(SEATS), 1_000)).isFalse();
+    assertThat(paced.adjustPermits(withBooked(99), 1_000)).isFalse();
+    assertThat(paced.adjustPermits(withBooked(70), 1_000)).isTrue();
+    assertThat(hasty.adjustPermits(withBooked(SEATS - 1), 1_000)).isTrue();
+    assertThat(hasty.adjustPermits(withBooked(SEATS), 1_000)).isFalse();
   }
 
   private static void stepOut(BuyerPacer buyerPacer) {
     try {
-      buyerPacer.stepOut(HOUR_MILLIS);
+      buyerPacer.sleepWithoutSlot(HOUR_MILLIS);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
@@ -155,7 +155,7 @@ class BuyerPacerTest {
           Thread.startVirtualThread(
               () -> {
                 try {
-                  if (buyerPacer.enter()) {
+                  if (buyerPacer.awaitAdmission()) {
                     entered.incrementAndGet();
                   }
                 } catch (InterruptedException _) {

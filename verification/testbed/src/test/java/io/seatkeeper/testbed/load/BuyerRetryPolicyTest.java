@@ -29,14 +29,14 @@ class BuyerRetryPolicyTest {
 
   @Test
   void shouldMakeThePagesPauseForWhoWasToldWhenToComeBack() {
-    assertThat(policy.toldMillis(1, 5_000, 0)).isEqualTo(5_000);
-    assertThat(policy.toldMillis(1, 5_000, 1)).isEqualTo(7_500);
-    assertThat(policy.toldMillis(1, 600_000, 0)).isEqualTo(30_000);
+    assertThat(policy.retryAfterPauseMillis(1, 5_000, 0)).isEqualTo(5_000);
+    assertThat(policy.retryAfterPauseMillis(1, 5_000, 1)).isEqualTo(7_500);
+    assertThat(policy.retryAfterPauseMillis(1, 600_000, 0)).isEqualTo(30_000);
   }
 
   @Test
   void shouldLosePatienceInTheEnd() {
-    assertThat(policy.allows(4_999)).isTrue();
-    assertThat(policy.allows(5_000)).isFalse();
+    assertThat(policy.allowsRetry(4_999)).isTrue();
+    assertThat(policy.allowsRetry(5_000)).isFalse();
   }
 }

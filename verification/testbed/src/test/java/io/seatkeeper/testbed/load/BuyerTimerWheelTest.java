@@ -24,11 +24,11 @@ class BuyerTimerWheelTest {
 
     buyerTimerWheel.moveDue(START + 30 * MILLIS, queue);
     assertThat(everybody()).containsExactlyInAnyOrder(soon, holder);
-    assertThat(buyerTimerWheel.waiting()).isEqualTo(1);
+    assertThat(buyerTimerWheel.size()).isEqualTo(1);
 
     buyerTimerWheel.moveDue(START + 40_010 * MILLIS, queue);
     assertThat(everybody()).containsExactly(later);
-    assertThat(buyerTimerWheel.waiting()).isZero();
+    assertThat(buyerTimerWheel.size()).isZero();
   }
 
   @Test
@@ -37,7 +37,7 @@ class BuyerTimerWheelTest {
     OpenLoopBuyer holder = add(2, 20, OpenLoopBuyer.Step.BOOKING);
     add(3, 20, OpenLoopBuyer.Step.TOKEN);
 
-    buyerTimerWheel.sendHome();
+    buyerTimerWheel.dropBuyersWithoutHolds();
     buyerTimerWheel.moveDue(START + 100 * MILLIS, queue);
 
     assertThat(everybody()).containsExactly(holder);
@@ -54,7 +54,7 @@ class BuyerTimerWheelTest {
   private OpenLoopBuyer add(long number, long millis, OpenLoopBuyer.Step step) {
     OpenLoopBuyer openLoopBuyer = new OpenLoopBuyer(number);
     openLoopBuyer.step = step;
-    openLoopBuyer.backNanos = START + millis * MILLIS;
+    openLoopBuyer.wakeNanos = START + millis * MILLIS;
     buyerTimerWheel.add(openLoopBuyer);
     return openLoopBuyer;
   }

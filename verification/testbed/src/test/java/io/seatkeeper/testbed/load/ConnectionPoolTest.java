@@ -46,7 +46,7 @@ class ConnectionPoolTest {
       one.stop();
 
       for (int request = 0; request < 10 * CONNECTIONS; request++) {
-        assertThat(pool.exchange(ASK).answer().status()).isEqualTo(200);
+        assertThat(pool.exchange(ASK).response().status()).isEqualTo(200);
       }
 
       assertThat(other.requests()).isEqualTo(10 * CONNECTIONS);
@@ -110,7 +110,10 @@ class ConnectionPoolTest {
   void shouldSendTheCausalToken() throws Exception {
     try (Node one = new Node(0);
         ConnectionPool pool = new ConnectionPool(one.url(), "", 1)) {
-      assertThat(pool.exchange(LoadHttpRequest.get("/").notBefore("1.main.0.z")).answer().body())
+      assertThat(
+              pool.exchange(LoadHttpRequest.get("/").withCausalToken("1.main.0.z"))
+                  .response()
+                  .body())
           .isEqualTo("1.main.0.z");
     }
   }
@@ -128,7 +131,7 @@ class ConnectionPoolTest {
 
   private static int status(ConnectionPool pool) {
     try {
-      return pool.exchange(ASK).answer().status();
+      return pool.exchange(ASK).response().status();
     } catch (IOException | InterruptedException e) {
       throw new AssertionError(e);
     }

@@ -2,7 +2,7 @@ package io.seatkeeper.testbed.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.testbed.load.FinalSeatOwnership.Owned;
+import io.seatkeeper.testbed.load.FinalSeatOwnership.OwnerShare;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ class FinalSeatOwnershipTest {
       RetryingCaller caller =
           new RetryingCaller(pool, BuyerRetryPolicy.PATIENT, new LoadStatistics());
       ClientVenueModel venue =
-          ChartResponseParser.read(call(caller, LoadHttpRequest.get(EVENT + "/chart")));
+          ChartResponseParser.parse(call(caller, LoadHttpRequest.get(EVENT + "/chart")));
       FinalSeatOwnership before =
           FinalSeatOwnership.read(caller, venue, FakeNode.EVENT, new NewestCausalToken(), 10_000);
       hold(caller, "A-1");
@@ -28,8 +28,8 @@ class FinalSeatOwnershipTest {
           FinalSeatOwnership.read(caller, venue, FakeNode.EVENT, new NewestCausalToken(), 10_000);
 
       assertThat(before.owned()).isEmpty();
-      assertThat(after.quiet()).isTrue();
-      assertThat(after.owned()).extracting(Owned::label).containsExactly("A-1");
+      assertThat(after.stable()).isTrue();
+      assertThat(after.owned()).extracting(OwnerShare::label).containsExactly("A-1");
       assertThat(after.map().isHeld(venue.indexOf("A-1"))).isTrue();
     }
   }

@@ -20,7 +20,7 @@ class HoldBenchTest {
       assertThat(figures.p99Millis()).isGreaterThanOrEqualTo(figures.p50Millis());
       String owners =
           pool.exchange(LoadHttpRequest.get("/v1/events/" + FakeNode.EVENT + "/owners"))
-              .answer()
+              .response()
               .body();
       assertThat(owners).contains("\"items\":[]");
     }

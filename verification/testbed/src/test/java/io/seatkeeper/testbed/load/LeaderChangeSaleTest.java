@@ -36,7 +36,7 @@ class LeaderChangeSaleTest {
         CompletableFuture<LoadReport> selling = run.start();
         awaitBookings(run);
         String successor = leads(operator, "n2") ? "n3" : "n2";
-        operator.transfer(SHARD, successor);
+        operator.transferLeadership(SHARD, successor);
         Until.holds(successor + " leads", () -> leads(operator, successor));
         awaitBookings(run);
         run.stop();

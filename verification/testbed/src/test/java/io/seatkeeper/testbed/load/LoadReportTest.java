@@ -57,11 +57,11 @@ class LoadReportTest {
 
   @Test
   void shouldFindAFaultInWhatIsLeftOfASaleThatHadToSellEverything() {
-    LoadReport left = report(8000).demandingAll();
+    LoadReport left = report(8000).requiringSoldOut();
 
     assertThat(left.ok()).isFalse();
     assertThat(left.faults())
         .containsExactly("897 of 8897 places were not sold before the sale ended");
-    assertThat(report(8897).demandingAll().ok()).isTrue();
+    assertThat(report(8897).requiringSoldOut().ok()).isTrue();
   }
 }

@@ -10,26 +10,26 @@ class LongestSalePauseTest {
 
   @Test
   void shouldFindTheLongestTimeWithoutASale() {
-    longestSalePause.look(true, START, START + 3);
-    longestSalePause.look(true, START + 4, START + 5);
-    longestSalePause.look(true, START + 12, START + 13);
+    longestSalePause.sample(true, START, START + 3);
+    longestSalePause.sample(true, START + 4, START + 5);
+    longestSalePause.sample(true, START + 12, START + 13);
 
     assertThat(longestSalePause.nanos()).isEqualTo(8);
   }
 
   @Test
   void shouldCountATimeThatNoSaleHasEnded() {
-    longestSalePause.look(true, START, START + 3);
-    longestSalePause.look(true, START, START + 30);
+    longestSalePause.sample(true, START, START + 3);
+    longestSalePause.sample(true, START, START + 30);
 
     assertThat(longestSalePause.nanos()).isEqualTo(30);
   }
 
   @Test
   void shouldNotCountTheTimeInWhichNobodyWasWanted() {
-    longestSalePause.look(true, START, START + 3);
-    longestSalePause.look(false, START, START + 100);
-    longestSalePause.look(true, START, START + 105);
+    longestSalePause.sample(true, START, START + 3);
+    longestSalePause.sample(false, START, START + 100);
+    longestSalePause.sample(true, START, START + 105);
 
     assertThat(longestSalePause.nanos()).isEqualTo(5);
   }

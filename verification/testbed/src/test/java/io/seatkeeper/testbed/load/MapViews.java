@@ -15,7 +15,7 @@ final class MapViews {
     byte[] bytes = new byte[venue.objectCount()];
     JsonObject counts = new JsonObject();
     for (int object = 0; object < bytes.length; object++) {
-      if (venue.area(object)) {
+      if (venue.isArea(object)) {
         counts.put(
             String.valueOf(object),
             new JsonObject()

@@ -13,7 +13,7 @@ class NewestCausalTokenTest {
     see(1, 0, 5);
     see(1, 0, 40);
     see(1, 0, 39);
-    newest.seen("");
+    newest.update("");
 
     assertThat(newest.token()).isEqualTo(token(1, 0, 40));
   }
@@ -36,7 +36,7 @@ class NewestCausalTokenTest {
 
   @Test
   void shouldTakeTheLastOfWhatItCannotCompare() {
-    newest.seen("another form!");
+    newest.update("another form!");
     assertThat(newest.token()).isEqualTo("another form!");
 
     see(1, 0, 1);
@@ -44,7 +44,7 @@ class NewestCausalTokenTest {
   }
 
   private void see(long incarnation, long epoch, long index) {
-    newest.seen(token(incarnation, epoch, index));
+    newest.update(token(incarnation, epoch, index));
   }
 
   private static String token(long incarnation, long epoch, long index) {

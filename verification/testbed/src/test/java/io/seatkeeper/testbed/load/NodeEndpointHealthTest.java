@@ -12,19 +12,19 @@ class NodeEndpointHealthTest {
   void shouldNotPassForLostWhileItAnswersOthers() {
     long sinceNanos = System.nanoTime();
     long generation = node.generation();
-    node.answered();
+    node.recordSuccess();
 
-    node.silent(generation, sinceNanos);
+    node.recordTimeout(generation, sinceNanos);
 
     assertThat(node.generation()).isEqualTo(generation);
-    assertThat(node.avoidedNanos(System.nanoTime())).isNotPositive();
+    assertThat(node.backoffNanos(System.nanoTime())).isNotPositive();
   }
 
   @Test
   void shouldBeAvoidedWhenItAnswersNobody() {
     long generation = node.generation();
 
-    node.silent(generation, System.nanoTime());
+    node.recordTimeout(generation, System.nanoTime());
 
     assertThat(node.generation()).isGreaterThan(generation);
   }

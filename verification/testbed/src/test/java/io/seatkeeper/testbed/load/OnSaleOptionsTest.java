@@ -11,21 +11,21 @@ class OnSaleOptionsTest {
 
   @Test
   void shouldGiveEachFanOfEachEventAConnection() {
-    assertThat(run(1_000, OnSaleOptions.ONE_EACH).within(1_000).each(EVENTS))
+    assertThat(run(1_000, OnSaleOptions.ONE_EACH).withMaxConnections(1_000).splitByEvent(EVENTS))
         .extracting(OnSaleOptions::connections)
         .containsOnly(OnSaleOptions.ONE_EACH);
   }
 
   @Test
   void shouldLetFansShareWhereThereCannotBeOneForEach() {
-    assertThat(run(1_001, OnSaleOptions.ONE_EACH).within(1_000).each(EVENTS))
+    assertThat(run(1_001, OnSaleOptions.ONE_EACH).withMaxConnections(1_000).splitByEvent(EVENTS))
         .extracting(OnSaleOptions::connections)
         .containsOnly(500);
   }
 
   @Test
   void shouldShareAsManyAsWereAskedFor() {
-    assertThat(run(1_001, 128).within(1_000).connections()).isEqualTo(128);
+    assertThat(run(1_001, 128).withMaxConnections(1_000).connections()).isEqualTo(128);
   }
 
   private static OnSaleOptions run(int fans, int connections) {

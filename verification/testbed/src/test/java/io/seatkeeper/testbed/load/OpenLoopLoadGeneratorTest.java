@@ -28,20 +28,20 @@ class OpenLoopLoadGeneratorTest {
   void shouldSellTwoSeatsToEverybodyWhoComes() throws Exception {
     try (TestServer node = node(HttpBounds.DEFAULT);
         OpenLoopLoadGenerator generator = open(node, 8)) {
-      OpenLoopStatistics statistics = generator.come(50, 2, 0);
-      generator.settle();
+      OpenLoopStatistics statistics = generator.runAtRate(50, 2, 0);
+      generator.drain();
 
-      OpenLoopStatistics.People people = statistics.people();
+      OpenLoopStatistics.Buyers people = statistics.buyers();
       assertThat(people.offeredPerSecond()).isEqualTo(50);
-      assertThat(people.camePerSecond()).isPositive().isLessThan(50.5);
-      assertThat(people.gotThrough()).isPositive();
-      assertThat(people.gaveUp() + people.holdsEnded() + statistics.otherwise()).isZero();
-      assertThat(statistics.refusals().perSecond()).isZero();
+      assertThat(people.arrivedPerSecond()).isPositive().isLessThan(50.5);
+      assertThat(people.completed()).isPositive();
+      assertThat(people.gaveUp() + people.holdsEnded() + statistics.errors()).isZero();
+      assertThat(statistics.rejections().perSecond()).isZero();
       assertThat(statistics.seatsPerSecond()).isEqualTo(2 * statistics.bookings().perSecond());
       assertThat(statistics.seconds()).hasSize(2);
       List<String> statuses = ownedSeats(node);
       assertThat(statuses)
-          .hasSizeBetween((int) (2 * people.gotThrough()), 202)
+          .hasSizeBetween((int) (2 * people.completed()), 202)
           .containsOnly("booked");
     }
   }
@@ -52,12 +52,12 @@ class OpenLoopLoadGeneratorTest {
         OpenLoopLoadGenerator generator = open(node, 8)) {
       long sold = 0;
       while (sold <= 1_100) {
-        OpenLoopStatistics statistics = generator.serve(8, 1);
-        assertThat(statistics.otherwise()).isZero();
-        sold += 2 * statistics.people().gotThrough();
+        OpenLoopStatistics statistics = generator.runClosedLoop(8, 1);
+        assertThat(statistics.errors()).isZero();
+        sold += 2 * statistics.buyers().completed();
       }
-      generator.settle();
-      generator.endShows();
+      generator.drain();
+      generator.deleteUsedEvents();
 
       assertThat(ownedSeats(node)).isEmpty();
     }
@@ -68,11 +68,11 @@ class OpenLoopLoadGeneratorTest {
     HttpBounds few = new HttpBounds(8, 1 << 20, 4, 30_000, 2000, 10, 0);
     try (TestServer node = node(few);
         OpenLoopLoadGenerator generator = open(node, 32)) {
-      OpenLoopStatistics statistics = generator.serve(32, 4);
+      OpenLoopStatistics statistics = generator.runClosedLoop(32, 4);
 
-      assertThat(statistics.refusals().perSecond()).isPositive();
-      assertThat(statistics.refusals().silent()).isZero();
-      assertThat(statistics.people().gotThrough()).isPositive();
+      assertThat(statistics.rejections().perSecond()).isPositive();
+      assertThat(statistics.rejections().withoutRetryAfter()).isZero();
+      assertThat(statistics.buyers().completed()).isPositive();
     }
   }
 
@@ -80,13 +80,13 @@ class OpenLoopLoadGeneratorTest {
   void shouldCountRefusalsThatDoNotSayWhenToComeBack() throws Exception {
     try (FakeNode node = new FakeNode(4_000, 0, FakeNode.Fault.OVERLOADED);
         OpenLoopLoadGenerator generator = open(node, 8)) {
-      OpenLoopStatistics statistics = generator.come(100, 2, 0);
+      OpenLoopStatistics statistics = generator.runAtRate(100, 2, 0);
 
-      assertThat(statistics.refusals().silent())
+      assertThat(statistics.rejections().withoutRetryAfter())
           .isPositive()
           .isEqualTo(
               statistics.seconds().stream().mapToLong(OpenLoopStatistics.Second::refused).sum());
-      assertThat(statistics.people().gotThrough()).isPositive();
+      assertThat(statistics.buyers().completed()).isPositive();
     }
   }
 
@@ -94,10 +94,10 @@ class OpenLoopLoadGeneratorTest {
   void shouldGoOnOverANewConnectionWhenOneBreaks() throws Exception {
     try (FakeNode node = new FakeNode(4_000, 0, FakeNode.Fault.BROKEN_CONNECTIONS);
         OpenLoopLoadGenerator generator = open(node, 4)) {
-      OpenLoopStatistics statistics = generator.come(50, 2, 0);
+      OpenLoopStatistics statistics = generator.runAtRate(50, 2, 0);
 
-      assertThat(statistics.otherwise()).isPositive();
-      assertThat(statistics.people().gotThrough()).isGreaterThan(statistics.otherwise());
+      assertThat(statistics.errors()).isPositive();
+      assertThat(statistics.buyers().completed()).isGreaterThan(statistics.errors());
     }
   }
 
@@ -105,10 +105,10 @@ class OpenLoopLoadGeneratorTest {
   void shouldHaveThoseWaitInLineWhoFindNoConnectionAndCountThat() throws Exception {
     try (FakeNode node = new FakeNode(4_000, 0, FakeNode.Fault.NONE);
         OpenLoopLoadGenerator generator = open(node, 1)) {
-      OpenLoopStatistics statistics = generator.come(100_000, 2, 0);
+      OpenLoopStatistics statistics = generator.runAtRate(100_000, 2, 0);
 
-      assertThat(statistics.people().offeredPerSecond()).isEqualTo(100_000);
-      assertThat(statistics.people().stillInLine()).isPositive();
+      assertThat(statistics.buyers().offeredPerSecond()).isEqualTo(100_000);
+      assertThat(statistics.buyers().stillQueued()).isPositive();
       assertThat(statistics.holds().p99Millis()).isGreaterThan(500);
     }
   }
@@ -119,7 +119,7 @@ class OpenLoopLoadGeneratorTest {
     try (OpenLoopLoadGenerator generator = open(node, 4)) {
       node.close();
 
-      assertThatExceptionOfType(IOException.class).isThrownBy(() -> generator.serve(4, 1));
+      assertThatExceptionOfType(IOException.class).isThrownBy(() -> generator.runClosedLoop(4, 1));
     }
   }
 

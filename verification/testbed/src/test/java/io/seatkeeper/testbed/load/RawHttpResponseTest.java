@@ -36,12 +36,12 @@ class RawHttpResponseTest {
   void shouldReadAnAnswerThatComesInPieces() throws IOException {
     for (int first = 0; first < TOKEN.length(); first++) {
       assertThat(read(TOKEN.substring(0, first))).isFalse();
-      byte[] begun = answer.soFar();
+      byte[] begun = answer.receivedBytes();
       assertThat(read(BUSY)).isTrue();
 
-      answer.startWith(begun).put(TOKEN.substring(first).getBytes(ISO_8859_1));
+      answer.resumeBuffer(begun).put(TOKEN.substring(first).getBytes(ISO_8859_1));
 
-      assertThat(answer.complete()).isTrue();
+      assertThat(answer.isComplete()).isTrue();
       assertThat(answer.holdToken()).asString(ISO_8859_1).isEqualTo("abc-_1");
     }
   }
@@ -52,7 +52,7 @@ class RawHttpResponseTest {
   }
 
   private boolean read(String text) throws IOException {
-    answer.startWith(new byte[0]).put(text.getBytes(ISO_8859_1));
-    return answer.complete();
+    answer.resumeBuffer(new byte[0]).put(text.getBytes(ISO_8859_1));
+    return answer.isComplete();
   }
 }

@@ -39,7 +39,7 @@ class RoomSaleTest {
         setup.createEvent(EVENT, EVENT, EVENT, true);
         Duration minute = Duration.ofMinutes(1);
         setup.openWaitingRoom(EVENT, minute, Duration.ofSeconds(1), Duration.ofSeconds(10));
-        setup.announce(EVENT, Instant.now().plusSeconds(4));
+        setup.scheduleSale(EVENT, Instant.now().plusSeconds(4));
       }
       Path history = folder.resolve("history");
       OnSaleOptions options = new OnSaleOptions(url, EVENT, key, 60, 60, 0, 16, 1, history);
@@ -49,7 +49,7 @@ class RoomSaleTest {
 
         assertThat(report.faults()).isEmpty();
         assertThat(report.soldOut()).isTrue();
-        assertThat(run.lineWords())
+        assertThat(run.describeQueue())
             .matches("waiting room: (moving|sold-out), .* [1-9][0-9]* called");
       }
       LinearizabilityResult verdict = LinearizabilityChecker.check(List.of(history));

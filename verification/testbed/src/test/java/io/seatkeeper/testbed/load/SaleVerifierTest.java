@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.testbed.load.FinalReply.Verdict;
-import io.seatkeeper.testbed.load.FinalSeatOwnership.Owned;
+import io.seatkeeper.testbed.load.FinalSeatOwnership.OwnerShare;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -16,12 +16,12 @@ class SaleVerifierTest {
   private static final ClientVenueModel HOUSE =
       new ClientVenueModel(
           List.of(
-              new ClientVenueModel.Thing("A-1", false, 1, 0, 1),
-              new ClientVenueModel.Thing("A-2", false, 1, 0, 2),
-              new ClientVenueModel.Thing("GA", true, 10, -1, 0)));
+              new ClientVenueModel.BookableObject("A-1", false, 1, 0, 1),
+              new ClientVenueModel.BookableObject("A-2", false, 1, 0, 2),
+              new ClientVenueModel.BookableObject("GA", true, 10, -1, 0)));
 
   private final BookingLedger ledger = new BookingLedger();
-  private final List<Owned> owned = new ArrayList<>();
+  private final List<OwnerShare> owned = new ArrayList<>();
   private String states = "\u0002\u0001\u0000";
   private int areaHeld = 1;
   private int areaBooked = 3;
@@ -31,10 +31,10 @@ class SaleVerifierTest {
   SaleVerifierTest() {
     order("run-1-o1", Verdict.OK, new ObjectQuantity("A-1", 1));
     order("run-2-o1", Verdict.OK, new ObjectQuantity("GA", 3));
-    owned.add(new Owned("A-1", true, "run-1-o1", "", 1));
-    owned.add(new Owned("A-2", false, "", "", 1));
-    owned.add(new Owned("GA", true, "run-2-o1", "", 3));
-    owned.add(new Owned("GA", false, "", "", 1));
+    owned.add(new OwnerShare("A-1", true, "run-1-o1", "", 1));
+    owned.add(new OwnerShare("A-2", false, "", "", 1));
+    owned.add(new OwnerShare("GA", true, "run-2-o1", "", 3));
+    owned.add(new OwnerShare("GA", false, "", "", 1));
   }
 
   @Test
@@ -59,7 +59,7 @@ class SaleVerifierTest {
   void shouldPassARefusedOrderAndAnUnknownOneThatHappened() {
     order("run-3-o1", Verdict.FAILED, new ObjectQuantity("A-1", 1));
     order("run-4-o1", Verdict.UNKNOWN, new ObjectQuantity("A-2", 1));
-    owned.set(1, new Owned("A-2", true, "run-4-o1", "", 1));
+    owned.set(1, new OwnerShare("A-2", true, "run-4-o1", "", 1));
     states = "\u0002\u0002\u0000";
 
     assertThat(verify().ok()).isTrue();
@@ -67,7 +67,7 @@ class SaleVerifierTest {
 
   @Test
   void shouldPassSomebodyElsesOrder() {
-    owned.set(1, new Owned("A-2", true, "box-office", "", 1));
+    owned.set(1, new OwnerShare("A-2", true, "box-office", "", 1));
     states = "\u0002\u0002\u0000";
 
     assertThat(verify().ok()).isTrue();
@@ -86,7 +86,7 @@ class SaleVerifierTest {
 
   @Test
   void shouldCountABookingThatBelongsToAnother() {
-    owned.set(0, new Owned("A-1", true, "box-office", "", 1));
+    owned.set(0, new OwnerShare("A-1", true, "box-office", "", 1));
 
     SaleVerifier.Verdict verdict = verify();
 
@@ -96,7 +96,7 @@ class SaleVerifierTest {
 
   @Test
   void shouldCountALostPartOfAnArea() {
-    owned.set(2, new Owned("GA", true, "run-2-o1", "", 2));
+    owned.set(2, new OwnerShare("GA", true, "run-2-o1", "", 2));
     areaBooked = 2;
 
     SaleVerifier.Verdict verdict = verify();
@@ -117,7 +117,7 @@ class SaleVerifierTest {
 
   @Test
   void shouldCountASeatWithTwoOwners() {
-    owned.add(new Owned("A-1", true, "box-office", "", 1));
+    owned.add(new OwnerShare("A-1", true, "box-office", "", 1));
 
     SaleVerifier.Verdict verdict = verify();
 
@@ -128,7 +128,7 @@ class SaleVerifierTest {
   @Test
   void shouldCountPeopleAcknowledgedBeyondAnAreasCapacity() {
     order("run-3-o1", Verdict.OK, new ObjectQuantity("GA", 9));
-    owned.add(new Owned("GA", true, "run-3-o1", "", 9));
+    owned.add(new OwnerShare("GA", true, "run-3-o1", "", 9));
 
     SaleVerifier.Verdict verdict = verify();
 
@@ -163,7 +163,7 @@ class SaleVerifierTest {
   @Test
   void shouldSeeARefusedOrderThatIsBooked() {
     order("run-3-o1", Verdict.FAILED, new ObjectQuantity("A-2", 1));
-    owned.set(1, new Owned("A-2", true, "run-3-o1", "", 1));
+    owned.set(1, new OwnerShare("A-2", true, "run-3-o1", "", 1));
     states = "\u0002\u0002\u0000";
 
     assertThat(verify().ok()).isFalse();
@@ -171,7 +171,7 @@ class SaleVerifierTest {
 
   @Test
   void shouldSeeAnOrderNobodyAskedFor() {
-    owned.set(1, new Owned("A-2", true, "run-9-o1", "", 1));
+    owned.set(1, new OwnerShare("A-2", true, "run-9-o1", "", 1));
     states = "\u0002\u0002\u0000";
 
     assertThat(verify().ok()).isFalse();
@@ -179,7 +179,7 @@ class SaleVerifierTest {
 
   @Test
   void shouldSeeAnOrderThatHasMoreThanItAskedFor() {
-    owned.set(1, new Owned("A-2", true, "run-1-o1", "", 1));
+    owned.set(1, new OwnerShare("A-2", true, "run-1-o1", "", 1));
     states = "\u0002\u0002\u0000";
 
     assertThat(verify().ok()).isFalse();
@@ -187,7 +187,7 @@ class SaleVerifierTest {
 
   @Test
   void shouldSeeAnOwnerOfNothing() {
-    owned.add(new Owned("Z-1", true, "box-office", "", 1));
+    owned.add(new OwnerShare("Z-1", true, "box-office", "", 1));
 
     assertThat(verify().ok()).isFalse();
   }
@@ -202,8 +202,8 @@ class SaleVerifierTest {
   }
 
   private void order(String order, Verdict verdict, ObjectQuantity... places) {
-    ledger.asked(order, List.of(places));
-    ledger.ended(order, verdict);
+    ledger.recordRequest(order, List.of(places));
+    ledger.recordOutcome(order, verdict);
   }
 
   private SaleVerifier.Verdict verify() {

@@ -10,12 +10,12 @@ import org.junit.jupiter.api.Test;
 class SeatChooserTest {
   private static final int ROW = 10;
 
-  private final List<ClientVenueModel.Thing> things = new ArrayList<>();
+  private final List<ClientVenueModel.BookableObject> things = new ArrayList<>();
   private final SplittableRandom random = new SplittableRandom(7);
 
   SeatChooserTest() {
     for (int seat = 0; seat < 4 * ROW; seat++) {
-      things.add(new ClientVenueModel.Thing("S-" + seat, false, 1, seat / ROW, seat));
+      things.add(new ClientVenueModel.BookableObject("S-" + seat, false, 1, seat / ROW, seat));
     }
   }
 
@@ -75,8 +75,8 @@ class SeatChooserTest {
   @Test
   void shouldTakeATableAlone() {
     things.clear();
-    things.add(new ClientVenueModel.Thing("T1", false, 1, -1, 5));
-    things.add(new ClientVenueModel.Thing("T2", false, 1, -1, 6));
+    things.add(new ClientVenueModel.BookableObject("T1", false, 1, -1, 5));
+    things.add(new ClientVenueModel.BookableObject("T2", false, 1, -1, 6));
     ClientVenueModel venue = new ClientVenueModel(things);
     SeatMapSnapshot snapshot = MapViews.of(venue, _ -> 0);
 
@@ -85,7 +85,7 @@ class SeatChooserTest {
 
   @Test
   void shouldTakeNoMoreOfAnAreaThanThereIs() {
-    things.add(new ClientVenueModel.Thing("GA", true, 50, -1, 0));
+    things.add(new ClientVenueModel.BookableObject("GA", true, 50, -1, 0));
     ClientVenueModel venue = new ClientVenueModel(things);
     SeatMapSnapshot snapshot =
         MapViews.of(venue, _ -> 2, new SeatMapSnapshot.AreaCount(50, 1, 46, 3));

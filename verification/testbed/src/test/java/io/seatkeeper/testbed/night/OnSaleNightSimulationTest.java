@@ -33,10 +33,10 @@ class OnSaleNightSimulationTest {
   void shouldCountALookOfEachDeviceEveryTenOrTwentySeconds() {
     QueueTrafficModel model = new QueueTrafficModel();
 
-    IntStream.range(0, 600).forEach(_ -> model.pass(80_000, 80_000, 0, false));
+    IntStream.range(0, 600).forEach(_ -> model.advanceSecond(80_000, 80_000, 0, false));
 
     // 100,000 devices, half of them hidden; a twentieth load the page again each minute.
-    assertThat(model.seconds().getLast().looks()).isCloseTo(5000 + 2500 + 83, withinPercentage(1));
+    assertThat(model.seconds().getLast().polls()).isCloseTo(5000 + 2500 + 83, withinPercentage(1));
   }
 
   @Test

@@ -50,7 +50,7 @@ final class FakeStage implements RehearsalTarget {
   }
 
   @Override
-  public void lead(String node) {
+  public void transferLeadership(String node) {
     calls.add("lead " + node);
   }
 
@@ -60,12 +60,12 @@ final class FakeStage implements RehearsalTarget {
   }
 
   @Override
-  public int ends(String node) {
+  public int unexpectedExitCount(String node) {
     return ends.getOrDefault(node, 0);
   }
 
   @Override
-  public String lastWords(String node) {
+  public String lastOutput(String node) {
     return lastWords.getOrDefault(node, "");
   }
 
@@ -80,7 +80,7 @@ final class FakeStage implements RehearsalTarget {
   }
 
   @Override
-  public Path data(String node) {
+  public Path dataDirectory(String node) {
     return folder.resolve(node);
   }
 
@@ -90,7 +90,7 @@ final class FakeStage implements RehearsalTarget {
   }
 
   @Override
-  public void enter(String node) {
+  public void enterAsNewNode(String node) {
     calls.add("enter " + node);
   }
 
@@ -101,7 +101,7 @@ final class FakeStage implements RehearsalTarget {
   }
 
   @Override
-  public boolean awaitWhole(long millis) {
+  public boolean awaitHealthy(long millis) {
     calls.add("whole");
     return whole;
   }
@@ -112,7 +112,7 @@ final class FakeStage implements RehearsalTarget {
   }
 
   @Override
-  public String words() {
+  public String describeProblems() {
     return "";
   }
 

@@ -31,37 +31,37 @@ class FaultInjectorTest {
 
   @Test
   void shouldBefallTheLeaderOrSomebodyElseAsWasDrawn() throws Exception {
-    InjectedFault first = injector.inject(fault(RehearsedFault.Way.KILLED, true, 1));
+    InjectedFault first = injector.inject(fault(RehearsedFault.Variant.KILLED, true, 1));
     assertThat(first.node()).isEqualTo("n2");
-    assertThat(first.led()).isTrue();
+    assertThat(first.wasLeader()).isTrue();
     assertThat(stage.calls).containsExactly("kill n2", "start n2", "whole");
 
     for (int choice = 0; choice < 20; choice++) {
-      InjectedFault other = injector.inject(fault(RehearsedFault.Way.KILLED, false, choice));
+      InjectedFault other = injector.inject(fault(RehearsedFault.Variant.KILLED, false, choice));
       assertThat(other.node()).isNotEqualTo("n2");
-      assertThat(other.led()).isFalse();
+      assertThat(other.wasLeader()).isFalse();
     }
   }
 
   @Test
   void shouldReplaceANodeThatLostItsData() throws Exception {
-    Path data = Files.createDirectories(stage.data("n2").resolve("raft"));
+    Path data = Files.createDirectories(stage.dataDirectory("n2").resolve("raft"));
     Files.writeString(data.resolve("log"), "something");
 
-    InjectedFault lost = injector.inject(fault(RehearsedFault.Way.DATA_LOST, true, 1));
+    InjectedFault lost = injector.inject(fault(RehearsedFault.Variant.DATA_LOST, true, 1));
 
     assertThat(stage.calls).containsExactly("kill n2", "join n2", "start n2", "whole");
-    assertThat(stage.data("n2")).isEmptyDirectory();
+    assertThat(stage.dataDirectory("n2")).isEmptyDirectory();
     assertThat(lost.kind()).isEqualTo("disk");
-    assertThat(lost.wholeMillis()).isPositive();
+    assertThat(lost.recoveredMillis()).isPositive();
   }
 
   @Test
   void shouldPutADirectoryBackToWhatItWas() throws Exception {
-    Path data = Files.createDirectories(stage.data("n2"));
+    Path data = Files.createDirectories(stage.dataDirectory("n2"));
     Files.writeString(data.resolve("log"), "something");
 
-    injector.inject(fault(RehearsedFault.Way.DATA_RESTORED, true, 1));
+    injector.inject(fault(RehearsedFault.Variant.DATA_RESTORED, true, 1));
 
     assertThat(stage.calls)
         .containsExactly("kill n2", "start n2", "whole", "kill n2", "start n2", "whole");
@@ -72,12 +72,12 @@ class FaultInjectorTest {
   @Test
   void shouldReplaceEveryMachineBeforeOneComesAgain() throws Exception {
     for (String node : NODES) {
-      Files.createDirectories(stage.data(node));
+      Files.createDirectories(stage.dataDirectory(node));
     }
     List<String> befell = new ArrayList<>();
     for (int choice = 0; choice < 2 * NODES.size(); choice++) {
       InjectedFault replaced =
-          injector.inject(fault(RehearsedFault.Way.REPLACED, choice % 2 == 1, choice));
+          injector.inject(fault(RehearsedFault.Variant.REPLACED, choice % 2 == 1, choice));
       befell.add(replaced.node());
     }
 
@@ -88,24 +88,24 @@ class FaultInjectorTest {
 
   @Test
   void shouldGoOnReplacingAsSoonAsAllNodesSayThatTheyAreReady() throws Exception {
-    Path data = Files.createDirectories(stage.data("n2").resolve("raft"));
+    Path data = Files.createDirectories(stage.dataDirectory("n2").resolve("raft"));
     Files.writeString(data.resolve("log"), "something");
 
-    injector.inject(fault(RehearsedFault.Way.REPLACED, true, 1));
+    injector.inject(fault(RehearsedFault.Variant.REPLACED, true, 1));
 
     assertThat(stage.calls).containsExactly("kill n2", "enter n2", "start n2", "ready");
-    assertThat(stage.data("n2")).isEmptyDirectory();
+    assertThat(stage.dataDirectory("n2")).isEmptyDirectory();
   }
 
   @Test
   void shouldSayWhenTheClusterDoesNotRecover() throws Exception {
     stage.whole = false;
 
-    assertThat(injector.inject(fault(RehearsedFault.Way.KILLED, true, 1)).wholeMillis())
+    assertThat(injector.inject(fault(RehearsedFault.Variant.KILLED, true, 1)).recoveredMillis())
         .isNegative();
   }
 
-  private static RehearsedFault fault(RehearsedFault.Way way, boolean atLeader, long choice) {
+  private static RehearsedFault fault(RehearsedFault.Variant way, boolean atLeader, long choice) {
     return new RehearsedFault(way, atLeader, choice, 1, 1);
   }
 }

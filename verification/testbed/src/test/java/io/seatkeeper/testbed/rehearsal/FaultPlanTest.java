@@ -9,7 +9,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class FaultPlanTest {
-  private static final Set<RehearsedFault.Way> ALL = EnumSet.allOf(RehearsedFault.Way.class);
+  private static final Set<RehearsedFault.Variant> ALL =
+      EnumSet.allOf(RehearsedFault.Variant.class);
 
   @Test
   void shouldDrawTheSameFaultsFromTheSameSeed() {
@@ -19,33 +20,35 @@ class FaultPlanTest {
 
   @Test
   void shouldBringEveryKindInEachRound() {
-    int kinds = FaultKind.ofNodes().size();
+    int kinds = FaultKind.nodeFaults().size();
     List<RehearsedFault> faults = faults(3, ALL, 4 * kinds);
 
     for (int round = 0; round < 4; round++) {
       assertThat(faults.subList(round * kinds, (round + 1) * kinds))
-          .extracting(fault -> fault.way().kind())
-          .containsExactlyInAnyOrderElementsOf(FaultKind.ofNodes());
+          .extracting(fault -> fault.variant().kind())
+          .containsExactlyInAnyOrderElementsOf(FaultKind.nodeFaults());
     }
   }
 
   @Test
   void shouldBringEveryWayOfAKindBeforeOneComesAgain() {
-    List<RehearsedFault.Way> disk = FaultKind.DISK.ways();
+    List<RehearsedFault.Variant> disk = FaultKind.DISK.variants();
 
     List<RehearsedFault> faults = faults(5, EnumSet.copyOf(disk), 2 * disk.size());
 
     assertThat(faults.subList(0, disk.size()))
-        .extracting(RehearsedFault::way)
+        .extracting(RehearsedFault::variant)
         .containsExactlyInAnyOrderElementsOf(disk);
   }
 
   @Test
   void shouldLeaveOutWhatCannotBeDone() {
-    Set<RehearsedFault.Way> possible =
-        EnumSet.of(RehearsedFault.Way.KILLED, RehearsedFault.Way.TAIL_TORN);
+    Set<RehearsedFault.Variant> possible =
+        EnumSet.of(RehearsedFault.Variant.KILLED, RehearsedFault.Variant.TAIL_TORN);
 
-    assertThat(faults(5, possible, 20)).extracting(RehearsedFault::way).hasSameElementsAs(possible);
+    assertThat(faults(5, possible, 20))
+        .extracting(RehearsedFault::variant)
+        .hasSameElementsAs(possible);
     assertThat(new FaultPlan(5, Set.of()).isEmpty()).isTrue();
   }
 
@@ -55,15 +58,15 @@ class FaultPlanTest {
         .allSatisfy(
             fault ->
                 assertThat(fault.lastsMillis())
-                    .isBetween(fault.way().leastMillis(), fault.way().mostMillis()));
+                    .isBetween(fault.variant().minMillis(), fault.variant().maxMillis()));
   }
 
   private static List<RehearsedFault> faults(
-      long seed, Set<RehearsedFault.Way> possible, int count) {
+      long seed, Set<RehearsedFault.Variant> possible, int count) {
     FaultPlan plan = new FaultPlan(seed, possible);
     List<RehearsedFault> faults = new ArrayList<>();
     for (int fault = 0; fault < count; fault++) {
-      faults.add(plan.next());
+      faults.add(plan.nextFault());
     }
     return faults;
   }

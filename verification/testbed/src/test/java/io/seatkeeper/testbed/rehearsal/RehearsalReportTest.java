@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.xml.sax.InputSource;
 
 class RehearsalReportTest {
-  private static final RehearsalReport.Setting SETTING =
-      new RehearsalReport.Setting(3, 42, 2, 5_000);
+  private static final RehearsalReport.Environment SETTING =
+      new RehearsalReport.Environment(3, 42, 2, 5_000);
   private static final InjectedFault KILL =
       new InjectedFault(
           1, "kill", "killed <hard> & \"fast\"", "n2", true, 1_000, 2_000, 5_000, 1_500);

@@ -3,8 +3,8 @@ package io.seatkeeper.testbed.rehearsal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.seatkeeper.testbed.rehearsal.SaleTimeline.Asked;
 import io.seatkeeper.testbed.rehearsal.SaleTimeline.Gap;
+import io.seatkeeper.testbed.rehearsal.SaleTimeline.TimedRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +69,7 @@ class SaleTimelineTest {
                 booking(900, 1_500),
                 booking(1_900, 2_100)));
 
-    List<SaleTimeline.Second> seconds = timeline.seconds(2_000);
+    List<SaleTimeline.Second> seconds = timeline.perSecond(2_000);
 
     assertThat(seconds)
         .containsExactly(
@@ -94,7 +94,7 @@ class SaleTimelineTest {
 
     SaleTimeline timeline = SaleTimeline.read(List.of(history), start);
 
-    assertThat(timeline.seconds(3_000))
+    assertThat(timeline.perSecond(3_000))
         .extracting(SaleTimeline.Second::sold)
         .containsExactly(0, 0, 4);
     assertThat(timeline.longestGap(0, 2_501)).isEqualTo(new Gap(2_001, 2_501));
@@ -109,15 +109,15 @@ class SaleTimelineTest {
         .withMessageContaining(history.toString());
   }
 
-  private static Asked hold(long startMillis, long endMillis) {
-    return new Asked(startMillis * 1_000, endMillis * 1_000, true, false, 2);
+  private static TimedRequest hold(long startMillis, long endMillis) {
+    return new TimedRequest(startMillis * 1_000, endMillis * 1_000, true, false, 2);
   }
 
-  private static Asked booking(long startMillis, long endMillis) {
-    return new Asked(startMillis * 1_000, endMillis * 1_000, true, true, 2);
+  private static TimedRequest booking(long startMillis, long endMillis) {
+    return new TimedRequest(startMillis * 1_000, endMillis * 1_000, true, true, 2);
   }
 
-  private static Asked refused(long startMillis, long endMillis) {
-    return new Asked(startMillis * 1_000, endMillis * 1_000, false, false, 0);
+  private static TimedRequest refused(long startMillis, long endMillis) {
+    return new TimedRequest(startMillis * 1_000, endMillis * 1_000, false, false, 0);
   }
 }

@@ -16,17 +16,18 @@ class UnexpectedNodeExitsTest {
   void shouldTellOnceOfANodeThatFoundSomethingWrong() {
     stage.end("n2", "The state differs from the log's.");
 
-    assertThat(exits.look()).containsExactly("n2 ended itself: The state differs from the log's.");
-    assertThat(exits.look()).isEmpty();
+    assertThat(exits.pollNewExits())
+        .containsExactly("n2 ended itself: The state differs from the log's.");
+    assertThat(exits.pollNewExits()).isEmpty();
   }
 
   @Test
   void shouldExcuseAFullDiskOnlyWhereOneIsFilled() {
     stage.end("n3", FULL);
-    assertThat(exits.look()).isEmpty();
+    assertThat(exits.pollNewExits()).isEmpty();
 
     stage.end("n3", "The state differs from the log's.");
     stage.end("n1", FULL);
-    assertThat(exits.look()).hasSize(2);
+    assertThat(exits.pollNewExits()).hasSize(2);
   }
 }

@@ -25,7 +25,7 @@ import io.seatkeeper.server.payment.UnansweredException;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.payment.stripe.StripeProvider;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
-import io.seatkeeper.testbed.stripe.FakeStripeServer.Mood;
+import io.seatkeeper.testbed.stripe.FakeStripeServer.FailureMode;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.time.Duration;
@@ -95,7 +95,7 @@ class StripeProviderTest {
   @Test
   void shouldFindAStaleAuthorisationInAnAccountWithoutSearch() throws InterruptedException {
     reserved();
-    fakeStripeServer.refuseSearches();
+    fakeStripeServer.disableSearch();
     List<OrderName> found = new CopyOnWriteArrayList<>();
     StripeProvider other =
         new StripeProvider(
@@ -150,12 +150,12 @@ class StripeProviderTest {
 
   @ParameterizedTest
   @EnumSource(
-      value = Mood.class,
+      value = FailureMode.class,
       names = {"CUT_LINE", "BROKEN"})
-  void shouldFindOutWhatCameOfACallWithoutAnAnswer(Mood mood) throws InterruptedException {
+  void shouldFindOutWhatCameOfACallWithoutAnAnswer(FailureMode mood) throws InterruptedException {
     String payment = reserved();
     // A call whose line is cut is repeated once by the JDK itself.
-    fakeStripeServer.next(mood, mood);
+    fakeStripeServer.failNextCalls(mood, mood);
 
     assertThatThrownBy(() -> provider.capture(charge(payment)))
         .isInstanceOf(UnansweredException.class);
@@ -166,7 +166,7 @@ class StripeProviderTest {
 
   @Test
   void shouldComeAgainWhenStripeIsTooBusy() throws InterruptedException {
-    fakeStripeServer.next(Mood.TOO_BUSY, Mood.TOO_BUSY);
+    fakeStripeServer.failNextCalls(FailureMode.TOO_BUSY, FailureMode.TOO_BUSY);
 
     assertThat(pay(FakeStripeCard.GOOD)).isInstanceOf(Authorised.class);
   }
@@ -207,7 +207,7 @@ class StripeProviderTest {
   @Test
   void shouldTakeTheSamePaymentOnEveryNodeAfterAFaultThatStripeRepeats()
       throws InterruptedException {
-    fakeStripeServer.next(Mood.FAULTY);
+    fakeStripeServer.failNextCalls(FailureMode.FAULTY);
     assertThatThrownBy(() -> pay(FakeStripeCard.GOOD)).isInstanceOf(UnansweredException.class);
 
     String payment = reserved();
@@ -222,7 +222,7 @@ class StripeProviderTest {
   void shouldReturnAllAfterAFaultThatStripeRepeats() throws InterruptedException {
     Charge charge = charge(reserved());
     provider.capture(charge);
-    fakeStripeServer.next(Mood.FAULTY);
+    fakeStripeServer.failNextCalls(FailureMode.FAULTY);
     assertThatThrownBy(() -> provider.refund(charge)).isInstanceOf(UnansweredException.class);
 
     assertThat(provider.refund(charge)).isInstanceOf(Returned.class);
@@ -238,7 +238,7 @@ class StripeProviderTest {
             settings(),
             new Scheduler(TimeSource.SYSTEM),
             new PaymentClock(TimeSource.SYSTEM, 1_000_000));
-    fakeStripeServer.next(Mood.FAULTY);
+    fakeStripeServer.failNextCalls(FailureMode.FAULTY);
 
     for (StripeProvider node : List.of(provider, provider, later)) {
       assertThatThrownBy(() -> node.refundPart(charge, 1000, Set.of()))
@@ -259,7 +259,8 @@ class StripeProviderTest {
     Duration pace = node.pace();
 
     for (int number = 0; number < 3; number++) {
-      fakeStripeServer.next(Mood.LOCKED, Mood.LOCKED, Mood.LOCKED, Mood.LOCKED);
+      fakeStripeServer.failNextCalls(
+          FailureMode.LOCKED, FailureMode.LOCKED, FailureMode.LOCKED, FailureMode.LOCKED);
       OrderName name = new OrderName("gala", "order-" + number);
       Charge charge = new Charge(name, Mode.LIVE, "id-" + number, "EUR", 4500, "", 60_000);
       assertThat(node.authorise(charge, new Card(fakeStripeServer.token(FakeStripeCard.GOOD))))
@@ -271,7 +272,7 @@ class StripeProviderTest {
 
   @Test
   void shouldRefuseAtOnceOnceTheKeyWasRolled() throws InterruptedException {
-    fakeStripeServer.roll("sk_live_another");
+    fakeStripeServer.rollSecretKey("sk_live_another");
 
     assertThatThrownBy(() -> pay(FakeStripeCard.GOOD))
         .isInstanceOf(NotDoneException.class)
@@ -284,17 +285,17 @@ class StripeProviderTest {
   void shouldReturnNothingWithAKeyThatLacksTheRight() throws InterruptedException {
     String payment = reserved();
     provider.capture(charge(payment));
-    fakeStripeServer.restrict(true);
+    fakeStripeServer.restrictKey(true);
 
     assertThatThrownBy(() -> provider.refund(charge(payment))).isInstanceOf(NotDoneException.class);
 
-    fakeStripeServer.restrict(false);
+    fakeStripeServer.restrictKey(false);
     assertThat(provider.refund(charge(payment))).isInstanceOf(Returned.class);
   }
 
   @Test
   void shouldRefuseAnAmountThatTheAccountDoesNotTakeAndDeclineNoCard() {
-    fakeStripeServer.least(5000);
+    fakeStripeServer.setMinAmount(5000);
 
     assertThatThrownBy(() -> pay(FakeStripeCard.GOOD)).isInstanceOf(NotDoneException.class);
 

@@ -48,7 +48,7 @@ class StripeReadsTest {
               StripeSettings.of(KEYS)
                   .at(stripe.url(), stripe.url())
                   .asking(100_000, EVERY)
-                  .readingEvents(EVERY),
+                  .withEventPollInterval(EVERY),
               new Scheduler(TimeSource.SYSTEM));
       provider.follow(duty);
       return new Node(stripe, provider.listen(_ -> {}), provider.listen(NOBODY));

@@ -41,7 +41,7 @@ class StripeStatementTest {
       provider.capture(authorise(provider, stripe, "LAST"));
 
       List<ProviderPayment> payments =
-          StripeStatement.since(settings, Instant.now(), TimeSource.SYSTEM);
+          StripeStatement.paymentsSince(settings, Instant.now(), TimeSource.SYSTEM);
 
       assertThat(payments)
           .map(
@@ -57,7 +57,8 @@ class StripeStatementTest {
   void shouldFailWithoutShowingARejectedKey() throws IOException {
     try (FakeStripeServer stripe = new FakeStripeServer("sk_test_another")) {
       assertThatThrownBy(
-              () -> StripeStatement.since(settings(stripe), Instant.now(), TimeSource.SYSTEM))
+              () ->
+                  StripeStatement.paymentsSince(settings(stripe), Instant.now(), TimeSource.SYSTEM))
           .hasMessage("Stripe responded with status 401")
           .hasNoCause();
     }

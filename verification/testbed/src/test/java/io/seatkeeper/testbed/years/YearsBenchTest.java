@@ -23,7 +23,7 @@ class YearsBenchTest {
     try (YearsNodeProcess node = YearsNodeProcess.start(folder, Duration.ZERO)) {
       YearsClient client = node.awaitReady();
 
-      assertThat(node.write(tiny, _ -> {})).isGreaterThan(Duration.ofDays(87));
+      assertThat(node.writeHistory(tiny, _ -> {})).isGreaterThan(Duration.ofDays(87));
 
       PageRequests requests = new PageRequests(client, tiny);
       requests.verifyHistory();

@@ -6,5 +6,5 @@ import java.io.IOException;
 @FunctionalInterface
 public interface FrameSink {
   /** Takes ownership of the next frame, of at most 1 MiB. */
-  void frame(byte[] frame) throws IOException;
+  void writeFrame(byte[] frame) throws IOException;
 }

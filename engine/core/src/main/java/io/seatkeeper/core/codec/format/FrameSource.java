@@ -7,5 +7,5 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface FrameSource {
   /** The next frame, or null when there is none. */
-  byte @Nullable [] next() throws IOException;
+  byte @Nullable [] nextFrame() throws IOException;
 }

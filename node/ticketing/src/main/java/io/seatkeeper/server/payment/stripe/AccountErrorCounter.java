@@ -27,22 +27,22 @@ final class AccountErrorCounter {
 
   private final TimeSource time;
   private final AtomicLong count = new AtomicLong();
-  private final AtomicLong toldNanos;
+  private final AtomicLong loggedNanos;
   private final Set<OrderName> unknownTokenOrders = new HashSet<>();
   private volatile boolean keysMatch;
 
   AccountErrorCounter(TimeSource time) {
     this.time = time;
-    this.toldNanos = new AtomicLong(time.nanos() - QUIET_NANOS);
+    this.loggedNanos = new AtomicLong(time.nanos() - QUIET_NANOS);
   }
 
   /** Whether the key is wrong, was replaced or lacks a permission. Such a call had no effect. */
-  static boolean isOfKey(StripeException e) {
+  static boolean isKeyError(StripeException e) {
     return e instanceof AuthenticationException;
   }
 
-  void key(StripeException e) {
-    tell(
+  void onKeyRejected(StripeException e) {
+    countAndLog(
         "Stripe rejects this node's key, so nobody can pay by card. Enter a valid key in the box"
             + " office, or correct the file that payments.stripe-keys names and restart the nodes"
             + " one by one",
@@ -50,25 +50,25 @@ final class AccountErrorCounter {
   }
 
   /** Stripe recognised a token, so the publishable key and the secret key are of one account. */
-  void knownToken() {
+  void onKnownToken() {
     keysMatch = true;
   }
 
   /** Stripe did not know a token. Counts only if it has known none, in several orders. */
-  synchronized void unknownToken(OrderName order, StripeException e) {
+  synchronized void onUnknownToken(OrderName order, StripeException e) {
     if (unknownTokenOrders.size() < UNKNOWN_TOKEN_ORDERS) {
       unknownTokenOrders.add(order);
     }
     if (!keysMatch && unknownTokenOrders.size() == UNKNOWN_TOKEN_ORDERS) {
-      tell(
+      countAndLog(
           "Stripe does not know the card tokens, so nobody can pay by card. The publishable key and"
               + " the secret key probably belong to different accounts: copy both again",
           e);
     }
   }
 
-  void payment(InvalidRequestException e) {
-    tell(
+  void onPaymentRejected(InvalidRequestException e) {
+    countAndLog(
         "Stripe rejects a payment request as invalid, regardless of the buyer. "
             + ("testmode_charges_only".equals(e.getCode())
                 ? "Activate the account in Stripe's Dashboard"
@@ -78,16 +78,16 @@ final class AccountErrorCounter {
   }
 
   /** Counts a payment that was not sent to Stripe, because its amount is invalid. */
-  void price(OrderName order, String fault) {
+  void onInvalidPrice(OrderName order, String fault) {
     count.incrementAndGet();
     LOG.error("{} cannot be paid. {} Correct the prices.", order, fault);
   }
 
-  private void tell(String what, StripeException e) {
+  private void countAndLog(String what, StripeException e) {
     count.incrementAndGet();
     long now = time.nanos();
-    long before = toldNanos.get();
-    if (now - before >= QUIET_NANOS && toldNanos.compareAndSet(before, now)) {
+    long before = loggedNanos.get();
+    if (now - before >= QUIET_NANOS && loggedNanos.compareAndSet(before, now)) {
       LOG.error(
           "{}: {} (HTTP {}, request {})", what, e.getCode(), e.getStatusCode(), e.getRequestId());
     }

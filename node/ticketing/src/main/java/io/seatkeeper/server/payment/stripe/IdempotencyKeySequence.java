@@ -15,36 +15,36 @@ import org.jspecify.annotations.Nullable;
  * used; all nodes see that response and arrive at the same key.
  */
 final class IdempotencyKeySequence {
-  private static final int FAULT = 500;
+  private static final int SERVER_ERROR = 500;
 
   /** The maximum number of keys that one call skips; the next call continues from there. */
-  private static final int MAX_AT_ONCE = 50;
+  private static final int MAX_SKIPS = 50;
 
   private static final int MAX_REMEMBERED = 10_000;
 
   private final PaymentClock clock;
-  private final Map<String, Place> places = new Latest();
+  private final Map<String, Position> positions = new RecentPositions();
 
   /**
    * This node's position in a sequence.
    *
    * @param sinceNanos the time at which it first saw a failure under the key
    */
-  private record Place(int number, long sinceNanos) {}
+  private record Position(int number, long sinceNanos) {}
 
-  private static final class Latest extends LinkedHashMap<String, Place> {
+  private static final class RecentPositions extends LinkedHashMap<String, Position> {
     private static final long serialVersionUID = 1L;
 
     @Override
-    protected boolean removeEldestEntry(Map.Entry<String, Place> eldest) {
+    protected boolean removeEldestEntry(Map.Entry<String, Position> eldest) {
       return size() > MAX_REMEMBERED;
     }
   }
 
   /** A call that has one effect under one key. */
   @FunctionalInterface
-  interface Keyed<T> {
-    T now(RequestOptions key) throws StripeException, InterruptedException;
+  interface KeyedCall<T> {
+    T execute(RequestOptions key) throws StripeException, InterruptedException;
   }
 
   IdempotencyKeySequence(PaymentClock clock) {
@@ -54,51 +54,51 @@ final class IdempotencyKeySequence {
   /**
    * Sends a request under the sequence's first key that has not failed.
    *
-   * @param patienceNanos the delay between a failure and the next key: the failed call may take
-   *     effect late
+   * @param graceNanos the delay between a failure and the next key: the failed call may take effect
+   *     late
    */
-  <T> T ask(String name, long patienceNanos, Keyed<T> call)
+  <T> T sendOnce(String name, long graceNanos, KeyedCall<T> call)
       throws StripeException, InterruptedException {
     for (int passed = 0; true; passed++) {
-      Place place = place(name);
-      int number = place == null ? 1 : place.number;
+      Position position = positionOf(name);
+      int number = position == null ? 1 : position.number;
       try {
-        return call.now(key(number == 1 ? name : name + ":" + number));
+        return call.execute(optionsWithKey(number == 1 ? name : name + ":" + number));
       } catch (StripeException e) {
         Integer status = e.getStatusCode();
-        if (status == null || status < FAULT) {
+        if (status == null || status < SERVER_ERROR) {
           throw e;
         }
         long now = clock.nanos();
-        long since = place == null ? now : place.sinceNanos;
-        boolean next = isRepeated(e) && now - since >= patienceNanos;
-        keep(name, next ? new Place(number + 1, now) : new Place(number, since));
-        if (!next || passed == MAX_AT_ONCE) {
+        long since = position == null ? now : position.sinceNanos;
+        boolean next = isReplayed(e) && now - since >= graceNanos;
+        savePosition(name, next ? new Position(number + 1, now) : new Position(number, since));
+        if (!next || passed == MAX_SKIPS) {
           throw e;
         }
       }
     }
   }
 
-  private static RequestOptions key(String key) {
+  private static RequestOptions optionsWithKey(String key) {
     return RequestOptions.builder().setIdempotencyKey("seatkeeper:" + key).build();
   }
 
-  private synchronized @Nullable Place place(String name) {
-    return places.get(name);
+  private synchronized @Nullable Position positionOf(String name) {
+    return positions.get(name);
   }
 
-  private synchronized void keep(String name, Place place) {
-    places.put(name, place);
+  private synchronized void savePosition(String name, Position position) {
+    positions.put(name, position);
   }
 
-  private static boolean isRepeated(StripeException e) {
+  private static boolean isReplayed(StripeException e) {
     StripeError error = e.getStripeError();
-    return error != null && error.getLastResponse() != null && isRepeated(error.getLastResponse());
+    return error != null && error.getLastResponse() != null && isReplayed(error.getLastResponse());
   }
 
   /** Whether a response is a replay of an earlier one, and so may be stale. */
-  static boolean isRepeated(StripeResponse answer) {
-    return answer.headers().firstValue("Idempotent-Replayed").isPresent();
+  static boolean isReplayed(StripeResponse response) {
+    return response.headers().firstValue("Idempotent-Replayed").isPresent();
   }
 }

@@ -27,12 +27,12 @@ final class MissedWebhookPoller {
   /**
    * The interval at which all events are read again: handling one may have been impossible before.
    */
-  private static final long AGAIN_NANOS = Duration.ofDays(1).toNanos();
+  private static final long RESCAN_NANOS = Duration.ofDays(1).toNanos();
 
   private static final int MAX_PAGES = 100;
 
   /** Long enough for few reads, and short enough to alert in time if the key is rejected. */
-  private static final Duration WHEN_IDLE = Duration.ofMinutes(15);
+  private static final Duration IDLE_INTERVAL = Duration.ofMinutes(15);
 
   private final Scheduler scheduler;
   private final TimeSource time;
@@ -40,7 +40,7 @@ final class MissedWebhookPoller {
   private final StripeEvents events;
   private final PollSchedule pollSchedule;
   private final Reader payments;
-  private final Reader rare;
+  private final Reader refundsAndDisputes;
   private boolean forbidden;
 
   MissedWebhookPoller(
@@ -53,24 +53,24 @@ final class MissedWebhookPoller {
     this.time = scheduler.time();
     this.client = client;
     this.events = events;
-    this.payments = new Reader(StripeEvents.OF_PAYMENTS, true);
-    this.rare = new Reader(StripeEvents.RARE, false);
-    this.pollSchedule = new PollSchedule(every, WHEN_IDLE, lookout, time);
+    this.payments = new Reader(StripeEvents.PAYMENT_TYPES, true);
+    this.refundsAndDisputes = new Reader(StripeEvents.RARE_TYPES, false);
+    this.pollSchedule = new PollSchedule(every, IDLE_INTERVAL, lookout, time);
   }
 
   /** Polls now and then periodically, until the handle is closed. */
   Listening start() {
     ScheduledTask task =
-        scheduler.unstarted(pollSchedule::pollInterval, "stripe-events", this::run);
+        scheduler.newTask(pollSchedule::pollInterval, "stripe-events", this::pollIfDue);
     task.startNow();
-    return PollSchedule.stopping(task);
+    return PollSchedule.stopHandle(task);
   }
 
-  private void run() throws InterruptedException {
+  private void pollIfDue() throws InterruptedException {
     if (pollSchedule.tryBegin()) {
-      boolean rareDone = rare.read();
+      boolean rareDone = refundsAndDisputes.read();
       // A node that starts may not know its orders yet.
-      pollSchedule.ended(payments.read() && rareDone);
+      pollSchedule.recordResult(payments.read() && rareDone);
     }
   }
 
@@ -78,7 +78,7 @@ final class MissedWebhookPoller {
   private final class Reader {
     private final Collection<String> types;
     private final boolean undelivered;
-    private String last = "";
+    private String lastEventId = "";
     private long beganNanos = time.nanos();
 
     private Reader(Collection<String> types, boolean undelivered) {
@@ -89,17 +89,17 @@ final class MissedWebhookPoller {
     /** Returns false if a retry is needed. */
     private boolean read() throws InterruptedException {
       try {
-        if (time.nanos() - beganNanos > AGAIN_NANOS) {
-          last = "";
+        if (time.nanos() - beganNanos > RESCAN_NANOS) {
+          lastEventId = "";
           beganNanos = time.nanos();
         }
-        return follow(last.isEmpty() ? all() : newer());
+        return handleEvents(lastEventId.isEmpty() ? fetchAll() : fetchNewer());
       } catch (PermissionException e) {
-        tellOnce(e);
+        warnOnce(e);
         return true;
       } catch (InvalidRequestException e) {
         // The last one was forgotten meanwhile.
-        last = "";
+        lastEventId = "";
         LOG.info(
             "Could not resume reading Stripe events; starting from the beginning: {}", e.getCode());
       } catch (StripeException | RuntimeException e) {
@@ -112,12 +112,12 @@ final class MissedWebhookPoller {
     }
 
     /** Handles events, oldest first. Those after a failed one are retried with it. */
-    private boolean follow(List<StripeFields> found) throws InterruptedException {
+    private boolean handleEvents(List<StripeFields> found) throws InterruptedException {
       boolean done = true;
       for (StripeFields event : found.reversed()) {
         try {
-          events.follow(event);
-          last = done ? event.text("id") : last;
+          events.handle(event);
+          lastEventId = done ? event.text("id") : lastEventId;
         } catch (StripeException | RuntimeException e) {
           if (Thread.interrupted()) {
             throw new InterruptedException();
@@ -131,35 +131,35 @@ final class MissedWebhookPoller {
     }
 
     /** Returns all events, newest first. */
-    private List<StripeFields> all() throws StripeException, InterruptedException {
+    private List<StripeFields> fetchAll() throws StripeException, InterruptedException {
       List<StripeFields> all = new ArrayList<>();
       StripeFields page;
       String before = "";
       int pages = 0;
       do {
-        page = client.events(types, undelivered, "", before);
-        all.addAll(page.all("data"));
+        page = client.listEvents(types, undelivered, "", before);
+        all.addAll(page.objects("data"));
         before = all.isEmpty() ? "" : all.getLast().text("id");
       } while (page.isTrue("has_more") && ++pages < MAX_PAGES);
       return all;
     }
 
     /** Returns the events after the last one handled, newest first. */
-    private List<StripeFields> newer() throws StripeException, InterruptedException {
+    private List<StripeFields> fetchNewer() throws StripeException, InterruptedException {
       List<StripeFields> all = new ArrayList<>();
       StripeFields page;
-      String after = last;
+      String after = lastEventId;
       int pages = 0;
       do {
-        page = client.events(types, undelivered, after, "");
-        all.addAll(0, page.all("data"));
+        page = client.listEvents(types, undelivered, after, "");
+        all.addAll(0, page.objects("data"));
         after = all.isEmpty() ? after : all.getFirst().text("id");
       } while (page.isTrue("has_more") && ++pages < MAX_PAGES);
       return all;
     }
   }
 
-  private void tellOnce(PermissionException e) {
+  private void warnOnce(PermissionException e) {
     if (!forbidden) {
       forbidden = true;
       LOG.warn(

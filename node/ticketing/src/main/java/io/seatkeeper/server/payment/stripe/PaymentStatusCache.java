@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * order repeatedly. Safe for concurrent use.
  */
 final class PaymentStatusCache {
-  private static final int MOST = 200_000;
+  private static final int MAX_ENTRIES = 200_000;
 
-  private final Map<OrderName, Known> known = new Latest();
+  private final Map<OrderName, CachedPayment> payments = new RecentPayments();
 
   /**
    * A cached payment.
@@ -21,29 +21,29 @@ final class PaymentStatusCache {
    * @param payment Stripe's ID
    * @param standing null while a response is outstanding, or the buyer may change the status
    */
-  record Known(String payment, @Nullable Standing standing) {}
+  record CachedPayment(String payment, @Nullable Standing standing) {}
 
-  private static final class Latest extends LinkedHashMap<OrderName, Known> {
+  private static final class RecentPayments extends LinkedHashMap<OrderName, CachedPayment> {
     private static final long serialVersionUID = 1L;
 
     @Override
-    protected boolean removeEldestEntry(Map.Entry<OrderName, Known> eldest) {
-      return size() > MOST;
+    protected boolean removeEldestEntry(Map.Entry<OrderName, CachedPayment> eldest) {
+      return size() > MAX_ENTRIES;
     }
   }
 
-  synchronized @Nullable Known of(OrderName order) {
-    return known.get(order);
+  synchronized @Nullable CachedPayment get(OrderName order) {
+    return payments.get(order);
   }
 
-  synchronized void learn(OrderName order, String payment, Standing standing) {
+  synchronized void put(OrderName order, String payment, Standing standing) {
     boolean settled =
         !(standing instanceof Standing.Pending || standing instanceof Standing.AwaitsBuyer);
-    known.put(order, new Known(payment, settled ? standing : null));
+    payments.put(order, new CachedPayment(payment, settled ? standing : null));
   }
 
   /** Marks the status as unknown, so that the next lookup queries Stripe. */
-  synchronized void doubt(OrderName order, String payment) {
-    known.put(order, new Known(payment, null));
+  synchronized void invalidate(OrderName order, String payment) {
+    payments.put(order, new CachedPayment(payment, null));
   }
 }

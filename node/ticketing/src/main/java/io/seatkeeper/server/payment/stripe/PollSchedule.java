@@ -17,24 +17,25 @@ final class PollSchedule {
       new RetryPolicy(Duration.ofSeconds(30), Duration.ofHours(4));
 
   private final TimeSource time;
-  private final Duration every;
-  private final Duration whenIdle;
+  private final Duration busyInterval;
+  private final Duration idleInterval;
   private final Supplier<Lookout> lookout;
-  private boolean asked;
-  private long askedNanos;
+  private boolean polled;
+  private long polledNanos;
   private int faults;
   private Duration retryDelay = Duration.ZERO;
 
   /**
    * Creates a schedule whose first poll is due immediately.
    *
-   * @param every the interval while payments are being started
-   * @param whenIdle the interval otherwise
+   * @param busyInterval the interval while payments are being started
+   * @param idleInterval the interval otherwise
    */
-  PollSchedule(Duration every, Duration whenIdle, Supplier<Lookout> lookout, TimeSource time) {
+  PollSchedule(
+      Duration busyInterval, Duration idleInterval, Supplier<Lookout> lookout, TimeSource time) {
     this.time = time;
-    this.every = every;
-    this.whenIdle = every.compareTo(whenIdle) > 0 ? every : whenIdle;
+    this.busyInterval = busyInterval;
+    this.idleInterval = busyInterval.compareTo(idleInterval) > 0 ? busyInterval : idleInterval;
     this.lookout = lookout;
   }
 
@@ -43,18 +44,18 @@ final class PollSchedule {
     if (!isDue()) {
       return false;
     }
-    asked = true;
-    askedNanos = time.nanos();
+    polled = true;
+    polledNanos = time.nanos();
     return true;
   }
 
   /** The interval at which to check whether a poll is due. */
   Duration pollInterval() {
-    return shorter(every, RETRIES.first());
+    return min(busyInterval, RETRIES.initialDelay());
   }
 
   /** Ends a task without waiting for it: an interrupt does not end a call to Stripe. */
-  static Listening stopping(ScheduledTask task) {
+  static Listening stopHandle(ScheduledTask task) {
     return () -> Thread.startVirtualThread(task::close);
   }
 
@@ -63,18 +64,18 @@ final class PollSchedule {
     if (!now.isOnDuty()) {
       return false;
     }
-    Duration usual = now.isBusy() ? every : whenIdle;
-    Duration pause = faults == 0 ? usual : shorter(usual, retryDelay);
-    return !asked || time.nanos() - askedNanos >= pause.toNanos();
+    Duration usual = now.isBusy() ? busyInterval : idleInterval;
+    Duration pause = faults == 0 ? usual : min(usual, retryDelay);
+    return !polled || time.nanos() - polledNanos >= pause.toNanos();
   }
 
   /** Records a poll's result. A failed poll is retried with backoff. */
-  void ended(boolean well) {
-    faults = well ? 0 : faults + 1;
+  void recordResult(boolean succeeded) {
+    faults = succeeded ? 0 : faults + 1;
     retryDelay = RETRIES.delay(faults);
   }
 
-  private static Duration shorter(Duration one, Duration other) {
+  private static Duration min(Duration one, Duration other) {
     return one.compareTo(other) < 0 ? one : other;
   }
 }

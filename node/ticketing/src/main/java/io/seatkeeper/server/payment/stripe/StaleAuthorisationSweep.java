@@ -9,7 +9,7 @@ import io.seatkeeper.server.payment.Lookout;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.PaymentProvider.Listening;
 import io.seatkeeper.server.payment.Standing.Authorised;
-import io.seatkeeper.server.payment.stripe.PaymentStatusCache.Known;
+import io.seatkeeper.server.payment.stripe.PaymentStatusCache.CachedPayment;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -27,57 +27,57 @@ final class StaleAuthorisationSweep {
   private static final Logger LOG = LoggerFactory.getLogger(StaleAuthorisationSweep.class);
 
   /** Long, because an authorisation expires by itself after a few days. */
-  private static final Duration WHEN_IDLE = Duration.ofHours(1);
+  private static final Duration IDLE_INTERVAL = Duration.ofHours(1);
 
   /** A search may find a payment hours late. */
-  private static final Duration LOOKS_BACK = Duration.ofDays(1);
+  private static final Duration LOOKBACK = Duration.ofDays(1);
 
   private final Scheduler scheduler;
   private final TimeSource time;
   private final StripeApiClient client;
-  private final PaymentStatusCache known;
-  private final Duration every;
+  private final PaymentStatusCache cache;
+  private final Duration interval;
   private final Supplier<Lookout> lookout;
   private long nextListNanos;
 
   StaleAuthorisationSweep(
       StripeApiClient client,
-      PaymentStatusCache known,
-      Duration every,
+      PaymentStatusCache cache,
+      Duration interval,
       Supplier<Lookout> lookout,
       Scheduler scheduler) {
     this.scheduler = scheduler;
     this.time = scheduler.time();
     this.client = client;
-    this.known = known;
-    this.every = every;
+    this.cache = cache;
+    this.interval = interval;
     this.lookout = lookout;
     this.nextListNanos = time.nanos();
   }
 
   /** Reports orders with an uncaptured authorisation to a listener, until the handle is closed. */
-  Listening tell(Consumer<OrderName> listener) {
-    PollSchedule pollSchedule = new PollSchedule(every, WHEN_IDLE, lookout, time);
-    long firstNanos = time.nanos() + every.toNanos();
-    return PollSchedule.stopping(
+  Listening start(Consumer<OrderName> listener) {
+    PollSchedule pollSchedule = new PollSchedule(interval, IDLE_INTERVAL, lookout, time);
+    long firstNanos = time.nanos() + interval.toNanos();
+    return PollSchedule.stopHandle(
         scheduler.every(
             pollSchedule.pollInterval(),
             "stripe-sweep",
             () -> {
               if (time.nanos() - firstNanos >= 0 && pollSchedule.tryBegin()) {
-                look(listener);
+                sweep(listener);
               }
             }));
   }
 
-  private void look(Consumer<OrderName> listener) throws InterruptedException {
+  private void sweep(Consumer<OrderName> listener) throws InterruptedException {
     try {
-      Instant since = time.instant().minus(LOOKS_BACK);
+      Instant since = time.instant().minus(LOOKBACK);
       try {
-        client.reserved().forEach(intent -> tellReserved(listener, intent));
-        client.differencesTaken(since).forEach(intent -> tellDifference(listener, intent));
+        client.searchUncaptured().forEach(intent -> reportAuthorised(listener, intent));
+        client.searchPaidDifferences(since).forEach(intent -> reportDifference(listener, intent));
       } catch (InvalidRequestException _) {
-        list(listener, since);
+        sweepWithoutSearch(listener, since);
       }
     } catch (StripeException | RuntimeException e) {
       if (Thread.interrupted()) {
@@ -88,38 +88,39 @@ final class StaleAuthorisationSweep {
   }
 
   /** For accounts without search, as in India. It reads every payment, so it runs only hourly. */
-  private void list(Consumer<OrderName> listener, Instant since)
+  private void sweepWithoutSearch(Consumer<OrderName> listener, Instant since)
       throws StripeException, InterruptedException {
     if (time.nanos() - nextListNanos < 0) {
       return;
     }
     for (PaymentIntent intent : client.paymentsSince(since)) {
       if ("requires_capture".equals(intent.getStatus())) {
-        tellReserved(listener, intent);
+        reportAuthorised(listener, intent);
       } else if ("succeeded".equals(intent.getStatus())) {
-        tellDifference(listener, intent);
+        reportDifference(listener, intent);
       }
     }
-    nextListNanos = time.nanos() + WHEN_IDLE.toNanos();
+    nextListNanos = time.nanos() + IDLE_INTERVAL.toNanos();
   }
 
-  private void tellReserved(Consumer<OrderName> listener, PaymentIntent intent) {
-    OrderName name = nameOf(intent);
+  private void reportAuthorised(Consumer<OrderName> listener, PaymentIntent intent) {
+    OrderName name = orderNameOf(intent);
     if (name != null) {
-      Known its = known.of(name);
-      tell(listener, name, intent, its == null || !(its.standing() instanceof Authorised));
+      CachedPayment its = cache.get(name);
+      notifyListener(
+          listener, name, intent, its == null || !(its.standing() instanceof Authorised));
     }
   }
 
-  private void tellDifference(Consumer<OrderName> listener, PaymentIntent intent) {
-    OrderName name = nameOf(intent);
+  private void reportDifference(Consumer<OrderName> listener, PaymentIntent intent) {
+    OrderName name = orderNameOf(intent);
     if (name != null && !name.difference().isEmpty()) {
-      tell(listener, name, intent, known.of(name) == null);
+      notifyListener(listener, name, intent, cache.get(name) == null);
     }
   }
 
   /** The order that a payment is for; null for one of another shop. */
-  static @Nullable OrderName nameOf(PaymentIntent intent) {
+  static @Nullable OrderName orderNameOf(PaymentIntent intent) {
     Map<String, String> names = intent.getMetadata();
     String event = names == null ? null : names.get(StripeApiClient.EVENT);
     String order = names == null ? null : names.get(StripeApiClient.ORDER);
@@ -128,10 +129,10 @@ final class StaleAuthorisationSweep {
         : new OrderName(event, order, names.getOrDefault(StripeApiClient.DIFFERENCE, ""));
   }
 
-  private void tell(
-      Consumer<OrderName> listener, OrderName order, PaymentIntent intent, boolean doubted) {
-    if (doubted) {
-      known.doubt(order, intent.getId());
+  private void notifyListener(
+      Consumer<OrderName> listener, OrderName order, PaymentIntent intent, boolean stale) {
+    if (stale) {
+      cache.invalidate(order, intent.getId());
     }
     listener.accept(order);
   }

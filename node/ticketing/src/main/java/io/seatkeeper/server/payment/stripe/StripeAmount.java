@@ -10,7 +10,7 @@ final class StripeAmount {
   private static final int TEN = 10;
 
   /** Card payments may have twelve digits, for currencies such as the rupiah. */
-  private static final long MOST = 999_999_999_999L;
+  private static final long MAX = 999_999_999_999L;
 
   /** Without decimals in ISO 4217, with two at Stripe. */
   private static final Set<String> WITH_DECIMALS = Set.of("ISK", "UGX");
@@ -22,7 +22,7 @@ final class StripeAmount {
   private static final Set<String> OF_TENS = Set.of("BHD", "JOD", "KWD", "OMR", "TND");
 
   /** The minimum amounts, in Stripe's units; 1 for other currencies. */
-  private static final Map<String, Long> LEAST =
+  private static final Map<String, Long> MINIMUMS =
       Map.ofEntries(
           Map.entry("USD", 50L),
           Map.entry("EUR", 50L),
@@ -52,26 +52,26 @@ final class StripeAmount {
 
   private StripeAmount() {}
 
-  static long of(String currency, long minorUnits) {
+  static long fromMinorUnits(String currency, long minorUnits) {
     return WITH_DECIMALS.contains(currency)
         ? minorUnits * HUNDRED
         : WHOLE.contains(currency) ? minorUnits / HUNDRED : minorUnits;
   }
 
-  static long minorUnits(String currency, long stripes) {
+  static long toMinorUnits(String currency, long stripes) {
     return WITH_DECIMALS.contains(currency)
         ? stripes / HUNDRED
         : WHOLE.contains(currency) ? stripes * HUNDRED : stripes;
   }
 
   /** Whether Stripe can refund exactly this amount. */
-  static boolean canReturn(String currency, long minorUnits) {
+  static boolean canRefund(String currency, long minorUnits) {
     return !(WHOLE.contains(currency) && minorUnits % HUNDRED != 0)
         && !(OF_TENS.contains(currency) && minorUnits % TEN != 0);
   }
 
   /** Returns the reason why Stripe cannot charge an amount; null if it can. */
-  static @Nullable String fault(String currency, long minorUnits) {
+  static @Nullable String validate(String currency, long minorUnits) {
     if (WHOLE.contains(currency) && minorUnits % HUNDRED != 0) {
       return "Stripe only accepts whole amounts in " + currency + ", fees included.";
     }
@@ -80,12 +80,12 @@ final class StripeAmount {
           + currency
           + ": it must be 0, fees included.";
     }
-    long amount = of(currency, minorUnits);
-    if (amount < LEAST.getOrDefault(currency, 1L)) {
+    long amount = fromMinorUnits(currency, minorUnits);
+    if (amount < MINIMUMS.getOrDefault(currency, 1L)) {
       return "The amount is below Stripe's minimum in "
           + currency
           + ". Make the tickets free, or raise the price.";
     }
-    return amount > MOST ? "The amount is above Stripe's maximum in " + currency + "." : null;
+    return amount > MAX ? "The amount is above Stripe's maximum in " + currency + "." : null;
   }
 }

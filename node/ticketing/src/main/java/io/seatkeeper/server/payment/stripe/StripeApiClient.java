@@ -53,7 +53,7 @@ final class StripeApiClient {
   private static final String KIND = "seatkeeper_kind";
 
   /** One deadline over all calls that a step takes. */
-  static final Duration ANSWER = Duration.ofSeconds(25);
+  static final Duration STEP_TIMEOUT = Duration.ofSeconds(25);
 
   private static final Duration CONNECT = Duration.ofSeconds(3);
   private static final Duration READ = Duration.ofSeconds(20);
@@ -79,7 +79,7 @@ final class StripeApiClient {
   private final PaymentIntentService intents;
   private final RefundService refunds;
   private final EventService events;
-  private final Map<Kind, StripeRateLimiter> paces = new EnumMap<>(Kind.class);
+  private final Map<Kind, StripeRateLimiter> limiters = new EnumMap<>(Kind.class);
   private final PaymentClock clock;
   private final AccountErrorCounter counter;
   private final IdempotencyKeySequence keys;
@@ -97,14 +97,14 @@ final class StripeApiClient {
   }
 
   /** The calls that every payment needs once. */
-  private static final List<Kind> OF_A_PAYMENT = List.of(Kind.CREATE, Kind.CONFIRM, Kind.CAPTURE);
+  private static final List<Kind> PAYMENT_CALLS = List.of(Kind.CREATE, Kind.CONFIRM, Kind.CAPTURE);
 
   /** A shorter wait does not count as a backlog. */
   private static final long BACKLOG_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   @FunctionalInterface
   private interface Call<T> {
-    T now() throws StripeException;
+    T execute() throws StripeException;
   }
 
   StripeApiClient(
@@ -128,29 +128,30 @@ final class StripeApiClient {
     this.refunds = client.v1().refunds();
     this.events = client.v1().events();
     for (Kind kind : Kind.values()) {
-      paces.put(kind, new StripeRateLimiter(callsPerSecond, clock));
+      limiters.put(kind, new StripeRateLimiter(callsPerSecond, clock));
     }
   }
 
   /** Makes a rate-limited call, and retries if Stripe was busy: such a call had no effect. */
-  private <T> T ask(Kind kind, Call<T> call) throws StripeException, InterruptedException {
-    StripeRateLimiter limiter = Objects.requireNonNull(paces.get(kind));
+  private <T> T callWithRetry(Kind kind, Call<T> call)
+      throws StripeException, InterruptedException {
+    StripeRateLimiter limiter = Objects.requireNonNull(limiters.get(kind));
     for (int tried = 1; true; tried++) {
       limiter.await();
       Duration delay;
       try {
-        T answer = call.now();
-        limiter.learn(false);
+        T answer = call.execute();
+        limiter.recordResponse(false);
         return answer;
       } catch (StripeException e) {
         boolean locked = LOCKED.equals(e.getCode());
         boolean tooMany = e instanceof RateLimitException && !locked;
-        limiter.learn(tooMany);
+        limiter.recordResponse(tooMany);
         boolean busy = tooMany || locked || Integer.valueOf(BUSY).equals(status(e));
         delay = (locked ? LOCK_RETRIES : RETRIES).delay(tried, retryAfter(e));
         // A buyer is waiting. After a longer delay, reconciliation takes over.
-        if (!busy || tried == TRIES || delay.compareTo(RETRIES.longest()) > 0) {
-          count(kind, e);
+        if (!busy || tried == TRIES || delay.compareTo(RETRIES.maxDelay()) > 0) {
+          countAccountError(kind, e);
           throw e;
         }
       }
@@ -167,13 +168,13 @@ final class StripeApiClient {
             response.headers().firstValue(RetryAfter.HEADER).orElse(null), clock.instant());
   }
 
-  private void count(Kind kind, StripeException e) {
+  private void countAccountError(Kind kind, StripeException e) {
     // Without the right to read events one can sell.
-    if (AccountErrorCounter.isOfKey(e)
+    if (AccountErrorCounter.isKeyError(e)
         && !(kind == Kind.EVENTS && e instanceof PermissionException)) {
-      counter.key(e);
+      counter.onKeyRejected(e);
     } else if (kind == Kind.CREATE && e instanceof InvalidRequestException refused) {
-      counter.payment(refused);
+      counter.onPaymentRejected(refused);
     }
   }
 
@@ -190,18 +191,18 @@ final class StripeApiClient {
    * The minimum interval between the starts of two payments. Waiting calls go first, so that new
    * payments do not delay captures for booked seats.
    */
-  Duration pace() {
+  Duration paymentInterval() {
     long nanos = 0;
-    for (Kind kind : OF_A_PAYMENT) {
-      StripeRateLimiter limiter = Objects.requireNonNull(paces.get(kind));
+    for (Kind kind : PAYMENT_CALLS) {
+      StripeRateLimiter limiter = Objects.requireNonNull(limiters.get(kind));
       long backlogNanos = TimeUnit.MILLISECONDS.toNanos(limiter.waitMillis()) - BACKLOG_NANOS;
-      nanos = Math.max(nanos, Math.max(limiter.everyNanos(), backlogNanos));
+      nanos = Math.max(nanos, Math.max(limiter.intervalNanos(), backlogNanos));
     }
     return Duration.ofNanos(nanos);
   }
 
   private long waitMillis(Kind kind) {
-    return Objects.requireNonNull(paces.get(kind)).waitMillis();
+    return Objects.requireNonNull(limiters.get(kind)).waitMillis();
   }
 
   /**
@@ -209,10 +210,10 @@ final class StripeApiClient {
    * on the order and must never change between releases: Stripe rejects a different body under the
    * same key. A payment that a failed call created has no card, so nobody can pay it.
    */
-  PaymentIntent make(Charge charge) throws StripeException, InterruptedException {
+  PaymentIntent createPayment(Charge charge) throws StripeException, InterruptedException {
     PaymentIntentCreateParams.Builder params =
         PaymentIntentCreateParams.builder()
-            .setAmount(StripeAmount.of(charge.currency(), charge.amount()))
+            .setAmount(StripeAmount.fromMinorUnits(charge.currency(), charge.amount()))
             .setCurrency(charge.currency().toLowerCase(Locale.ROOT))
             .setCaptureMethod(CaptureMethod.MANUAL)
             .addPaymentMethodType("card")
@@ -223,28 +224,28 @@ final class StripeApiClient {
       params.putMetadata(DIFFERENCE, charge.name().difference()).putMetadata(KIND, "difference");
     }
     PaymentIntent made =
-        keys.ask(
+        keys.sendOnce(
             charge.idempotencyId() + ":create",
             0,
-            key -> ask(Kind.CREATE, () -> intents.create(params.build(), key)));
-    boolean repeated = IdempotencyKeySequence.isRepeated(made.getLastResponse());
+            key -> callWithRetry(Kind.CREATE, () -> intents.create(params.build(), key)));
+    boolean repeated = IdempotencyKeySequence.isReplayed(made.getLastResponse());
     // A repeated answer is the first one, whatever has become of the payment since.
-    return repeated ? read(made.getId()) : made;
+    return repeated ? fetchPayment(made.getId()) : made;
   }
 
-  PaymentIntent read(String payment) throws StripeException, InterruptedException {
-    return ask(Kind.READ, () -> intents.retrieve(payment));
+  PaymentIntent fetchPayment(String payment) throws StripeException, InterruptedException {
+    return callWithRetry(Kind.READ, () -> intents.retrieve(payment));
   }
 
   /** Confirms a payment with the page's confirmation token, which includes the return URL. */
   PaymentIntent confirm(String payment, String token) throws StripeException, InterruptedException {
     PaymentIntentConfirmParams params =
         PaymentIntentConfirmParams.builder().setConfirmationToken(token).build();
-    return ask(Kind.CONFIRM, () -> intents.confirm(payment, params));
+    return callWithRetry(Kind.CONFIRM, () -> intents.confirm(payment, params));
   }
 
   PaymentIntent capture(String payment) throws StripeException, InterruptedException {
-    return ask(Kind.CAPTURE, () -> intents.capture(payment));
+    return callWithRetry(Kind.CAPTURE, () -> intents.capture(payment));
   }
 
   PaymentIntent cancel(String payment) throws StripeException, InterruptedException {
@@ -252,14 +253,14 @@ final class StripeApiClient {
         PaymentIntentCancelParams.builder()
             .setCancellationReason(CancellationReason.ABANDONED)
             .build();
-    return ask(Kind.CANCEL, () -> intents.cancel(payment, params));
+    return callWithRetry(Kind.CANCEL, () -> intents.cancel(payment, params));
   }
 
   /** All refunds of a payment, the newest first. */
-  List<Refund> refunds(String payment) throws StripeException, InterruptedException {
+  List<Refund> listRefunds(String payment) throws StripeException, InterruptedException {
     RefundListParams params =
         RefundListParams.builder().setPaymentIntent(payment).setLimit(PAGE).build();
-    return ask(Kind.READ, () -> refunds.list(params)).getData();
+    return callWithRetry(Kind.READ, () -> refunds.list(params)).getData();
   }
 
   /** Refunds the remainder of a payment. Stripe rejects a second such refund. */
@@ -275,17 +276,17 @@ final class StripeApiClient {
     return refund(params, key, REFUND_SHOWS_NANOS);
   }
 
-  private Refund refund(RefundCreateParams params, String name, long patienceNanos)
+  private Refund refund(RefundCreateParams params, String name, long graceNanos)
       throws StripeException, InterruptedException {
-    return keys.ask(
-        name, patienceNanos, key -> ask(Kind.REFUND, () -> refunds.create(params, key)));
+    return keys.sendOnce(
+        name, graceNanos, key -> callWithRetry(Kind.REFUND, () -> refunds.create(params, key)));
   }
 
   /**
    * Returns the account's uncaptured payments, including other shops'. The latest may be missing
    * for a while.
    */
-  List<PaymentIntent> reserved() throws StripeException, InterruptedException {
+  List<PaymentIntent> searchUncaptured() throws StripeException, InterruptedException {
     return search(WAITING);
   }
 
@@ -293,7 +294,8 @@ final class StripeApiClient {
    * Returns the captured price differences since a time. Nothing else reconciles those orders if a
    * node dies before it records the payment.
    */
-  List<PaymentIntent> differencesTaken(Instant since) throws StripeException, InterruptedException {
+  List<PaymentIntent> searchPaidDifferences(Instant since)
+      throws StripeException, InterruptedException {
     return search(DIFFERENCES_TAKEN + since.getEpochSecond());
   }
 
@@ -304,7 +306,7 @@ final class StripeApiClient {
     do {
       PaymentIntentSearchParams params =
           PaymentIntentSearchParams.builder().setQuery(query).setLimit(PAGE).setPage(next).build();
-      found = ask(Kind.SEARCH, () -> intents.search(params));
+      found = callWithRetry(Kind.SEARCH, () -> intents.search(params));
       all.addAll(found.getData());
       next = found.getNextPage();
     } while (Boolean.TRUE.equals(found.getHasMore()));
@@ -318,7 +320,8 @@ final class StripeApiClient {
    * @param after list only events newer than this one; empty for the newest
    * @param before list only events older than this one; empty for no limit
    */
-  StripeFields events(Collection<String> types, boolean undelivered, String after, String before)
+  StripeFields listEvents(
+      Collection<String> types, boolean undelivered, String after, String before)
       throws StripeException, InterruptedException {
     EventListParams.Builder params =
         EventListParams.builder().addAllType(List.copyOf(types)).setLimit(PAGE);
@@ -331,8 +334,9 @@ final class StripeApiClient {
     if (!before.isEmpty()) {
       params.setStartingAfter(before);
     }
-    String text = ask(Kind.EVENTS, () -> events.list(params.build())).getLastResponse().body();
-    return StripeFields.of(text.getBytes(UTF_8));
+    String text =
+        callWithRetry(Kind.EVENTS, () -> events.list(params.build())).getLastResponse().body();
+    return StripeFields.parse(text.getBytes(UTF_8));
   }
 
   /** All payments that were created since a time. Unlike a search, a list is never behind. */
@@ -342,7 +346,7 @@ final class StripeApiClient {
             .setCreated(
                 PaymentIntentListParams.Created.builder().setGte(since.getEpochSecond()).build())
             .setLimit(PAGE);
-    return all(after -> () -> intents.list(params.setStartingAfter(after).build()));
+    return fetchAllPages(after -> () -> intents.list(params.setStartingAfter(after).build()));
   }
 
   List<Refund> refundsSince(Instant since) throws StripeException, InterruptedException {
@@ -350,15 +354,16 @@ final class StripeApiClient {
         RefundListParams.builder()
             .setCreated(RefundListParams.Created.builder().setGte(since.getEpochSecond()).build())
             .setLimit(PAGE);
-    return all(after -> () -> refunds.list(params.setStartingAfter(after).build()));
+    return fetchAllPages(after -> () -> refunds.list(params.setStartingAfter(after).build()));
   }
 
-  private <T extends HasId> List<T> all(Function<@Nullable String, Call<StripeCollection<T>>> pages)
+  private <T extends HasId> List<T> fetchAllPages(
+      Function<@Nullable String, Call<StripeCollection<T>>> pages)
       throws StripeException, InterruptedException {
     List<T> all = new ArrayList<>();
     StripeCollection<T> page;
     do {
-      page = ask(Kind.READ, pages.apply(all.isEmpty() ? null : all.getLast().getId()));
+      page = callWithRetry(Kind.READ, pages.apply(all.isEmpty() ? null : all.getLast().getId()));
       all.addAll(page.getData());
     } while (Boolean.TRUE.equals(page.getHasMore()) && !page.getData().isEmpty());
     return all;

@@ -12,7 +12,7 @@ import io.seatkeeper.server.payment.Standing.Declined;
 import io.seatkeeper.server.payment.Standing.GivenUp;
 import io.seatkeeper.server.payment.Standing.Pending;
 import io.seatkeeper.server.payment.Standing.Taken;
-import io.seatkeeper.server.payment.stripe.PaymentStatusCache.Known;
+import io.seatkeeper.server.payment.stripe.PaymentStatusCache.CachedPayment;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 final class StripeEvents {
   /** The event types that every payment causes. */
-  static final Set<String> OF_PAYMENTS =
+  static final Set<String> PAYMENT_TYPES =
       Set.of(
           "payment_intent.amount_capturable_updated",
           "payment_intent.succeeded",
@@ -40,7 +40,7 @@ final class StripeEvents {
           "payment_intent.payment_failed");
 
   /** The event types of refunds and disputes: rare, and not detected in any other way. */
-  static final Set<String> RARE =
+  static final Set<String> RARE_TYPES =
       Set.of(
           "refund.created",
           "refund.updated",
@@ -50,19 +50,19 @@ final class StripeEvents {
           "charge.dispute.closed");
 
   private static final Logger LOG = LoggerFactory.getLogger(StripeEvents.class);
-  private static final int MAX_AT_ONCE = 1_000;
+  private static final int MAX_CONCURRENT = 1_000;
   private static final int MAX_ORDERS = 10_000;
 
   private final boolean live;
   private final StripeApiClient client;
-  private final PaymentStatusCache known;
+  private final PaymentStatusCache cache;
   private final List<PaymentNews> listeners = new CopyOnWriteArrayList<>();
-  private final Semaphore slots = new Semaphore(MAX_AT_ONCE);
+  private final Semaphore slots = new Semaphore(MAX_CONCURRENT);
 
   /** Caches orders by payment ID. */
-  private final Map<String, OrderName> orders = Collections.synchronizedMap(new Latest());
+  private final Map<String, OrderName> orders = Collections.synchronizedMap(new RecentOrders());
 
-  private static final class Latest extends LinkedHashMap<String, OrderName> {
+  private static final class RecentOrders extends LinkedHashMap<String, OrderName> {
     private static final long serialVersionUID = 1L;
 
     @Override
@@ -71,19 +71,19 @@ final class StripeEvents {
     }
   }
 
-  StripeEvents(boolean live, StripeApiClient client, PaymentStatusCache known) {
+  StripeEvents(boolean live, StripeApiClient client, PaymentStatusCache cache) {
     this.live = live;
     this.client = client;
-    this.known = known;
+    this.cache = cache;
   }
 
-  Listening tell(PaymentNews news) {
+  Listening addListener(PaymentNews news) {
     listeners.add(news);
     return () -> listeners.remove(news);
   }
 
   /** Handles an event in the background. {@link MissedWebhookPoller} finds any that are dropped. */
-  void take(StripeFields event) {
+  void handleAsync(StripeFields event) {
     if (!slots.tryAcquire()) {
       return;
     }
@@ -92,7 +92,7 @@ final class StripeEvents {
         .start(
             () -> {
               try {
-                follow(event);
+                handle(event);
               } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
               } catch (StripeException | RuntimeException e) {
@@ -107,44 +107,44 @@ final class StripeEvents {
   }
 
   /** Handles an event. An exception means that it must be retried. */
-  void follow(StripeFields event) throws StripeException, InterruptedException {
+  void handle(StripeFields event) throws StripeException, InterruptedException {
     String type = event.text("type");
-    StripeFields about = event.in("data").in("object");
+    StripeFields object = event.object("data").object("object");
     if (event.isTrue("livemode") != live) {
       return;
     }
-    if (OF_PAYMENTS.contains(type)) {
-      payment(about);
-    } else if (type.startsWith("refund.") && hasEnded(event)) {
-      refund(about);
+    if (PAYMENT_TYPES.contains(type)) {
+      onPayment(object);
+    } else if (type.startsWith("refund.") && isRefundFinished(event)) {
+      onRefund(object);
     } else if (type.startsWith("charge.dispute.")) {
-      dispute(about);
+      onDispute(object);
     }
   }
 
-  private void payment(StripeFields intent) {
-    StripeFields metadata = intent.in("metadata");
+  private void onPayment(StripeFields intent) {
+    StripeFields metadata = intent.object("metadata");
     OrderName its = orderOf(metadata);
     OrderName order =
         its == null ? null : its.withDifference(metadata.text(StripeApiClient.DIFFERENCE));
-    Standing seen = standing(intent);
+    Standing seen = paymentStatus(intent);
     if (order == null || seen instanceof Pending) {
       return;
     }
-    Known before = known.of(order);
+    CachedPayment before = cache.get(order);
     String payment = intent.text("id");
     if (before != null && before.payment().equals(payment)) {
-      if (seen.equals(before.standing()) || isOver(before.standing())) {
+      if (seen.equals(before.standing()) || isFinal(before.standing())) {
         return;
       }
-      known.doubt(order, payment);
+      cache.invalidate(order, payment);
     } else if (before == null) {
-      known.doubt(order, payment);
+      cache.invalidate(order, payment);
     }
     listeners.forEach(listener -> listener.payment(order, seen));
   }
 
-  private static Standing standing(StripeFields intent) {
+  private static Standing paymentStatus(StripeFields intent) {
     String payment = intent.text("id");
     return switch (intent.text("status")) {
       case "requires_capture" -> new Authorised(payment);
@@ -156,7 +156,7 @@ final class StripeEvents {
     };
   }
 
-  private static boolean isOver(@Nullable Standing standing) {
+  private static boolean isFinal(@Nullable Standing standing) {
     return !(standing == null || standing instanceof Authorised);
   }
 
@@ -168,15 +168,15 @@ final class StripeEvents {
   }
 
   /** Ignores a refund's many other updates, which move no money. */
-  private static boolean hasEnded(StripeFields event) {
-    StripeFields data = event.in("data");
+  private static boolean isRefundFinished(StripeFields event) {
+    StripeFields data = event.object("data");
     boolean changed =
-        !data.has("previous_attributes") || data.in("previous_attributes").has("status");
-    return changed && !data.in("object").text("status").equals("pending");
+        !data.has("previous_attributes") || data.object("previous_attributes").has("status");
+    return changed && !data.object("object").text("status").equals("pending");
   }
 
-  private void refund(StripeFields refund) throws StripeException, InterruptedException {
-    String payment = refund.reference("payment_intent");
+  private void onRefund(StripeFields refund) throws StripeException, InterruptedException {
+    String payment = refund.objectId("payment_intent");
     OrderName order = orderOf(payment);
     if (order != null) {
       for (PaymentNews listener : listeners) {
@@ -196,7 +196,7 @@ final class StripeEvents {
     }
     Map<String, String> metadata;
     try {
-      metadata = client.read(payment).getMetadata();
+      metadata = client.fetchPayment(payment).getMetadata();
     } catch (InvalidRequestException e) {
       LOG.info("A Stripe event refers to {}, which Stripe cannot find: {}", payment, e.getCode());
       return null;
@@ -208,27 +208,27 @@ final class StripeEvents {
     return order;
   }
 
-  private void dispute(StripeFields dispute) throws StripeException, InterruptedException {
-    String payment = dispute.reference("payment_intent");
+  private void onDispute(StripeFields dispute) throws StripeException, InterruptedException {
+    String payment = dispute.objectId("payment_intent");
     OrderName order = orderOf(payment);
     if (order == null) {
       return;
     }
     String currency = dispute.text("currency").toUpperCase(Locale.ROOT);
-    Dispute.State state = state(dispute.text("status"));
-    Long dueBy = dispute.in("evidence_details").number("due_by");
-    Dispute told =
+    Dispute.State state = disputeState(dispute.text("status"));
+    Long dueBy = dispute.object("evidence_details").number("due_by");
+    Dispute parsed =
         new Dispute(
             dispute.text("id"),
             payment,
             state,
             dispute.text("reason"),
-            StripeAmount.minorUnits(currency, orZero(dispute.number("amount"))),
+            StripeAmount.toMinorUnits(currency, orZero(dispute.number("amount"))),
             currency,
             TimeUnit.SECONDS.toMillis(orZero(dispute.number("created"))),
             dueBy == null || state != Dispute.State.OPEN ? null : TimeUnit.SECONDS.toMillis(dueBy));
     for (PaymentNews listener : listeners) {
-      listener.dispute(order, told);
+      listener.dispute(order, parsed);
     }
   }
 
@@ -237,7 +237,7 @@ final class StripeEvents {
   }
 
   /** A closed inquiry costs nothing. An unknown status counts as open, so that staff review it. */
-  private static Dispute.State state(String status) {
+  private static Dispute.State disputeState(String status) {
     return switch (status) {
       case "under_review", "warning_under_review" -> Dispute.State.ANSWERED;
       case "won", "warning_closed", "prevented" -> Dispute.State.WON;

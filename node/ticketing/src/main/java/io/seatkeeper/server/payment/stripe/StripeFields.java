@@ -17,9 +17,9 @@ record StripeFields(Map<?, ?> fields) {
    *
    * @throws IllegalArgumentException if the text is not one
    */
-  static StripeFields of(byte[] text) {
+  static StripeFields parse(byte[] text) {
     try {
-      if (Json.lenient(Object.class).fromJson(text) instanceof Map<?, ?> fields) {
+      if (Json.lenientType(Object.class).fromJson(text) instanceof Map<?, ?> fields) {
         return new StripeFields(fields);
       }
     } catch (JsonException | IllegalStateException e) {
@@ -34,8 +34,8 @@ record StripeFields(Map<?, ?> fields) {
   }
 
   /** The ID in a field that holds either an ID or the expanded object. */
-  String reference(String name) {
-    return has(name) && text(name).isEmpty() ? in(name).text("id") : text(name);
+  String objectId(String name) {
+    return has(name) && text(name).isEmpty() ? object(name).text("id") : text(name);
   }
 
   /** A whole number; null where it has none. */
@@ -48,7 +48,7 @@ record StripeFields(Map<?, ?> fields) {
   }
 
   /** The object in a field; an empty one if it is absent. */
-  StripeFields in(String name) {
+  StripeFields object(String name) {
     return new StripeFields(fields.get(name) instanceof Map<?, ?> inner ? inner : Map.of());
   }
 
@@ -57,7 +57,7 @@ record StripeFields(Map<?, ?> fields) {
   }
 
   /** The objects of a list. */
-  List<StripeFields> all(String name) {
+  List<StripeFields> objects(String name) {
     List<StripeFields> all = new ArrayList<>();
     for (Object item : fields.get(name) instanceof List<?> items ? items : List.of()) {
       if (item instanceof Map<?, ?> inner) {

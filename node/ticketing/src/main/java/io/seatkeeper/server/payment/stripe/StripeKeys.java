@@ -18,9 +18,9 @@ import java.util.Map;
  *
  * @param secret for the node: a secret or restricted key
  * @param publishable for the buyers' pages
- * @param signing the webhook signing secrets; empty if there is no webhook
+ * @param signingSecrets the webhook signing secrets; empty if there is no webhook
  */
-public record StripeKeys(String secret, String publishable, List<String> signing) {
+public record StripeKeys(String secret, String publishable, List<String> signingSecrets) {
   private static final String SECRET = "secret";
   private static final String PUBLISHABLE = "publishable";
   private static final String WEBHOOK = "webhook";
@@ -29,15 +29,15 @@ public record StripeKeys(String secret, String publishable, List<String> signing
   private static final String TEST = "_test_";
 
   public StripeKeys {
-    check(SECRET, secret, "sk", "rk");
-    check(PUBLISHABLE, publishable, "pk");
+    checkPrefix(SECRET, secret, "sk", "rk");
+    checkPrefix(PUBLISHABLE, publishable, "pk");
     if (secret.contains(LIVE) != publishable.contains(LIVE)) {
       throw new IllegalArgumentException(
           "One key is for live mode and the other for test mode. Copy both from the same place in"
               + " Stripe's Dashboard.");
     }
-    signing = List.copyOf(signing);
-    if (!signing.stream().allMatch(each -> each.startsWith(SIGNING))) {
+    signingSecrets = List.copyOf(signingSecrets);
+    if (!signingSecrets.stream().allMatch(each -> each.startsWith(SIGNING))) {
       throw new IllegalArgumentException(
           "A webhook's secret must begin with "
               + SIGNING
@@ -50,7 +50,7 @@ public record StripeKeys(String secret, String publishable, List<String> signing
     this(secret, publishable, List.of());
   }
 
-  private static void check(String name, String key, String... kinds) {
+  private static void checkPrefix(String name, String key, String... kinds) {
     for (String kind : kinds) {
       if (key.startsWith(kind + LIVE) || key.startsWith(kind + TEST)) {
         return;
@@ -82,7 +82,7 @@ public record StripeKeys(String secret, String publishable, List<String> signing
   public static StripeKeys read(Path file) throws IOException {
     Map<String, List<String>> read = new HashMap<>();
     int number = 0;
-    for (String line : lines(file)) {
+    for (String line : readLines(file)) {
       number++;
       String text = line.replace("\uFEFF", "").strip();
       if (text.isEmpty() || text.startsWith("#")) {
@@ -97,13 +97,15 @@ public record StripeKeys(String secret, String publishable, List<String> signing
                 + " is not valid. Each line must have a name (secret, publishable or webhook) and a"
                 + " key, such as \"secret: sk_live_...\".");
       }
-      read.computeIfAbsent(name, _ -> new ArrayList<>()).add(unquoted(text.substring(colon + 1)));
+      read.computeIfAbsent(name, _ -> new ArrayList<>()).add(unquote(text.substring(colon + 1)));
     }
     return new StripeKeys(
-        only(read, SECRET), only(read, PUBLISHABLE), read.getOrDefault(WEBHOOK, List.of()));
+        singleValue(read, SECRET),
+        singleValue(read, PUBLISHABLE),
+        read.getOrDefault(WEBHOOK, List.of()));
   }
 
-  private static List<String> lines(Path file) throws IOException {
+  private static List<String> readLines(Path file) throws IOException {
     try {
       return Files.readAllLines(file, UTF_8);
     } catch (MalformedInputException e) {
@@ -111,11 +113,11 @@ public record StripeKeys(String secret, String publishable, List<String> signing
     }
   }
 
-  private static String unquoted(String value) {
+  private static String unquote(String value) {
     return value.strip().replaceAll("^([\"'])(.*)\\1$", "$2");
   }
 
-  private static String only(Map<String, List<String>> read, String name) {
+  private static String singleValue(Map<String, List<String>> read, String name) {
     List<String> keys = read.getOrDefault(name, List.of());
     if (keys.size() != 1) {
       throw new IllegalArgumentException(

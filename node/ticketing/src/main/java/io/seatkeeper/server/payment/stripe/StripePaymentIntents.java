@@ -28,7 +28,7 @@ final class StripePaymentIntents {
   private static final Logger LOG = LoggerFactory.getLogger(StripePaymentIntents.class);
 
   /** A bank may take this long, and no buyer should be charged after the seats are gone. */
-  private static final long LEAST_MILLIS = 8_000;
+  private static final long MIN_REMAINING_MILLIS = 8_000;
 
   private static final String MISSING = "resource_missing";
   private static final String UNPAID = "requires_payment_method";
@@ -38,19 +38,19 @@ final class StripePaymentIntents {
   private final AccountErrorCounter counter;
   private final StripeApiClient client;
   private final StripeRefunds refunds;
-  private final PaymentStatusCache known;
+  private final PaymentStatusCache cache;
 
   StripePaymentIntents(
       Mode mode,
       AccountErrorCounter counter,
       StripeApiClient client,
       StripeRefunds refunds,
-      PaymentStatusCache known) {
+      PaymentStatusCache cache) {
     this.mode = mode;
     this.counter = counter;
     this.client = client;
     this.refunds = refunds;
-    this.known = known;
+    this.cache = cache;
   }
 
   /**
@@ -60,129 +60,128 @@ final class StripePaymentIntents {
    */
   Standing authorise(Charge charge, String begun, Card card)
       throws StripeException, InterruptedException {
-    PaymentIntent made = begun.isEmpty() ? make(charge) : client.read(begun);
-    known.doubt(charge.name(), made.getId());
+    PaymentIntent made = begun.isEmpty() ? create(charge) : client.fetchPayment(begun);
+    cache.invalidate(charge.name(), made.getId());
     boolean fresh = made.getStatus().equals(UNPAID) && made.getLastPaymentError() == null;
     boolean mayEnd = charge.name().difference().isEmpty();
-    if (fresh && mayEnd && charge.remainingMillis() < LEAST_MILLIS) {
+    if (fresh && mayEnd && charge.remainingMillis() < MIN_REMAINING_MILLIS) {
       throw NotDoneException.tooLate();
     }
     if (fresh) {
-      return pay(charge, made.getId(), card);
+      return confirm(charge, made.getId(), card);
     }
-    Standing before = learn(charge, made);
-    return before instanceof Declined ? decline(charge, made.getId()) : before;
+    Standing before = cacheStatus(charge, made);
+    return before instanceof Declined ? cancelDeclined(charge, made.getId()) : before;
   }
 
-  private PaymentIntent make(Charge charge) throws StripeException, InterruptedException {
+  private PaymentIntent create(Charge charge) throws StripeException, InterruptedException {
     try {
-      return client.make(charge);
+      return client.createPayment(charge);
     } catch (InvalidRequestException _) {
       throw NotDoneException.refused();
     }
   }
 
-  private Standing pay(Charge charge, String payment, Card card)
+  private Standing confirm(Charge charge, String payment, Card card)
       throws StripeException, InterruptedException {
     try {
       PaymentIntent confirmed = client.confirm(payment, card.number());
-      counter.knownToken();
-      return learn(charge, confirmed);
+      counter.onKnownToken();
+      return cacheStatus(charge, confirmed);
     } catch (CardException e) {
-      counter.knownToken();
+      counter.onKnownToken();
       LOG.debug("{} was declined: {}", charge.name(), e.getCode());
-      return decline(charge, payment);
+      return cancelDeclined(charge, payment);
     } catch (InvalidRequestException e) {
       if (MISSING.equals(e.getCode())) {
-        counter.unknownToken(charge.name(), e);
+        counter.onUnknownToken(charge.name(), e);
         throw NotDoneException.unknownToken();
       }
-      PaymentIntent told = intentIn(e);
+      PaymentIntent reported = intentInError(e);
       // Another node may have paid with the same token a moment ago.
-      PaymentIntent now = told == null ? client.read(payment) : told;
-      if (told != null || !now.getStatus().equals(UNPAID)) {
-        return learn(charge, now);
+      PaymentIntent now = reported == null ? client.fetchPayment(payment) : reported;
+      if (reported != null || !now.getStatus().equals(UNPAID)) {
+        return cacheStatus(charge, now);
       }
       LOG.error(
           "Stripe rejects card payment requests as invalid ({}, request {}); this may affect every"
               + " buyer",
           e.getCode(),
           e.getRequestId());
-      return decline(charge, payment);
+      return cancelDeclined(charge, payment);
     }
   }
 
   /** Cancels a declined payment: anyone with its secret could otherwise pay it hours later. */
-  private Standing decline(Charge charge, String payment)
+  private Standing cancelDeclined(Charge charge, String payment)
       throws StripeException, InterruptedException {
-    Standing after = end(charge, payment);
+    Standing after = cancel(charge, payment);
     if (!(after instanceof GivenUp)) {
       return after;
     }
     Standing declined = new Declined();
-    known.learn(charge.name(), payment, declined);
+    cache.put(charge.name(), payment, declined);
     return declined;
   }
 
-  Standing end(Charge charge, String payment) throws StripeException, InterruptedException {
+  Standing cancel(Charge charge, String payment) throws StripeException, InterruptedException {
     try {
-      return learn(charge, client.cancel(payment));
+      return cacheStatus(charge, client.cancel(payment));
     } catch (InvalidRequestException e) {
-      return learn(charge, intentOf(e, payment));
+      return cacheStatus(charge, intentAfterConflict(e, payment));
     }
   }
 
   Standing capture(Charge charge) throws StripeException, InterruptedException {
     try {
-      return learn(charge, client.capture(charge.payment()));
+      return cacheStatus(charge, client.capture(charge.payment()));
     } catch (InvalidRequestException e) {
-      return learn(charge, intentOf(e, charge.payment()));
+      return cacheStatus(charge, intentAfterConflict(e, charge.payment()));
     } catch (CardException e) {
-      return learn(charge, client.read(charge.payment()));
+      return cacheStatus(charge, client.fetchPayment(charge.payment()));
     }
   }
 
-  Standing returned(Charge charge, String payment)
-      throws StripeException, InterruptedException {
-    PaymentIntent intent = client.read(payment);
-    Standing standing = learn(charge, intent);
+  Standing refund(Charge charge, String payment) throws StripeException, InterruptedException {
+    PaymentIntent intent = client.fetchPayment(payment);
+    Standing standing = cacheStatus(charge, intent);
     if (!(standing instanceof Taken)) {
       return standing;
     }
-    String refund = refunds.whole(charge, intent);
+    String refund = refunds.refundRemainder(charge, intent);
     if (refund == null) {
       return standing;
     }
     Standing returned = new Returned(payment, refund);
-    known.learn(charge.name(), payment, returned);
+    cache.put(charge.name(), payment, returned);
     return returned;
   }
 
   /** Stripe rejects a step that comes too late, and includes the payment's state in the error. */
-  private PaymentIntent intentOf(InvalidRequestException late, String payment)
+  private PaymentIntent intentAfterConflict(InvalidRequestException late, String payment)
       throws StripeException, InterruptedException {
-    PaymentIntent now = intentIn(late);
+    PaymentIntent now = intentInError(late);
     if (now == null && !UNEXPECTED.equals(late.getCode())) {
       throw late;
     }
-    return now == null ? client.read(payment) : now;
+    return now == null ? client.fetchPayment(payment) : now;
   }
 
-  private static @Nullable PaymentIntent intentIn(InvalidRequestException late) {
+  private static @Nullable PaymentIntent intentInError(InvalidRequestException late) {
     StripeError error = late.getStripeError();
     return error == null || !UNEXPECTED.equals(error.getCode()) ? null : error.getPaymentIntent();
   }
 
-  Standing learn(Charge charge, PaymentIntent intent) {
+  Standing cacheStatus(Charge charge, PaymentIntent intent) {
     if (intent.getLivemode() != (mode == Mode.LIVE)) {
       throw new IllegalStateException("the mode of Stripe's response does not match the keys");
     }
-    Standing standing = standing(charge, intent);
-    known.learn(charge.name(), intent.getId(), standing);
+    Standing standing = statusOf(charge, intent);
+    cache.put(charge.name(), intent.getId(), standing);
     return standing;
   }
 
-  private static Standing standing(Charge charge, PaymentIntent intent) {
+  private static Standing statusOf(Charge charge, PaymentIntent intent) {
     String payment = intent.getId();
     return switch (intent.getStatus()) {
       case "requires_capture" -> new Authorised(payment);

@@ -24,7 +24,7 @@ import io.seatkeeper.server.payment.Standing;
 import io.seatkeeper.server.payment.Standing.Pending;
 import io.seatkeeper.server.payment.Standing.Unknown;
 import io.seatkeeper.server.payment.UnansweredException;
-import io.seatkeeper.server.payment.stripe.PaymentStatusCache.Known;
+import io.seatkeeper.server.payment.stripe.PaymentStatusCache.CachedPayment;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -43,8 +43,8 @@ import org.slf4j.LoggerFactory;
 public final class StripeProvider implements PaymentProvider {
   private static final Logger LOG = LoggerFactory.getLogger(StripeProvider.class);
 
-  private static final long PATIENCE_MILLIS = 5_000;
-  private static final long HURRY_MILLIS = 180_000;
+  private static final long MAX_BACKLOG_MILLIS = 5_000;
+  private static final long URGENT_MILLIS = 180_000;
   private static final String TOKEN = "ctoken_";
   private static final String PAYMENT = "pi_";
   private static final Set<String> DISPUTED = Set.of("charge_disputed", "refund_disputed_payment");
@@ -57,11 +57,11 @@ public final class StripeProvider implements PaymentProvider {
   private final StripeApiClient client;
   private final StripeRefunds refunds;
   private final StripePaymentIntents intents;
-  private final PaymentStatusCache known = new PaymentStatusCache();
+  private final PaymentStatusCache cache = new PaymentStatusCache();
   private final StaleAuthorisationSweep sweep;
   private final StripeEvents events;
-  private final MissedWebhookPoller missed;
-  private final List<String> signing;
+  private final MissedWebhookPoller poller;
+  private final List<String> signingSecrets;
   private volatile Lookout lookout = Lookout.ALWAYS;
 
   public StripeProvider(StripeSettings settings, Scheduler scheduler) {
@@ -77,13 +77,13 @@ public final class StripeProvider implements PaymentProvider {
         new StripeApiClient(
             settings.keys(), settings.api(), settings.callsPerSecond(), clock, counter);
     this.refunds = new StripeRefunds(client);
-    this.intents = new StripePaymentIntents(mode, counter, client, refunds, known);
+    this.intents = new StripePaymentIntents(mode, counter, client, refunds, cache);
     this.sweep =
-        new StaleAuthorisationSweep(client, known, settings.sweepEvery(), () -> lookout, scheduler);
-    this.events = new StripeEvents(mode == Mode.LIVE, client, known);
-    this.missed =
+        new StaleAuthorisationSweep(client, cache, settings.sweepEvery(), () -> lookout, scheduler);
+    this.events = new StripeEvents(mode == Mode.LIVE, client, cache);
+    this.poller =
         new MissedWebhookPoller(client, events, settings.eventsEvery(), () -> lookout, scheduler);
-    this.signing = settings.keys().signing();
+    this.signingSecrets = settings.keys().signingSecrets();
   }
 
   /**
@@ -100,13 +100,14 @@ public final class StripeProvider implements PaymentProvider {
             ? new Providers(Providers.builtIn(scheduler.time()).test(), provider)
             : new Providers(provider, null);
     // A bank may take its time, and buyers approve with their phones.
-    return PaymentSettings.with(providers).answeredWithin(StripeApiClient.ANSWER);
+    return PaymentSettings.with(providers).answeredWithin(StripeApiClient.STEP_TIMEOUT);
   }
 
   /** Creates a provider for keys that the owner entered at run time. */
-  public static ProviderChoice.Chosen chosen(StripeSettings settings, Scheduler scheduler) {
-    return new ProviderChoice.Chosen(
-        new StripeProvider(settings, scheduler), StripeApiClient.ANSWER);
+  public static ProviderChoice.Selection createSelection(
+      StripeSettings settings, Scheduler scheduler) {
+    return new ProviderChoice.Selection(
+        new StripeProvider(settings, scheduler), StripeApiClient.STEP_TIMEOUT);
   }
 
   @Override
@@ -119,25 +120,25 @@ public final class StripeProvider implements PaymentProvider {
 
   @Override
   public @Nullable String amountFault(String currency, long amount) {
-    return StripeAmount.fault(currency, amount);
+    return StripeAmount.validate(currency, amount);
   }
 
   @FunctionalInterface
-  private interface Asked<T> {
-    T now() throws StripeException, InterruptedException;
+  private interface StripeCall<T> {
+    T execute() throws StripeException, InterruptedException;
   }
 
   /** Runs a call. Any Stripe error invalidates the cached status. */
-  private <T> T ask(Charge charge, Asked<T> asked) throws InterruptedException {
+  private <T> T callStripe(Charge charge, StripeCall<T> call) throws InterruptedException {
     if (charge.mode() != mode) {
       throw new IllegalArgumentException(
           "keys for " + mode + " cannot be used for " + charge.name());
     }
     try {
-      return asked.now();
+      return call.execute();
     } catch (StripeException e) {
-      Known before = known.of(charge.name());
-      known.doubt(charge.name(), before == null ? charge.payment() : before.payment());
+      CachedPayment before = cache.get(charge.name());
+      cache.invalidate(charge.name(), before == null ? charge.payment() : before.payment());
       if (DISPUTED.contains(String.valueOf(e.getCode()))) {
         throw NotDoneException.disputed();
       }
@@ -149,12 +150,12 @@ public final class StripeProvider implements PaymentProvider {
   /**
    * Runs a call that a user waits for. A wrong key is a definite rejection, not an unknown outcome.
    */
-  private <T> T order(Charge charge, Asked<T> asked) throws InterruptedException {
-    return ask(
+  private <T> T callStripeForUser(Charge charge, StripeCall<T> call) throws InterruptedException {
+    return callStripe(
         charge,
         () -> {
           try {
-            return asked.now();
+            return call.execute();
           } catch (AuthenticationException _) {
             throw NotDoneException.refused();
           }
@@ -173,47 +174,49 @@ public final class StripeProvider implements PaymentProvider {
 
   @Override
   public Standing authorise(Charge charge, Card card) throws InterruptedException {
-    String fault = StripeAmount.fault(charge.currency(), charge.amount());
+    String fault = StripeAmount.validate(charge.currency(), charge.amount());
     if (fault != null) {
-      counter.price(charge.name(), fault);
+      counter.onInvalidPrice(charge.name(), fault);
       throw NotDoneException.refused();
     }
-    Known its = known.of(charge.name());
+    CachedPayment its = cache.get(charge.name());
     if (its != null && its.standing() != null) {
       return its.standing();
     }
     String begun = its == null ? "" : its.payment();
-    if (client.waitMillis() > patienceMillis(charge)) {
-      known.doubt(charge.name(), begun);
+    if (client.waitMillis() > maxBacklogMillis(charge)) {
+      cache.invalidate(charge.name(), begun);
       return new Pending();
     }
-    return order(charge, () -> intents.authorise(charge, begun, card));
+    return callStripeForUser(charge, () -> intents.authorise(charge, begun, card));
   }
 
   /**
    * The longest rate-limit backlog that a buyer joins: an abandoned call still uses its slot. Other
    * buyers retry in a second, and orders that expire soon get in first.
    */
-  private static long patienceMillis(Charge charge) {
-    return charge.remainingMillis() < HURRY_MILLIS ? 2 * PATIENCE_MILLIS : PATIENCE_MILLIS;
+  private static long maxBacklogMillis(Charge charge) {
+    return charge.remainingMillis() < URGENT_MILLIS ? 2 * MAX_BACKLOG_MILLIS : MAX_BACKLOG_MILLIS;
   }
 
   @Override
   public Standing capture(Charge charge) throws InterruptedException {
-    return ask(charge, () -> intents.capture(charge));
+    return callStripe(charge, () -> intents.capture(charge));
   }
 
   @Override
   public Standing giveUp(Charge charge) throws InterruptedException {
-    String payment = paymentOf(charge);
-    return payment.isEmpty() ? new Unknown() : ask(charge, () -> intents.end(charge, payment));
+    String payment = paymentIdOf(charge);
+    return payment.isEmpty()
+        ? new Unknown()
+        : callStripe(charge, () -> intents.cancel(charge, payment));
   }
 
   /**
    * Returns Stripe's ID of the order's payment; empty if there is none, or the shop collected it.
    */
-  private String paymentOf(Charge charge) {
-    Known its = known.of(charge.name());
+  private String paymentIdOf(Charge charge) {
+    CachedPayment its = cache.get(charge.name());
     if (its != null && !its.payment().isEmpty()) {
       return its.payment();
     }
@@ -222,40 +225,42 @@ public final class StripeProvider implements PaymentProvider {
 
   @Override
   public Standing find(Charge charge) throws InterruptedException {
-    Known its = known.of(charge.name());
+    CachedPayment its = cache.get(charge.name());
     if (its != null && its.standing() != null) {
       return its.standing();
     }
-    String payment = paymentOf(charge);
+    String payment = paymentIdOf(charge);
     return payment.isEmpty()
         ? new Unknown()
-        : ask(charge, () -> intents.learn(charge, client.read(payment)));
+        : callStripe(charge, () -> intents.cacheStatus(charge, client.fetchPayment(payment)));
   }
 
   @Override
   public Standing refund(Charge charge) throws InterruptedException {
-    String payment = paymentOf(charge);
-    return payment.isEmpty() ? new Unknown() : order(charge, () -> intents.returned(charge, payment));
+    String payment = paymentIdOf(charge);
+    return payment.isEmpty()
+        ? new Unknown()
+        : callStripeForUser(charge, () -> intents.refund(charge, payment));
   }
 
   @Override
   public @Nullable PartRefund refundPart(Charge charge, long amount, Set<String> known)
       throws InterruptedException {
     String payment = charge.payment();
-    if (!payment.startsWith(PAYMENT) || !StripeAmount.canReturn(charge.currency(), amount)) {
+    if (!payment.startsWith(PAYMENT) || !StripeAmount.canRefund(charge.currency(), amount)) {
       return null;
     }
-    return order(charge, () -> refunds.part(charge, amount, known));
+    return callStripeForUser(charge, () -> refunds.refundPart(charge, amount, known));
   }
 
   @Override
   public Duration pace() {
-    return client.pace();
+    return client.paymentInterval();
   }
 
   @Override
   public boolean isBegun(Charge charge) {
-    return known.of(charge.name()) != null;
+    return cache.get(charge.name()) != null;
   }
 
   /** A payment's client secret begins with its ID. */
@@ -265,10 +270,11 @@ public final class StripeProvider implements PaymentProvider {
       return;
     }
     try {
-      PaymentIntent shown = client.read(approval.substring(0, approval.indexOf("_secret_")));
+      PaymentIntent shown =
+          client.fetchPayment(approval.substring(0, approval.indexOf("_secret_")));
       Map<String, String> names = shown.getMetadata();
       if (names != null && charge.idempotencyId().equals(names.get(StripeApiClient.PAYMENT))) {
-        intents.learn(charge, shown);
+        intents.cacheStatus(charge, shown);
       }
     } catch (StripeException e) {
       LOG.debug(
@@ -285,13 +291,13 @@ public final class StripeProvider implements PaymentProvider {
 
   @Override
   public Listening listen(Consumer<OrderName> listener) {
-    return sweep.tell(listener);
+    return sweep.start(listener);
   }
 
   @Override
   public Listening listen(PaymentNews news) {
-    Listening told = events.tell(news);
-    Listening read = missed.start();
+    Listening told = events.addListener(news);
+    Listening read = poller.start();
     return () -> {
       read.close();
       told.close();
@@ -302,12 +308,12 @@ public final class StripeProvider implements PaymentProvider {
   public @Nullable String hear(Function<String, @Nullable String> header, byte[] body) {
     String signature = header.apply(StripeSignature.HEADER);
     long nowSeconds = TimeUnit.MILLISECONDS.toSeconds(time.millis());
-    String fault = StripeSignature.fault(signature, body, signing, nowSeconds);
+    String fault = StripeSignature.verify(signature, body, signingSecrets, nowSeconds);
     if (fault != null) {
       return fault;
     }
     try {
-      events.take(StripeFields.of(body));
+      events.handleAsync(StripeFields.parse(body));
     } catch (IllegalArgumentException e) {
       LOG.warn("A message signed by Stripe is not a valid event: {}", e.getMessage());
     }
@@ -319,13 +325,13 @@ public final class StripeProvider implements PaymentProvider {
     if (!payment.startsWith(PAYMENT)) {
       return List.of();
     }
-    return ask(
+    return callStripe(
         charge,
         () -> {
-          List<MadeRefund> made = refunds.all(payment, charge.currency());
+          List<MadeRefund> made = refunds.list(payment, charge.currency());
           if (made.stream().anyMatch(refund -> refund.state() == MadeRefund.State.FAILED)) {
             // It may be known as returned.
-            known.doubt(charge.name(), payment);
+            cache.invalidate(charge.name(), payment);
           }
           return made;
         });

@@ -14,44 +14,44 @@ final class StripeRateLimiter {
    */
   private static final double MAX_SHARE = 0.96;
 
-  private static final double LEAST_SHARE = 0.05;
+  private static final double MIN_SHARE = 0.05;
 
   /** The rate increase after a window without rejections, as a share of the maximum. */
-  private static final double FASTER = 0.03;
+  private static final double INCREASE_SHARE = 0.03;
 
   /** The rate at most halves in one step, because a window may be bad by chance. */
-  private static final double SLOWEST = 0.5;
+  private static final double MIN_DECREASE_FACTOR = 0.5;
 
   /** A window has at least this many calls, and lasts at least a second. */
-  private static final int LEAST_CALLS = 10;
+  private static final int MIN_WINDOW_CALLS = 10;
 
   private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private final double most;
+  private final double maxPerSecond;
   private final PaymentClock clock;
   private double perSecond;
   private long nextNanos;
-  private long whileNanos;
-  private int answered;
-  private int refused;
+  private long windowStartNanos;
+  private int responses;
+  private int rejections;
 
   StripeRateLimiter(int callsPerSecond, PaymentClock clock) {
-    this.most = MAX_SHARE * callsPerSecond;
+    this.maxPerSecond = MAX_SHARE * callsPerSecond;
     this.clock = clock;
-    this.perSecond = most;
+    this.perSecond = maxPerSecond;
     this.nextNanos = clock.nanos();
-    this.whileNanos = nextNanos;
+    this.windowStartNanos = nextNanos;
   }
 
   /** Waits for a slot, in order of arrival. */
   void await() throws InterruptedException {
-    clock.pause(turn());
+    clock.pause(reserveSlot());
   }
 
-  private synchronized long turn() {
+  private synchronized long reserveSlot() {
     long now = clock.nanos();
     long mine = nextNanos - now > 0 ? nextNanos : now;
-    nextNanos = mine + everyNanos();
+    nextNanos = mine + intervalNanos();
     return mine - now;
   }
 
@@ -60,25 +60,26 @@ final class StripeRateLimiter {
     return Math.max(0, TimeUnit.NANOSECONDS.toMillis(nextNanos - clock.nanos()));
   }
 
-  synchronized long everyNanos() {
+  synchronized long intervalNanos() {
     return (long) (SECOND_NANOS / perSecond);
   }
 
   /** Records whether a call was rate-limited, and adjusts the rate at the end of a window. */
-  synchronized void learn(boolean tooMany) {
-    answered++;
-    refused += tooMany ? 1 : 0;
+  synchronized void recordResponse(boolean tooMany) {
+    responses++;
+    rejections += tooMany ? 1 : 0;
     long now = clock.nanos();
-    if (answered < LEAST_CALLS || now - whileNanos < SECOND_NANOS) {
+    if (responses < MIN_WINDOW_CALLS || now - windowStartNanos < SECOND_NANOS) {
       return;
     }
-    double share = (double) refused / answered;
+    double share = (double) rejections / responses;
     perSecond =
-        refused == 0
-            ? Math.min(most, perSecond + FASTER * most)
-            : Math.max(LEAST_SHARE * most, perSecond * Math.max(SLOWEST, 1 - share));
-    whileNanos = now;
-    answered = 0;
-    refused = 0;
+        rejections == 0
+            ? Math.min(maxPerSecond, perSecond + INCREASE_SHARE * maxPerSecond)
+            : Math.max(
+                MIN_SHARE * maxPerSecond, perSecond * Math.max(MIN_DECREASE_FACTOR, 1 - share));
+    windowStartNanos = now;
+    responses = 0;
+    rejections = 0;
   }
 }

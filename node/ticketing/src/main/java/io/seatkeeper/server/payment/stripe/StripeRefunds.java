@@ -22,58 +22,62 @@ final class StripeRefunds {
   /**
    * Refunds the remainder of a payment. Returns the refund's ID; null while any refund is pending.
    */
-  @Nullable String whole(Charge charge, PaymentIntent intent)
+  @Nullable String refundRemainder(Charge charge, PaymentIntent intent)
       throws StripeException, InterruptedException {
-    List<Refund> all = client.refunds(intent.getId());
+    List<Refund> all = client.listRefunds(intent.getId());
     List<Refund> made =
-        new ArrayList<>(all.stream().filter(one -> !is(one, "failed", "canceled")).toList());
+        new ArrayList<>(all.stream().filter(one -> !hasStatus(one, "failed", "canceled")).toList());
     // Somebody may have returned a part in Stripe's Dashboard.
     if (made.stream().mapToLong(Refund::getAmount).sum() < intent.getAmount()) {
       int failed = all.size() - made.size();
       String key = charge.idempotencyId() + ":refund:" + failed;
       made.addFirst(client.refund(intent.getId(), key));
     }
-    return made.stream().allMatch(refund -> is(refund, "succeeded"))
+    return made.stream().allMatch(refund -> hasStatus(refund, "succeeded"))
         ? made.getFirst().getId()
         : null;
   }
 
   /** Refunds part of a payment, or returns an existing refund that the order does not know. */
-  PartRefund part(Charge charge, long amount, Set<String> known)
+  PartRefund refundPart(Charge charge, long amount, Set<String> known)
       throws StripeException, InterruptedException {
-    List<Refund> before = client.refunds(charge.payment());
+    List<Refund> before = client.listRefunds(charge.payment());
     Refund refund =
         before.stream()
-            .filter(one -> !is(one, "failed", "canceled") && !known.contains(one.getId()))
+            .filter(one -> !hasStatus(one, "failed", "canceled") && !known.contains(one.getId()))
             .findFirst()
             .orElse(null);
     if (refund == null) {
       String key = charge.idempotencyId() + ":part:" + before.size();
-      refund = client.refund(charge.payment(), StripeAmount.of(charge.currency(), amount), key);
+      refund =
+          client.refund(
+              charge.payment(), StripeAmount.fromMinorUnits(charge.currency(), amount), key);
     }
     return new PartRefund(
         refund.getId(),
-        StripeAmount.minorUnits(charge.currency(), refund.getAmount()),
-        is(refund, "succeeded"));
+        StripeAmount.toMinorUnits(charge.currency(), refund.getAmount()),
+        hasStatus(refund, "succeeded"));
   }
 
-  List<MadeRefund> all(String payment, String currency)
+  List<MadeRefund> list(String payment, String currency)
       throws StripeException, InterruptedException {
-    return client.refunds(payment).stream().map(refund -> made(refund, currency)).toList();
+    return client.listRefunds(payment).stream()
+        .map(refund -> toMadeRefund(refund, currency))
+        .toList();
   }
 
-  static MadeRefund made(Refund refund, String currency) {
+  static MadeRefund toMadeRefund(Refund refund, String currency) {
     MadeRefund.State state =
-        is(refund, "succeeded")
+        hasStatus(refund, "succeeded")
             ? MadeRefund.State.RETURNED
-            : is(refund, "failed", "canceled")
+            : hasStatus(refund, "failed", "canceled")
                 ? MadeRefund.State.FAILED
                 : MadeRefund.State.UNDER_WAY;
     return new MadeRefund(
-        refund.getId(), StripeAmount.minorUnits(currency, refund.getAmount()), state);
+        refund.getId(), StripeAmount.toMinorUnits(currency, refund.getAmount()), state);
   }
 
-  private static boolean is(Refund refund, String... words) {
-    return List.of(words).contains(refund.getStatus());
+  private static boolean hasStatus(Refund refund, String... statuses) {
+    return List.of(statuses).contains(refund.getStatus());
   }
 }

@@ -46,7 +46,7 @@ public record StripeSettings(
   }
 
   /** A copy with a different interval for polling missed events. */
-  public StripeSettings readingEvents(Duration other) {
+  public StripeSettings withEventPollInterval(Duration other) {
     return new StripeSettings(keys, api, script, callsPerSecond, sweepEvery, other);
   }
 
@@ -65,10 +65,10 @@ public record StripeSettings(
   }
 
   /** A copy that uses a fake in place of Stripe; unchanged for an empty URL. */
-  public StripeSettings answeredBy(String standIn) {
+  public StripeSettings withFake(String standIn) {
     return standIn.isEmpty()
         ? this
-        : at(standIn, standIn + "/stripe.js").readingEvents(STAND_IN_EVENTS_EVERY);
+        : at(standIn, standIn + "/stripe.js").withEventPollInterval(STAND_IN_EVENTS_EVERY);
   }
 
   /** A copy with other URLs, such as those of a fake in tests. */

@@ -28,7 +28,7 @@ final class StripeSignature {
    * @param header such as {@code t=1790000000,v1=5257…}; may hold several signatures
    * @param body the raw bytes: reformatted JSON has a different signature
    */
-  static @Nullable String fault(
+  static @Nullable String verify(
       @Nullable String header, byte[] body, List<String> secrets, long nowSeconds) {
     if (secrets.isEmpty()) {
       return "This node has no signing secret. Add it to the Stripe keys file as webhook.";

@@ -42,7 +42,8 @@ public final class StripeStatement {
    *
    * @throws IOException when Stripe does not respond, or rejects the key
    */
-  public static List<ProviderPayment> since(StripeSettings settings, Instant since, TimeSource time)
+  public static List<ProviderPayment> paymentsSince(
+      StripeSettings settings, Instant since, TimeSource time)
       throws IOException, InterruptedException {
     StripeApiClient client =
         new StripeApiClient(
@@ -75,18 +76,18 @@ public final class StripeStatement {
                     Refund::getPaymentIntent, LinkedHashMap::new, Collectors.toList()));
     for (Map.Entry<String, List<Refund>> ofPayment : refunds.entrySet()) {
       if (!intents.containsKey(ofPayment.getKey())) {
-        intents.put(ofPayment.getKey(), client.read(ofPayment.getKey()));
-        ofPayment.setValue(client.refunds(ofPayment.getKey()));
+        intents.put(ofPayment.getKey(), client.fetchPayment(ofPayment.getKey()));
+        ofPayment.setValue(client.listRefunds(ofPayment.getKey()));
       }
     }
     List<ProviderPayment> payments = new ArrayList<>();
     for (PaymentIntent intent : intents.values()) {
-      OrderName order = StaleAuthorisationSweep.nameOf(intent);
+      OrderName order = StaleAuthorisationSweep.orderNameOf(intent);
       if (order != null && intent.getStatus().equals("succeeded")) {
         String currency = intent.getCurrency().toUpperCase(Locale.ROOT);
         long refunded =
             refunds.getOrDefault(intent.getId(), List.of()).stream()
-                .map(refund -> StripeRefunds.made(refund, currency))
+                .map(refund -> StripeRefunds.toMadeRefund(refund, currency))
                 .filter(refund -> refund.state() != MadeRefund.State.FAILED)
                 .mapToLong(MadeRefund::amount)
                 .sum();
@@ -96,7 +97,7 @@ public final class StripeStatement {
                 intent.getId(),
                 Instant.ofEpochSecond(intent.getCreated()),
                 currency,
-                StripeAmount.minorUnits(currency, intent.getAmount()),
+                StripeAmount.toMinorUnits(currency, intent.getAmount()),
                 refunded));
       }
     }

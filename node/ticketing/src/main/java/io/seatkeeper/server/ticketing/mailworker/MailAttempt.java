@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 @Json
 public record MailAttempt(
     String to, SmtpClient.Delivery delivery, String reason, @Nullable NotifiedState told) {
-  public static MailAttempt of(EmailMessage email, SmtpClient.Answer answer) {
-    return new MailAttempt(email.to(), answer.delivery(), answer.reason(), email.told());
+  public static MailAttempt of(EmailMessage email, SmtpClient.SendResult answer) {
+    return new MailAttempt(email.to(), answer.delivery(), answer.reason(), email.notifiedState());
   }
 
   public boolean isThrottled() {
-    return new SmtpClient.Answer(delivery, reason).isThrottled();
+    return new SmtpClient.SendResult(delivery, reason).isThrottled();
   }
 }

@@ -51,9 +51,9 @@ public final class MailConnection {
   public boolean isDelegated(SmtpClient local) throws InterruptedException {
     suspect = null;
     if (time.nanos() - usedNanos > IDLE_NANOS) {
-      moveTo(null, local);
+      moveToWorker(null, local);
     } else if (mailsInTurn >= MAILS_PER_TURN) {
-      moveTo(workers.leastBusy(MailWorker.KIND).orElse(null), local);
+      moveToWorker(workers.leastBusy(MailWorker.KIND).orElse(null), local);
     }
     return worker != null;
   }
@@ -74,7 +74,7 @@ public final class MailConnection {
         suspect = other;
         return null;
       }
-      used();
+      recordUse();
       return attempt;
     } catch (PeerRefusedException _) {
       return null;
@@ -88,22 +88,22 @@ public final class MailConnection {
   /** Sends an email from this node. */
   public MailAttempt send(SmtpClient local, EmailMessage email) throws InterruptedException {
     if (worker != null) {
-      moveTo(null, local);
+      moveToWorker(null, local);
     }
     MailAttempt attempt = MailAttempt.of(email, local.sendOn(number, email));
     if (suspect != null && attempt.delivery() == SmtpClient.Delivery.SENT) {
       suspect.suspend();
     }
-    used();
+    recordUse();
     return attempt;
   }
 
-  private void used() {
+  private void recordUse() {
     mailsInTurn++;
     usedNanos = time.nanos();
   }
 
-  private void moveTo(WorkerPool.@Nullable Worker next, SmtpClient local)
+  private void moveToWorker(WorkerPool.@Nullable Worker next, SmtpClient local)
       throws InterruptedException {
     WorkerPool.Worker previous = worker;
     worker = next;

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Composes and sends emails for the node that coordinates the outbox (ADR 0066). */
-public final class MailWorker implements PeerService.Work {
+public final class MailWorker implements PeerService.BlockingHandler {
   public static final String KIND = "mail";
 
   private static final JsonType<Job> JOB = Json.type(Job.class);
@@ -31,7 +31,7 @@ public final class MailWorker implements PeerService.Work {
   /**
    * An email that the coordinator has checked against its limits.
    *
-   * @param account the coordinator's {@link SmtpClient#account}
+   * @param account the coordinator's {@link SmtpClient#accountIdentity}
    * @param to the address that it has checked
    */
   @io.avaje.jsonb.Json
@@ -63,7 +63,7 @@ public final class MailWorker implements PeerService.Work {
   }
 
   @Override
-  public byte[] answer(byte[] message) throws InterruptedException {
+  public byte[] handleCall(byte[] message) throws InterruptedException {
     PeerReader request = new PeerReader(message);
     int connection = (int) request.number();
     SmtpClient client =
@@ -73,7 +73,7 @@ public final class MailWorker implements PeerService.Work {
       return NOT_SENT;
     }
     Job job = JOB.fromJson(request.bytes());
-    if (!job.account.equals(client.account())) {
+    if (!job.account.equals(client.accountIdentity())) {
       throw new PeerRefusedException("The node has different mail settings.");
     }
     EmailMessage email = compose(job.mail);

@@ -26,7 +26,7 @@ public final class EmailTexts {
     return text("mail.resoldSubject").replace("{event}", event);
   }
 
-  public String resold(String order) {
+  public String resoldNotice(String order) {
     return text("mail.resold").replace("{order}", order);
   }
 
@@ -34,7 +34,7 @@ public final class EmailTexts {
     return language;
   }
 
-  public TicketTexts ofTickets() {
+  public TicketTexts ticketTexts() {
     return new TicketTexts(texts, language);
   }
 
@@ -46,23 +46,23 @@ public final class EmailTexts {
     return text("mail.ticketsSubject").replace("{event}", event);
   }
 
-  public String tickets(String order) {
+  public String ticketsIntro(String order) {
     return text("mail.tickets").replace("{order}", order);
   }
 
-  public String attached() {
+  public String pdfAttachedNote() {
     return text("mail.attached");
   }
 
-  public String open() {
+  public String openLinkLabel() {
     return text("mail.open");
   }
 
-  public String receipt() {
+  public String receiptLinkLabel() {
     return text("mail.receipt");
   }
 
-  public String each() {
+  public String ticketLinksIntro() {
     return text("mail.each");
   }
 
@@ -70,15 +70,15 @@ public final class EmailTexts {
     return text("mail.confirmSubject").replace("{event}", event);
   }
 
-  public String confirm() {
+  public String confirmIntro() {
     return text("mail.confirm");
   }
 
-  public String confirmOpen() {
+  public String confirmLinkLabel() {
     return text("mail.confirmOpen");
   }
 
-  public String confirmNot() {
+  public String confirmIgnoreHint() {
     return text("mail.confirmNot");
   }
 
@@ -86,20 +86,20 @@ public final class EmailTexts {
     return text("mail.cancelledSubject").replace("{event}", event);
   }
 
-  public String cancelled(String order) {
+  public String cancelledNotice(String order) {
     return text("mail.cancelled").replace("{order}", order);
   }
 
-  public String calledOffSubject(String event) {
+  public String eventCancelledSubject(String event) {
     return text("mail.calledOffSubject").replace("{event}", event);
   }
 
-  public String calledOff(String order) {
+  public String eventCancelledNotice(String order) {
     return text("mail.calledOff").replace("{order}", order);
   }
 
   /** The notice that one of an order's several events is cancelled. */
-  public String calledOffPart() {
+  public String partlyCancelledNotice() {
     return text("mail.calledOffPart");
   }
 
@@ -108,7 +108,7 @@ public final class EmailTexts {
   }
 
   /** The introduction to the seats of an order that is to be paid later. */
-  public String reserved(String order, boolean changed) {
+  public String reservedIntro(String order, boolean changed) {
     return (changed ? text("mail.reservationChanged") : text("mail.reserved"))
         .replace("{order}", order);
   }
@@ -139,7 +139,7 @@ public final class EmailTexts {
     return text("mail.expiredSubject").replace("{event}", event);
   }
 
-  public String expired(String order) {
+  public String expiredNotice(String order) {
     return text("mail.expired").replace("{order}", order);
   }
 
@@ -153,7 +153,7 @@ public final class EmailTexts {
 
   /** The notice of an earlier refund, whose amount is in minor units. */
   public String refundedEarlier(long amount, String currency, int digits) {
-    return text("mail.refundedEarlier").replace("{amount}", amount(amount, currency, digits));
+    return text("mail.refundedEarlier").replace("{amount}", formatAmount(amount, currency, digits));
   }
 
   public String updatedSubject(String event) {
@@ -164,44 +164,44 @@ public final class EmailTexts {
     return text("mail.refundedSubject").replace("{event}", event);
   }
 
-  public String refunded(String order) {
+  public String refundedIntro(String order) {
     return text("mail.refunded").replace("{order}", order);
   }
 
-  public String updated(String order) {
+  public String updatedIntro(String order) {
     return text("mail.updated").replace("{order}", order);
   }
 
   /** The notice of a refund, whose amount is in minor units. */
-  public String money(long amount, String currency, int digits) {
-    return text("mail.money").replace("{amount}", amount(amount, currency, digits));
+  public String refundNotice(long amount, String currency, int digits) {
+    return text("mail.money").replace("{amount}", formatAmount(amount, currency, digits));
   }
 
   /** The notice of an outstanding amount, in minor units. */
-  public String owed(long amount, String currency, int digits) {
-    return text("mail.owed").replace("{amount}", amount(amount, currency, digits));
+  public String owedNotice(long amount, String currency, int digits) {
+    return text("mail.owed").replace("{amount}", formatAmount(amount, currency, digits));
   }
 
   /** Formats an amount given in minor units. */
-  public String amount(long amount, String currency, int digits) {
-    return ofTickets().amount(amount, currency, digits);
+  public String formatAmount(long amount, String currency, int digits) {
+    return ticketTexts().formatAmount(amount, currency, digits);
   }
 
   public String changedSubject(String event) {
     return text("mail.changedSubject").replace("{event}", event);
   }
 
-  public String changed() {
+  public String eventChangedIntro() {
     return text("mail.changed");
   }
 
   public String newStart(Instant now, Instant was, ZoneId zone) {
     return text("mail.newStart")
-        .replace("{now}", ofTickets().starts(now, zone))
-        .replace("{was}", ofTickets().starts(was, zone));
+        .replace("{now}", ticketTexts().formatStart(now, zone))
+        .replace("{was}", ticketTexts().formatStart(was, zone));
   }
 
-  public String unchanged() {
+  public String unchangedEventsIntro() {
     return text("mail.unchanged");
   }
 
@@ -213,19 +213,19 @@ public final class EmailTexts {
     return text("mail.reminder");
   }
 
-  public String lineSubject(String event) {
+  public String queueSubject(String event) {
     return text("mail.lineSubject").replace("{event}", event);
   }
 
-  public String line(String event) {
+  public String queueIntro(String event) {
     return text("mail.line").replace("{event}", event);
   }
 
-  public String lineOpen() {
+  public String queueLinkLabel() {
     return text("mail.lineOpen");
   }
 
-  public String lineNot() {
+  public String queueIgnoreHint() {
     return text("mail.lineNot");
   }
 
@@ -233,7 +233,7 @@ public final class EmailTexts {
     return text("mail.testSubject");
   }
 
-  public String test() {
+  public String testBody() {
     return text("mail.test");
   }
 
@@ -241,35 +241,37 @@ public final class EmailTexts {
     return text("mail.ordersSubject");
   }
 
-  public String orders() {
+  public String ordersIntro() {
     return text("mail.orders");
   }
 
-  public String ordersNot() {
+  public String ordersIgnoreHint() {
     return text("mail.ordersNot");
   }
 
-  public String order(String event, String order) {
+  public String orderLinkLabel(String event, String order) {
     return text("mail.order").replace("{event}", event).replace("{order}", order);
   }
 
   /** Empty parts are left out. */
-  public String place(String kind, String section, String row, String seat) {
-    TicketTexts ticketTexts = ofTickets();
+  public String formatPlace(String kind, String section, String row, String seat) {
+    TicketTexts ticketTexts = ticketTexts();
     return Stream.of(
             section,
             row.isEmpty() ? "" : ticketTexts.row() + " " + row,
-            seat.isEmpty() || kind.equals("area") ? seat : ticketTexts.place(kind) + " " + seat)
+            seat.isEmpty() || kind.equals("area")
+                ? seat
+                : ticketTexts.placeLabel(kind) + " " + seat)
         .filter(part -> !part.isEmpty())
         .collect(Collectors.joining(", "));
   }
 
   /** The total that was paid, in minor units. */
-  public String paid(long amount, String currency, int digits) {
-    return text("mail.paid").replace("{amount}", amount(amount, currency, digits));
+  public String paidNotice(long amount, String currency, int digits) {
+    return text("mail.paid").replace("{amount}", formatAmount(amount, currency, digits));
   }
 
-  public String calendar() {
+  public String calendarLinkLabel() {
     return text("shop.showCalendar");
   }
 
@@ -290,7 +292,7 @@ public final class EmailTexts {
   }
 
   /** A text of the emails to staff, such as {@code invitedSubject}. */
-  public String staff(String name, String organiser) {
+  public String staffText(String name, String organiser) {
     String text =
         switch (name) {
           case "invitedSubject" -> text("mail.staffInvitedSubject");

@@ -19,44 +19,44 @@ final class EventCalendarFeeds {
   private static final int LINE_BYTES = 75;
 
   /** The duration of an event without an end time. */
-  private static final Duration LASTS = Duration.ofHours(2);
+  private static final Duration DEFAULT_DURATION = Duration.ofHours(2);
 
   private EventCalendarFeeds() {}
 
   /** The shows that have a date, as a calendar. */
-  static byte[] calendar(List<PublicEventListing> shows, String origin) {
+  static byte[] renderCalendar(List<PublicEventListing> shows, String origin) {
     StringBuilder text = new StringBuilder();
-    line(text, "BEGIN", "VCALENDAR");
-    line(text, "VERSION", "2.0");
-    line(text, "PRODID", "-//Seatkeeper//Shows//EN");
+    appendLine(text, "BEGIN", "VCALENDAR");
+    appendLine(text, "VERSION", "2.0");
+    appendLine(text, "PRODID", "-//Seatkeeper//Shows//EN");
     for (PublicEventListing show : shows) {
       Instant starts = show.starts();
       if (starts != null) {
-        Instant ends = show.ends() == null ? starts.plus(LASTS) : show.ends();
-        line(text, "BEGIN", "VEVENT");
-        line(text, "UID", show.event() + "@" + host(origin));
-        line(text, "DTSTAMP", STAMP.format(show.changed()));
-        line(text, "SEQUENCE", sequence(show));
-        line(text, "STATUS", isCalledOff(show) ? "CANCELLED" : "CONFIRMED");
-        line(text, "DTSTART", STAMP.format(starts));
-        line(text, "DTEND", STAMP.format(ends));
-        line(text, "SUMMARY", escaped(show.name()));
-        line(text, "LOCATION", escaped(show.place().whole()));
-        line(text, "DESCRIPTION", escaped(PlainTextRenderer.of(show.text())));
-        line(text, "URL", origin + EventListingPage.path(show));
-        line(text, "END", "VEVENT");
+        Instant ends = show.ends() == null ? starts.plus(DEFAULT_DURATION) : show.ends();
+        appendLine(text, "BEGIN", "VEVENT");
+        appendLine(text, "UID", show.event() + "@" + host(origin));
+        appendLine(text, "DTSTAMP", STAMP.format(show.changed()));
+        appendLine(text, "SEQUENCE", sequenceNumber(show));
+        appendLine(text, "STATUS", isCancelled(show) ? "CANCELLED" : "CONFIRMED");
+        appendLine(text, "DTSTART", STAMP.format(starts));
+        appendLine(text, "DTEND", STAMP.format(ends));
+        appendLine(text, "SUMMARY", escapeCalendarText(show.name()));
+        appendLine(text, "LOCATION", escapeCalendarText(show.place().fullAddress()));
+        appendLine(text, "DESCRIPTION", escapeCalendarText(PlainTextRenderer.render(show.text())));
+        appendLine(text, "URL", origin + EventListingPage.eventPath(show));
+        appendLine(text, "END", "VEVENT");
       }
     }
-    line(text, "END", "VCALENDAR");
+    appendLine(text, "END", "VCALENDAR");
     return text.toString().getBytes(UTF_8);
   }
 
-  private static boolean isCalledOff(PublicEventListing show) {
+  private static boolean isCancelled(PublicEventListing show) {
     return show.sale() == PublicEventListing.Sale.CALLED_OFF;
   }
 
   /** The revision number: calendars ignore an entry with a lower one than they already have. */
-  private static String sequence(PublicEventListing show) {
+  private static String sequenceNumber(PublicEventListing show) {
     return Long.toString(Duration.between(show.created(), show.changed()).toSeconds());
   }
 
@@ -64,7 +64,7 @@ final class EventCalendarFeeds {
     return origin.replaceFirst("^https?://", "");
   }
 
-  private static String escaped(String text) {
+  private static String escapeCalendarText(String text) {
     return text.replace("\\", "\\\\")
         .replace(";", "\\;")
         .replace(",", "\\,")
@@ -73,7 +73,7 @@ final class EventCalendarFeeds {
         .replace("\n", "\\n");
   }
 
-  private static void line(StringBuilder text, String name, String value) {
+  private static void appendLine(StringBuilder text, String name, String value) {
     if (value.isEmpty()) {
       return;
     }
@@ -93,7 +93,7 @@ final class EventCalendarFeeds {
   }
 
   /** The shows as an Atom feed, the newest first. */
-  static byte[] feed(List<PublicEventListing> shows, EventListingTexts texts, String origin) {
+  static byte[] renderAtom(List<PublicEventListing> shows, EventListingTexts texts, String origin) {
     Instant changed =
         shows.stream()
             .map(PublicEventListing::changed)
@@ -107,33 +107,38 @@ final class EventCalendarFeeds {
             <id>%1$s/</id><title>%2$s</title><updated>%3$s</updated>
             <link rel="self" href="%1$s/shows.atom"/><link href="%1$s/"/>
             """
-                .formatted(xml(origin), xml(texts.text("shows.title")), changed));
+                .formatted(escapeXml(origin), escapeXml(texts.text("shows.title")), changed));
     shows.stream()
         .sorted((one, other) -> other.changed().compareTo(one.changed()))
-        .forEach(show -> xml.append(entry(show, texts, origin)));
+        .forEach(show -> xml.append(atomEntry(show, texts, origin)));
     return xml.append("</feed>\n").toString().getBytes(UTF_8);
   }
 
-  private static String entry(PublicEventListing show, EventListingTexts texts, String origin) {
+  private static String atomEntry(PublicEventListing show, EventListingTexts texts, String origin) {
     Instant starts = show.starts();
     String when =
         starts == null
             ? ""
-            : "%s, %s. ".formatted(texts.day(starts, show.zone()), texts.time(starts, show.zone()));
+            : "%s, %s. "
+                .formatted(
+                    texts.formatDay(starts, show.zone()), texts.formatTime(starts, show.zone()));
     return """
     <entry><id>%1$s</id><link href="%1$s"/><title>%2$s</title><updated>%3$s</updated>
     <author><name>%4$s</name></author><summary>%5$s</summary></entry>
     """
         .formatted(
-            xml(origin + EventListingPage.path(show)),
-            xml(show.name()),
+            escapeXml(origin + EventListingPage.eventPath(show)),
+            escapeXml(show.name()),
             show.changed(),
-            xml(show.organiser().isEmpty() ? host(origin) : show.organiser()),
-            xml((isCalledOff(show) ? texts.sale(show) + ". " : "") + when + show.place().whole()));
+            escapeXml(show.organiser().isEmpty() ? host(origin) : show.organiser()),
+            escapeXml(
+                (isCancelled(show) ? texts.saleStatus(show) + ". " : "")
+                    + when
+                    + show.place().fullAddress()));
   }
 
   /** Also replaces the control characters that XML cannot represent. */
-  private static String xml(String text) {
+  private static String escapeXml(String text) {
     return PageDocument.escape(text.replaceAll("[\\p{Cntrl}&&[^\\t\\n]]", " "));
   }
 }

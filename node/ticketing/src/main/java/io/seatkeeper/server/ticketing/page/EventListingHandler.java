@@ -21,78 +21,85 @@ final class EventListingHandler {
   private static final String LIST = "/";
   private static final String CALENDAR = "/shows.ics";
   private static final String FEED = "/shows.atom";
-  private static final String ONE = "/show.ics";
+  private static final String EVENT_CALENDAR = "/show.ics";
   private static final String EVENT = "/e/";
   private static final String BOX_OFFICE = "/admin";
   private static final byte[] SEE_BOX_OFFICE = "The box office is at /admin.\n".getBytes(UTF_8);
 
-  private final EventListingSource list;
+  private final EventListingSource source;
   private final PageTexts texts;
-  private final LostOrderPage lost;
+  private final LostOrderPage lostOrderPage;
   private final EventListingPage page;
 
   EventListingHandler(
-      EventListingSource list, PageTexts texts, LostOrderPage lost, LiveReloadFiles edited) {
-    this.list = list;
+      EventListingSource source,
+      PageTexts texts,
+      LostOrderPage lostOrderPage,
+      LiveReloadFiles edited) {
+    this.source = source;
     this.texts = texts;
-    this.lost = lost;
+    this.lostOrderPage = lostOrderPage;
     this.page = new EventListingPage(edited);
   }
 
-  static boolean has(String path) {
-    return path.equals(LIST) || path.equals(CALENDAR) || path.equals(FEED) || isOne(path);
+  static boolean servesPath(String path) {
+    return path.equals(LIST) || path.equals(CALENDAR) || path.equals(FEED) || isEventCalendar(path);
   }
 
-  private static boolean isOne(String path) {
+  private static boolean isEventCalendar(String path) {
     return path.startsWith(EVENT)
-        && path.endsWith(ONE)
-        && path.length() > EVENT.length() + ONE.length();
+        && path.endsWith(EVENT_CALENDAR)
+        && path.length() > EVENT.length() + EVENT_CALENDAR.length();
   }
 
-  void answer(HttpServerRequest request, String path) {
-    with(
+  void respond(HttpServerRequest request, String path) {
+    withListings(
         list -> {
           List<PublicEventListing> shows =
               list.stream().filter(PublicEventListing::listed).toList();
           String origin = OwnOrigin.of(request);
           String language = VisitorLanguage.of(request);
-          if (isOne(path)) {
-            String event = path.substring(EVENT.length(), path.length() - ONE.length());
+          if (isEventCalendar(path)) {
+            String event = path.substring(EVENT.length(), path.length() - EVENT_CALENDAR.length());
             List<PublicEventListing> one =
                 list.stream().filter(each -> each.event().equals(event)).toList();
-            send(request, "text/calendar; charset=utf-8", EventCalendarFeeds.calendar(one, origin));
+            send(
+                request,
+                "text/calendar; charset=utf-8",
+                EventCalendarFeeds.renderCalendar(one, origin));
           } else if (path.equals(CALENDAR)) {
             send(
                 request,
                 "text/calendar; charset=utf-8",
-                EventCalendarFeeds.calendar(shows, origin));
+                EventCalendarFeeds.renderCalendar(shows, origin));
           } else if (path.equals(FEED)) {
             send(
                 request,
                 "application/atom+xml; charset=utf-8",
-                EventCalendarFeeds.feed(shows, new EventListingTexts(texts, language), origin));
+                EventCalendarFeeds.renderAtom(
+                    shows, new EventListingTexts(texts, language), origin));
           } else if (shows.isEmpty()) {
             request.response().setStatusCode(302).putHeader(HttpHeaders.LOCATION, BOX_OFFICE);
             send(request, "text/plain; charset=utf-8", SEE_BOX_OFFICE);
           } else {
-            request.response().putHeader("content-security-policy", page.policy());
+            request.response().putHeader("content-security-policy", page.securityPolicy());
             send(
                 request,
                 "text/html; charset=utf-8",
                 page.html(
                     shows,
-                    EventListingQuery.of(request.query()),
+                    EventListingQuery.parse(request.query()),
                     texts,
                     language,
                     origin,
-                    lost.link(language)));
+                    lostOrderPage.link(language)));
           }
         });
   }
 
   /** Passes an event's listing to a callback; null if it has none. */
-  void of(String event, Consumer<@Nullable PublicEventListing> then) {
-    with(
+  void withListing(String event, Consumer<@Nullable PublicEventListing> then) {
+    withListings(
         shows ->
             then.accept(
                 shows.stream()
@@ -102,8 +109,8 @@ final class EventListingHandler {
   }
 
   /** Continues with the markup of the seller's legal links, which all events share. */
-  void legal(HttpServerRequest request, Consumer<String> then) {
-    with(
+  void withLegalLinks(HttpServerRequest request, Consumer<String> then) {
+    withListings(
         shows ->
             then.accept(
                 shows.isEmpty()
@@ -112,17 +119,17 @@ final class EventListingHandler {
   }
 
   /** The metadata for search engines and link previews in the head of an event's page. */
-  String head(HttpServerRequest request, @Nullable PublicEventListing show) {
+  String headMarkup(HttpServerRequest request, @Nullable PublicEventListing show) {
     String origin = OwnOrigin.of(request);
     EventListingTexts showTexts = new EventListingTexts(texts, VisitorLanguage.of(request));
     return show == null
         ? ""
-        : StructuredEventData.preview(show, showTexts, origin)
-            + StructuredEventData.script(List.of(show), origin);
+        : StructuredEventData.openGraphTags(show, showTexts, origin)
+            + StructuredEventData.jsonLdScript(List.of(show), origin);
   }
 
-  private void with(Consumer<List<PublicEventListing>> then) {
-    Future.fromCompletionStage(list.shows(), Vertx.currentContext())
+  private void withListings(Consumer<List<PublicEventListing>> then) {
+    Future.fromCompletionStage(source.listings(), Vertx.currentContext())
         .onComplete(read -> then.accept(read.succeeded() ? read.result() : List.of()));
   }
 

@@ -20,8 +20,8 @@ final class EventListingPage {
   }
 
   /** The search is a plain form. */
-  String policy() {
-    return document.policy(null).replace("form-action 'none'", "form-action 'self'");
+  String securityPolicy() {
+    return document.securityPolicy(null).replace("form-action 'none'", "form-action 'self'");
   }
 
   /**
@@ -32,13 +32,13 @@ final class EventListingPage {
    */
   byte[] html(
       List<PublicEventListing> all,
-      EventListingQuery asked,
+      EventListingQuery requested,
       PageTexts texts,
       String language,
       String origin,
       String find) {
-    List<PublicEventListing> matching = asked.matching(all);
-    EventListingQuery query = asked.within(matching.size());
+    List<PublicEventListing> matching = requested.filter(all);
+    EventListingQuery query = requested.clampPage(matching.size());
     List<PublicEventListing> shows = query.pageOf(matching);
     EventListingTexts words = new EventListingTexts(texts, language);
     boolean searchable = all.size() >= MIN_SEARCHED || !query.search().isEmpty();
@@ -48,19 +48,19 @@ final class EventListingPage {
                 ? "<p role=\"status\">"
                     + PageDocument.escape(words.text("shows.searchNone"))
                     + "</p>"
-                : items(shows, words))
+                : renderItems(shows, words))
             + pageLinks(query, matching.size(), words);
-    Letterhead house = all.getFirst().house();
+    Letterhead letterhead = all.getFirst().letterhead();
     String title = texts.text(language, "shows.title");
     return document.html(
         texts,
         language,
-        Map.of("title", house.name().isEmpty() ? title : house.name() + " · " + title),
+        Map.of("title", letterhead.name().isEmpty() ? title : letterhead.name() + " · " + title),
         Map.of(
             "head",
-            StructuredEventData.script(shows, origin),
+            StructuredEventData.jsonLdScript(shows, origin),
             "house",
-            letterhead(house),
+            letterhead(letterhead),
             "items",
             items,
             "legal",
@@ -89,54 +89,55 @@ final class EventListingPage {
                 ? ""
                 : link.formatted(
                     "prev",
-                    PageDocument.escape(query.link(page - 1)),
+                    PageDocument.escape(query.pageUrl(page - 1)),
                     PageDocument.escape(words.text("shows.earlier"))))
-            + (page == EventListingQuery.pages(events)
+            + (page == EventListingQuery.pageCount(events)
                 ? ""
                 : link.formatted(
                     "next",
-                    PageDocument.escape(query.link(page + 1)),
+                    PageDocument.escape(query.pageUrl(page + 1)),
                     PageDocument.escape(words.text("shows.later"))));
     return links.isEmpty() ? "" : "<nav>" + links + "</nav>";
   }
 
-  private static String letterhead(Letterhead house) {
+  private static String letterhead(Letterhead letterhead) {
     String logo =
-        house.logo().isEmpty()
+        letterhead.logo().isEmpty()
             ? ""
-            : "<img src=\"/v1/pictures/%s\" alt=\"\">".formatted(PageDocument.escape(house.logo()));
-    return logo.isEmpty() && house.name().isEmpty()
+            : "<img src=\"/v1/pictures/%s\" alt=\"\">"
+                .formatted(PageDocument.escape(letterhead.logo()));
+    return logo.isEmpty() && letterhead.name().isEmpty()
         ? ""
-        : "<p class=\"house\">" + logo + PageDocument.escape(house.name()) + "</p>";
+        : "<p class=\"house\">" + logo + PageDocument.escape(letterhead.name()) + "</p>";
   }
 
-  private static String items(List<PublicEventListing> shows, EventListingTexts showTexts) {
+  private static String renderItems(List<PublicEventListing> shows, EventListingTexts showTexts) {
     StringBuilder html = new StringBuilder();
     String month = "";
     for (PublicEventListing show : shows) {
       Instant starts = show.starts();
-      String its = starts == null ? "" : showTexts.month(starts, show.zone());
+      String its = starts == null ? "" : showTexts.formatMonth(starts, show.zone());
       if (html.isEmpty() || !its.equals(month)) {
         html.append(html.isEmpty() ? "" : "</ul>\n")
             .append(its.isEmpty() ? "" : "<h2>" + PageDocument.escape(its) + "</h2>\n")
             .append("<ul>\n");
       }
       month = its;
-      html.append(item(show, showTexts));
+      html.append(renderItem(show, showTexts));
     }
     return html.append(html.isEmpty() ? "" : "</ul>").toString();
   }
 
-  private static String item(PublicEventListing show, EventListingTexts showTexts) {
+  private static String renderItem(PublicEventListing show, EventListingTexts showTexts) {
     Instant starts = show.starts();
     String day =
         starts == null
             ? ""
             : "%s<b>%s</b>%s"
                 .formatted(
-                    PageDocument.escape(showTexts.part(starts, show.zone(), "EEE")),
-                    showTexts.part(starts, show.zone(), "d"),
-                    PageDocument.escape(showTexts.time(starts, show.zone())));
+                    PageDocument.escape(showTexts.formatDatePart(starts, show.zone(), "EEE")),
+                    showTexts.formatDatePart(starts, show.zone(), "d"),
+                    PageDocument.escape(showTexts.formatTime(starts, show.zone())));
     String picture =
         show.picture().isEmpty()
             ? ""
@@ -149,23 +150,23 @@ final class EventListingPage {
     """
         .formatted(
             picture.isEmpty() ? "" : " pictured",
-            PageDocument.escape(path(show)),
+            PageDocument.escape(eventPath(show)),
             day,
             PageDocument.escape(show.name()),
-            line(show.subtitle()),
-            line(show.place().brief()),
+            optionalSpan(show.subtitle()),
+            optionalSpan(show.place().nameAndTown()),
             open,
-            PageDocument.escape(showTexts.sale(show)),
-            PageDocument.escape(showTexts.price(show)),
+            PageDocument.escape(showTexts.saleStatus(show)),
+            PageDocument.escape(showTexts.lowestPrice(show)),
             picture);
   }
 
-  private static String line(String text) {
+  private static String optionalSpan(String text) {
     return text.isEmpty() ? "" : "<span>" + PageDocument.escape(text) + "</span>";
   }
 
   /** The path of an event's page. Event keys need no escaping. */
-  static String path(PublicEventListing show) {
+  static String eventPath(PublicEventListing show) {
     return "/e/" + show.event();
   }
 }

@@ -19,7 +19,7 @@ record EventListingQuery(String search, int page) {
   static final int PAGE_SIZE = 50;
   static final int MAX_SEARCH_CHARACTERS = 100;
 
-  static EventListingQuery of(@Nullable String query) {
+  static EventListingQuery parse(@Nullable String query) {
     try {
       Map<String, List<String>> parameters =
           new QueryStringDecoder(Objects.requireNonNullElse(query, ""), false).parameters();
@@ -34,21 +34,21 @@ record EventListingQuery(String search, int page) {
   }
 
   /** The events whose name, subtitle or venue has each word of the search. */
-  List<PublicEventListing> matching(List<PublicEventListing> events) {
+  List<PublicEventListing> filter(List<PublicEventListing> events) {
     List<SearchText> words = SearchText.words(search);
     return words.isEmpty()
         ? events
         : events.stream()
-            .filter(event -> words.stream().allMatch(event.searchText()::has))
+            .filter(event -> words.stream().allMatch(event.searchText()::contains))
             .toList();
   }
 
   /** Returns this query, moved to the last page if it is beyond the end. */
-  EventListingQuery within(int events) {
-    return new EventListingQuery(search, Math.min(page, pages(events)));
+  EventListingQuery clampPage(int events) {
+    return new EventListingQuery(search, Math.min(page, pageCount(events)));
   }
 
-  static int pages(int events) {
+  static int pageCount(int events) {
     return Math.max(1, Math.ceilDiv(events, PAGE_SIZE));
   }
 
@@ -57,7 +57,7 @@ record EventListingQuery(String search, int page) {
   }
 
   /** The address of another page of the same search. */
-  String link(int other) {
+  String pageUrl(int other) {
     return "/?page="
         + other
         + (search.isEmpty() ? "" : "&search=" + URLEncoder.encode(search, UTF_8));

@@ -10,5 +10,5 @@ public interface EventListingSource {
   EventListingSource NONE = () -> CompletableFuture.completedStage(List.of());
 
   /** Returns the events that have public details and are not over, soonest first. */
-  CompletionStage<List<PublicEventListing>> shows();
+  CompletionStage<List<PublicEventListing>> listings();
 }

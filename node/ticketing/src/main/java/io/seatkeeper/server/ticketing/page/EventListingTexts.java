@@ -26,24 +26,24 @@ final class EventListingTexts {
   }
 
   /** A part of a date, such as {@code MMMM} for the month, as the language writes it. */
-  String part(Instant time, ZoneId zone, String pattern) {
+  String formatDatePart(Instant time, ZoneId zone, String pattern) {
     return DateTimeFormatter.ofPattern(pattern, locale).format(time.atZone(zone));
   }
 
-  String month(Instant time, ZoneId zone) {
+  String formatMonth(Instant time, ZoneId zone) {
     return DateTimeFormatter.ofLocalizedPattern("yMMMM")
         .withLocale(locale)
         .format(time.atZone(zone));
   }
 
   /** A whole date with its weekday. */
-  String day(Instant time, ZoneId zone) {
+  String formatDay(Instant time, ZoneId zone) {
     return DateTimeFormatter.ofLocalizedDate(FormatStyle.FULL)
         .withLocale(locale)
         .format(time.atZone(zone));
   }
 
-  String time(Instant time, ZoneId zone) {
+  String formatTime(Instant time, ZoneId zone) {
     return DateTimeFormatter.ofLocalizedTime(FormatStyle.SHORT)
         .withLocale(locale)
         .format(time.atZone(zone));
@@ -55,7 +55,7 @@ final class EventListingTexts {
         .format(time.atZone(zone));
   }
 
-  String sale(PublicEventListing show) {
+  String saleStatus(PublicEventListing show) {
     Instant opens = show.onSaleAt();
     return switch (show.sale()) {
       case ON_SALE -> text("shows.onSale");
@@ -72,11 +72,11 @@ final class EventListingTexts {
   }
 
   /** The lowest price; empty if the event cannot be bought or has no price. */
-  String price(PublicEventListing show) {
+  String lowestPrice(PublicEventListing show) {
     boolean sells =
         show.sale() == PublicEventListing.Sale.ON_SALE
             || show.sale() == PublicEventListing.Sale.ANNOUNCED;
-    if (!sells || show.leastAmount() < 0 || show.currency().isEmpty()) {
+    if (!sells || show.minAmount() < 0 || show.currency().isEmpty()) {
       return "";
     }
     Currency currency = Currency.getInstance(show.currency());
@@ -84,10 +84,11 @@ final class EventListingTexts {
     money.setCurrency(currency);
     money.setMinimumFractionDigits(currency.getDefaultFractionDigits());
     money.setMaximumFractionDigits(currency.getDefaultFractionDigits());
-    return text("shows.from").replace("{price}", money.format(major(show.leastAmount(), currency)));
+    return text("shows.from")
+        .replace("{price}", money.format(toMajorUnits(show.minAmount(), currency)));
   }
 
-  static BigDecimal major(long amount, Currency currency) {
+  static BigDecimal toMajorUnits(long amount, Currency currency) {
     return BigDecimal.valueOf(amount, currency.getDefaultFractionDigits());
   }
 }

@@ -23,14 +23,14 @@ final class LiveReloadFiles {
   private volatile @Nullable Path folder;
   private String textsRead = "";
 
-  void follow(Path sources) {
+  void serveFrom(Path sources) {
     LOG.warn(
         "Serving pages from {}, reread for each request; this is slow and for development only",
         sources.toAbsolutePath());
     folder = sources;
   }
 
-  boolean isFollowed() {
+  boolean isEnabled() {
     return folder != null;
   }
 
@@ -66,15 +66,16 @@ final class LiveReloadFiles {
   }
 
   /** Has the texts read again when one of their files has changed. */
-  void refresh(PageTexts texts) {
+  void refreshTexts(PageTexts texts) {
     // Each request asks: without a folder none is to wait for another.
-    if (isFollowed()) {
-      readChanged(texts);
+    if (isEnabled()) {
+      reloadChangedTexts(texts);
     }
   }
 
-  private synchronized void readChanged(PageTexts texts) {
-    String now = Languages.SUPPORTED.stream().map(this::stamp).collect(Collectors.joining(" "));
+  private synchronized void reloadChangedTexts(PageTexts texts) {
+    String now =
+        Languages.SUPPORTED.stream().map(this::lastModified).collect(Collectors.joining(" "));
     if (!now.equals(textsRead)) {
       textsRead = now;
       try {
@@ -86,12 +87,13 @@ final class LiveReloadFiles {
     }
   }
 
-  private String stamp(String language) {
+  private String lastModified(String language) {
     Path sources = folder;
     try {
       return sources == null
           ? ""
-          : Files.getLastModifiedTime(sources.resolve(TranslationFiles.of(language))).toString();
+          : Files.getLastModifiedTime(sources.resolve(TranslationFiles.pathOf(language)))
+              .toString();
     } catch (IOException _) {
       return "gone";
     }

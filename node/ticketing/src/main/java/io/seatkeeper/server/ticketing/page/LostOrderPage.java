@@ -10,29 +10,29 @@ final class LostOrderPage {
   static final String PATH = "/orders";
 
   private final PageTexts texts;
-  private final BooleanSupplier mails;
+  private final BooleanSupplier mailEnabled;
   private final PageDocument document;
   private final PageDocument withoutMail;
 
-  LostOrderPage(PageTexts texts, BooleanSupplier mails, LiveReloadFiles edited) {
+  LostOrderPage(PageTexts texts, BooleanSupplier mailEnabled, LiveReloadFiles edited) {
     this.texts = texts;
-    this.mails = mails;
+    this.mailEnabled = mailEnabled;
     this.document = new PageDocument(edited, "shows/orders.html");
     this.withoutMail = new PageDocument(edited, "shows/no-mail.html");
   }
 
   PageDocument document() {
-    return mails.getAsBoolean() ? document : withoutMail;
+    return mailEnabled.getAsBoolean() ? document : withoutMail;
   }
 
   /** The markup of a link to this page; empty if email is disabled. */
   String link(String language) {
     String words = PageDocument.escape(texts.text(language, "common.findOrder"));
-    return mails.getAsBoolean() ? "<a href=\"" + PATH + "\">" + words + "</a>" : "";
+    return mailEnabled.getAsBoolean() ? "<a href=\"" + PATH + "\">" + words + "</a>" : "";
   }
 
   /** The attribute that tells a page's element that email is enabled; otherwise empty. */
-  String attribute() {
-    return mails.getAsBoolean() ? " mails" : "";
+  String mailAttribute() {
+    return mailEnabled.getAsBoolean() ? " mails" : "";
   }
 }

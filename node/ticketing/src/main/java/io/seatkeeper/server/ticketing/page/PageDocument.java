@@ -18,71 +18,73 @@ import org.jspecify.annotations.Nullable;
  */
 final class PageDocument {
   /** Stands for a text such as {@code line.title}, or for a value passed to the document. */
-  private static final Pattern PLACE = Pattern.compile("@([\\w.-]+)@");
+  private static final Pattern PLACEHOLDER = Pattern.compile("@([\\w.-]+)@");
 
   /** Followed by a text bundle's name, a placeholder for that bundle's current version. */
   private static final String TEXTS_OF = "texts.of.";
 
   private static final Pattern CODE = Pattern.compile("`([^`]*)`");
 
-  private final LiveReloadFiles edited;
+  private final LiveReloadFiles liveReload;
   private final String file;
   private final String texts;
   private final HtmlInliner shipped;
 
   /** A document under {@code /page} whose modules need no texts. */
-  PageDocument(LiveReloadFiles edited, String file) {
-    this(edited, file, StaticFiles.PAGE, "");
+  PageDocument(LiveReloadFiles liveReload, String file) {
+    this(liveReload, file, StaticFiles.PAGE, "");
   }
 
   /**
    * A document of the folder {@code /page}.
    *
-   * @param edited may have a newer one
+   * @param liveReload may have a newer one
    * @param bundles the texts that its modules need at once
    */
-  PageDocument(LiveReloadFiles edited, String file, PageTextBundles bundles) {
-    this(edited, file, StaticFiles.PAGE, script(bundles, ""));
+  PageDocument(LiveReloadFiles liveReload, String file, PageTextBundles bundles) {
+    this(liveReload, file, StaticFiles.PAGE, textsScriptTag(bundles, ""));
   }
 
-  private PageDocument(LiveReloadFiles edited, String file, String folder, String texts) {
-    this.edited = edited;
+  private PageDocument(LiveReloadFiles liveReload, String file, String folder, String texts) {
+    this.liveReload = liveReload;
     this.file = file;
     this.texts = texts;
-    this.shipped = HtmlInliner.of(source(), folder, texts, PageDocument::shippedFile);
+    this.shipped = HtmlInliner.of(readSource(), folder, texts, PageDocument::shippedFile);
   }
 
   /**
    * A document whose files browsers cache forever. Not for documents that a service worker caches:
    * it would not know the files of the next release.
    */
-  static PageDocument kept(LiveReloadFiles edited, String file, PageTextBundles bundles) {
-    String version = '?' + PageFile.VERSION + '@' + TEXTS_OF + bundles.file() + '@';
-    return new PageDocument(edited, file, StaticFiles.OURS.folder(), script(bundles, version));
+  static PageDocument withImmutableFiles(
+      LiveReloadFiles edited, String file, PageTextBundles bundles) {
+    String version = '?' + PageFile.VERSION + '@' + TEXTS_OF + bundles.fileName() + '@';
+    return new PageDocument(
+        edited, file, StaticFiles.BUILT_IN.folder(), textsScriptTag(bundles, version));
   }
 
-  private static String script(PageTextBundles bundles, String version) {
+  private static String textsScriptTag(PageTextBundles bundles, String version) {
     return "<script type=\"module\" src=\"%s\"></script>"
-        .formatted(PageTexts.path("@lang@", bundles.file()) + version);
+        .formatted(PageTexts.path("@lang@", bundles.fileName()) + version);
   }
 
-  private String source() {
-    byte[] newer = edited.read(file);
+  private String readSource() {
+    byte[] newer = liveReload.read(file);
     return new String(newer == null ? WebLibrary.read(StaticFiles.PAGE + file) : newer, UTF_8);
   }
 
   private static PageFile shippedFile(String path) {
-    return Objects.requireNonNull(StaticFiles.OURS.files().get(path), path);
+    return Objects.requireNonNull(StaticFiles.BUILT_IN.files().get(path), path);
   }
 
   /** Rereads every file while live reload is enabled. */
-  private HtmlInliner form() {
-    return edited.isFollowed()
+  private HtmlInliner currentInliner() {
+    return liveReload.isEnabled()
         ? HtmlInliner.of(
-            source(),
+            readSource(),
             StaticFiles.PAGE,
             texts,
-            path -> Objects.requireNonNullElseGet(edited.file(path), () -> shippedFile(path)))
+            path -> Objects.requireNonNullElseGet(liveReload.file(path), () -> shippedFile(path)))
         : shipped;
   }
 
@@ -91,8 +93,8 @@ final class PageDocument {
    *
    * @param cards the card form on the page; null for none
    */
-  String policy(@Nullable CardForm cards) {
-    String policy = form().policy();
+  String securityPolicy(@Nullable CardForm cards) {
+    String policy = currentInliner().policy();
     return cards == null
         ? policy
         : policy
@@ -115,31 +117,34 @@ final class PageDocument {
    */
   byte[] html(
       PageTexts texts, String language, Map<String, String> names, Map<String, String> markup) {
-    HtmlInliner inliner = form();
-    return PLACE
+    HtmlInliner inliner = currentInliner();
+    return PLACEHOLDER
         .matcher(inliner.template())
         .replaceAll(
-            place -> {
+            placeholder -> {
               String part =
-                  markup.getOrDefault(place.group(1), inliner.inlined().get(place.group(1)));
+                  markup.getOrDefault(
+                      placeholder.group(1), inliner.inlined().get(placeholder.group(1)));
               return Matcher.quoteReplacement(
-                  part == null ? said(place.group(1), texts, language, names) : part);
+                  part == null
+                      ? resolvePlaceholder(placeholder.group(1), texts, language, names)
+                      : part);
             })
         .getBytes(UTF_8);
   }
 
-  private static String said(
-      String place, PageTexts texts, String language, Map<String, String> names) {
-    if (place.equals("lang")) {
+  private static String resolvePlaceholder(
+      String placeholder, PageTexts texts, String language, Map<String, String> names) {
+    if (placeholder.equals("lang")) {
       return language;
     }
-    if (place.startsWith(TEXTS_OF)) {
-      return texts.version(language, place.substring(TEXTS_OF.length()));
+    if (placeholder.startsWith(TEXTS_OF)) {
+      return texts.version(language, placeholder.substring(TEXTS_OF.length()));
     }
-    String name = names.get(place);
+    String name = names.get(placeholder);
     return name != null
         ? escape(name)
-        : CODE.matcher(escape(texts.text(language, place))).replaceAll("<code>$1</code>");
+        : CODE.matcher(escape(texts.text(language, placeholder))).replaceAll("<code>$1</code>");
   }
 
   /** Escapes a text for HTML and XML, including attribute values. */

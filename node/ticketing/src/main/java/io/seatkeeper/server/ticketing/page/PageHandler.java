@@ -57,7 +57,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
   private static final String CARD_TEST = "/admin/cards";
   private static final String DOOR = "/door";
 
-  private static final int LONGEST_NAME = 400;
+  private static final int MAX_PATH_CHARS = 400;
   private static final byte[] NOT_FOUND =
       "Page not found. An event's page is at /e/{event}, the box office at /admin.\n"
           .getBytes(UTF_8);
@@ -65,58 +65,59 @@ public final class PageHandler implements Handler<HttpServerRequest> {
   private static final byte[] SEE_SHOP =
       "There is no queue: continue to the shop.\n".getBytes(UTF_8);
 
-  private final LiveReloadFiles edited = new LiveReloadFiles();
+  private final LiveReloadFiles liveReload = new LiveReloadFiles();
   private final PageTexts texts;
   private final PageSalePolicy policy;
   private final PageDocument eventDocument =
-      PageDocument.kept(edited, "shop/page.html", PageTextBundles.SEATS);
-  private final PageDocument lineDocument =
-      PageDocument.kept(edited, "line/line.html", PageTextBundles.LINE);
-  private final PageDocument strangerDocument = new PageDocument(edited, "line/stranger.html");
+      PageDocument.withImmutableFiles(liveReload, "shop/page.html", PageTextBundles.SEATS);
+  private final PageDocument queueDocument =
+      PageDocument.withImmutableFiles(liveReload, "line/line.html", PageTextBundles.LINE);
+  private final PageDocument unlistedShopDocument =
+      new PageDocument(liveReload, "line/stranger.html");
   private final PageDocument orderDocument =
-      new PageDocument(edited, "shop/order.html", PageTextBundles.ORDER);
+      new PageDocument(liveReload, "shop/order.html", PageTextBundles.ORDER);
   private final PageDocument ticketDocument =
-      new PageDocument(edited, "shop/ticket.html", PageTextBundles.TICKET);
+      new PageDocument(liveReload, "shop/ticket.html", PageTextBundles.TICKET);
   private final PageDocument waitingListDocument =
-      new PageDocument(edited, "line/waiting-list.html", PageTextBundles.WAITING);
+      new PageDocument(liveReload, "line/waiting-list.html", PageTextBundles.WAITING);
   private final PageDocument receiptDocument =
-      new PageDocument(edited, "shop/receipt.html", PageTextBundles.RECEIPT);
-  private final PageDocument doorDocument =
-      new PageDocument(edited, "door/door.html", PageTextBundles.DOOR);
+      new PageDocument(liveReload, "shop/receipt.html", PageTextBundles.RECEIPT);
+  private final PageDocument checkInDocument =
+      new PageDocument(liveReload, "door/door.html", PageTextBundles.DOOR);
   private final PageDocument boxOfficeDocument =
-      PageDocument.kept(edited, "office/admin.html", PageTextBundles.OFFICE);
+      PageDocument.withImmutableFiles(liveReload, "office/admin.html", PageTextBundles.OFFICE);
   private final AllowedOrigins origins;
   private final PageKeyLookup lookup;
-  private final Predicate<String> rooms;
+  private final Predicate<String> hasWaitingRoom;
   private final ShopRedirectKeys shops;
-  private final EventListingHandler shows;
-  private final LostOrderPage lost;
+  private final EventListingHandler listings;
+  private final LostOrderPage lostOrderPage;
 
   /**
    * Creates the handler.
    *
    * @param origins the origins that may embed the map and load its modules; a queue may redirect to
    *     those that are listed
-   * @param rooms whether an event has a waiting room; must not block
+   * @param hasWaitingRoom whether an event has a waiting room; must not block
    * @param mails whether email is enabled
    */
   public PageHandler(
       AllowedOrigins origins,
       PageKeyLookup lookup,
-      Predicate<String> rooms,
+      Predicate<String> hasWaitingRoom,
       ShopRedirectKeys shops,
-      EventListingSource shows,
+      EventListingSource listings,
       PageTexts texts,
       PageSalePolicy policy,
       BooleanSupplier mails) {
     this.origins = origins;
     this.lookup = lookup;
-    this.rooms = rooms;
+    this.hasWaitingRoom = hasWaitingRoom;
     this.shops = shops;
     this.texts = texts;
     this.policy = policy;
-    this.lost = new LostOrderPage(texts, mails, edited);
-    this.shows = new EventListingHandler(shows, texts, lost, edited);
+    this.lostOrderPage = new LostOrderPage(texts, mails, liveReload);
+    this.listings = new EventListingHandler(listings, texts, lostOrderPage, liveReload);
   }
 
   /**
@@ -124,8 +125,8 @@ public final class PageHandler implements Handler<HttpServerRequest> {
    *
    * @param sources such as {@code web/pages/src/main/resources/page}
    */
-  public void follow(Path sources) {
-    edited.follow(sources);
+  public void enableLiveReload(Path sources) {
+    liveReload.serveFrom(sources);
   }
 
   @Override
@@ -139,40 +140,37 @@ public final class PageHandler implements Handler<HttpServerRequest> {
       return;
     }
     String path = String.valueOf(request.path());
-    PageFile file = file(path);
+    PageFile file = findFile(path);
     if (file != null) {
       PageResponses.sendFile(request, file, origins);
     } else {
-      sendDocument(request, path);
+      routeDocument(request, path);
     }
   }
 
-  private @Nullable PageFile file(String path) {
+  private @Nullable PageFile findFile(String path) {
     if (path.startsWith(MAP_PATH)) {
-      return file(StaticFiles.PAGE + path.substring(MAP_PATH.length()));
+      return findFile(StaticFiles.PAGE + path.substring(MAP_PATH.length()));
     }
-    edited.refresh(texts);
-    PageFile newer = edited.file(StaticFiles.DOOR_WORKERS.contains(path) ? "/page" + path : path);
-    return newer != null ? newer : StaticFiles.OURS.files().getOrDefault(path, texts.file(path));
+    liveReload.refreshTexts(texts);
+    PageFile newer =
+        liveReload.file(StaticFiles.CHECK_IN_WORKERS.contains(path) ? "/page" + path : path);
+    return newer != null
+        ? newer
+        : StaticFiles.BUILT_IN.files().getOrDefault(path, texts.file(path));
   }
 
-  private void sendDocument(HttpServerRequest request, String path) {
-    List<String> event = names(path, EVENT_PATH, 1);
-    List<String> belowEvent = names(path, EVENT_PATH, 2);
-    List<String> order = names(path, ORDER_PATH, 2);
-    List<String> ticket = names(path, ORDER_PATH, 3);
-    if (EventListingHandler.has(path)) {
-      shows.answer(request, path);
+  private void routeDocument(HttpServerRequest request, String path) {
+    List<String> event = pathSegments(path, EVENT_PATH, 1);
+    List<String> belowEvent = pathSegments(path, EVENT_PATH, 2);
+    List<String> order = pathSegments(path, ORDER_PATH, 2);
+    List<String> ticket = pathSegments(path, ORDER_PATH, 3);
+    if (EventListingHandler.servesPath(path)) {
+      listings.respond(request, path);
     } else if (path.equals(LostOrderPage.PATH)) {
-      shows.legal(
+      listings.withLegalLinks(
           request,
-          legal ->
-              send(
-                  request,
-                  lost.document(),
-                  Map.of(),
-                  Map.of("legal", legal),
-                  null));
+          legal -> send(request, lostOrderPage.document(), Map.of(), Map.of("legal", legal), null));
     } else if (BOX_OFFICE_PATHS.contains(path)) {
       send(request, boxOfficeDocument, Map.of());
     } else if (path.equals(CARD_TEST)) {
@@ -180,13 +178,14 @@ public final class PageHandler implements Handler<HttpServerRequest> {
       CardForm cards = policy.cardForm("live".equals(request.query()) ? Mode.LIVE : Mode.TEST);
       send(request, boxOfficeDocument, Map.of(), Map.of(), cards);
     } else if (path.equals(DOOR)) {
-      send(request, doorDocument, Map.of());
+      send(request, checkInDocument, Map.of());
     } else if (!event.isEmpty()) {
-      keyOf(event.getFirst()).onComplete(key -> sendEvent(request, event.getFirst(), key.result()));
+      publicKeyOf(event.getFirst())
+          .onComplete(key -> sendEvent(request, event.getFirst(), key.result()));
     } else if (!belowEvent.isEmpty() && belowEvent.getLast().equals("waiting-list")) {
       send(request, waitingListDocument, Map.of("event", belowEvent.getFirst()));
     } else if (!order.isEmpty()) {
-      keyOf(order.getFirst())
+      publicKeyOf(order.getFirst())
           .otherwise("")
           .onSuccess(key -> sendOrder(request, order.getFirst(), order.getLast(), key));
     } else if (!ticket.isEmpty() && ticket.getLast().equals(RECEIPT)) {
@@ -202,7 +201,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
   }
 
   /** If the key is missing or cannot be read, a page sells nothing but shows everything else. */
-  private Future<String> keyOf(String event) {
+  private Future<String> publicKeyOf(String event) {
     return Future.fromCompletionStage(lookup.publicKey(event), Vertx.currentContext());
   }
 
@@ -212,16 +211,16 @@ public final class PageHandler implements Handler<HttpServerRequest> {
    * @param key null if it cannot be read
    */
   private void sendEvent(HttpServerRequest request, String event, @Nullable String key) {
-    String shop = shop(request.query());
+    String shop = shopParameter(request.query());
     if (shop != null) {
       sendToShop(request, event, ShopPageUrl.of(shop));
     } else if (key == null) {
-      shows.of(event, show -> sendSeats(request, event, "", show));
-    } else if (!key.isEmpty() && rooms.test(event)) {
-      sendLine(request, event, key, "");
+      listings.withListing(event, show -> sendSeats(request, event, "", show));
+    } else if (!key.isEmpty() && hasWaitingRoom.test(event)) {
+      sendQueuePage(request, event, key, "");
     } else {
-      letCachesKeep(request);
-      shows.of(event, show -> sendSeats(request, event, key, show));
+      allowSharedCaching(request);
+      listings.withListing(event, show -> sendSeats(request, event, key, show));
     }
   }
 
@@ -229,7 +228,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
    * Lets caches share a page that a crowd opens at once, among visitors who have the same browser
    * language and have not chosen another.
    */
-  private static void letCachesKeep(HttpServerRequest request) {
+  private static void allowSharedCaching(HttpServerRequest request) {
     if (!VisitorLanguage.isChosen(request)) {
       request
           .response()
@@ -238,55 +237,61 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     }
   }
 
-  private void sendLine(HttpServerRequest request, String event, String key, String shop) {
-    letCachesKeep(request);
+  private void sendQueuePage(HttpServerRequest request, String event, String key, String shop) {
+    allowSharedCaching(request);
     // The shop takes the line's place in the same document, unless it is on a page of its own.
-    CardForm cards = shop.isEmpty() ? cards(key) : null;
-    shows.legal(
+    CardForm cards = shop.isEmpty() ? cardFormFor(key) : null;
+    listings.withLegalLinks(
         request,
         legal ->
             send(
                 request,
-                lineDocument,
+                queueDocument,
                 Map.of("event", event, "key", key, "shop", shop),
-                Map.of("cards", attributes(cards), "mails", lost.attribute(), "legal", legal),
+                Map.of(
+                    "cards",
+                    cardAttributes(cards),
+                    "mails",
+                    lostOrderPage.mailAttribute(),
+                    "legal",
+                    legal),
                 cards));
   }
 
   /** Sends the seat selection page, which also takes payment if there is a key. */
   private void sendSeats(
       HttpServerRequest request, String event, String key, @Nullable PublicEventListing show) {
-    CardForm cards = cards(key);
+    CardForm cards = cardFormFor(key);
     send(
         request,
         eventDocument,
         Map.of("event", event, "key", key),
         Map.of(
             "head",
-            shows.head(request, show),
+            listings.headMarkup(request, show),
             "cards",
-            attributes(cards),
+            cardAttributes(cards),
             "mails",
-            lost.attribute()),
+            lostOrderPage.mailAttribute()),
         cards);
   }
 
   /** Sends an order's page, with a card form to pay the difference after a change of seats. */
   private void sendOrder(HttpServerRequest request, String event, String order, String key) {
-    CardForm cards = cards(key);
+    CardForm cards = cardFormFor(key);
     send(
         request,
         orderDocument,
         Map.of("event", event, "order", order, "key", key),
-        Map.of("cards", attributes(cards), "mails", lost.attribute()),
+        Map.of("cards", cardAttributes(cards), "mails", lostOrderPage.mailAttribute()),
         cards);
   }
 
-  private @Nullable CardForm cards(String key) {
+  private @Nullable CardForm cardFormFor(String key) {
     return key.isEmpty() ? null : policy.cardForm(key.startsWith(LIVE_KEY) ? Mode.LIVE : Mode.TEST);
   }
 
-  private static String attributes(@Nullable CardForm cards) {
+  private static String cardAttributes(@Nullable CardForm cards) {
     return cards == null
         ? ""
         : " card-key=\"%s\" card-script=\"%s\""
@@ -295,27 +300,27 @@ public final class PageHandler implements Handler<HttpServerRequest> {
 
   /** Sends the queue in front of a shop's own page, or redirects there if the event has none. */
   private void sendToShop(HttpServerRequest request, String event, ShopPageUrl shop) {
-    String key = shops.lineKey(event);
+    String key = shops.queueKey(event);
     if (!shop.isAllowed(origins, request)) {
       request.response().setStatusCode(403);
-      send(request, strangerDocument, Map.of("shop", shop.text()));
+      send(request, unlistedShopDocument, Map.of("shop", shop.text()));
     } else if (key.isEmpty()) {
       sendSeats(request, event, "", null);
-    } else if (rooms.test(event)) {
-      sendLine(request, event, key, shop.text());
+    } else if (hasWaitingRoom.test(event)) {
+      sendQueuePage(request, event, key, shop.text());
     } else {
       String pass = shops.freePass(event);
-      request.response().putHeader(HttpHeaders.LOCATION, shop.with(pass));
+      request.response().putHeader(HttpHeaders.LOCATION, shop.withPass(pass));
       PageResponses.sendText(request, 302, SEE_SHOP);
     }
   }
 
   /** Returns null if the parameter is absent, and an empty string if it is malformed. */
-  private static @Nullable String shop(@Nullable String query) {
+  private static @Nullable String shopParameter(@Nullable String query) {
     if (query != null) {
       for (String field : query.split("&", -1)) {
         if (field.startsWith(SHOP)) {
-          return decoded(field.substring(SHOP.length()));
+          return urlDecode(field.substring(SHOP.length()));
         }
       }
     }
@@ -323,13 +328,13 @@ public final class PageHandler implements Handler<HttpServerRequest> {
   }
 
   /** The decoded segments of a path below a prefix; empty unless there are exactly so many. */
-  private static List<String> names(String path, String folder, int count) {
-    if (!path.startsWith(folder) || path.length() > folder.length() + LONGEST_NAME) {
+  private static List<String> pathSegments(String path, String folder, int count) {
+    if (!path.startsWith(folder) || path.length() > folder.length() + MAX_PATH_CHARS) {
       return List.of();
     }
     List<String> names = new ArrayList<>();
     for (String segment : path.substring(folder.length()).split("/", -1)) {
-      String name = decoded(segment);
+      String name = urlDecode(segment);
       if (name.isEmpty()) {
         return List.of();
       }
@@ -338,7 +343,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     return names.size() == count ? names : List.of();
   }
 
-  private static String decoded(String segment) {
+  private static String urlDecode(String segment) {
     try {
       return URLDecoder.decode(segment.replace("+", "%2B"), UTF_8);
     } catch (IllegalArgumentException e) {
@@ -357,6 +362,6 @@ public final class PageHandler implements Handler<HttpServerRequest> {
       Map<String, String> markup,
       @Nullable CardForm cards) {
     byte[] html = document.html(texts, VisitorLanguage.of(request), names, markup);
-    PageResponses.sendHtml(request, document.policy(cards), html);
+    PageResponses.sendHtml(request, document.securityPolicy(cards), html);
   }
 }

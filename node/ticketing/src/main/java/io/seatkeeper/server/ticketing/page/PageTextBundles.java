@@ -26,7 +26,7 @@ enum PageTextBundles {
     return List.of(parts.split(" "));
   }
 
-  String file() {
+  String fileName() {
     return "page-" + name().toLowerCase(Locale.ROOT);
   }
 }

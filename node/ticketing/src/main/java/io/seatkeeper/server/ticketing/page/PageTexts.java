@@ -26,57 +26,64 @@ public final class PageTexts {
   static final Set<String> FOR_BUYERS =
       Set.of("common", "line", "mail", "map", "order", "receipt", "shop", "shows", "ticket");
 
-  private volatile Worded worded;
+  private volatile Translations translations;
   private Function<String, NavigableMap<String, Map<String, String>>> source;
-  private Map<String, Map<String, Map<String, String>>> own = Map.of();
+  private Map<String, Map<String, Map<String, String>>> overrides = Map.of();
 
   public PageTexts() {
     this.source = TranslationFiles::read;
-    this.worded = Worded.OURS;
+    this.translations = Translations.BUILT_IN;
   }
 
   PageTexts(Function<String, NavigableMap<String, Map<String, String>>> source) {
     this.source = source;
-    this.worded = Worded.with(own, source);
+    this.translations = Translations.build(overrides, source);
   }
 
   /** All texts by language and name, and the files that browsers load, by path. */
-  private record Worded(
+  private record Translations(
       Map<String, NavigableMap<String, Map<String, String>>> texts, Map<String, PageFile> files) {
     private static final String FIRST = " ??= { parts: {} }";
 
     /** The built-in texts, read once per process. */
-    private static final Worded OURS = with(Map.of(), TranslationFiles::read);
+    private static final Translations BUILT_IN = build(Map.of(), TranslationFiles::read);
 
-    static Worded with(
-        Map<String, Map<String, Map<String, String>>> own,
+    static Translations build(
+        Map<String, Map<String, Map<String, String>>> overrides,
         Function<String, NavigableMap<String, Map<String, String>>> source) {
       Map<String, NavigableMap<String, Map<String, String>>> all = new HashMap<>();
       Map<String, PageFile> files = new HashMap<>();
       for (String language : Languages.SUPPORTED) {
-        NavigableMap<String, Map<String, String>> texts = whole(source, language);
-        own.getOrDefault(language, Map.of())
-            .forEach((name, forms) -> texts.computeIfPresent(name, (_, ours) -> own(ours, forms)));
+        NavigableMap<String, Map<String, String>> texts = readWithFallback(source, language);
+        overrides
+            .getOrDefault(language, Map.of())
+            .forEach(
+                (name, forms) ->
+                    texts.computeIfPresent(name, (_, ours) -> overrideIfCompatible(ours, forms)));
         all.put(language, texts);
-        Map<String, String> parts = parts(texts);
+        Map<String, String> parts = jsonByPart(texts);
         parts
             .keySet()
             .forEach(
-                part -> files.put(path(language, part), file(language, parts, List.of(part), "")));
+                part ->
+                    files.put(
+                        path(language, part), buildModule(language, parts, List.of(part), "")));
         for (PageTextBundles page : PageTextBundles.values()) {
-          files.put(path(language, page.file()), file(language, parts, page.parts(), FIRST));
+          files.put(
+              path(language, page.fileName()), buildModule(language, parts, page.parts(), FIRST));
         }
       }
-      return new Worded(all, files);
+      return new Translations(all, files);
     }
 
     /** Ignores an override from an earlier release whose plural forms no longer match. */
-    private static Map<String, String> own(Map<String, String> ours, Map<String, String> kept) {
+    private static Map<String, String> overrideIfCompatible(
+        Map<String, String> ours, Map<String, String> kept) {
       return kept.keySet().equals(ours.keySet()) ? kept : ours;
     }
 
     /** The JSON of each part, by part name. */
-    private static Map<String, String> parts(NavigableMap<String, Map<String, String>> texts) {
+    private static Map<String, String> jsonByPart(NavigableMap<String, Map<String, String>> texts) {
       Map<String, NavigableMap<String, Map<String, String>>> parts = new HashMap<>();
       texts.forEach(
           (name, forms) -> {
@@ -87,7 +94,8 @@ public final class PageTexts {
           });
       return parts.entrySet().stream()
           .collect(
-              Collectors.toMap(Map.Entry::getKey, part -> TranslationFiles.write(part.getValue())));
+              Collectors.toMap(
+                  Map.Entry::getKey, part -> TranslationFiles.toJson(part.getValue())));
     }
 
     /**
@@ -97,7 +105,7 @@ public final class PageTexts {
      *     files fail without it, so a page of an older release, which has none, pauses before it
      *     retries
      */
-    private static PageFile file(
+    private static PageFile buildModule(
         String language, Map<String, String> texts, List<String> parts, String first) {
       String brought =
           parts.stream()
@@ -116,7 +124,7 @@ public final class PageTexts {
   }
 
   /** All texts of a language, with English for the missing ones. */
-  private static NavigableMap<String, Map<String, String>> whole(
+  private static NavigableMap<String, Map<String, String>> readWithFallback(
       Function<String, NavigableMap<String, Map<String, String>>> files, String language) {
     NavigableMap<String, Map<String, String>> texts = files.apply(Languages.DEFAULT);
     texts.putAll(files.apply(language));
@@ -125,7 +133,8 @@ public final class PageTexts {
 
   /** The buyer-facing texts of a language, by name, each with its plural forms. */
   public static NavigableMap<String, Map<String, String>> forBuyers(String language) {
-    NavigableMap<String, Map<String, String>> texts = whole(TranslationFiles::read, language);
+    NavigableMap<String, Map<String, String>> texts =
+        readWithFallback(TranslationFiles::read, language);
     texts.keySet().removeIf(name -> !FOR_BUYERS.contains(name.substring(0, name.indexOf('.'))));
     return texts;
   }
@@ -138,28 +147,28 @@ public final class PageTexts {
   /**
    * Replaces the organiser's custom texts, which override the built-in ones.
    *
-   * @param own by language and name, each with its plural forms as in {@link TranslationFiles};
-   *     unknown names are ignored
+   * @param overrides by language and name, each with its plural forms as in {@link
+   *     TranslationFiles}; unknown names are ignored
    */
-  public synchronized void reword(Map<String, Map<String, Map<String, String>>> own) {
-    this.own = own;
-    worded = Worded.with(own, source);
+  public synchronized void setOverrides(Map<String, Map<String, Map<String, String>>> overrides) {
+    this.overrides = overrides;
+    translations = Translations.build(overrides, source);
   }
 
   synchronized void readFrom(LiveReloadFiles edited) {
     source =
         language -> {
-          byte[] file = edited.read(TranslationFiles.of(language));
+          byte[] file = edited.read(TranslationFiles.pathOf(language));
           return file == null
               ? TranslationFiles.read(language)
               : TranslationFiles.read(language, file);
         };
-    worded = Worded.with(own, source);
+    translations = Translations.build(overrides, source);
   }
 
   /** The file at a path; null for none. */
   @Nullable PageFile file(String path) {
-    return worded.files().get(path);
+    return translations.files().get(path);
   }
 
   /** The current content hash of a text file; empty if there is no such file. */
@@ -170,7 +179,8 @@ public final class PageTexts {
 
   /** A text that has one form only. */
   String text(String language, String name) {
-    Map<String, String> forms = worded.texts().getOrDefault(language, new TreeMap<>()).get(name);
+    Map<String, String> forms =
+        translations.texts().getOrDefault(language, new TreeMap<>()).get(name);
     if (forms == null || !forms.containsKey(TranslationFiles.ONLY)) {
       throw new IllegalArgumentException("there is no plain text " + name + " in " + language);
     }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param event the event's key
  * @param starts null if not set
  * @param onSaleAt the scheduled start of the sale; null for none
- * @param leastAmount the cheapest ticket's price with all fees, in minor units; -1 if nothing has a
+ * @param minAmount the cheapest ticket's price with all fees, in minor units; -1 if nothing has a
  *     price
  * @param currency ISO 4217; empty for a free event
  * @param listed whether it appears in the public list
@@ -34,12 +34,12 @@ public record PublicEventListing(
     String picture,
     Sale sale,
     @Nullable Instant onSaleAt,
-    long leastAmount,
+    long minAmount,
     String currency,
     boolean listed,
     Instant created,
     Instant changed,
-    Letterhead house,
+    Letterhead letterhead,
     LegalPages legal) {
   /** The venue's address. Missing parts are empty. */
   public record Place(String name, String street, String postalCode, String town, String country) {
@@ -48,11 +48,11 @@ public record PublicEventListing(
     private static final List<String> TOWN_FIRST =
         List.of("GB", "IE", "US", "CA", "AU", "NZ", "IN", "ZA");
 
-    String brief() {
+    String nameAndTown() {
       return name.isEmpty() || town.isEmpty() ? name + town : name + ", " + town;
     }
 
-    String whole() {
+    String fullAddress() {
       String line =
           (TOWN_FIRST.contains(country) ? town + " " + postalCode : postalCode + " " + town)
               .strip();
@@ -76,6 +76,6 @@ public record PublicEventListing(
 
   /** The text by which visitors find it. */
   SearchText searchText() {
-    return SearchText.of(String.join(" ", name, subtitle, place.brief()));
+    return SearchText.of(String.join(" ", name, subtitle, place.nameAndTown()));
   }
 }

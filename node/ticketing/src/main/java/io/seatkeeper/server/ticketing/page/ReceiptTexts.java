@@ -31,7 +31,7 @@ public final class ReceiptTexts {
     return correction ? text("receipt.correction") : text("receipt.title");
   }
 
-  public String corrects(String number) {
+  public String correctionNote(String number) {
     return text("receipt.corrects").replace("{number}", number);
   }
 
@@ -43,7 +43,7 @@ public final class ReceiptTexts {
         .replace("{section}", section);
   }
 
-  public String test() {
+  public String testNotice() {
     return text("receipt.test");
   }
 
@@ -60,7 +60,7 @@ public final class ReceiptTexts {
   }
 
   /** The label of a charge that is not for a seat. */
-  public String charge(String kind) {
+  public String chargeLabel(String kind) {
     return switch (kind) {
       case "fee" -> text("order.bookingFee");
       case "kept" -> text("order.keptFee");
@@ -74,11 +74,11 @@ public final class ReceiptTexts {
     return text("receipt.vat");
   }
 
-  public String price() {
+  public String unitPriceHeading() {
     return text("receipt.price");
   }
 
-  public String amount() {
+  public String amountHeading() {
     return text("receipt.amount");
   }
 
@@ -112,7 +112,7 @@ public final class ReceiptTexts {
   }
 
   /** An amount in minor units, without its currency. */
-  public String amount(long minorUnits, int digits) {
+  public String formatAmount(long minorUnits, int digits) {
     NumberFormat format = NumberFormat.getNumberInstance(locale);
     format.setMinimumFractionDigits(digits);
     format.setMaximumFractionDigits(digits);
@@ -120,20 +120,20 @@ public final class ReceiptTexts {
   }
 
   /** A rate such as {@code 8.875}. */
-  public String percent(String percent) {
+  public String formatPercent(String percent) {
     NumberFormat format = NumberFormat.getNumberInstance(locale);
     format.setMaximumFractionDigits(3);
     return format.format(new BigDecimal(percent)) + (language.equals("en") ? "%" : "\u00a0%");
   }
 
   /** A day such as {@code 2027-01-16}. */
-  public String date(String date) {
+  public String formatDate(String date) {
     return DateTimeFormatter.ofLocalizedDate(FormatStyle.LONG)
         .withLocale(locale)
         .format(LocalDate.parse(date));
   }
 
-  public String starts(Instant time, ZoneId zone) {
+  public String formatStart(Instant time, ZoneId zone) {
     return DateTimeFormatter.ofLocalizedDateTime(FormatStyle.LONG, FormatStyle.SHORT)
         .withLocale(locale)
         .format(time.atZone(zone));

@@ -18,12 +18,12 @@ public final class SettlementTexts {
   }
 
   /** One of the texts of {@code settlement-sheet.js}, by its name there. */
-  public String of(String name) {
+  public String text(String name) {
     return texts.text(language, "books." + name);
   }
 
-  public String[] all(String... names) {
-    return Stream.of(names).map(name -> name.isEmpty() ? "" : of(name)).toArray(String[]::new);
+  public String[] texts(String... names) {
+    return Stream.of(names).map(name -> name.isEmpty() ? "" : text(name)).toArray(String[]::new);
   }
 
   /**
@@ -31,12 +31,12 @@ public final class SettlementTexts {
    *
    * @param startsAt null if not set
    */
-  public String evening(String name, @Nullable String startsAt, String zone) {
+  public String eventTitle(String name, @Nullable String startsAt, String zone) {
     return startsAt == null
         ? name
         : name
             + ", "
             + new TicketTexts(texts, language)
-                .starts(OffsetDateTime.parse(startsAt).toInstant(), ZoneId.of(zone));
+                .formatStart(OffsetDateTime.parse(startsAt).toInstant(), ZoneId.of(zone));
   }
 }

@@ -37,7 +37,7 @@ public record ShopPageUrl(String text, String origin) {
    *
    * @param ownOrigin the configured origin of the node's pages
    */
-  public static String forLink(String text, AllowedOrigins origins, String ownOrigin) {
+  public static String sanitiseForLink(String text, AllowedOrigins origins, String ownOrigin) {
     String origin = of(text).origin;
     if (!origins.listed().contains(origin) && !origin.equals(of(ownOrigin).origin)) {
       return "";
@@ -47,10 +47,10 @@ public record ShopPageUrl(String text, String origin) {
 
   static ShopPageUrl of(String text) {
     Matcher form = FORM.matcher(text);
-    return new ShopPageUrl(text, form.matches() ? plain(form.group(1)) : "");
+    return new ShopPageUrl(text, form.matches() ? normaliseOrigin(form.group(1)) : "");
   }
 
-  private static String plain(String origin) {
+  private static String normaliseOrigin(String origin) {
     return USUAL_PORT.matcher(origin.toLowerCase(Locale.ROOT)).replaceFirst("$1$2");
   }
 
@@ -60,27 +60,29 @@ public record ShopPageUrl(String text, String origin) {
    * in the queue.
    */
   boolean isAllowed(AllowedOrigins origins, HttpServerRequest request) {
-    return !origin.isEmpty() && (origins.listed().contains(origin) || isOwn(request.authority()));
+    return !origin.isEmpty()
+        && (origins.listed().contains(origin) || isOwnOrigin(request.authority()));
   }
 
   /** Accepts either scheme, because a proxy may terminate TLS. */
-  private boolean isOwn(@Nullable HostAndPort asked) {
-    if (asked == null) {
+  private boolean isOwnOrigin(@Nullable HostAndPort authority) {
+    if (authority == null) {
       return false;
     }
-    String host = asked.host() + (asked.port() > 0 ? ":" + asked.port() : "");
-    return origin.equals(plain("http://" + host)) || origin.equals(plain("https://" + host));
+    String host = authority.host() + (authority.port() > 0 ? ":" + authority.port() : "");
+    return origin.equals(normaliseOrigin("http://" + host))
+        || origin.equals(normaliseOrigin("https://" + host));
   }
 
   /** The URL with a pass, escaped for a header. */
-  String with(String pass) {
+  String withPass(String pass) {
     int hash = text.indexOf('#');
     String page = hash < 0 ? text : text.substring(0, hash);
     String rest = hash < 0 ? "" : text.substring(hash);
-    return ascii(page + (page.contains("?") ? '&' : '?') + PASS + '=' + pass + rest);
+    return escapeNonAscii(page + (page.contains("?") ? '&' : '?') + PASS + '=' + pass + rest);
   }
 
-  private static String ascii(String address) {
+  private static String escapeNonAscii(String address) {
     StringBuilder escaped = new StringBuilder(address.length());
     for (byte each : address.getBytes(UTF_8)) {
       if (each > ' ' && each < 0x7F) {

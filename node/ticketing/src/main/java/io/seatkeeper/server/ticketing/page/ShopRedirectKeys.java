@@ -6,7 +6,7 @@ package io.seatkeeper.server.ticketing.page;
  */
 public interface ShopRedirectKeys {
   /** The public key with which a browser joins an event's queue; empty for an unknown event. */
-  String lineKey(String event);
+  String queueKey(String event);
 
   /**
    * A pass for an event without a waiting room, so that a shop's pages can always require one.

@@ -41,7 +41,7 @@ public final class TicketTexts {
   }
 
   /** The label for a kind of place: seat, table, booth or area. */
-  public String place(String kind) {
+  public String placeLabel(String kind) {
     return switch (kind) {
       case "table" -> text("ticket.table");
       case "booth" -> text("ticket.booth");
@@ -54,18 +54,18 @@ public final class TicketTexts {
     return text("ticket.ticket");
   }
 
-  public String test() {
+  public String testNotice() {
     return text("ticket.test");
   }
 
   /** The day and the time of a show's beginning. */
-  public String starts(Instant time, ZoneId zone) {
+  public String formatStart(Instant time, ZoneId zone) {
     return DateTimeFormatter.ofLocalizedDateTime(FormatStyle.FULL, FormatStyle.SHORT)
         .withLocale(locale)
         .format(time.atZone(zone));
   }
 
-  public String doors(Instant time, ZoneId zone) {
+  public String doorsOpenAt(Instant time, ZoneId zone) {
     String at =
         DateTimeFormatter.ofLocalizedTime(FormatStyle.SHORT)
             .withLocale(locale)
@@ -74,7 +74,7 @@ public final class TicketTexts {
   }
 
   /** Formats an amount given in minor units. */
-  public String amount(long amount, String currency, int digits) {
+  public String formatAmount(long amount, String currency, int digits) {
     NumberFormat format = NumberFormat.getCurrencyInstance(locale);
     format.setCurrency(Currency.getInstance(currency));
     format.setMinimumFractionDigits(digits);

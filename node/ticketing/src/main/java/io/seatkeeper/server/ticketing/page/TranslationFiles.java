@@ -26,12 +26,12 @@ public final class TranslationFiles {
   private TranslationFiles() {}
 
   /** A language's file in the folder of the pages. */
-  static String of(String language) {
+  static String pathOf(String language) {
     return "text/languages/" + language + ".json";
   }
 
   static NavigableMap<String, Map<String, String>> read(String language) {
-    return read(language, WebLibrary.read("/page/" + of(language)));
+    return read(language, WebLibrary.read("/page/" + pathOf(language)));
   }
 
   static NavigableMap<String, Map<String, String>> read(String language, byte[] file) {
@@ -40,7 +40,7 @@ public final class TranslationFiles {
       parser.nextToken();
       while (parser.nextToken() == JsonToken.FIELD_NAME) {
         String name = parser.currentName();
-        if (texts.put(name, forms(parser)) != null) {
+        if (texts.put(name, readPluralForms(parser)) != null) {
           throw new IllegalStateException(name + " is defined twice in " + language);
         }
       }
@@ -50,7 +50,7 @@ public final class TranslationFiles {
     return texts;
   }
 
-  private static Map<String, String> forms(JsonParser parser) throws IOException {
+  private static Map<String, String> readPluralForms(JsonParser parser) throws IOException {
     if (parser.nextToken() != JsonToken.START_OBJECT) {
       return Map.of(ONLY, parser.getText());
     }
@@ -62,7 +62,7 @@ public final class TranslationFiles {
   }
 
   /** Writes texts as JSON for the pages' modules. */
-  static String write(Map<String, Map<String, String>> texts) {
+  static String toJson(Map<String, Map<String, String>> texts) {
     StringWriter written = new StringWriter();
     try (JsonGenerator json = JSON.createGenerator(written)) {
       json.writeStartObject();

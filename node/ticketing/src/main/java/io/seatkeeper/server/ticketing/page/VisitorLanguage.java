@@ -18,40 +18,42 @@ import org.jspecify.annotations.Nullable;
 final class VisitorLanguage {
   private static final String FIELD = "lang=";
   private static final String COOKIE = "seatkeeper-language";
-  private static final Duration REMEMBERED = Duration.ofDays(365);
+  private static final Duration COOKIE_MAX_AGE = Duration.ofDays(365);
 
   private VisitorLanguage() {}
 
   /** Returns the response's language. One that the link names is saved in a cookie. */
   static String of(HttpServerRequest request) {
-    String named = named(request.query());
+    String named = fromQuery(request.query());
     if (named != null) {
       request
           .response()
           .addCookie(
               Cookie.cookie(COOKIE, named)
                   .setPath("/")
-                  .setMaxAge(REMEMBERED.toSeconds())
+                  .setMaxAge(COOKIE_MAX_AGE.toSeconds())
                   .setSameSite(CookieSameSite.LAX));
       return named;
     }
-    String chosen = remembered(request);
-    return chosen == null ? asked(request.getHeader(HttpHeaders.ACCEPT_LANGUAGE)) : chosen;
+    String chosen = fromCookie(request);
+    return chosen == null
+        ? fromAcceptLanguage(request.getHeader(HttpHeaders.ACCEPT_LANGUAGE))
+        : chosen;
   }
 
   /** Whether a link or cookie overrides the browser's language preference. */
   static boolean isChosen(HttpServerRequest request) {
-    return named(request.query()) != null || remembered(request) != null;
+    return fromQuery(request.query()) != null || fromCookie(request) != null;
   }
 
-  private static @Nullable String remembered(HttpServerRequest request) {
+  private static @Nullable String fromCookie(HttpServerRequest request) {
     Cookie chosen = request.getCookie(COOKIE);
     return chosen != null && Languages.SUPPORTED.contains(chosen.getValue())
         ? chosen.getValue()
         : null;
   }
 
-  private static @Nullable String named(@Nullable String query) {
+  private static @Nullable String fromQuery(@Nullable String query) {
     if (query != null) {
       for (String field : query.split("&", -1)) {
         if (field.startsWith(FIELD)
@@ -63,7 +65,7 @@ final class VisitorLanguage {
     return null;
   }
 
-  private static String asked(@Nullable String header) {
+  private static String fromAcceptLanguage(@Nullable String header) {
     String found = null;
     if (header != null) {
       try {

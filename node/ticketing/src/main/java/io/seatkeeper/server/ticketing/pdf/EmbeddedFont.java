@@ -56,7 +56,7 @@ final class EmbeddedFont {
     }
   }
 
-  boolean has(int codePoint) {
+  boolean hasGlyph(int codePoint) {
     return glyph(codePoint) != 0;
   }
 

@@ -56,7 +56,7 @@ public final class PdfDocument {
         resources.setItem(COSName.XOBJECT, imagesOf(page, images, objects));
         PDPage added = new PDPage(page.size());
         added.setResources(new PDResources(resources));
-        added.setContents(compressed(page.content(), objects));
+        added.setContents(compressStream(page.content(), objects));
         document.addPage(added);
       }
       ByteArrayOutputStream bytes = new ByteArrayOutputStream(USUAL_BYTES);
@@ -80,7 +80,7 @@ public final class PdfDocument {
     return images;
   }
 
-  private static PDStream compressed(byte[] content, COSDocument objects) throws IOException {
+  private static PDStream compressStream(byte[] content, COSDocument objects) throws IOException {
     COSStream stream = objects.createCOSStream();
     stream.setItem(COSName.FILTER, COSName.FLATE_DECODE);
     try (Deflater deflater = new Deflater(Deflater.BEST_SPEED);

@@ -44,13 +44,14 @@ record PdfLine(String text, @Nullable Shape outline, float width) {
             .replaceAll(" ")
             .strip();
     boolean otherScript =
-        clean.codePoints().anyMatch(each -> Character.isLetterOrDigit(each) && !font.has(each))
+        clean.codePoints().anyMatch(each -> Character.isLetterOrDigit(each) && !font.hasGlyph(each))
             || Bidi.requiresBidi(clean.toCharArray(), 0, clean.length());
-    PdfLine outlined = otherScript ? outlined(clean) : null;
+    PdfLine outlined = otherScript ? outlineWithSystemFont(clean) : null;
     if (outlined != null) {
       return outlined;
     }
-    String written = SPACES.matcher(only(clean, font::has)).replaceAll(" ").strip();
+    String written =
+        SPACES.matcher(filterCodePoints(clean, font::hasGlyph)).replaceAll(" ").strip();
     return new PdfLine(written, null, font.width(written));
   }
 
@@ -62,7 +63,7 @@ record PdfLine(String text, @Nullable Shape outline, float width) {
     return outline == null && text.isEmpty();
   }
 
-  private static String only(String text, IntPredicate wanted) {
+  private static String filterCodePoints(String text, IntPredicate wanted) {
     return text.codePoints()
         .filter(wanted)
         .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
@@ -70,10 +71,10 @@ record PdfLine(String text, @Nullable Shape outline, float width) {
   }
 
   /** The outlines of a text, with the shapes and directions of its script. */
-  private static @Nullable PdfLine outlined(String text) {
+  private static @Nullable PdfLine outlineWithSystemFont(String text) {
     try {
       Font here = new Font(Font.SANS_SERIF, Font.PLAIN, 1);
-      String shown = only(text, here::canDisplay);
+      String shown = filterCodePoints(text, here::canDisplay);
       if (shown.codePoints().noneMatch(Character::isLetterOrDigit)) {
         return null;
       }

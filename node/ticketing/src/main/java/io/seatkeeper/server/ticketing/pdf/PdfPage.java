@@ -39,12 +39,12 @@ public final class PdfPage {
    *
    * @param dash the length of the dashes and gaps; 0 for a solid line
    */
-  public void rule(float left, float right, float y, float grey, int dash) {
+  public void drawRule(float left, float right, float y, float grey, int dash) {
     add("q").add("G", grey).add("w", 0.5f).add(dash == 0 ? "[] 0 d" : "[" + dash + "] 0 d");
     add("m", left, y).add("l", right, y).add("S").add("Q");
   }
 
-  public void image(PdfImage image, float x, float y, float width, float height) {
+  public void drawImage(PdfImage image, float x, float y, float width, float height) {
     if (!images.contains(image)) {
       images.add(image);
     }
@@ -56,7 +56,7 @@ public final class PdfPage {
   public record Bar(int x, int y, int length) {}
 
   /** Fills cells of a grid with black, as one path, so that no gaps show between its rows. */
-  public void bars(List<Bar> bars, float left, float top, float cell) {
+  public void fillBars(List<Bar> bars, float left, float top, float cell) {
     add("q").add("g", 0).add("cm", cell, 0, 0, -cell, left, top);
     for (Bar bar : bars) {
       content.append(bar.x).append(' ').append(bar.y).append(' ');
@@ -66,7 +66,7 @@ public final class PdfPage {
   }
 
   /** Shows a text whose characters the embedded font has. */
-  void text(String text, float x, float y, float fontSize, boolean stroked) {
+  void drawText(String text, float x, float y, float fontSize, boolean stroked) {
     add("BT /" + FONT).add("Tf", fontSize).add("Tr", stroked ? 2 : 0).add("Td", x, y);
     content.append('<');
     text.codePoints()

@@ -30,7 +30,7 @@ interface PdfResource {
       case COSStream stream -> ofStream(stream);
       case COSDictionary dictionary -> {
         Map<COSName, PdfResource> entries = entries(dictionary);
-        yield document -> fill(new COSDictionary(), entries, document);
+        yield document -> copyEntries(new COSDictionary(), entries, document);
       }
       case COSArray array -> ofArray(array);
       default -> _ -> original;
@@ -48,7 +48,7 @@ interface PdfResource {
         try (OutputStream out = copy.createRawOutputStream()) {
           out.write(bytes);
         }
-        return fill(copy, entries, document);
+        return copyEntries(copy, entries, document);
       };
     }
   }
@@ -75,7 +75,7 @@ interface PdfResource {
     return entries;
   }
 
-  private static COSDictionary fill(
+  private static COSDictionary copyEntries(
       COSDictionary copy, Map<COSName, PdfResource> entries, COSDocument document)
       throws IOException {
     for (Map.Entry<COSName, PdfResource> entry : entries.entrySet()) {

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Writes user-supplied text on a page, in lines that fit. Lengths are in points. */
 public final class PdfTextWriter {
-  private static final String MORE = "…";
+  private static final String ELLIPSIS = "…";
 
   /** Bold text is stroked with this fraction of the font size. */
   private static final float BOLD = 0.035f;
@@ -25,7 +25,7 @@ public final class PdfTextWriter {
 
   public record Style(float size, boolean bold, float grey) {}
 
-  public void writeTo(String text, float right, float y, Style style, float width) {
+  public void writeRightAligned(String text, float right, float y, Style style, float width) {
     float needed = Math.min(width, PdfLine.of(text).width() * style.size);
     write(text, right - needed, y, style, width);
   }
@@ -36,7 +36,7 @@ public final class PdfTextWriter {
     float size = style.size;
     if (line.width() * size > width) {
       size = Math.max(size / 2, width / line.width());
-      line = line.width() * size > width ? cut(text, width / size) : line;
+      line = line.width() * size > width ? truncate(text, width / size) : line;
     }
     write(line, x, y, new Style(size, style.bold, style.grey));
     return line.width() * size;
@@ -47,9 +47,9 @@ public final class PdfTextWriter {
    *
    * @return the y coordinate for the next text
    */
-  public float wrap(String text, float x, float y, Style style, float width, int most) {
+  public float wrap(String text, float x, float y, Style style, float width, int maxLines) {
     float below = y;
-    for (PdfLine line : lines(text, width / style.size, most)) {
+    for (PdfLine line : breakIntoLines(text, width / style.size, maxLines)) {
       below -= style.size;
       write(line, x, below, style);
       below -= style.size * 0.25f;
@@ -57,14 +57,14 @@ public final class PdfTextWriter {
     return below;
   }
 
-  private List<PdfLine> lines(String text, float width, int most) {
+  private List<PdfLine> breakIntoLines(String text, float width, int maxLines) {
     List<PdfLine> lines = new ArrayList<>();
     String rest = text.strip();
-    while (!rest.isEmpty() && lines.size() < most) {
-      int end = lines.size() == most - 1 ? rest.length() : end(rest, width);
+    while (!rest.isEmpty() && lines.size() < maxLines) {
+      int end = lines.size() == maxLines - 1 ? rest.length() : findLineEnd(rest, width);
       PdfLine line = PdfLine.of(rest.substring(0, end));
       if (line.width() > width) {
-        line = cut(rest, width);
+        line = truncate(rest, width);
       }
       if (!line.isEmpty()) {
         lines.add(line);
@@ -75,7 +75,7 @@ public final class PdfTextWriter {
   }
 
   /** The end of the words that fit on a line. A word that is too long is broken. */
-  private int end(String text, float width) {
+  private int findLineEnd(String text, float width) {
     int fits = 0;
     int at = 0;
     while (at < text.length()) {
@@ -84,7 +84,7 @@ public final class PdfTextWriter {
         next++;
       }
       if (PdfLine.of(text.substring(0, next)).width() > width) {
-        return fits > 0 ? fits : longest(text, width);
+        return fits > 0 ? fits : fittingLength(text, width);
       }
       fits = next;
       at = next;
@@ -92,13 +92,13 @@ public final class PdfTextWriter {
     return text.length();
   }
 
-  private PdfLine cut(String text, float width) {
-    int end = longest(text, width - PdfLine.of(MORE).width());
-    return PdfLine.of(text.substring(0, end).strip() + MORE);
+  private PdfLine truncate(String text, float width) {
+    int end = fittingLength(text, width - PdfLine.of(ELLIPSIS).width());
+    return PdfLine.of(text.substring(0, end).strip() + ELLIPSIS);
   }
 
   /** The length of the longest prefix that fits: whole code points, and at least one. */
-  private int longest(String text, float width) {
+  private int fittingLength(String text, float width) {
     int low = 1;
     int high = text.length();
     while (low < high) {
@@ -120,13 +120,13 @@ public final class PdfTextWriter {
     page.add("g", style.grey).add("G", style.grey).add("w", style.size * BOLD);
     Shape outline = line.outline();
     if (outline == null) {
-      page.text(line.text(), x, y, style.size, style.bold);
+      page.drawText(line.text(), x, y, style.size, style.bold);
     } else {
-      draw(outline, x, y, style);
+      drawOutline(outline, x, y, style);
     }
   }
 
-  private void draw(Shape shape, float x, float y, Style style) {
+  private void drawOutline(Shape shape, float x, float y, Style style) {
     float[] to = new float[6];
     float lastX = 0;
     float lastY = 0;

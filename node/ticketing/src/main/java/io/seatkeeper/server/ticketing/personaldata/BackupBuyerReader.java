@@ -18,7 +18,7 @@ public final class BackupBuyerReader {
   }
 
   /** The buyer of an order; null if none is stored. */
-  public @Nullable Buyer of(String group, String order) {
+  public @Nullable Buyer find(String group, String order) {
     return byKey.get(PersonalDataStore.key(group, order));
   }
 }

@@ -44,17 +44,17 @@ public record Buyer(
   }
 
   /** The newest mail of a kind; null when there was none. */
-  public @Nullable BuyerMail mail(String kind) {
+  public @Nullable BuyerMail latestMail(String kind) {
     return mails.stream().filter(each -> each.kind().equals(kind)).findFirst().orElse(null);
   }
 
   /** The emails that did not reach this buyer; none if there is no address to resend them to. */
   public List<BuyerMail> failedMails() {
-    return mail.isEmpty() ? List.of() : mails.stream().filter(BuyerMail::isMissed).toList();
+    return mail.isEmpty() ? List.of() : mails.stream().filter(BuyerMail::isUndelivered).toList();
   }
 
   /** The refund amount that the buyer has been notified of, in minor units. */
-  public long knownMoneyBack() {
+  public long notifiedRefund() {
     return told == null ? 0 : told.moneyBack();
   }
 
@@ -63,7 +63,7 @@ public record Buyer(
    *
    * @param news the order state that it reported; null for none
    */
-  Buyer with(BuyerMail other, @Nullable NotifiedState news) {
+  Buyer withMailResult(BuyerMail other, @Nullable NotifiedState news) {
     List<BuyerMail> others =
         mails.stream().filter(each -> !each.kind().equals(other.kind())).toList();
     return new Buyer(
@@ -75,24 +75,24 @@ public record Buyer(
         bought,
         Stream.concat(others.stream(), Stream.of(other)).toList(),
         unconfirmed,
-        news == null ? told : news.after(told),
+        news == null ? told : news.inheritStarts(told),
         checkout,
         network);
   }
 
   /** A copy without some emails, and with the given notified state. */
-  Buyer without(List<BuyerMail> gone, @Nullable NotifiedState known) {
+  Buyer withoutMails(List<BuyerMail> gone, @Nullable NotifiedState known) {
     List<BuyerMail> left = mails.stream().filter(each -> !gone.contains(each)).toList();
     return new Buyer(
         event, order, name, mail, language, bought, left, unconfirmed, known, checkout, network);
   }
 
-  public Buyer movedTo(String other) {
+  public Buyer withEvent(String other) {
     return new Buyer(
         other, order, name, mail, language, bought, mails, unconfirmed, told, checkout, network);
   }
 
-  public Buyer named(String otherName, String otherMail) {
+  public Buyer withContact(String otherName, String otherMail) {
     return new Buyer(
         event,
         order,
@@ -112,12 +112,12 @@ public record Buyer(
         event, order, name, mail, language, bought, others, unconfirmed, told, checkout, network);
   }
 
-  public Buyer whoBought() {
+  public Buyer asPaid() {
     return new Buyer(
         event, order, name, mail, language, true, mails, unconfirmed, told, checkout, network);
   }
 
-  public Buyer whoConfirmed() {
+  public Buyer asConfirmed() {
     return new Buyer(
         event, order, name, mail, language, bought, mails, false, told, checkout, network);
   }

@@ -32,7 +32,7 @@ public record BuyerMail(
   public static final String DROPPED = "dropped";
 
   /** Whether it did not reach the buyer, who may still need it. */
-  public boolean isMissed() {
+  public boolean isUndelivered() {
     return state.equals(REFUSED) || (state.equals(DROPPED) && !reason.isEmpty());
   }
 }

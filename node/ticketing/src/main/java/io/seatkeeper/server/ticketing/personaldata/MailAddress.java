@@ -7,14 +7,14 @@ import java.util.regex.Pattern;
 
 /** Email addresses as people type them. */
 public final class MailAddress {
-  private static final Pattern ONE =
+  private static final Pattern SINGLE_ADDRESS =
       Pattern.compile("[^\\s\\p{C}<>(),;:\"@]+@[^\\s\\p{C}<>(),;:\"@]+");
 
   private MailAddress() {}
 
   /** Normalises a typed address, and removes the invisible characters that pasting can add. */
-  public static String typed(String text) {
-    return NormalizedText.clean(text).replaceAll("\\p{Cf}", "");
+  public static String normalise(String text) {
+    return NormalizedText.stripInvisible(text).replaceAll("\\p{Cf}", "");
   }
 
   /** The mailbox that an address reaches: lower case, and without what follows a plus. */
@@ -30,21 +30,21 @@ public final class MailAddress {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when it is not a single address
    */
-  public static String checked(String text, String place) {
-    String mail = typed(text.strip());
-    if (!mail.isEmpty() && !isOne(mail)) {
+  public static String parseOptional(String text, String place) {
+    String mail = normalise(text.strip());
+    if (!mail.isEmpty() && !isValid(mail)) {
       throw Problems.invalidValue(place, "Enter a single email address, such as name@example.org.");
     }
     return mail;
   }
 
-  public static boolean isOne(String text) {
-    return ONE.matcher(text).matches();
+  public static boolean isValid(String text) {
+    return SINGLE_ADDRESS.matcher(text).matches();
   }
 
-  /** Like {@link #checked}, but also rejects an empty address. */
-  public static String required(String text, String place) {
-    String mail = checked(text, place);
+  /** Like {@link #parseOptional}, but also rejects an empty address. */
+  public static String parseRequired(String text, String place) {
+    String mail = parseOptional(text, place);
     if (mail.isEmpty()) {
       throw Problems.invalidValue(place, "Enter an email address.");
     }

@@ -8,7 +8,7 @@ import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
 import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
 import io.seatkeeper.server.problem.ProblemException;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,11 +27,11 @@ public final class MailOutbox {
       new PersonalDataKind<>("mail", QueuedEmail.class, BelongsTo.WORKSPACE, OnGoLive.SKIP_SALES);
 
   private final TimeSource time;
-  private final PersonalDataStore people;
+  private final PersonalDataStore personalData;
 
-  public MailOutbox(PersonalDataStore people, TimeSource time) {
+  public MailOutbox(PersonalDataStore personalData, TimeSource time) {
     this.time = time;
-    this.people = people;
+    this.personalData = personalData;
   }
 
   /**
@@ -44,15 +44,16 @@ public final class MailOutbox {
   public record Waiting(String workspace, String group, long revision, QueuedEmail mail) {}
 
   public UndeliveredMails undelivered() {
-    return new UndeliveredMails(people, time);
+    return new UndeliveredMails(personalData, time);
   }
 
   /** The queued emails of a workspace, which are decoded as the stream is read. */
-  public Stream<Waiting> waiting(String workspace) {
-    return people.records(workspace, UNSENT, "").stream().map(record -> waiting(workspace, record));
+  public Stream<Waiting> queuedMails(String workspace) {
+    return personalData.records(workspace, UNSENT, "").stream()
+        .map(record -> parseQueued(workspace, record));
   }
 
-  private static Waiting waiting(String workspace, PersonalDataRecord record) {
+  private static Waiting parseQueued(String workspace, PersonalDataRecord record) {
     String[] key = record.key().split("/", 3);
     return new Waiting(workspace, key[2], record.revision(), UNSENT.parse(record));
   }
@@ -64,14 +65,14 @@ public final class MailOutbox {
   /**
    * Emails for one buyer; only their kinds and numbers count.
    *
-   * @param kept the buyer as last read
+   * @param stored the buyer as last read
    */
-  public record Addition(String workspace, Kept kept, List<BuyerMail> mails) {
+  public record Addition(String workspace, StoredBuyer stored, List<BuyerMail> mails) {
     /**
      * @param number tells it from other mails of the kind
      */
-    public Addition(String workspace, Kept kept, String kind, long number) {
-      this(workspace, kept, List.of(new BuyerMail(kind, number, BuyerMail.WAITING, "", "")));
+    public Addition(String workspace, StoredBuyer stored, String kind, long number) {
+      this(workspace, stored, List.of(new BuyerMail(kind, number, BuyerMail.WAITING, "", "")));
     }
   }
 
@@ -80,10 +81,11 @@ public final class MailOutbox {
    *
    * @return false when one of them was changed meanwhile, and nothing was done
    */
-  public boolean requeueFailed(String workspace, List<Kept> buyers) throws InterruptedException {
-    return queue(
+  public boolean requeueFailed(String workspace, List<StoredBuyer> buyers)
+      throws InterruptedException {
+    return enqueue(
         buyers.stream()
-            .map(kept -> new Addition(workspace, kept, kept.buyer().failedMails()))
+            .map(stored -> new Addition(workspace, stored, stored.buyer().failedMails()))
             .toList());
   }
 
@@ -92,15 +94,15 @@ public final class MailOutbox {
    *
    * @return false when one of them was changed meanwhile, and nothing was done
    */
-  public boolean queue(List<Addition> additions) throws InterruptedException {
+  public boolean enqueue(List<Addition> additions) throws InterruptedException {
     Instant now = time.instant();
     List<PersonalDataChange> changes = new ArrayList<>();
     for (Addition addition : additions) {
-      Kept kept = addition.kept;
-      Buyer buyer = kept.buyer();
+      StoredBuyer stored = addition.stored;
+      Buyer buyer = stored.buyer();
       for (BuyerMail mail : addition.mails) {
         buyer =
-            buyer.with(
+            buyer.withMailResult(
                 new BuyerMail(mail.kind(), mail.number(), BuyerMail.WAITING, now.toString(), ""),
                 null);
         QueuedEmail unsent =
@@ -111,28 +113,29 @@ public final class MailOutbox {
                 mail.number(),
                 now.toEpochMilli(),
                 false);
-        changes.add(queueing(addition.workspace, kept.group(), unsent, kept.endsWallMillis()));
+        changes.add(
+            enqueueChange(addition.workspace, stored.group(), unsent, stored.endsWallMillis()));
       }
-      changes.add(PersonalDataStore.storing(addition.workspace, kept, buyer));
+      changes.add(PersonalDataStore.replaceBuyerChange(addition.workspace, stored, buyer));
     }
-    return change(changes);
+    return tryApply(changes);
   }
 
   /**
    * Records why an email is still queued. A concurrent change of its buyer wins; the reason is then
    * recorded after the next attempt.
    */
-  public void putOff(Waiting waiting, String reason) throws InterruptedException {
+  public void recordDeferral(Waiting waiting, String reason) throws InterruptedException {
     QueuedEmail mail = waiting.mail;
-    Kept kept = people.buyer(waiting.workspace, waiting.group, mail.order());
+    StoredBuyer stored = personalData.buyer(waiting.workspace, waiting.group, mail.order());
     String since = Instant.ofEpochMilli(mail.since()).toString();
     BuyerMail put = new BuyerMail(mail.kind(), mail.number(), BuyerMail.WAITING, since, reason);
-    if (kept != null && !kept.buyer().mails().contains(put) && waits(waiting)) {
+    if (stored != null && !stored.buyer().mails().contains(put) && isStillQueued(waiting)) {
       var _ =
-          change(
+          tryApply(
               List.of(
-                  PersonalDataStore.storing(
-                      waiting.workspace, kept, kept.buyer().with(put, null))));
+                  PersonalDataStore.replaceBuyerChange(
+                      waiting.workspace, stored, stored.buyer().withMailResult(put, null))));
     }
   }
 
@@ -140,51 +143,56 @@ public final class MailOutbox {
    * The delivery result of an email.
    *
    * @param state any but {@link BuyerMail#WAITING}
-   * @param told the order state that it reported; null for none
+   * @param notifiedState the order state that it reported; null for none
    */
   public record Result(
-      Waiting waiting, String address, String state, String reason, @Nullable NotifiedState told) {}
+      Waiting waiting,
+      String address,
+      String state,
+      String reason,
+      @Nullable NotifiedState notifiedState) {}
 
   /** Records the results of emails about different orders, and takes them out of the queue. */
-  public void settle(List<Result> results) throws InterruptedException {
+  public void recordResults(List<Result> results) throws InterruptedException {
     String now = time.instant().toString();
     boolean done = false;
     while (!done) {
       List<PersonalDataChange> changes = new ArrayList<>();
       for (Result result : results) {
-        changes.addAll(settling(result, now));
+        changes.addAll(changesForResult(result, now));
       }
-      done = change(changes);
+      done = tryApply(changes);
     }
   }
 
-  private List<PersonalDataChange> settling(Result result, String now) {
+  private List<PersonalDataChange> changesForResult(Result result, String now) {
     Waiting waiting = result.waiting;
-    PersonalDataRecord queued = people.record(waiting.workspace, UNSENT, keyOf(waiting));
+    PersonalDataRecord queued = personalData.record(waiting.workspace, UNSENT, keyOf(waiting));
     if (queued == null || queued.revision() != waiting.revision) {
       return List.of();
     }
     QueuedEmail mail = waiting.mail;
     BuyerMail became = new BuyerMail(mail.kind(), mail.number(), result.state, now, result.reason);
-    Kept kept = people.buyer(waiting.workspace, waiting.group, mail.order());
-    if (kept == null) {
-      List<PersonalDataChange> changes = new ArrayList<>(List.of(end(waiting)));
+    StoredBuyer stored = personalData.buyer(waiting.workspace, waiting.group, mail.order());
+    if (stored == null) {
+      List<PersonalDataChange> changes = new ArrayList<>(List.of(dequeueChange(waiting)));
       // A buyer without a record was erased, and must not come back as a failure.
       if (mail.kind().startsWith(QueuedEmail.TO_CONTACT)) {
         var failure = new UndeliveredMails.Failure(result.address, became, waiting.group, mail);
         changes.addAll(
             undelivered()
-                .noting(
+                .changesForResult(
                     waiting.workspace,
-                    UndeliveredMails.prefix(waiting.group, mail.order()) + mail.kind(),
+                    UndeliveredMails.keyPrefix(waiting.group, mail.order()) + mail.kind(),
                     failure,
                     queued.endsWallMillis()));
       }
       return changes;
     }
     return List.of(
-        PersonalDataStore.storing(waiting.workspace, kept, kept.buyer().with(became, result.told)),
-        end(waiting));
+        PersonalDataStore.replaceBuyerChange(
+            waiting.workspace, stored, stored.buyer().withMailResult(became, result.notifiedState)),
+        dequeueChange(waiting));
   }
 
   /**
@@ -193,20 +201,22 @@ public final class MailOutbox {
    * @param known the buyer's notified state without them
    * @return false if the buyer was changed concurrently, and nothing was done
    */
-  public boolean forget(
-      String workspace, Kept kept, List<BuyerMail> mails, @Nullable NotifiedState known)
+  public boolean removeMails(
+      String workspace, StoredBuyer stored, List<BuyerMail> mails, @Nullable NotifiedState known)
       throws InterruptedException {
     List<PersonalDataChange> changes = new ArrayList<>();
-    changes.add(PersonalDataStore.storing(workspace, kept, kept.buyer().without(mails, known)));
+    changes.add(
+        PersonalDataStore.replaceBuyerChange(
+            workspace, stored, stored.buyer().withoutMails(mails, known)));
     for (BuyerMail mail : mails) {
-      String key = key(mail.kind(), kept.buyer().order(), kept.group());
+      String key = key(mail.kind(), stored.buyer().order(), stored.group());
       changes.add(UNSENT.erase(workspace, key));
     }
-    return change(changes);
+    return tryApply(changes);
   }
 
   /** The change that queues an email, in place of the one with its kind and subject. */
-  public static PersonalDataChange queueing(
+  public static PersonalDataChange enqueueChange(
       String workspace, String group, QueuedEmail mail, long endsWallMillis) {
     return UNSENT.put(
         workspace,
@@ -218,16 +228,16 @@ public final class MailOutbox {
 
   /** Whether an email of a kind about a subject has not been sent yet. */
   public boolean isQueued(String workspace, String group, String kind, String subject) {
-    return people.record(workspace, UNSENT, key(kind, subject, group)) != null;
+    return personalData.record(workspace, UNSENT, key(kind, subject, group)) != null;
   }
 
   /** Whether it is still queued, and has not been replaced by another of its kind. */
-  public boolean waits(Waiting waiting) {
-    PersonalDataRecord record = people.record(waiting.workspace, UNSENT, keyOf(waiting));
+  public boolean isStillQueued(Waiting waiting) {
+    PersonalDataRecord record = personalData.record(waiting.workspace, UNSENT, keyOf(waiting));
     return record != null && record.revision() == waiting.revision;
   }
 
-  private static PersonalDataChange end(Waiting waiting) {
+  private static PersonalDataChange dequeueChange(Waiting waiting) {
     return UNSENT.erase(waiting.workspace, keyOf(waiting), waiting.revision);
   }
 
@@ -235,9 +245,9 @@ public final class MailOutbox {
     return key(waiting.mail.kind(), waiting.mail.order(), waiting.group);
   }
 
-  private boolean change(List<PersonalDataChange> changes) throws InterruptedException {
+  private boolean tryApply(List<PersonalDataChange> changes) throws InterruptedException {
     try {
-      people.change(changes);
+      personalData.apply(changes);
       return true;
     } catch (ProblemException refused) {
       if (refused.problem().is(Rejection.PAPER_CHANGED)) {

@@ -17,13 +17,13 @@ public final class MailRequests {
       @ApiDoc(
               "`tickets`: resends the tickets. `changed`: announces the event's time and venue"
                   + " after you changed them.")
-          @FieldLimits(words = {"tickets", "changed"})
+          @FieldLimits(allowed = {"tickets", "changed"})
           String kind) {}
 
   @Json
   @ApiDoc
   public record Confirmation(
-      @ApiDoc("The value after `#mail=` in the email's link.") @FieldLimits(least = 1, most = 64)
+      @ApiDoc("The value after `#mail=` in the email's link.") @FieldLimits(min = 1, max = 64)
           String code) {}
 
   @Json
@@ -52,13 +52,13 @@ public final class MailRequests {
   @ApiDoc
   public record MailRetry(
       @ApiDoc("The reference of one order, as listed. Defaults to all orders.")
-          @FieldLimits(least = 1, most = 64)
+          @FieldLimits(min = 1, max = 64)
           @Nullable String order) {}
 
   @Json
   @ApiDoc
   public record Reminder(
-      @ApiDoc("Hours before the event starts; 0 for no reminder.") @FieldLimits(most = 336)
+      @ApiDoc("Hours before the event starts; 0 for no reminder.") @FieldLimits(max = 336)
           int hours) {}
 
   @Json

@@ -23,7 +23,7 @@ public record NotifiedState(int places, long moneyBack, @Nullable Map<String, St
   }
 
   /** This state, keeping the start times of an earlier one unless it has its own. */
-  NotifiedState after(@Nullable NotifiedState earlier) {
+  NotifiedState inheritStarts(@Nullable NotifiedState earlier) {
     return starts == null && earlier != null ? withStarts(earlier.starts) : this;
   }
 }

@@ -6,7 +6,7 @@ import io.seatkeeper.replication.personaldata.PersonalDataRecord.Name;
 import io.seatkeeper.server.readmodel.Database;
 import io.seatkeeper.server.readmodel.Sql;
 import io.seatkeeper.server.text.SearchText;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,12 +21,13 @@ public final class PersonalDataIndex {
   private final Database database;
 
   /** The buyers and receipt recipients of an event. */
-  public record OfEvent(List<Kept> buyers, List<ReceiptRecipientStore.Found> recipients) {}
+  public record EventRecords(
+      List<StoredBuyer> buyers, List<ReceiptRecipientStore.RecipientRecord> recipients) {}
 
   PersonalDataIndex(PersonalDataStore store, PersonalDataLog log, Database database) {
     this.store = store;
     this.database = database;
-    database.add(new PersonalDataMirror(log));
+    database.addMirror(new PersonalDataMirror(log));
   }
 
   /**
@@ -39,7 +40,7 @@ public final class PersonalDataIndex {
       return List.of();
     }
     return query(sql -> matchingKeys(sql, workspace, words, limit)).stream()
-        .flatMap(key -> match(workspace, key))
+        .flatMap(key -> loadMatch(workspace, key))
         .toList();
   }
 
@@ -48,13 +49,13 @@ public final class PersonalDataIndex {
    *
    * @param recipient whether the person was sent a ticket of the order, and did not buy it
    */
-  public record Match(Kept person, boolean recipient) {}
+  public record Match(StoredBuyer person, boolean recipient) {}
 
-  private Stream<Match> match(String workspace, String key) {
+  private Stream<Match> loadMatch(String workspace, String key) {
     PersonalDataRecord transfer = store.record(workspace, TicketRecipientStore.KIND, key);
-    Kept person =
+    StoredBuyer person =
         transfer != null
-            ? TicketRecipientStore.stored(transfer).asBuyer()
+            ? TicketRecipientStore.parse(transfer).asBuyer()
             : PersonalDataStore.buyerOrRecipient(
                 store.record(workspace, PersonalDataStore.ORDER, key),
                 store.record(workspace, ReceiptRecipientStore.KIND, key));
@@ -66,12 +67,13 @@ public final class PersonalDataIndex {
     List<String> keys = new ArrayList<>();
     Sql.RowReader<Boolean> collect =
         row -> {
-          if (words.stream().allMatch(new SearchText(row.getString(2), row.getString(3))::has)) {
+          if (words.stream()
+              .allMatch(new SearchText(row.getString(2), row.getString(3))::contains)) {
             keys.add(row.getString(1));
           }
           return keys.size() < limit;
         };
-    String match = TrigramQuery.of(sql, words);
+    String match = TrigramQuery.build(sql, words);
     if (match.isEmpty()) {
       sql.scan(
           """
@@ -97,27 +99,27 @@ public final class PersonalDataIndex {
   }
 
   /** The records of every kind about the person with an email address. */
-  public List<PersonalDataRecord> about(String workspace, String mail) {
-    String address = PersonalDataStore.normalised(mail);
-    return records(workspace, "by_mail WHERE workspace = ? AND mail = ?", address).stream()
+  public List<PersonalDataRecord> recordsWithAddress(String workspace, String mail) {
+    String address = PersonalDataStore.normaliseAddress(mail);
+    return selectRecords(workspace, "by_mail WHERE workspace = ? AND mail = ?", address).stream()
         .filter(record -> address.equals(PersonalDataStore.addressOf(record)))
         .toList();
   }
 
   /** The buyers with an email address. */
-  public List<Kept> buyersWithAddress(String workspace, String mail) {
-    return buyers(about(workspace, mail));
+  public List<StoredBuyer> buyersWithAddress(String workspace, String mail) {
+    return toBuyers(recordsWithAddress(workspace, mail));
   }
 
   /** The buyers whose orders were not paid when they were stored. */
-  public List<Kept> unpaidBuyers(String workspace) {
-    return buyers(records(workspace, "unpaid WHERE workspace = ? AND unpaid"));
+  public List<StoredBuyer> unpaidBuyers(String workspace) {
+    return toBuyers(selectRecords(workspace, "unpaid WHERE workspace = ? AND unpaid"));
   }
 
   /** The buyers whom an email did not reach, by the latest such email, newest first. */
-  public List<Kept> buyersWithFailedMails(String workspace, int limit) {
-    return buyers(
-        records(
+  public List<StoredBuyer> buyersWithFailedMails(String workspace, int limit) {
+    return toBuyers(
+        selectRecords(
             workspace,
             "failed WHERE workspace = ? AND failed_mails > 0 ORDER BY failed_at DESC LIMIT ?",
             limit));
@@ -127,16 +129,16 @@ public final class PersonalDataIndex {
   public long failedMailCount(String workspace) {
     return query(
         sql ->
-            sql.number(
+            sql.queryLong(
                 "SELECT sum(failed_mails) FROM records INDEXED BY failed"
                     + " WHERE workspace = ? AND failed_mails > 0",
                 workspace));
   }
 
   /** The buyers with an unconfirmed address who were sent an email since a time. */
-  public List<Kept> unconfirmedBuyersMailedSince(String workspace, long wallMillis) {
-    return buyers(
-        records(
+  public List<StoredBuyer> unconfirmedBuyersMailedSince(String workspace, long wallMillis) {
+    return toBuyers(
+        selectRecords(
             workspace, "unconfirmed WHERE workspace = ? AND unconfirmed_mail_at >= ?", wallMillis));
   }
 
@@ -153,19 +155,20 @@ public final class PersonalDataIndex {
   }
 
   /** The buyers and recipients of an event whose retention ends outside a range of wall time. */
-  public OfEvent endingOutside(String workspace, String event, long fromMillis, long toMillis) {
+  public EventRecords expiringOutside(
+      String workspace, String event, long fromMillis, long toMillis) {
     List<PersonalDataRecord> records =
-        records(
+        selectRecords(
             workspace,
             "by_event WHERE workspace = ? AND event = ? AND ends_at NOT BETWEEN ? AND ?",
             event,
             fromMillis,
             toMillis);
-    return new OfEvent(
-        buyers(records),
+    return new EventRecords(
+        toBuyers(records),
         records.stream()
             .filter(ReceiptRecipientStore.KIND::matches)
-            .map(ReceiptRecipientStore::found)
+            .map(ReceiptRecipientStore::parse)
             .toList());
   }
 
@@ -175,7 +178,8 @@ public final class PersonalDataIndex {
    * @param selection the index's name and the rest of the query, whose first parameter is the
    *     workspace
    */
-  private List<PersonalDataRecord> records(String workspace, String selection, Object... values) {
+  private List<PersonalDataRecord> selectRecords(
+      String workspace, String selection, Object... values) {
     List<Name> names =
         query(
             sql ->
@@ -186,10 +190,10 @@ public final class PersonalDataIndex {
     return names.stream().flatMap(name -> Stream.ofNullable(store.record(name))).toList();
   }
 
-  private static List<Kept> buyers(List<PersonalDataRecord> records) {
+  private static List<StoredBuyer> toBuyers(List<PersonalDataRecord> records) {
     return records.stream()
         .filter(PersonalDataStore.ORDER::matches)
-        .map(PersonalDataStore::kept)
+        .map(PersonalDataStore::parseBuyer)
         .toList();
   }
 

@@ -61,16 +61,16 @@ final class PersonalDataMirror implements Mirror {
   private @Nullable Cursor cursor;
   private long cleanFrom;
 
-  private record Seen(Changes<Name> changes, long hash, long cleanFrom) {}
+  private record LogState(Changes<Name> changes, long hash, long cleanFrom) {}
 
   /** A record, null if it is gone, and the two records that its order is searched by. */
-  private record Current(
+  private record CurrentRecords(
       Name name,
       @Nullable PersonalDataRecord record,
       @Nullable PersonalDataRecord buyer,
       @Nullable PersonalDataRecord recipient) {
-    static Current of(PersonalDataView view, Name name) {
-      return new Current(
+    static CurrentRecords of(PersonalDataView view, Name name) {
+      return new CurrentRecords(
           name,
           view.record(name.workspace(), name.kind(), name.key()),
           view.record(name.workspace(), PersonalDataStore.ORDER.name(), name.key()),
@@ -96,36 +96,40 @@ final class PersonalDataMirror implements Mirror {
 
   @Override
   public void catchUp(Sql sql) throws SQLException {
-    Seen seen =
-        log.read(view -> new Seen(view.changed(cursor), view.contentHash(), view.cleanFrom()));
-    List<Name> changed = seen.changes.keys();
-    if (changed != null && changed.isEmpty() && seen.cleanFrom == cleanFrom) {
+    LogState state =
+        log.read(
+            view ->
+                new LogState(
+                    view.changedSince(cursor), view.contentHash(), view.purgeBeforeIndex()));
+    List<Name> changed = state.changes.keys();
+    if (changed != null && changed.isEmpty() && state.cleanFrom == cleanFrom) {
       return;
     }
     if (changed == null) {
-      boolean same = sql.number("SELECT hash FROM progress") == seen.hash;
-      changed = same ? List.of() : differences(sql);
+      boolean same = sql.queryLong("SELECT hash FROM progress") == state.hash;
+      changed = same ? List.of() : findStaleRows(sql);
     }
     List<Name> names = changed.stream().distinct().toList();
     for (List<Name> batch : names.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
-      for (Current each :
-          log.read(view -> batch.stream().map(name -> Current.of(view, name)).toList())) {
+      for (CurrentRecords each :
+          log.read(view -> batch.stream().map(name -> CurrentRecords.of(view, name)).toList())) {
         update(sql, each);
       }
     }
-    if (sql.number("SELECT has_erased AND clean_from <> ? FROM progress", seen.cleanFrom) != 0) {
+    if (sql.queryLong("SELECT has_erased AND clean_from <> ? FROM progress", state.cleanFrom)
+        != 0) {
       // Merging the full-text index drops the trigrams of deleted rows.
       sql.update("INSERT INTO trigrams (trigrams) VALUES ('optimize')");
       sql.update("UPDATE progress SET has_erased = FALSE");
       sql.requestRewrite();
     }
-    sql.update("UPDATE progress SET hash = ?, clean_from = ?", seen.hash, seen.cleanFrom);
-    cursor = seen.changes.next();
-    cleanFrom = seen.cleanFrom;
+    sql.update("UPDATE progress SET hash = ?, clean_from = ?", state.hash, state.cleanFrom);
+    cursor = state.changes.next();
+    cleanFrom = state.cleanFrom;
   }
 
   /** The names of rows whose records are gone, then of new and changed records, oldest first. */
-  private List<Name> differences(Sql sql) throws SQLException {
+  private List<Name> findStaleRows(Sql sql) throws SQLException {
     List<PersonalDataRecord> records = log.read(PersonalDataView::all);
     List<Name> sorted = records.stream().map(PersonalDataRecord::name).toList();
     List<Name> names = new ArrayList<>();
@@ -150,7 +154,7 @@ final class PersonalDataMirror implements Mirror {
     return names;
   }
 
-  private static void update(Sql sql, Current current) throws SQLException {
+  private static void update(Sql sql, CurrentRecords current) throws SQLException {
     Name name = current.name;
     PersonalDataRecord record = current.record;
     String mail = record == null ? null : PersonalDataStore.addressOf(record);
@@ -167,7 +171,7 @@ final class PersonalDataMirror implements Mirror {
       insert(sql, record, mail);
     }
     if (isAboutOrder(name.kind())) {
-      updateText(sql, name, textOf(current));
+      updateText(sql, name, searchTextOf(current));
     } else if (name.kind().equals(TicketRecipientStore.KIND.name())) {
       updateText(
           sql,
@@ -175,7 +179,7 @@ final class PersonalDataMirror implements Mirror {
           record == null
               ? null
               : SearchText.of(
-                  TicketRecipientStore.stored(record).recipient().nameOrEmpty() + " " + mail));
+                  TicketRecipientStore.parse(record).recipient().nameOrEmpty() + " " + mail));
     }
   }
 
@@ -191,7 +195,9 @@ final class PersonalDataMirror implements Mirror {
   private static void insert(Sql sql, PersonalDataRecord record, @Nullable String mail)
       throws SQLException {
     Buyer buyer =
-        PersonalDataStore.ORDER.matches(record) ? PersonalDataStore.kept(record).buyer() : null;
+        PersonalDataStore.ORDER.matches(record)
+            ? PersonalDataStore.parseBuyer(record).buyer()
+            : null;
     List<BuyerMail> failed = buyer == null ? List.of() : buyer.failedMails();
     sql.update(
         "INSERT INTO records VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
@@ -201,14 +207,14 @@ final class PersonalDataMirror implements Mirror {
         record.revision(),
         record.endsWallMillis(),
         mail,
-        isAboutOrder(record.kind()) ? PersonalDataStore.concerned(record).event() : null,
+        isAboutOrder(record.kind()) ? PersonalDataStore.subjectOf(record).event() : null,
         buyer != null && !buyer.bought(),
         failed.size(),
-        latest(failed),
-        buyer != null && buyer.unconfirmed() ? latest(buyer.mails()) : null);
+        latestMailMillis(failed),
+        buyer != null && buyer.unconfirmed() ? latestMailMillis(buyer.mails()) : null);
   }
 
-  private static @Nullable Long latest(List<BuyerMail> mails) {
+  private static @Nullable Long latestMailMillis(List<BuyerMail> mails) {
     return mails.stream()
         .map(mail -> Instant.parse(mail.at()).toEpochMilli())
         .max(Comparator.naturalOrder())
@@ -216,17 +222,17 @@ final class PersonalDataMirror implements Mirror {
   }
 
   /** The text by which an order's buyer is found; null if nothing is stored about them. */
-  private static @Nullable SearchText textOf(Current current) {
-    PersonalDataStore.Kept kept =
+  private static @Nullable SearchText searchTextOf(CurrentRecords current) {
+    PersonalDataStore.StoredBuyer stored =
         PersonalDataStore.buyerOrRecipient(current.buyer, current.recipient);
-    if (kept == null) {
+    if (stored == null) {
       return null;
     }
-    Buyer buyer = kept.buyer();
+    Buyer buyer = stored.buyer();
     String recipient =
         current.buyer == null || current.recipient == null
             ? ""
-            : ReceiptRecipientStore.found(current.recipient).recipient().name();
+            : ReceiptRecipientStore.parse(current.recipient).recipient().name();
     return SearchText.of(String.join(" ", buyer.name(), buyer.mail(), buyer.order(), recipient));
   }
 

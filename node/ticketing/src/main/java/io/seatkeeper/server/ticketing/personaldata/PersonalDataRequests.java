@@ -38,13 +38,13 @@ public final class PersonalDataRequests {
   @Json
   @ApiDoc("Without a name, an address, terms and answers, the buyer's stored data is erased.")
   public record NewBuyer(
-      @ApiDoc("The buyer's name.") @FieldLimits(most = NAME) @Nullable String name,
-      @ApiDoc("The buyer's email address.") @FieldLimits(most = MAIL) @Nullable String mail,
+      @ApiDoc("The buyer's name.") @FieldLimits(max = NAME) @Nullable String name,
+      @ApiDoc("The buyer's email address.") @FieldLimits(max = MAIL) @Nullable String mail,
       @ApiDoc("The language for emails: `de`, `en`, `es`, `fr` or `it`.")
-          @FieldLimits(words = {"de", "en", "es", "fr", "it"})
+          @FieldLimits(allowed = {"de", "en", "es", "fr", "it"})
           @Nullable String language,
       @ApiDoc("The order's key, which authorises its buyer to make this request. A shop omits it.")
-          @FieldLimits(least = 1, most = 64)
+          @FieldLimits(min = 1, max = 64)
           @Nullable String key,
       @ApiDoc(
               "Whether the buyer accepts the seller's terms. Their URL and the time are recorded."
@@ -55,7 +55,7 @@ public final class PersonalDataRequests {
                   + " address changes.")
           @Nullable Boolean marketingConsent,
       @ApiDoc("The answers to the event's checkout questions, by their keys. Unchanged if omitted.")
-          @FieldLimits(most = 20, each = 500)
+          @FieldLimits(max = 20, maxItemLength = 500)
           @Nullable Map<String, String> answers) {}
 
   /** A stored buyer. If none is stored, all fields but the order's are empty. */
@@ -95,7 +95,7 @@ public final class PersonalDataRequests {
       @ApiDoc(
               "Parts of a name, an email address or an order's reference. Case and accents are"
                   + " ignored.")
-          @FieldLimits(least = 1, most = MAIL)
+          @FieldLimits(min = 1, max = MAIL)
           String text) {}
 
   /** The orders that were found, at most 100. */
@@ -109,7 +109,7 @@ public final class PersonalDataRequests {
   @Json
   @ApiDoc
   public record Person(
-      @ApiDoc("The person's email address.") @FieldLimits(least = 3, most = MAIL) String mail) {}
+      @ApiDoc("The person's email address.") @FieldLimits(min = 3, max = MAIL) String mail) {}
 
   @Json
   @ResponseSchema
@@ -118,6 +118,6 @@ public final class PersonalDataRequests {
   @Json
   @ApiDoc
   public record KeepingRule(
-      @ApiDoc("Days after the event. Defaults to 30.") @FieldLimits(least = 1, most = 3650)
+      @ApiDoc("Days after the event. Defaults to 30.") @FieldLimits(min = 1, max = 3650)
           int days) {}
 }

@@ -48,9 +48,9 @@ public final class PersonalDataStore {
       new PersonalDataKind<>("rules", KeepingRule.class, BelongsTo.WORKSPACE, OnGoLive.COPY);
 
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration PAUSE = Duration.ofMillis(20);
-  private static final JsonType<DataSubject> CONCERNED = Json.lenient(DataSubject.class);
+  private static final JsonType<DataSubject> SUBJECT = Json.lenientType(DataSubject.class);
 
   private final TimeSource time;
   private final PersonalDataLog log;
@@ -59,7 +59,7 @@ public final class PersonalDataStore {
   public PersonalDataStore(PersonalDataLog log, ReadModel readModel, TimeSource time) {
     this.time = time;
     this.log = log;
-    this.index = new PersonalDataIndex(this, log, readModel.database("people"));
+    this.index = new PersonalDataIndex(this, log, readModel.addDatabase("people"));
   }
 
   /** Finds records by name, address or event. */
@@ -79,7 +79,7 @@ public final class PersonalDataStore {
    * @param revision 0 if nothing is stored
    * @param endsWallMillis the time of its automatic erasure
    */
-  public record Kept(String group, long revision, long endsWallMillis, Buyer buyer) {}
+  public record StoredBuyer(String group, long revision, long endsWallMillis, Buyer buyer) {}
 
   public boolean isOpen() {
     return log.isOpen();
@@ -91,9 +91,9 @@ public final class PersonalDataStore {
   }
 
   /** The buyer of an order; null if none is stored. */
-  public @Nullable Kept buyer(String workspace, String group, String order) {
+  public @Nullable StoredBuyer buyer(String workspace, String group, String order) {
     PersonalDataRecord record = record(workspace, ORDER, key(group, order));
-    return record == null ? null : kept(record);
+    return record == null ? null : parseBuyer(record);
   }
 
   /**
@@ -101,13 +101,14 @@ public final class PersonalDataStore {
    *
    * @param revision the expected revision; 0 for a new record
    */
-  public long keep(String workspace, String group, long revision, long endsWallMillis, Buyer buyer)
+  public long saveBuyer(
+      String workspace, String group, long revision, long endsWallMillis, Buyer buyer)
       throws InterruptedException {
     return store(workspace, ORDER, key(group, buyer.order()), revision, endsWallMillis, buyer);
   }
 
   /** Returns buyers' names by order reference, omitting orders without a stored buyer. */
-  public Map<String, String> names(String workspace, String group, Collection<String> orders) {
+  public Map<String, String> buyerNames(String workspace, String group, Collection<String> orders) {
     List<PersonalDataRecord> records = new ArrayList<>();
     read(
         () ->
@@ -124,35 +125,34 @@ public final class PersonalDataStore {
                 }));
     Map<String, String> names = new HashMap<>();
     for (PersonalDataRecord record : records) {
-      Buyer buyer = kept(record).buyer();
+      Buyer buyer = parseBuyer(record).buyer();
       names.put(buyer.order(), buyer.name());
     }
     return names;
   }
 
   /** The change that replaces a buyer, unless the record has changed since it was read. */
-  static PersonalDataChange storing(String workspace, Kept kept, Buyer buyer) {
+  static PersonalDataChange replaceBuyerChange(String workspace, StoredBuyer stored, Buyer buyer) {
     return ORDER.put(
-        workspace, key(kept.group, buyer.order()), kept.revision, kept.endsWallMillis, buyer);
+        workspace, key(stored.group, buyer.order()), stored.revision, stored.endsWallMillis, buyer);
   }
 
-  public void forgetBuyer(String workspace, String group, String order)
-      throws InterruptedException {
-    forget(workspace, ORDER, key(group, order));
+  public void eraseBuyer(String workspace, String group, String order) throws InterruptedException {
+    erase(workspace, ORDER, key(group, order));
   }
 
-  public static DataSubject concerned(PersonalDataRecord record) {
-    return CONCERNED.fromJson(record.bytes().toArray());
+  public static DataSubject subjectOf(PersonalDataRecord record) {
+    return SUBJECT.fromJson(record.bytes().toArray());
   }
 
   /** Erases all records about the person with an email address, and returns their number. */
-  public int forgetAll(String workspace, String mail) throws InterruptedException {
-    List<PersonalDataRecord> records = index.about(workspace, mail);
-    change(
+  public int eraseByAddress(String workspace, String mail) throws InterruptedException {
+    List<PersonalDataRecord> records = index.recordsWithAddress(workspace, mail);
+    apply(
         records.stream()
             .map(
                 record ->
-                    PersonalDataChange.forget(
+                    PersonalDataChange.erase(
                         workspace, record.kind(), record.key(), PersonalDataChange.ANY_REVISION))
             .toList());
     return records.size();
@@ -161,30 +161,30 @@ public final class PersonalDataStore {
   /** The normalised address of the person that a record is about; null if it has none. */
   static @Nullable String addressOf(PersonalDataRecord record) {
     try {
-      String mail = concerned(record).mail();
-      return mail == null || mail.isBlank() ? null : normalised(mail);
+      String mail = subjectOf(record).mail();
+      return mail == null || mail.isBlank() ? null : normaliseAddress(mail);
     } catch (JsonException | IllegalStateException _) {
       return null;
     }
   }
 
   /** The form in which email addresses are compared. */
-  public static String normalised(String mail) {
+  public static String normaliseAddress(String mail) {
     return mail.strip().toLowerCase(Locale.ROOT);
   }
 
   /** An order's buyer or, if none is stored, its receipt recipient; null if neither is. */
-  static @Nullable Kept buyerOrRecipient(
+  static @Nullable StoredBuyer buyerOrRecipient(
       @Nullable PersonalDataRecord buyer, @Nullable PersonalDataRecord recipient) {
     if (buyer != null) {
-      return kept(buyer);
+      return parseBuyer(buyer);
     }
-    return recipient == null ? null : ReceiptRecipientStore.found(recipient).asBuyer();
+    return recipient == null ? null : ReceiptRecipientStore.parse(recipient).asBuyer();
   }
 
-  static Kept kept(PersonalDataRecord record) {
+  static StoredBuyer parseBuyer(PersonalDataRecord record) {
     String group = record.key().substring(record.key().indexOf('/') + 1);
-    return new Kept(group, record.revision(), record.endsWallMillis(), ORDER.parse(record));
+    return new StoredBuyer(group, record.revision(), record.endsWallMillis(), ORDER.parse(record));
   }
 
   static String key(String group, String order) {
@@ -203,11 +203,11 @@ public final class PersonalDataStore {
 
   /** The records of a kind whose keys begin with a text, by key. */
   public List<PersonalDataRecord> records(
-      String workspace, PersonalDataKind<?> kind, String beginning) {
-    return read(() -> log.read(view -> view.records(workspace, kind.name(), beginning)));
+      String workspace, PersonalDataKind<?> kind, String prefix) {
+    return read(() -> log.read(view -> view.records(workspace, kind.name(), prefix)));
   }
 
-  public List<PersonalDataRecord> all(String workspace) {
+  public List<PersonalDataRecord> allRecords(String workspace) {
     return read(() -> log.read(PersonalDataView::all)).stream()
         .filter(record -> record.workspace().equals(workspace))
         .toList();
@@ -222,35 +222,35 @@ public final class PersonalDataStore {
       long endsWallMillis,
       T value)
       throws InterruptedException {
-    return change(List.of(kind.put(workspace, key, revision, endsWallMillis, value)));
+    return apply(List.of(kind.put(workspace, key, revision, endsWallMillis, value)));
   }
 
   /** Waits until this node has every change that any node has confirmed. It costs a log entry. */
   public void catchUp(String workspace) throws InterruptedException {
-    forget(workspace, RULES, "none");
+    erase(workspace, RULES, "none");
   }
 
   /** Erases a record, if it exists. */
-  public void forget(String workspace, PersonalDataKind<?> kind, String key)
+  public void erase(String workspace, PersonalDataKind<?> kind, String key)
       throws InterruptedException {
-    change(List.of(kind.erase(workspace, key)));
+    apply(List.of(kind.erase(workspace, key)));
   }
 
   /** Applies changes atomically, and returns the revision of the stored records. */
-  public long change(List<PersonalDataChange> changes) throws InterruptedException {
+  public long apply(List<PersonalDataChange> changes) throws InterruptedException {
     if (changes.isEmpty()) {
       return 0;
     }
     awaitOpen();
     try {
-      Reply reply = log.change(changes).get();
+      Reply reply = log.submitChanges(changes).get();
       if (reply.outcome() instanceof Refused refused) {
-        throw Problem.of(refused).thrown();
+        throw Problem.of(refused).toException();
       }
       log.await(reply, CATCH_UP).get();
       return ((PaperStored) reply.outcome()).revision();
     } catch (ExecutionException e) {
-      throw Problems.of(e).thrown();
+      throw Problems.of(e).toException();
     }
   }
 
@@ -258,23 +258,23 @@ public final class PersonalDataStore {
   void awaitOpen() {
     long beganNanos = time.nanos();
     while (!log.isOpen()
-        && time.nanos() - beganNanos < PATIENCE.toNanos()
+        && time.nanos() - beganNanos < OPEN_TIMEOUT.toNanos()
         && !Thread.currentThread().isInterrupted()) {
       LockSupport.parkNanos(PAUSE.toNanos());
     }
   }
 
   @FunctionalInterface
-  private interface Reading<T extends @Nullable Object> {
+  private interface LogQuery<T extends @Nullable Object> {
     T read();
   }
 
-  private <T extends @Nullable Object> T read(Reading<T> reading) {
+  private <T extends @Nullable Object> T read(LogQuery<T> reading) {
     awaitOpen();
     try {
       return reading.read();
     } catch (ShardException e) {
-      throw Problems.of(e).thrown();
+      throw Problems.of(e).toException();
     }
   }
 }

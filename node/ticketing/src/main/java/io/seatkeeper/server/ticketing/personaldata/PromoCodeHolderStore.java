@@ -21,19 +21,19 @@ public final class PromoCodeHolderStore {
   public static final PersonalDataKind<Holders> KIND =
       new PersonalDataKind<>("holders", Holders.class, BelongsTo.EVENT, OnGoLive.COPY);
 
-  public static final int LONGEST_NAME = 100;
+  public static final int MAX_NAME_LENGTH = 100;
 
   /** This many codes and names fit into a record, in any script. */
-  private static final int IN_A_RECORD = 400;
+  private static final int NAMES_PER_RECORD = 400;
 
-  private final PersonalDataStore people;
+  private final PersonalDataStore personalData;
 
   /** Some names, by their codes. */
   @io.avaje.jsonb.Json
   record Holders(Map<String, String> names) {}
 
-  public PromoCodeHolderStore(PersonalDataStore people) {
-    this.people = people;
+  public PromoCodeHolderStore(PersonalDataStore personalData) {
+    this.personalData = personalData;
   }
 
   /**
@@ -41,31 +41,32 @@ public final class PromoCodeHolderStore {
    *
    * @param list tells the list from all others of the workspace
    */
-  public Map<String, String> of(String workspace, String list) {
+  public Map<String, String> namesByCode(String workspace, String list) {
     Map<String, String> names = new HashMap<>();
-    for (PersonalDataRecord record : people.records(workspace, KIND, list + "/")) {
+    for (PersonalDataRecord record : personalData.records(workspace, KIND, list + "/")) {
       names.putAll(KIND.parse(record).names());
     }
     return names;
   }
 
   /** Replaces the names of a list. */
-  public void keep(String workspace, String list, Map<String, String> names, long endsWallMillis)
+  public void replaceNames(
+      String workspace, String list, Map<String, String> names, long endsWallMillis)
       throws InterruptedException {
-    List<PersonalDataRecord> before = people.records(workspace, KIND, list + "/");
+    List<PersonalDataRecord> before = personalData.records(workspace, KIND, list + "/");
     Set<String> kept = new HashSet<>();
     for (List<String> codes :
-        names.keySet().stream().gather(Gatherers.windowFixed(IN_A_RECORD)).toList()) {
+        names.keySet().stream().gather(Gatherers.windowFixed(NAMES_PER_RECORD)).toList()) {
       Map<String, String> some = new HashMap<>();
       codes.forEach(code -> some.put(code, names.get(code)));
       String key = list + "/" + kept.size();
-      people.store(
+      personalData.store(
           workspace, KIND, key, PersonalDataChange.ANY_REVISION, endsWallMillis, new Holders(some));
       kept.add(key);
     }
     for (PersonalDataRecord record : before) {
       if (!kept.contains(record.key())) {
-        people.forget(workspace, KIND, record.key());
+        personalData.erase(workspace, KIND, record.key());
       }
     }
   }

@@ -21,10 +21,10 @@ public final class ReceiptRecipientStore {
       new PersonalDataKind<>(
           "recipient", KeptRecipient.class, BelongsTo.ORDER, OnGoLive.SKIP_SALES);
 
-  private final PersonalDataStore people;
+  private final PersonalDataStore personalData;
 
-  public ReceiptRecipientStore(PersonalDataStore people) {
-    this.people = people;
+  public ReceiptRecipientStore(PersonalDataStore personalData) {
+    this.personalData = personalData;
   }
 
   /**
@@ -46,9 +46,10 @@ public final class ReceiptRecipientStore {
    *
    * @param group the order's placement group
    */
-  public record Found(String group, long revision, long endsWallMillis, KeptRecipient recipient) {
+  public record RecipientRecord(
+      String group, long revision, long endsWallMillis, KeptRecipient recipient) {
     /** The recipient as a stand-in, for an order without a stored buyer. */
-    PersonalDataStore.Kept asBuyer() {
+    PersonalDataStore.StoredBuyer asBuyer() {
       Buyer buyer =
           new Buyer(
               recipient.event,
@@ -62,18 +63,18 @@ public final class ReceiptRecipientStore {
               null,
               null,
               null);
-      return new PersonalDataStore.Kept(group, 0, endsWallMillis, buyer);
+      return new PersonalDataStore.StoredBuyer(group, 0, endsWallMillis, buyer);
     }
   }
 
   /** The recipient of an order's receipts; null when it is the buyer. */
-  public @Nullable KeptRecipient of(String workspace, String group, String order) {
-    PersonalDataRecord record = people.record(workspace, KIND, key(group, order));
-    return record == null ? null : found(record).recipient;
+  public @Nullable KeptRecipient find(String workspace, String group, String order) {
+    PersonalDataRecord record = personalData.record(workspace, KIND, key(group, order));
+    return record == null ? null : parse(record).recipient;
   }
 
   /** Stores a recipient, replacing any existing one. */
-  public void keep(String workspace, String group, long endsWallMillis, KeptRecipient recipient)
+  public void save(String workspace, String group, long endsWallMillis, KeptRecipient recipient)
       throws InterruptedException {
     store(workspace, group, PersonalDataChange.ANY_REVISION, endsWallMillis, recipient);
   }
@@ -81,34 +82,35 @@ public final class ReceiptRecipientStore {
   /**
    * Changes the end of a recipient's retention, unless the record has changed since it was read.
    */
-  public void keepUntil(String workspace, Found found, long endsWallMillis)
+  public void retainUntil(String workspace, RecipientRecord found, long endsWallMillis)
       throws InterruptedException {
     store(workspace, found.group, found.revision, endsWallMillis, found.recipient);
   }
 
-  public void follow(String workspace, String group, String order, String mail)
+  public void updateBuyerAddress(String workspace, String group, String order, String mail)
       throws InterruptedException {
-    PersonalDataRecord record = people.record(workspace, KIND, key(group, order));
-    if (record != null && !found(record).recipient.mail.equals(mail)) {
-      KeptRecipient known = found(record).recipient;
+    PersonalDataRecord record = personalData.record(workspace, KIND, key(group, order));
+    if (record != null && !parse(record).recipient.mail.equals(mail)) {
+      KeptRecipient known = parse(record).recipient;
       store(workspace, group, record.revision(), record.endsWallMillis(), known.withMail(mail));
     }
   }
 
-  public void forget(String workspace, String group, String order) throws InterruptedException {
-    if (people.record(workspace, KIND, key(group, order)) != null) {
-      people.forget(workspace, KIND, key(group, order));
+  public void erase(String workspace, String group, String order) throws InterruptedException {
+    if (personalData.record(workspace, KIND, key(group, order)) != null) {
+      personalData.erase(workspace, KIND, key(group, order));
     }
   }
 
   private void store(
       String workspace, String group, long revision, long endsWallMillis, KeptRecipient recipient)
       throws InterruptedException {
-    people.store(workspace, KIND, key(group, recipient.order), revision, endsWallMillis, recipient);
+    personalData.store(
+        workspace, KIND, key(group, recipient.order), revision, endsWallMillis, recipient);
   }
 
-  static Found found(PersonalDataRecord record) {
-    return new Found(
+  static RecipientRecord parse(PersonalDataRecord record) {
+    return new RecipientRecord(
         record.key().substring(record.key().indexOf('/') + 1),
         record.revision(),
         record.endsWallMillis(),

@@ -17,10 +17,10 @@ public final class TicketRecipientStore {
   public static final PersonalDataKind<Recipient> KIND =
       new PersonalDataKind<>("transfer", Recipient.class, BelongsTo.ORDER, OnGoLive.SKIP_SALES);
 
-  private final PersonalDataStore people;
+  private final PersonalDataStore personalData;
 
-  public TicketRecipientStore(PersonalDataStore people) {
-    this.people = people;
+  public TicketRecipientStore(PersonalDataStore personalData) {
+    this.personalData = personalData;
   }
 
   /**
@@ -50,7 +50,7 @@ public final class TicketRecipientStore {
       Map<String, Long> notified,
       @Nullable Integer number,
       @Nullable String name) {
-    public long transfer() {
+    public long transferId() {
       return HexFormat.fromHexDigitsToLong(id);
     }
 
@@ -59,11 +59,11 @@ public final class TicketRecipientStore {
     }
 
     /** Identifies the recipient in the outbox. */
-    public String subject() {
+    public String outboxKey() {
       return id + reference;
     }
 
-    public Recipient accepting(long nowMillis, String givenName) {
+    public Recipient withAcceptance(long nowMillis, String givenName) {
       return new Recipient(
           mail,
           language,
@@ -78,7 +78,7 @@ public final class TicketRecipientStore {
           givenName.isEmpty() ? name : givenName);
     }
 
-    public Recipient at(String otherEvent, String otherPlace) {
+    public Recipient withPlace(String otherEvent, String otherPlace) {
       return new Recipient(
           mail,
           language,
@@ -93,7 +93,7 @@ public final class TicketRecipientStore {
           name);
     }
 
-    public Recipient notified(String kind, long email) {
+    public Recipient withNotification(String kind, long email) {
       Map<String, Long> all = new TreeMap<>(notified);
       all.put(kind, email);
       return new Recipient(
@@ -102,19 +102,19 @@ public final class TicketRecipientStore {
   }
 
   /** A recipient as stored; the revision is 0 for a new one. */
-  public record Stored(
+  public record StoredRecipient(
       String workspace, String group, long revision, long endsWallMillis, Recipient recipient) {
-    public PersonalDataChange replacedBy(Recipient next, long ends) {
+    public PersonalDataChange replaceChange(Recipient next, long ends) {
       return KIND.put(workspace, key(), revision, ends, next);
     }
 
-    public PersonalDataChange erased() {
+    public PersonalDataChange eraseChange() {
       return KIND.erase(workspace, key(), revision);
     }
 
     /** The recipient in the form of a search result. */
-    PersonalDataStore.Kept asBuyer() {
-      return new PersonalDataStore.Kept(
+    PersonalDataStore.StoredBuyer asBuyer() {
+      return new PersonalDataStore.StoredBuyer(
           group,
           0,
           endsWallMillis,
@@ -137,30 +137,30 @@ public final class TicketRecipientStore {
     }
   }
 
-  public List<Stored> ofGroup(String workspace, String group) {
+  public List<StoredRecipient> findByGroup(String workspace, String group) {
     return read(workspace, group, "");
   }
 
-  public List<Stored> ofOrder(String workspace, String group, String reference) {
+  public List<StoredRecipient> findByOrder(String workspace, String group, String reference) {
     return read(workspace, group, reference + "/");
   }
 
-  private List<Stored> read(String workspace, String group, String prefix) {
-    return people.records(workspace, KIND, group + "/" + prefix).stream()
-        .map(TicketRecipientStore::stored)
+  private List<StoredRecipient> read(String workspace, String group, String prefix) {
+    return personalData.records(workspace, KIND, group + "/" + prefix).stream()
+        .map(TicketRecipientStore::parse)
         .toList();
   }
 
   /** Queries the read model. */
-  public List<Stored> withAddress(String workspace, String mail) {
-    return people.index().about(workspace, mail).stream()
+  public List<StoredRecipient> findByAddress(String workspace, String mail) {
+    return personalData.index().recordsWithAddress(workspace, mail).stream()
         .filter(KIND::matches)
-        .map(TicketRecipientStore::stored)
+        .map(TicketRecipientStore::parse)
         .toList();
   }
 
-  static Stored stored(PersonalDataRecord record) {
-    return new Stored(
+  static StoredRecipient parse(PersonalDataRecord record) {
+    return new StoredRecipient(
         record.workspace(),
         record.key().substring(0, record.key().indexOf('/')),
         record.revision(),

@@ -55,7 +55,7 @@ final class TrigramQuery {
   }
 
   /** The query; empty if no word is long enough. */
-  static String of(Sql sql, List<SearchText> texts) throws SQLException {
+  static String build(Sql sql, List<SearchText> texts) throws SQLException {
     List<Word> words = new ArrayList<>();
     for (SearchText text : texts) {
       List<List<Trigram>> spellings = new ArrayList<>();
@@ -79,7 +79,7 @@ final class TrigramQuery {
       String trigram = new String(letters, at, LENGTH);
       if (trigram.codePoints().allMatch(TrigramQuery::isIndexable)) {
         String quoted = '"' + trigram.replace("\"", "\"\"") + '"';
-        long rarity = sql.number(RARITY, quoted);
+        long rarity = sql.queryLong(RARITY, quoted);
         trigrams.add(new Trigram(quoted, rarity == 0 ? Long.MAX_VALUE : rarity));
       }
     }

@@ -13,7 +13,7 @@ import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /** The failed emails to people other than buyers, whose failures are in their own records. */
-public record UndeliveredMails(PersonalDataStore people, TimeSource time) {
+public record UndeliveredMails(PersonalDataStore personalData, TimeSource time) {
 
   public static final PersonalDataKind<Failure> KIND =
       new PersonalDataKind<>(
@@ -36,61 +36,62 @@ public record UndeliveredMails(PersonalDataStore people, TimeSource time) {
    *
    * @param endsWallMillis the time at which the address is erased
    */
-  public List<PersonalDataChange> noting(
+  public List<PersonalDataChange> changesForResult(
       String workspace, String key, Failure email, long endsWallMillis) {
-    if (email.result.isMissed()) {
+    if (email.result.isUndelivered()) {
       long ends = Math.min(endsWallMillis, time.millis() + RETENTION.toMillis());
       return List.of(KIND.put(workspace, key, PersonalDataChange.ANY_REVISION, ends, email));
     }
-    return people.record(workspace, KIND, key) == null
+    return personalData.record(workspace, KIND, key) == null
         ? List.of()
-        : List.of(erasing(workspace, key));
+        : List.of(eraseChange(workspace, key));
   }
 
   /** The changes that erase the failures of a contact, along with its own record. */
-  public List<PersonalDataChange> erasure(String workspace, String group, String subject) {
-    return people.records(workspace, KIND, prefix(group, subject)).stream()
-        .map(record -> erasing(workspace, record.key()))
+  public List<PersonalDataChange> erasureChanges(String workspace, String group, String subject) {
+    return personalData.records(workspace, KIND, keyPrefix(group, subject)).stream()
+        .map(record -> eraseChange(workspace, record.key()))
         .toList();
   }
 
   /** Begins the keys of a contact's failures; the kind of the email follows. */
-  static String prefix(String group, String subject) {
+  static String keyPrefix(String group, String subject) {
     return subject + "/" + group + "/";
   }
 
   /** Whether the latest email of a kind to a contact has failed. */
-  public boolean has(String workspace, String group, String kind, String subject) {
-    return people.record(workspace, KIND, prefix(group, subject) + kind) != null;
+  public boolean hasFailed(String workspace, String group, String kind, String subject) {
+    return personalData.record(workspace, KIND, keyPrefix(group, subject) + kind) != null;
   }
 
   public List<Failure> all(String workspace) {
-    return people.records(workspace, KIND, "").stream().map(UndeliveredMails::parse).toList();
+    return personalData.records(workspace, KIND, "").stream().map(UndeliveredMails::parse).toList();
   }
 
   /** Queues all that can be sent again, and returns their number. */
   public int requeue(String workspace) throws InterruptedException {
     List<PersonalDataChange> changes = new ArrayList<>();
-    for (PersonalDataRecord record : people.records(workspace, KIND, "")) {
+    for (PersonalDataRecord record : personalData.records(workspace, KIND, "")) {
       Failure failure = parse(record);
       QueuedEmail was = failure.queued;
       if (was != null) {
         QueuedEmail again =
             new QueuedEmail(
                 was.event(), was.order(), was.kind(), was.number(), time.millis(), was.byStaff());
-        changes.add(MailOutbox.queueing(workspace, failure.group, again, record.endsWallMillis()));
-        changes.add(erasing(workspace, record.key()));
+        changes.add(
+            MailOutbox.enqueueChange(workspace, failure.group, again, record.endsWallMillis()));
+        changes.add(eraseChange(workspace, record.key()));
       }
     }
     // An even size keeps each email's two changes together.
     for (List<PersonalDataChange> batch :
         changes.stream().gather(Gatherers.windowFixed(200)).toList()) {
-      people.change(batch);
+      personalData.apply(batch);
     }
     return changes.size() / 2;
   }
 
-  private static PersonalDataChange erasing(String workspace, String key) {
+  private static PersonalDataChange eraseChange(String workspace, String key) {
     return KIND.erase(workspace, key);
   }
 

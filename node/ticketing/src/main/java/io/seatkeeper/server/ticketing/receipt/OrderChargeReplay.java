@@ -29,7 +29,7 @@ public final class OrderChargeReplay {
   private final boolean included;
   private final List<TaxedPriceComponent> charges = new ArrayList<>();
   private final List<ReceiptAmounts> statements = new ArrayList<>();
-  private List<TaxSum> told = List.of();
+  private List<TaxSum> statedTaxes = List.of();
 
   private OrderChargeReplay(OrderView order, IntFunction<TaxRates> rates, boolean included) {
     this.order = order;
@@ -40,17 +40,18 @@ public final class OrderChargeReplay {
   /**
    * The amounts of each receipt of a paid order.
    *
-   * @param turns its revisions since payment, oldest first; at least one
+   * @param history its revisions since payment, oldest first; at least one
    * @param rates the tax rates by event
    * @param included whether displayed prices include tax
    */
-  public static List<ReceiptAmounts> statements(
-      OrderView order, List<OrderRevision> turns, IntFunction<TaxRates> rates, boolean included) {
-    return changes(order, turns, rates, included).stream()
+  public static List<ReceiptAmounts> receiptAmounts(
+      OrderView order, List<OrderRevision> history, IntFunction<TaxRates> rates, boolean included) {
+    return itemisedChanges(order, history, rates, included).stream()
         .filter(change -> !change.taxes().isEmpty())
         .map(
             change ->
-                new ReceiptAmounts(change.wallMillis(), joined(change.charges()), change.taxes()))
+                new ReceiptAmounts(
+                    change.wallMillis(), mergeEqualCharges(change.charges()), change.taxes()))
         .toList();
   }
 
@@ -58,110 +59,116 @@ public final class OrderChargeReplay {
    * Like {@link #statements}, but without merging charges, and with changes that left the amounts
    * equal.
    */
-  public static List<ReceiptAmounts> changes(
-      OrderView order, List<OrderRevision> turns, IntFunction<TaxRates> rates, boolean included) {
+  public static List<ReceiptAmounts> itemisedChanges(
+      OrderView order, List<OrderRevision> history, IntFunction<TaxRates> rates, boolean included) {
     OrderChargeReplay replay = new OrderChargeReplay(order, rates, included);
-    OrderRevisions revisions = OrderRevisions.of(order, turns);
-    replay.pay(revisions);
-    revisions.corrections().forEach(replay::correct);
-    turns.stream().filter(revision -> !revision.booked()).findFirst().ifPresent(replay::end);
+    OrderRevisions revisions = OrderRevisions.of(order, history);
+    replay.replayPayment(revisions);
+    revisions.corrections().forEach(replay::replayCorrection);
+    history.stream()
+        .filter(revision -> !revision.booked())
+        .findFirst()
+        .ifPresent(replay::replayCancellation);
     return replay.statements;
   }
 
-  private void pay(OrderRevisions revisions) {
-    List<TaxedPriceComponent> paid = new ArrayList<>(of(revisions.first()));
+  private void replayPayment(OrderRevisions revisions) {
+    List<TaxedPriceComponent> paid = new ArrayList<>(chargesForLines(revisions.originalLines()));
     if (order.orderFee() > 0) {
-      paid.add(new TaxedPriceComponent(Kind.FEE, null, fees(order.event()), order.orderFee(), 1));
+      paid.add(
+          new TaxedPriceComponent(Kind.FEE, null, feeRate(order.event()), order.orderFee(), 1));
     }
-    long rest = revisions.firstTotal() - sum(paid);
+    long rest = revisions.originalTotal() - sum(paid);
     if (rest != 0) {
-      paid.add(new TaxedPriceComponent(Kind.ALLOWANCE, null, fees(order.event()), rest, 1));
+      paid.add(new TaxedPriceComponent(Kind.ALLOWANCE, null, feeRate(order.event()), rest, 1));
     }
-    state(revisions.wallMillis(), paid);
+    addStatement(revisions.wallMillis(), paid);
   }
 
-  private void correct(Correction correction) {
+  private void replayCorrection(Correction correction) {
     List<TaxedPriceComponent> changed = new ArrayList<>();
-    of(correction.returned()).forEach(charge -> changed.add(charge.back()));
-    changed.addAll(of(correction.taken()));
+    chargesForLines(correction.returned()).forEach(charge -> changed.add(charge.negate()));
+    changed.addAll(chargesForLines(correction.taken()));
     if (correction.adjusted() > 0) {
-      changed.addAll(kept(correction.returned(), correction.adjusted()));
+      changed.addAll(retainedCharges(correction.returned(), correction.adjusted()));
     } else if (correction.adjusted() < 0) {
-      changed.addAll(allowance(changed, -correction.adjusted()));
+      changed.addAll(allowanceCharges(changed, -correction.adjusted()));
     }
-    state(correction.wallMillis(), changed);
+    addStatement(correction.wallMillis(), changed);
   }
 
   /** Reverses all charges except the amounts retained, earlier and now. */
-  private void end(OrderRevision revision) {
+  private void replayCancellation(OrderRevision revision) {
     List<TaxedPriceComponent> changed = new ArrayList<>();
     long kept = 0;
     for (TaxedPriceComponent charge : charges) {
       if (charge.kind() == Kind.KEPT) {
         kept += charge.amount();
       } else {
-        changed.add(charge.back());
+        changed.add(charge.negate());
       }
     }
-    long more = OrderRevisions.keptAtEnd(order) - kept;
-    changed.addAll(more == 0 ? List.of() : kept(order.lines(), more));
-    state(revision.wallMillis(), changed);
+    long more = OrderRevisions.retainedAtEnd(order) - kept;
+    changed.addAll(more == 0 ? List.of() : retainedCharges(order.lines(), more));
+    addStatement(revision.wallMillis(), changed);
   }
 
-  private void state(long wallMillis, List<TaxedPriceComponent> changed) {
+  private void addStatement(long wallMillis, List<TaxedPriceComponent> changed) {
     charges.addAll(changed);
-    List<TaxSum> now = TaxSum.of(charges, included);
-    statements.add(new ReceiptAmounts(wallMillis, changed, TaxSum.change(told, now)));
-    told = now;
+    List<TaxSum> now = TaxSum.sumByRate(charges, included);
+    statements.add(new ReceiptAmounts(wallMillis, changed, TaxSum.difference(statedTaxes, now)));
+    statedTaxes = now;
   }
 
   /** Tickets and their fees, in an order that later changes do not affect. */
-  private List<TaxedPriceComponent> of(List<OrderLine> lines) {
+  private List<TaxedPriceComponent> chargesForLines(List<OrderLine> lines) {
     Map<OrderLine, Integer> quantities = new LinkedHashMap<>();
     lines.stream()
         .sorted(BY_PLACE)
-        .forEach(line -> quantities.merge(line.of(1), line.quantity(), Integer::sum));
+        .forEach(line -> quantities.merge(line.withQuantity(1), line.quantity(), Integer::sum));
     List<TaxedPriceComponent> found = new ArrayList<>();
     quantities.forEach(
         (line, quantity) -> {
-          TaxRate rate = rates.apply(line.event()).ofTickets(line.ticketType());
+          TaxRate rate = rates.apply(line.event()).ticketRate(line.ticketType());
           found.add(new TaxedPriceComponent(Kind.TICKET, line, rate, line.price(), quantity));
           if (line.fee() > 0) {
             found.add(
                 new TaxedPriceComponent(
-                    Kind.FEE, null, line, fees(line.event()), line.fee(), quantity));
+                    Kind.FEE, null, line, feeRate(line.event()), line.fee(), quantity));
           }
         });
     return found;
   }
 
-  private TaxRate fees(int event) {
-    return rates.apply(event).ofFees();
+  private TaxRate feeRate(int event) {
+    return rates.apply(event).feeRate();
   }
 
   /** A retained amount comes from the fees first, then from the prices, line by line. */
-  private List<TaxedPriceComponent> kept(List<OrderLine> returned, long amount) {
+  private List<TaxedPriceComponent> retainedCharges(List<OrderLine> returned, long amount) {
     Map<TaxRate, Long> parts = new LinkedHashMap<>();
     long left = amount;
     for (OrderLine line : returned) {
       long fee = Math.min(left, line.fee() * line.quantity());
-      parts.merge(fees(line.event()), fee, Long::sum);
+      parts.merge(feeRate(line.event()), fee, Long::sum);
       left -= fee;
     }
     for (OrderLine line : returned) {
       long price = Math.min(left, line.price() * line.quantity());
-      parts.merge(rates.apply(line.event()).ofTickets(line.ticketType()), price, Long::sum);
+      parts.merge(rates.apply(line.event()).ticketRate(line.ticketType()), price, Long::sum);
       left -= price;
     }
-    parts.merge(fees(order.event()), left, Long::sum);
-    return charges(Kind.KEPT, parts, 1);
+    parts.merge(feeRate(order.event()), left, Long::sum);
+    return chargesByRate(Kind.KEPT, parts, 1);
   }
 
   /** An allowance lowers all prices proportionally. */
-  private List<TaxedPriceComponent> allowance(List<TaxedPriceComponent> changed, long amount) {
+  private List<TaxedPriceComponent> allowanceCharges(
+      List<TaxedPriceComponent> changed, long amount) {
     List<TaxedPriceComponent> now = new ArrayList<>(charges);
     now.addAll(changed);
-    List<TaxSum> sums = TaxSum.of(now, included).stream().filter(sum -> sum.gross() > 0).toList();
+    List<TaxSum> sums =
+        TaxSum.sumByRate(now, included).stream().filter(sum -> sum.gross() > 0).toList();
     long left = amount;
     long of = sums.stream().mapToLong(TaxSum::gross).sum();
     Map<TaxRate, Long> parts = new LinkedHashMap<>();
@@ -171,11 +178,11 @@ public final class OrderChargeReplay {
       left -= part;
       of -= sum.gross();
     }
-    parts.merge(fees(order.event()), left, Long::sum);
-    return charges(Kind.ALLOWANCE, parts, -1);
+    parts.merge(feeRate(order.event()), left, Long::sum);
+    return chargesByRate(Kind.ALLOWANCE, parts, -1);
   }
 
-  private static List<TaxedPriceComponent> charges(
+  private static List<TaxedPriceComponent> chargesByRate(
       Kind kind, Map<TaxRate, Long> parts, int quantity) {
     return parts.entrySet().stream()
         .filter(part -> part.getValue() != 0)
@@ -190,10 +197,10 @@ public final class OrderChargeReplay {
   /** Charges with equal items share a line on the receipt. */
   private record Item(Kind kind, @Nullable OrderLine line, TaxRate rate, long each) {}
 
-  private static List<TaxedPriceComponent> joined(List<TaxedPriceComponent> charges) {
+  private static List<TaxedPriceComponent> mergeEqualCharges(List<TaxedPriceComponent> charges) {
     Map<Item, Integer> items = new LinkedHashMap<>();
     for (TaxedPriceComponent charge : charges) {
-      Item item = new Item(charge.kind(), charge.line(), charge.rate(), charge.each());
+      Item item = new Item(charge.kind(), charge.line(), charge.rate(), charge.unitPrice());
       items.merge(item, charge.quantity(), Integer::sum);
     }
     List<TaxedPriceComponent> joined = new ArrayList<>();

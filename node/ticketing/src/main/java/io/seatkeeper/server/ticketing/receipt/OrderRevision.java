@@ -11,12 +11,12 @@ import java.util.List;
  * @param taken the seats added
  */
 public record OrderRevision(
-    long wallMillis, boolean booked, long total, int returned, List<Taken> taken) {
+    long wallMillis, boolean booked, long total, int returned, List<AddedTickets> taken) {
   public OrderRevision {
     taken = List.copyOf(taken);
   }
 
-  public record Taken(int event, int object, int quantity) {}
+  public record AddedTickets(int event, int object, int quantity) {}
 
   /** Whether the order was changed in between. */
   boolean isCorrectionOf(OrderRevision before) {

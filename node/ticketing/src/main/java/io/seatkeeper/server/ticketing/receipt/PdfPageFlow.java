@@ -31,7 +31,7 @@ final class PdfPageFlow {
     this.writer = new PdfTextWriter(page);
   }
 
-  private void need(float height) {
+  private void ensureSpace(float height) {
     if (y - height < BOTTOM) {
       page = document.addPage(PDRectangle.A4);
       writer = new PdfTextWriter(page);
@@ -40,18 +40,18 @@ final class PdfPageFlow {
   }
 
   /** Writes lines at the right edge, beside the content that follows. */
-  void beside(List<String> lines, Style style) {
+  void writeAtRight(List<String> lines, Style style) {
     float at = y;
     for (String line : lines) {
       at -= style.size() * 1.4f;
-      writer.writeTo(line, RIGHT, at, style, (RIGHT - LEFT) / 2);
+      writer.writeRightAligned(line, RIGHT, at, style, (RIGHT - LEFT) / 2);
     }
   }
 
   /** A text with its own line breaks; nothing for an empty one. */
-  void text(String text, Style style, int mostLines) {
-    for (String line : text.lines().filter(each -> !each.isBlank()).limit(mostLines).toList()) {
-      need(2 * style.size() * 1.4f);
+  void writeText(String text, Style style, int maxLines) {
+    for (String line : text.lines().filter(each -> !each.isBlank()).limit(maxLines).toList()) {
+      ensureSpace(2 * style.size() * 1.4f);
       y = writer.wrap(line, LEFT, y, style, width(), 2) - style.size() * 0.15f;
     }
   }
@@ -61,30 +61,30 @@ final class PdfPageFlow {
     return y > TOP - 60 ? (RIGHT - LEFT) / 2 - 10 : RIGHT - LEFT;
   }
 
-  void space(float height) {
+  void addSpace(float height) {
     y -= height;
   }
 
-  void rule() {
+  void drawRule() {
     y -= 5;
-    page.rule(LEFT, RIGHT, y, 0.7f, 0);
+    page.drawRule(LEFT, RIGHT, y, 0.7f, 0);
     y -= 3;
   }
 
   /** A name with up to three columns of figures. */
-  void row(String name, String rate, String price, String amount, Style style) {
-    need(style.size() * 1.6f);
+  void writeRow(String name, String rate, String price, String amount, Style style) {
+    ensureSpace(style.size() * 1.6f);
     y -= style.size() * 1.5f;
     writer.write(name, LEFT, y, style, RATE - NUMBER - LEFT);
-    writer.writeTo(rate, RATE, y, style, NUMBER);
-    writer.writeTo(price, PRICE, y, style, NUMBER);
-    writer.writeTo(amount, RIGHT, y, style, NUMBER);
+    writer.writeRightAligned(rate, RATE, y, style, NUMBER);
+    writer.writeRightAligned(price, PRICE, y, style, NUMBER);
+    writer.writeRightAligned(amount, RIGHT, y, style, NUMBER);
   }
 
-  void sum(String name, String amount, Style style) {
-    need(style.size() * 1.6f);
+  void writeTotal(String name, String amount, Style style) {
+    ensureSpace(style.size() * 1.6f);
     y -= style.size() * 1.5f;
-    writer.writeTo(name, PRICE - 10, y, style, PRICE - 10 - LEFT);
-    writer.writeTo(amount, RIGHT, y, style, 90);
+    writer.writeRightAligned(name, PRICE - 10, y, style, PRICE - 10 - LEFT);
+    writer.writeRightAligned(amount, RIGHT, y, style, 90);
   }
 }

@@ -24,9 +24,9 @@ public record ReceiptAmounts(
     taxes.forEach(sum -> left.put(sum.rate(), sum.tax()));
     for (int at = 0; at < parts.length; at++) {
       TaxedPriceComponent charge = charges.get(at);
-      parts[at] = (charge.each() - charge.rate().net(charge.each())) * charge.quantity();
+      parts[at] = (charge.unitPrice() - charge.rate().net(charge.unitPrice())) * charge.quantity();
       left.merge(charge.rate(), -parts[at], Long::sum);
-      if (charge.each() != 0) {
+      if (charge.unitPrice() != 0) {
         last.put(charge.rate(), at);
       }
     }

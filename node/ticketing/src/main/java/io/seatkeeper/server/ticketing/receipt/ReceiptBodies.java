@@ -24,7 +24,7 @@ public final class ReceiptBodies {
       @ApiDoc(
               "`unpaid`: a receipt will be issued once the payment arrives. `none`: nothing was"
                   + " paid for.")
-          @FieldLimits(words = {"paid", "unpaid", "none"})
+          @FieldLimits(allowed = {"paid", "unpaid", "none"})
           String state,
       @ApiDoc("The outstanding amount, in minor units.") long toPay,
       @ApiDoc("ISO 4217.") String currency,
@@ -36,7 +36,7 @@ public final class ReceiptBodies {
           @Nullable Boolean taxIncluded,
       @ApiDoc("The name of the tax; omitted for VAT.") @Nullable String taxName,
       @ApiDoc("The payment method; `shop`: your server collected the payment.")
-          @FieldLimits(words = {"card", "transfer", "counter", "cash", "terminal", "shop"})
+          @FieldLimits(allowed = {"card", "transfer", "counter", "cash", "terminal", "shop"})
           @Nullable String paidBy,
       @ApiDoc("The original receipt, then its corrections.") List<Receipt> receipts,
       @ApiDoc("The path of the receipts page, including the order's key.") String link,
@@ -74,7 +74,7 @@ public final class ReceiptBodies {
   @ResponseSchema
   public record ReceiptLine(
       @ApiDoc("`kept`: an amount retained for returned tickets.")
-          @FieldLimits(words = {"ticket", "fee", "kept", "allowance"})
+          @FieldLimits(allowed = {"ticket", "fee", "kept", "allowance"})
           String kind,
       @ApiDoc("The event's key; empty for a line that applies to the whole order.") String event,
       String eventName,

@@ -38,54 +38,56 @@ public final class ReceiptPdf {
     PdfDocument document =
         new PdfDocument(texts.title(receipt.corrects() != null) + " " + receipt.number());
     PdfPageFlow flow = new PdfPageFlow(document);
-    head(flow, order, receipt);
-    lines(flow, order, receipt);
-    sums(flow, order, receipt);
+    writeHeader(flow, order, receipt);
+    writeLines(flow, order, receipt);
+    writeTotals(flow, order, receipt);
     return document.toBytes();
   }
 
-  private void head(PdfPageFlow flow, Receipts order, Receipt receipt) {
+  private void writeHeader(PdfPageFlow flow, Receipts order, Receipt receipt) {
     ReceiptSeller seller = order.seller();
-    flow.beside(
+    flow.writeAtRight(
         List.of(
-            texts.date(receipt.date()),
+            texts.formatDate(receipt.date()),
             texts.order(order.order()),
-            order.test() ? texts.test() : ""),
+            order.test() ? texts.testNotice() : ""),
         PLAIN);
-    flow.text(seller.name(), NAME, 2);
-    flow.text(seller.address(), PLAIN, ADDRESS_LINES);
-    flow.text(seller.taxNumber().isEmpty() ? "" : texts.taxNumber(seller.taxNumber()), SMALL, 1);
-    flow.text(seller.vatNumber().isEmpty() ? "" : texts.vatNumber(seller.vatNumber()), SMALL, 1);
-    flow.space(22);
+    flow.writeText(seller.name(), NAME, 2);
+    flow.writeText(seller.address(), PLAIN, ADDRESS_LINES);
+    flow.writeText(
+        seller.taxNumber().isEmpty() ? "" : texts.taxNumber(seller.taxNumber()), SMALL, 1);
+    flow.writeText(
+        seller.vatNumber().isEmpty() ? "" : texts.vatNumber(seller.vatNumber()), SMALL, 1);
+    flow.addSpace(22);
     Recipient recipient = order.recipient();
     if (recipient != null) {
-      flow.text(recipient.name(), BOLD, 2);
-      flow.text(recipient.address(), PLAIN, ADDRESS_LINES);
-      flow.text(
+      flow.writeText(recipient.name(), BOLD, 2);
+      flow.writeText(recipient.address(), PLAIN, ADDRESS_LINES);
+      flow.writeText(
           recipient.vatNumber().isEmpty() ? "" : texts.vatNumber(recipient.vatNumber()), SMALL, 1);
-      flow.space(22);
+      flow.addSpace(22);
     }
     String corrects = receipt.corrects();
-    flow.text(texts.title(corrects != null) + " " + receipt.number(), TITLE, 2);
-    flow.text(corrects == null ? "" : texts.corrects(corrects), PLAIN, 1);
-    flow.space(14);
+    flow.writeText(texts.title(corrects != null) + " " + receipt.number(), TITLE, 2);
+    flow.writeText(corrects == null ? "" : texts.correctionNote(corrects), PLAIN, 1);
+    flow.addSpace(14);
   }
 
-  private void lines(PdfPageFlow flow, Receipts order, Receipt receipt) {
+  private void writeLines(PdfPageFlow flow, Receipts order, Receipt receipt) {
     int digits = order.currencyDigits();
     String taxName = taxName(order);
-    flow.row(
+    flow.writeRow(
         "",
         receipt.taxes() == null ? "" : taxName,
-        texts.price(),
-        texts.amount() + " " + order.currency(),
+        texts.unitPriceHeading(),
+        texts.amountHeading() + " " + order.currency(),
         SMALL);
-    flow.rule();
+    flow.drawRule();
     String show = "";
     for (ReceiptLine line : receipt.lines()) {
-      String its = show(line);
+      String its = eventHeading(line);
       if (!its.isEmpty() && !its.equals(show)) {
-        flow.text(its, BOLD, 2);
+        flow.writeText(its, BOLD, 2);
       }
       show = its;
       ReceiptSeat seat = line.seat();
@@ -96,52 +98,53 @@ public final class ReceiptPdf {
               .filter(part -> !part.isEmpty())
               .collect(Collectors.joining(", "));
       String percent = line.percent();
-      flow.row(
-          line.quantity() + " × " + (name.isEmpty() ? texts.charge(line.kind()) : name),
-          percent == null ? "" : texts.percent(percent),
-          texts.amount(line.price(), digits),
-          texts.amount(line.amount(), digits),
+      flow.writeRow(
+          line.quantity() + " × " + (name.isEmpty() ? texts.chargeLabel(line.kind()) : name),
+          percent == null ? "" : texts.formatPercent(percent),
+          texts.formatAmount(line.price(), digits),
+          texts.formatAmount(line.amount(), digits),
           PLAIN);
     }
-    flow.rule();
+    flow.drawRule();
   }
 
   /** The event's name and start; empty for a line that applies to the whole order. */
-  private String show(ReceiptLine line) {
+  private String eventHeading(ReceiptLine line) {
     String starts = line.startsAt();
     return starts == null
         ? line.eventName()
         : line.eventName()
             + ", "
-            + texts.starts(OffsetDateTime.parse(starts).toInstant(), ZoneId.of(line.timeZone()));
+            + texts.formatStart(
+                OffsetDateTime.parse(starts).toInstant(), ZoneId.of(line.timeZone()));
   }
 
-  private void sums(PdfPageFlow flow, Receipts order, Receipt receipt) {
+  private void writeTotals(PdfPageFlow flow, Receipts order, Receipt receipt) {
     int digits = order.currencyDigits();
-    String total = texts.amount(receipt.total(), digits) + " " + order.currency();
+    String total = texts.formatAmount(receipt.total(), digits) + " " + order.currency();
     List<ReceiptTax> taxes = Objects.requireNonNullElse(receipt.taxes(), List.of());
     List<String> reasons = new ArrayList<>();
     if (!taxes.isEmpty()) {
-      flow.sum(texts.net(), texts.amount(receipt.net(), digits), PLAIN);
+      flow.writeTotal(texts.net(), texts.formatAmount(receipt.net(), digits), PLAIN);
     }
     for (ReceiptTax tax : taxes) {
-      String rate = taxName(order) + " " + texts.percent(tax.percent());
-      flow.sum(
-          texts.taxOn(rate, texts.amount(tax.net(), digits)),
-          texts.amount(tax.tax(), digits),
+      String rate = taxName(order) + " " + texts.formatPercent(tax.percent());
+      flow.writeTotal(
+          texts.taxOn(rate, texts.formatAmount(tax.net(), digits)),
+          texts.formatAmount(tax.tax(), digits),
           PLAIN);
       if (!tax.reason().isEmpty()) {
         reasons.add(rate + ": " + tax.reason());
       }
     }
-    flow.sum(texts.total(), total, NAME);
-    flow.space(14);
+    flow.writeTotal(texts.total(), total, NAME);
+    flow.addSpace(14);
     for (String reason : reasons) {
-      flow.text(reason, SMALL, 3);
+      flow.writeText(reason, SMALL, 3);
     }
     String way = order.paidBy();
     if (way != null && receipt.corrects() == null) {
-      flow.text(texts.paidBy(way), PLAIN, 1);
+      flow.writeText(texts.paidBy(way), PLAIN, 1);
     }
   }
 

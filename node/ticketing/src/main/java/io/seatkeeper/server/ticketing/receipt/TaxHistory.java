@@ -35,7 +35,7 @@ public record TaxHistory(List<TaxVersion> versions, long untaxedUntilWallMillis)
   }
 
   /** The rates for an order. The first version also applies to orders that precede it. */
-  public TaxRates at(long orderedWallMillis) {
+  public TaxRates ratesAt(long orderedWallMillis) {
     TaxVersion found = null;
     for (TaxVersion version : versions) {
       if (found == null || version.sinceWallMillis <= orderedWallMillis) {
@@ -45,7 +45,7 @@ public record TaxHistory(List<TaxVersion> versions, long untaxedUntilWallMillis)
     return new TaxRates(found == null ? null : found.taxes);
   }
 
-  public TaxHistory with(long sinceWallMillis, Taxes taxes) {
+  public TaxHistory withVersion(long sinceWallMillis, Taxes taxes) {
     List<TaxVersion> longer = new ArrayList<>(versions);
     longer.add(new TaxVersion(sinceWallMillis, taxes));
     return new TaxHistory(longer, untaxedUntilWallMillis);

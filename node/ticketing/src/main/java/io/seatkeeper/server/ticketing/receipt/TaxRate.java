@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  */
 public record TaxRate(int thousandths, String reason) {
   /** The rate if no taxes are set: the whole price is net. */
-  public static final TaxRate NOT_TOLD = new TaxRate(0, "");
+  public static final TaxRate UNSET = new TaxRate(0, "");
 
   private static final Pattern PERCENT = Pattern.compile("\\d{1,2}(\\.\\d{1,3})?");
   private static final int DIGITS = 3;

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param taxes null if none are set
  */
 public record TaxRates(@Nullable Taxes taxes) {
-  TaxRate ofTickets(String ticketType) {
+  TaxRate ticketRate(String ticketType) {
     if (taxes == null) {
-      return TaxRate.NOT_TOLD;
+      return TaxRate.UNSET;
     }
     for (TypeRate each : Objects.requireNonNullElse(taxes.ticketTypes(), List.<TypeRate>of())) {
       if (each.ticketType().equals(ticketType)) {
@@ -27,9 +27,9 @@ public record TaxRates(@Nullable Taxes taxes) {
     return rate(taxes.tickets());
   }
 
-  TaxRate ofFees() {
+  TaxRate feeRate() {
     if (taxes == null) {
-      return TaxRate.NOT_TOLD;
+      return TaxRate.UNSET;
     }
     return rate(Objects.requireNonNullElse(taxes.fees(), taxes.tickets()));
   }

@@ -12,7 +12,7 @@ public final class TaxRequests {
   static final int REASON = 200;
   static final String PERCENT =
       "A percentage of the net price, below 100, with at most three decimal places: `7`, `8.875`.";
-  static final String REASON_SAYS =
+  static final String REASON_DOC =
       "Why no tax is due; printed on receipts. Required if percent is 0.";
 
   private TaxRequests() {}
@@ -28,25 +28,25 @@ public final class TaxRequests {
       @ApiDoc(
               "The name of the tax on receipts, such as `Sales tax`. Defaults to VAT in the"
                   + " receipt's language.")
-          @FieldLimits(most = 40)
+          @FieldLimits(max = 40)
           @Nullable String name,
       @ApiDoc("The rate for all tickets except those in ticketTypes.") Rate tickets,
       @ApiDoc("The rate for booking fees. Defaults to the rate for tickets.") @Nullable Rate fees,
-      @ApiDoc("The ticket types that have a different rate.") @FieldLimits(most = 100)
+      @ApiDoc("The ticket types that have a different rate.") @FieldLimits(max = 100)
           @Nullable List<TypeRate> ticketTypes) {}
 
   @Json
-  @ApiDoc(as = "TaxRate")
+  @ApiDoc(schemaName = "TaxRate")
   public record Rate(
-      @ApiDoc(PERCENT) @FieldLimits(least = 1, most = 6) String percent,
-      @ApiDoc(REASON_SAYS) @FieldLimits(most = REASON) @Nullable String reason) {}
+      @ApiDoc(PERCENT) @FieldLimits(min = 1, max = 6) String percent,
+      @ApiDoc(REASON_DOC) @FieldLimits(max = REASON) @Nullable String reason) {}
 
   @Json
-  @ApiDoc(as = "TicketTaxRate")
+  @ApiDoc(schemaName = "TicketTaxRate")
   public record TypeRate(
-      @ApiDoc("The ticket type's key.") @FieldLimits(least = 1, most = 64) String ticketType,
-      @ApiDoc(PERCENT) @FieldLimits(least = 1, most = 6) String percent,
-      @ApiDoc(REASON_SAYS) @FieldLimits(most = REASON) @Nullable String reason) {}
+      @ApiDoc("The ticket type's key.") @FieldLimits(min = 1, max = 64) String ticketType,
+      @ApiDoc(PERCENT) @FieldLimits(min = 1, max = 6) String percent,
+      @ApiDoc(REASON_DOC) @FieldLimits(max = REASON) @Nullable String reason) {}
 
   @Json
   @ResponseSchema
@@ -59,11 +59,11 @@ public final class TaxRequests {
   @Json
   @ApiDoc("An empty name resets the recipient to the order's buyer.")
   public record NewRecipient(
-      @ApiDoc("The company or person.") @FieldLimits(most = 200) String name,
-      @ApiDoc("Street, town and country, on separate lines.") @FieldLimits(most = 400)
+      @ApiDoc("The company or person.") @FieldLimits(max = 200) String name,
+      @ApiDoc("Street, town and country, on separate lines.") @FieldLimits(max = 400)
           @Nullable String address,
-      @ApiDoc("Its VAT number, if it has one.") @FieldLimits(most = 40) @Nullable String vatNumber,
+      @ApiDoc("Its VAT number, if it has one.") @FieldLimits(max = 40) @Nullable String vatNumber,
       @ApiDoc("The order's key, which authorises its buyer to make this request. A shop omits it.")
-          @FieldLimits(least = 1, most = 64)
+          @FieldLimits(min = 1, max = 64)
           @Nullable String key) {}
 }

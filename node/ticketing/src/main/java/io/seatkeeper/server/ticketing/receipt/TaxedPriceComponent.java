@@ -8,18 +8,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param line the tickets that it is for; null if it applies to the whole order
  * @param feeOf the tickets whose fee it is; otherwise null
- * @param each the gross unit price, in minor units
+ * @param unitPrice the gross unit price, in minor units
  */
 public record TaxedPriceComponent(
     Kind kind,
     @Nullable OrderLine line,
     @Nullable OrderLine feeOf,
     TaxRate rate,
-    long each,
+    long unitPrice,
     int quantity) {
   public TaxedPriceComponent(
-      Kind kind, @Nullable OrderLine line, TaxRate rate, long each, int quantity) {
-    this(kind, line, null, rate, each, quantity);
+      Kind kind, @Nullable OrderLine line, TaxRate rate, long unitPrice, int quantity) {
+    this(kind, line, null, rate, unitPrice, quantity);
   }
 
   public enum Kind {
@@ -32,10 +32,10 @@ public record TaxedPriceComponent(
   }
 
   public long amount() {
-    return each * quantity;
+    return unitPrice * quantity;
   }
 
-  TaxedPriceComponent back() {
-    return new TaxedPriceComponent(kind, line, feeOf, rate, each, -quantity);
+  TaxedPriceComponent negate() {
+    return new TaxedPriceComponent(kind, line, feeOf, rate, unitPrice, -quantity);
   }
 }

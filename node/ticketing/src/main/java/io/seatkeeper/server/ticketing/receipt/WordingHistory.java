@@ -41,7 +41,7 @@ public record WordingHistory(List<WordingVersion> versions) {
       Map<String, String> ticketTypes) {}
 
   /** The version for a receipt of this time; null when nothing was changed since. */
-  public @Nullable WordingVersion at(long issuedWallMillis) {
+  public @Nullable WordingVersion versionAt(long issuedWallMillis) {
     return versions.stream()
         .filter(each -> issuedWallMillis <= each.untilWallMillis)
         .findFirst()
@@ -54,7 +54,7 @@ public record WordingHistory(List<WordingVersion> versions) {
   }
 
   /** With a later version, which extends the last one if both say the same. */
-  public WordingHistory with(WordingVersion later) {
+  public WordingHistory withVersion(WordingVersion later) {
     if (later.untilWallMillis <= untilWallMillis()) {
       return this;
     }

@@ -16,9 +16,9 @@ import java.util.TreeMap;
  *
  * @param inside the number of people inside
  * @param entrances sorted by name
- * @param twice entries with a ticket that was already checked in, earliest first
+ * @param duplicates entries with a ticket that was already checked in, earliest first
  */
-public record CheckInTally(int inside, List<Entrance> entrances, List<Twice> twice) {
+public record CheckInTally(int inside, List<Entrance> entrances, List<DuplicateEntry> duplicates) {
   /**
    * The totals of an entrance.
    *
@@ -40,7 +40,7 @@ public record CheckInTally(int inside, List<Entrance> entrances, List<Twice> twi
   public record Entry(String entrance, Scan scan) {}
 
   /** Two entries with one ticket. */
-  public record Twice(Ticket ticket, Entry first, Entry second) {}
+  public record DuplicateEntry(Ticket ticket, Entry first, Entry second) {}
 
   /**
    * Computes the tally.
@@ -51,15 +51,15 @@ public record CheckInTally(int inside, List<Entrance> entrances, List<Twice> twi
     Map<String, Entrance> entrances = new TreeMap<>();
     List<Entry> entries = new ArrayList<>();
     for (PhoneScans phone : phones) {
-      List<Scan> standing = phone.standing();
-      entrances.merge(phone.entrance(), entrance(phone, standing), Entrance::plus);
-      standing.forEach(scan -> entries.add(new Entry(phone.entrance(), scan)));
+      List<Scan> effective = phone.effectiveScans();
+      entrances.merge(phone.entrance(), tallyEntrance(phone, effective), Entrance::plus);
+      effective.forEach(scan -> entries.add(new Entry(phone.entrance(), scan)));
     }
     // The sort keeps the order in which one phone made scans of the same second.
     entries.sort(Comparator.comparingLong(entry -> entry.scan.seconds()));
     Map<Ticket, Entry> last = new HashMap<>();
     Set<Ticket> inside = new HashSet<>();
-    List<Twice> twice = new ArrayList<>();
+    List<DuplicateEntry> twice = new ArrayList<>();
     for (Entry entry : entries) {
       Ticket scanned = Ticket.of(entry.scan);
       Ticket ticket = moved.getOrDefault(scanned, scanned);
@@ -68,21 +68,21 @@ public record CheckInTally(int inside, List<Entrance> entrances, List<Twice> twi
       } else if (inside.add(ticket)) {
         last.put(ticket, entry);
       } else {
-        twice.add(new Twice(ticket, last.getOrDefault(ticket, entry), entry));
+        twice.add(new DuplicateEntry(ticket, last.getOrDefault(ticket, entry), entry));
       }
     }
     return new CheckInTally(inside.size(), List.copyOf(entrances.values()), twice);
   }
 
-  private static Entrance entrance(PhoneScans phone, List<Scan> standing) {
+  private static Entrance tallyEntrance(PhoneScans phone, List<Scan> effective) {
     int in = 0;
     int byHand = 0;
     long seconds = 0;
-    for (Scan scan : standing) {
+    for (Scan scan : effective) {
       in += scan.step() == Step.IN ? 1 : 0;
       byHand += scan.step() == Step.IN && scan.byHand() ? 1 : 0;
       seconds = Math.max(seconds, scan.seconds());
     }
-    return new Entrance(phone.entrance(), 1, in, standing.size() - in, byHand, seconds);
+    return new Entrance(phone.entrance(), 1, in, effective.size() - in, byHand, seconds);
   }
 }

@@ -22,19 +22,19 @@ public record PhoneScans(String phone, String entrance, List<Scan> scans) {
   }
 
   /** Returns the scans that were not undone. */
-  public List<Scan> standing() {
+  public List<Scan> effectiveScans() {
     Map<Ticket, Deque<Integer>> before = new HashMap<>();
-    List<Scan> standing = new ArrayList<>(scans);
+    List<Scan> effective = new ArrayList<>(scans);
     for (int number = 0; number < scans.size(); number++) {
       Scan scan = scans.get(number);
       Deque<Integer> steps = before.computeIfAbsent(Ticket.of(scan), _ -> new ArrayDeque<>());
       if (scan.step() != Scan.Step.UNDONE) {
         steps.push(number);
       } else if (!steps.isEmpty()) {
-        standing.set(steps.pop(), scan);
+        effective.set(steps.pop(), scan);
       }
     }
-    standing.removeIf(scan -> scan.step() == Scan.Step.UNDONE);
-    return standing;
+    effective.removeIf(scan -> scan.step() == Scan.Step.UNDONE);
+    return effective;
   }
 }

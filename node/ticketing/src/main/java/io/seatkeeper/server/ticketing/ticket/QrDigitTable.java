@@ -31,7 +31,7 @@ final class QrDigitTable {
   }
 
   /** The same as {@link QrMasks#linesWithFirstMask}. */
-  long[] lines(String digits) {
+  long[] encode(String digits) {
     long[] lines = zeros.clone();
     for (int at = 0; at < digits.length(); at += GROUP_DIGITS) {
       int first = at / GROUP_DIGITS * GROUP_BITS;

@@ -32,12 +32,12 @@ final class QrMasks {
   private QrMasks() {}
 
   static ByteMatrix encode(String text) throws WriterException {
-    if (TicketCode.hasForm(text)) {
+    if (TicketCode.isWellFormed(text)) {
       return withBestMask(text, ticketLines(text));
     }
     ByteMatrix modules = encode(text, 0);
     return modules.getWidth() < Long.SIZE
-        ? withBestMask(text, lines(modules))
+        ? withBestMask(text, toRowsAndColumns(modules))
         : Encoder.encode(text, ErrorCorrectionLevel.M).getMatrix();
   }
 
@@ -46,19 +46,19 @@ final class QrMasks {
       ticketTable = new QrDigitTable(code.length());
     }
     QrDigitTable table = ticketTable;
-    return table == null ? linesWithFirstMask(code) : table.lines(code);
+    return table == null ? linesWithFirstMask(code) : table.encode(code);
   }
 
   /** The rows, then the columns, of a code with mask 0. */
   static long[] linesWithFirstMask(String text) throws WriterException {
-    return lines(encode(text, 0));
+    return toRowsAndColumns(encode(text, 0));
   }
 
   private static ByteMatrix withBestMask(String text, long[] lines) throws WriterException {
     int size = lines.length / 2;
     long[] best = lines;
     int lowest = Integer.MAX_VALUE;
-    for (long[] difference : differences(text, lines)) {
+    for (long[] difference : maskDifferences(text, lines)) {
       long[] candidate = xor(lines, difference);
       int penalty = penalty(candidate, size);
       if (penalty < lowest) {
@@ -81,12 +81,12 @@ final class QrMasks {
         .getMatrix();
   }
 
-  private static long[][] differences(String text, long[] lines) throws WriterException {
+  private static long[][] maskDifferences(String text, long[] lines) throws WriterException {
     long[][] differences = DIFFERENCES.get(lines.length);
     if (differences == null) {
       differences = new long[QRCode.NUM_MASK_PATTERNS][];
       for (int mask = 0; mask < differences.length; mask++) {
-        differences[mask] = xor(lines, lines(encode(text, mask)));
+        differences[mask] = xor(lines, toRowsAndColumns(encode(text, mask)));
       }
       DIFFERENCES.put(lines.length, differences);
     }
@@ -94,7 +94,7 @@ final class QrMasks {
   }
 
   /** The rows, then the columns; a set bit is a dark module. */
-  private static long[] lines(ByteMatrix modules) {
+  private static long[] toRowsAndColumns(ByteMatrix modules) {
     int size = modules.getWidth();
     long[] lines = new long[2 * size];
     for (int y = 0; y < size; y++) {
@@ -118,12 +118,15 @@ final class QrMasks {
   private static int penalty(long[] lines, int size) {
     int penalty = 0;
     for (long line : lines) {
-      penalty += runPenalty(likeNext(line, size)) + FINDER_PENALTY * finderPatterns(line);
+      penalty +=
+          runPenalty(sameColourAsNext(line, size)) + FINDER_PENALTY * countFinderPatterns(line);
     }
     int dark = Long.bitCount(lines[0]);
     for (int y = 1; y < size; y++) {
       long blocks =
-          likeNext(lines[y], size) & likeNext(lines[y - 1], size) & ~(lines[y] ^ lines[y - 1]);
+          sameColourAsNext(lines[y], size)
+              & sameColourAsNext(lines[y - 1], size)
+              & ~(lines[y] ^ lines[y - 1]);
       penalty += BLOCK_PENALTY * Long.bitCount(blocks);
       dark += Long.bitCount(lines[y]);
     }
@@ -133,7 +136,7 @@ final class QrMasks {
   }
 
   /** The modules that have the same colour as the next one. */
-  private static long likeNext(long line, int size) {
+  private static long sameColourAsNext(long line, int size) {
     return ~(line ^ (line >>> 1)) & ((1L << (size - 1)) - 1);
   }
 
@@ -144,7 +147,7 @@ final class QrMasks {
   }
 
   /** Counts the pattern 1011101 with four light modules before or after it. */
-  private static int finderPatterns(long line) {
+  private static int countFinderPatterns(long line) {
     long dark = line & (line >>> 2) & (line >>> 3) & (line >>> 4) & (line >>> 6);
     long patterns = dark & ~((line >>> 1) | (line >>> 5));
     long darkBefore = (line << 1) | (line << 2) | (line << 3) | (line << 4);

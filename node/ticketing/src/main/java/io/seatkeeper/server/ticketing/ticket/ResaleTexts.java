@@ -3,9 +3,9 @@ package io.seatkeeper.server.ticketing.ticket;
 import io.seatkeeper.server.ticketing.page.EmailTexts;
 
 /** The texts of emails to waiting fans, sellers and ticket recipients, for one event. */
-public record ResaleTexts(EmailTexts words, String event) {
+public record ResaleTexts(EmailTexts emailTexts, String event) {
   private String text(String name) {
-    return words.text(name).replace("{event}", event);
+    return emailTexts.text(name).replace("{event}", event);
   }
 
   public String offer(String deadline) {
@@ -16,11 +16,11 @@ public record ResaleTexts(EmailTexts words, String event) {
     return text("mail.waitingConfirm");
   }
 
-  public String waitingOpen() {
+  public String waitingLinkLabel() {
     return text("mail.waitingOpen");
   }
 
-  public String waitingNot() {
+  public String waitingIgnoreHint() {
     return text("mail.waitingNot");
   }
 
@@ -28,7 +28,7 @@ public record ResaleTexts(EmailTexts words, String event) {
     return text("mail.waitingSubject");
   }
 
-  public String offerOpen() {
+  public String offerLinkLabel() {
     return text("mail.offerOpen");
   }
 
@@ -46,7 +46,7 @@ public record ResaleTexts(EmailTexts words, String event) {
         : text("mail.transferFrom").replace("{name}", sender);
   }
 
-  public String transferOpen() {
+  public String transferLinkLabel() {
     return text("mail.transferOpen");
   }
 
@@ -68,7 +68,7 @@ public record ResaleTexts(EmailTexts words, String event) {
     return text("mail.transferCancelled");
   }
 
-  public String remaining() {
+  public String remainingTicketsIntro() {
     return text("mail.resoldRemaining");
   }
 
@@ -76,7 +76,7 @@ public record ResaleTexts(EmailTexts words, String event) {
     return text("mail.soldSubject");
   }
 
-  public String accepted() {
+  public String transferAccepted() {
     return text("mail.transferAccepted");
   }
 

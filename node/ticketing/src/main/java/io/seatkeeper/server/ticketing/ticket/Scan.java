@@ -13,11 +13,17 @@ import org.jspecify.annotations.Nullable;
  * @param order as in {@link TicketCode}
  * @param seconds by the node's clock, as well as the phone knew it
  * @param byHand whether somebody was let in without a scan, or despite a rejection
- * @param unsure whether the phone's clock was found to be wrong since its last contact with the
- *     node
+ * @param clockSuspect whether the phone's clock was found to be wrong since its last contact with
+ *     the node
  */
 public record Scan(
-    int object, int ordinal, long order, long seconds, Step step, boolean byHand, boolean unsure) {
+    int object,
+    int ordinal,
+    long order,
+    long seconds,
+    Step step,
+    boolean byHand,
+    boolean clockSuspect) {
   public static final int BYTES = 15;
 
   /** The length of a scan in base64url. */
@@ -43,7 +49,7 @@ public record Scan(
   }
 
   /** Returns null if the text is malformed. */
-  public static @Nullable Scan of(String text) {
+  public static @Nullable Scan parse(String text) {
     if (text.length() != CHARACTERS) {
       return null;
     }
@@ -56,10 +62,10 @@ public record Scan(
 
   /** The next scan; null when its step is unknown. */
   static @Nullable Scan read(ByteBuffer bytes) {
-    int object = (int) take(bytes, 3);
-    int ordinal = (int) take(bytes, 2);
-    long order = take(bytes, 5);
-    long seconds = take(bytes, 4);
+    int object = (int) readUnsigned(bytes, 3);
+    int ordinal = (int) readUnsigned(bytes, 2);
+    long order = readUnsigned(bytes, 5);
+    long seconds = readUnsigned(bytes, 4);
     int flags = bytes.get();
     int step = flags & STEP_BITS;
     return step >= Step.values().length
@@ -75,21 +81,21 @@ public record Scan(
   }
 
   void write(ByteBuffer bytes) {
-    put(bytes, object, 3);
-    put(bytes, ordinal, 2);
-    put(bytes, order, 5);
-    put(bytes, seconds, 4);
-    bytes.put((byte) (step.number | (byHand ? BY_HAND : 0) | (unsure ? UNSURE : 0)));
+    writeUnsigned(bytes, object, 3);
+    writeUnsigned(bytes, ordinal, 2);
+    writeUnsigned(bytes, order, 5);
+    writeUnsigned(bytes, seconds, 4);
+    bytes.put((byte) (step.number | (byHand ? BY_HAND : 0) | (clockSuspect ? UNSURE : 0)));
   }
 
   /** The text that phones send and get. */
-  public String text() {
+  public String toBase64() {
     ByteBuffer bytes = ByteBuffer.allocate(BYTES);
     write(bytes);
     return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.array());
   }
 
-  private static long take(ByteBuffer bytes, int count) {
+  private static long readUnsigned(ByteBuffer bytes, int count) {
     long value = 0;
     for (int at = 0; at < count; at++) {
       value = (value << Byte.SIZE) | (bytes.get() & 0xFF);
@@ -97,7 +103,7 @@ public record Scan(
     return value;
   }
 
-  private static void put(ByteBuffer bytes, long value, int count) {
+  private static void writeUnsigned(ByteBuffer bytes, long value, int count) {
     for (int at = count - 1; at >= 0; at--) {
       bytes.put((byte) (value >>> (at * Byte.SIZE)));
     }

@@ -18,12 +18,12 @@ import java.util.stream.IntStream;
  *
  * <p>A chunk is rewritten for each added scan, so small chunks keep the log short.
  *
- * @param scans in the order in which the phone made them, at most {@value #MOST}
+ * @param scans in the order in which the phone made them, at most {@value #MAX_SCANS}
  * @param revisions the document revisions that added its first scans; the current one added the
  *     rest
  */
 public record ScanChunk(String entrance, List<Scan> scans, List<Long> revisions) {
-  public static final int MOST = 32;
+  public static final int MAX_SCANS = 32;
 
   private static final byte PLAIN = 1;
   private static final byte DATED = 2;
@@ -39,14 +39,14 @@ public record ScanChunk(String entrance, List<Scan> scans, List<Long> revisions)
   }
 
   /** The revision that added a scan, given the document's current revision. */
-  public long revisionOf(int scan, long ofPaper) {
-    return scan < revisions.size() ? revisions.get(scan) : ofPaper;
+  public long revisionOf(int scan, long documentRevision) {
+    return scan < revisions.size() ? revisions.get(scan) : documentRevision;
   }
 
   /** A copy that records every scan's revision, given the document's current revision. */
-  public ScanChunk dated(long ofPaper) {
+  public ScanChunk withRevisions(long documentRevision) {
     List<Long> all =
-        IntStream.range(0, scans.size()).mapToObj(at -> revisionOf(at, ofPaper)).toList();
+        IntStream.range(0, scans.size()).mapToObj(at -> revisionOf(at, documentRevision)).toList();
     return new ScanChunk(entrance, scans, all);
   }
 
@@ -90,9 +90,9 @@ public record ScanChunk(String entrance, List<Scan> scans, List<Long> revisions)
   }
 
   /** A copy with as many of the given scans as fit. */
-  public ScanChunk with(List<Scan> more) {
+  public ScanChunk withScans(List<Scan> more) {
     List<Scan> all = new ArrayList<>(scans);
-    all.addAll(more.subList(0, Math.min(more.size(), MOST - scans.size())));
+    all.addAll(more.subList(0, Math.min(more.size(), MAX_SCANS - scans.size())));
     return new ScanChunk(entrance, all, revisions);
   }
 

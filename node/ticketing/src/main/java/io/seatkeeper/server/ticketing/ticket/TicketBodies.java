@@ -24,7 +24,7 @@ public final class TicketBodies {
       @ApiDoc(
               "`unpaid`: tickets will be issued once the payment arrives. `cancelled`: nothing is"
                   + " booked any more.")
-          @FieldLimits(words = {"valid", "unpaid", "cancelled"})
+          @FieldLimits(allowed = {"valid", "unpaid", "cancelled"})
           String state,
       @ApiDoc("One ticket per person.") List<Ticket> tickets,
       @ApiDoc(
@@ -45,7 +45,7 @@ public final class TicketBodies {
 
   /** One person's ticket. Missing texts are empty. */
   @Json
-  @ResponseSchema(as = "AdmissionTicket")
+  @ResponseSchema(schemaName = "AdmissionTicket")
   public record Ticket(
       @ApiDoc("Identifies the ticket within its event and order.") String ticket,
       @ApiDoc("The order's reference and a sequence number. It never changes.") String number,
@@ -53,7 +53,7 @@ public final class TicketBodies {
       @ApiDoc("The event's display name.") String eventName,
       TicketShow show,
       @ApiDoc("The object's label.") String label,
-      @ApiDoc("The kind of object.") @FieldLimits(words = {"seat", "table", "booth", "area"})
+      @ApiDoc("The kind of object.") @FieldLimits(allowed = {"seat", "table", "booth", "area"})
           String kind,
       @ApiDoc("The entrance to use; empty for none.") String entrance,
       @ApiDoc("The section's display name; empty for none.") String section,
@@ -85,7 +85,7 @@ public final class TicketBodies {
       @ApiDoc(
               "`offered` for return, `sent` to a recipient who has not accepted yet, `received` by"
                   + " a transfer, or void because it was `transferred` or `resold`.")
-          @FieldLimits(words = {"none", "offered", "sent", "received", "transferred", "resold"})
+          @FieldLimits(allowed = {"none", "offered", "sent", "received", "transferred", "resold"})
           String status,
       @ApiDoc("Whether the event takes returns now, and the caller may offer this ticket.")
           boolean returnable,

@@ -48,63 +48,63 @@ public record TicketCode(
   }
 
   public static long eventNumber(String eventKey) {
-    return hashed(eventKey, 4);
+    return truncatedHash(eventKey, 4);
   }
 
   /** Hashes an order's reference, or the identifier under which a shop's server booked. */
   public static long orderNumber(String reference) {
-    return hashed(reference, 5);
+    return truncatedHash(reference, 5);
   }
 
   /** The digits that the QR code shows, always the same for the same content. */
   public String signed(SigningKey key) {
     ByteBuffer code = ByteBuffer.allocate(CONTENT_BYTES + SIGNATURE_BYTES);
-    put(code, event, 4);
-    put(code, object, 3);
-    put(code, ordinal, 2);
-    put(code, order, 5);
-    put(code, ticketType, 1);
-    put(code, seconds, 4);
-    code.put(key.sign(message(Arrays.copyOf(code.array(), CONTENT_BYTES))));
+    writeUnsigned(code, event, 4);
+    writeUnsigned(code, object, 3);
+    writeUnsigned(code, ordinal, 2);
+    writeUnsigned(code, order, 5);
+    writeUnsigned(code, ticketType, 1);
+    writeUnsigned(code, seconds, 4);
+    code.put(key.sign(signingInput(Arrays.copyOf(code.array(), CONTENT_BYTES))));
     String number = new BigInteger(1, code.array()).toString();
     return FORMAT + "0".repeat(DIGITS - number.length()) + number;
   }
 
   /** Whether a text has the form of a ticket's code; it may still be forged. */
   public static boolean isCode(String text) {
-    return bytes(text) != null;
+    return decodeDigits(text) != null;
   }
 
   /** Decodes a code; null if it is malformed or its signature is invalid. */
-  public static @Nullable TicketCode verified(String text, PublicKey key) {
-    byte[] code = bytes(text);
+  public static @Nullable TicketCode verify(String text, PublicKey key) {
+    byte[] code = decodeDigits(text);
     if (code == null) {
       return null;
     }
-    byte[] message = message(Arrays.copyOf(code, CONTENT_BYTES));
+    byte[] message = signingInput(Arrays.copyOf(code, CONTENT_BYTES));
     byte[] signature = Arrays.copyOfRange(code, CONTENT_BYTES, code.length);
-    if (!SigningKey.isSigned(key, message, signature)) {
+    if (!SigningKey.verify(key, message, signature)) {
       return null;
     }
     ByteBuffer content = ByteBuffer.wrap(code);
     return new TicketCode(
-        take(content, 4),
-        (int) take(content, 3),
-        (int) take(content, 2),
-        take(content, 5),
-        (int) take(content, 1),
-        take(content, 4));
+        readUnsigned(content, 4),
+        (int) readUnsigned(content, 3),
+        (int) readUnsigned(content, 2),
+        readUnsigned(content, 5),
+        (int) readUnsigned(content, 1),
+        readUnsigned(content, 4));
   }
 
   /** Whether a text has the length and the digits of a code. */
-  static boolean hasForm(String text) {
+  static boolean isWellFormed(String text) {
     return text.length() == FORMAT.length() + DIGITS
         && text.startsWith(FORMAT)
         && text.chars().allMatch(letter -> letter >= '0' && letter <= '9');
   }
 
-  private static byte @Nullable [] bytes(String text) {
-    if (!hasForm(text)) {
+  private static byte @Nullable [] decodeDigits(String text) {
+    if (!isWellFormed(text)) {
       return null;
     }
     BigInteger number = new BigInteger(text.substring(FORMAT.length()));
@@ -120,14 +120,14 @@ public record TicketCode(
     return bytes;
   }
 
-  private static byte[] message(byte[] content) {
+  private static byte[] signingInput(byte[] content) {
     return ByteBuffer.allocate(PURPOSE.length + content.length).put(PURPOSE).put(content).array();
   }
 
-  private static long hashed(String text, int bytes) {
+  private static long truncatedHash(String text, int bytes) {
     try {
       byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
-      return take(ByteBuffer.wrap(hash), bytes);
+      return readUnsigned(ByteBuffer.wrap(hash), bytes);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every JVM must support SHA-256", e);
     }
@@ -139,13 +139,13 @@ public record TicketCode(
     }
   }
 
-  private static void put(ByteBuffer buffer, long value, int bytes) {
+  private static void writeUnsigned(ByteBuffer buffer, long value, int bytes) {
     for (int at = bytes - 1; at >= 0; at--) {
       buffer.put((byte) (value >>> (at * Byte.SIZE)));
     }
   }
 
-  private static long take(ByteBuffer buffer, int bytes) {
+  private static long readUnsigned(ByteBuffer buffer, int bytes) {
     long value = 0;
     for (int at = 0; at < bytes; at++) {
       value = (value << Byte.SIZE) | (buffer.get() & 0xFF);

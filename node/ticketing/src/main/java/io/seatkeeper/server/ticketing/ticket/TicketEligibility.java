@@ -13,7 +13,7 @@ public final class TicketEligibility {
   }
 
   /** Whether an order may still get tickets, once its money has come. */
-  public static boolean isAwaited(OrderView order) {
+  public static boolean awaitsPayment(OrderView order) {
     return order.state() == OrderState.OPEN
         || (order.state() == OrderState.CONFIRMED && !order.isFree());
   }

@@ -52,11 +52,11 @@ public final class TicketPdf {
   private static final Style PLACE = new Style(20, true, 0);
 
   private final TicketTexts texts;
-  private final Letterhead house;
+  private final Letterhead letterhead;
 
-  public TicketPdf(TicketTexts texts, Letterhead house) {
+  public TicketPdf(TicketTexts texts, Letterhead letterhead) {
     this.texts = texts;
-    this.house = house;
+    this.letterhead = letterhead;
   }
 
   /** Renders valid tickets on A4 sheets. */
@@ -74,28 +74,28 @@ public final class TicketPdf {
     PdfDocument document =
         new PdfDocument(
             tickets.stream().map(Ticket::eventName).distinct().collect(Collectors.joining(", ")));
-    Bytes picture = house.picture();
-    PdfImage logo = picture == null ? null : PdfImage.of(house.logo(), picture).orElse(null);
+    Bytes picture = letterhead.picture();
+    PdfImage logo = picture == null ? null : PdfImage.of(letterhead.logo(), picture).orElse(null);
     int onAPage = roll ? 1 : ON_A_SHEET;
     for (int first = 0; first < tickets.size(); first += onAPage) {
       Printer printer =
           new Printer(document.addPage(roll ? ROLL : PDRectangle.A4), logo, buyer, roll);
       for (int at = first; at < Math.min(first + onAPage, tickets.size()); at++) {
         if (roll) {
-          printer.onRoll(tickets.get(at));
+          printer.printOnRoll(tickets.get(at));
         } else {
-          printer.onSheet(tickets.get(at), PDRectangle.A4.getHeight() - (at - first) * HEIGHT);
+          printer.printOnSheet(tickets.get(at), PDRectangle.A4.getHeight() - (at - first) * HEIGHT);
         }
       }
     }
     return document.toBytes();
   }
 
-  private static @Nullable Instant time(@Nullable String text) {
+  private static @Nullable Instant parseTime(@Nullable String text) {
     return text == null ? null : OffsetDateTime.parse(text).toInstant();
   }
 
-  private record Part(String label, String name) {}
+  private record SeatField(String label, String name) {}
 
   /** Prints on one page. */
   private final class Printer {
@@ -120,51 +120,52 @@ public final class TicketPdf {
       this.label = new Style(8, false, roll ? 0 : 0.35f);
     }
 
-    void onSheet(Ticket ticket, float top) {
+    void printOnSheet(Ticket ticket, float top) {
       float bottom = top - HEIGHT;
       if (bottom > 1) {
-        page.rule(0, WIDTH, bottom, 0.6f, 4);
+        page.drawRule(0, WIDTH, bottom, 0.6f, 4);
       }
-      show(ticket, house(top - MARGIN + 8) - 8);
-      place(ticket, bottom + MARGIN + 8);
-      code(ticket, WIDTH - MARGIN / 2 - CODE, top - (HEIGHT - CODE) / 2 + 8);
+      printEvent(ticket, printLetterhead(top - MARGIN + 8) - 8);
+      printSeat(ticket, bottom + MARGIN + 8);
+      printQrCode(ticket, WIDTH - MARGIN / 2 - CODE, top - (HEIGHT - CODE) / 2 + 8);
     }
 
-    void onRoll(Ticket ticket) {
-      float below = show(ticket, house(ROLL.getHeight() - ROLL_MARGIN) - 6) - 60;
-      place(ticket, below);
-      code(ticket, (ROLL.getWidth() - CODE) / 2, below - 6);
+    void printOnRoll(Ticket ticket) {
+      float below = printEvent(ticket, printLetterhead(ROLL.getHeight() - ROLL_MARGIN) - 6) - 60;
+      printSeat(ticket, below);
+      printQrCode(ticket, (ROLL.getWidth() - CODE) / 2, below - 6);
     }
 
     /** Returns the y coordinate for the next content. */
-    private float house(float top) {
-      if (logo == null && house.name().isEmpty()) {
+    private float printLetterhead(float top) {
+      if (logo == null && letterhead.name().isEmpty()) {
         return top;
       }
       float taken = 0;
       if (logo != null) {
         float scale = Math.min(LOGO_HEIGHT / logo.height(), MAX_LOGO_WIDTH / logo.width());
         float height = logo.height() * scale;
-        page.image(logo, left, top - (LOGO_HEIGHT + height) / 2, logo.width() * scale, height);
+        page.drawImage(logo, left, top - (LOGO_HEIGHT + height) / 2, logo.width() * scale, height);
         taken = logo.width() * scale + 8;
       }
-      writer.write(house.name(), left + taken, top - LOGO_HEIGHT / 2 - 3.5f, plain, width - taken);
+      writer.write(
+          letterhead.name(), left + taken, top - LOGO_HEIGHT / 2 - 3.5f, plain, width - taken);
       return top - LOGO_HEIGHT;
     }
 
     /** Returns the y coordinate for the next content. */
-    private float show(Ticket ticket, float top) {
+    private float printEvent(Ticket ticket, float top) {
       TicketShow show = ticket.show();
       ZoneId zone = ZoneId.of(show.timeZone());
       float y = writer.wrap(ticket.eventName(), left, top, NAME, width, 2);
       y = writer.wrap(show.subtitle(), left, y, plain, width, 1) - 4;
-      Instant starts = time(show.startsAt());
+      Instant starts = parseTime(show.startsAt());
       if (starts != null) {
-        y = writer.wrap(texts.starts(starts, zone), left, y, TIME, width, 2);
+        y = writer.wrap(texts.formatStart(starts, zone), left, y, TIME, width, 2);
       }
-      Instant doors = time(show.doorsAt());
+      Instant doors = parseTime(show.doorsAt());
       if (doors != null) {
-        y = writer.wrap(texts.doors(doors, zone), left, y, plain, width, 1);
+        y = writer.wrap(texts.doorsOpenAt(doors, zone), left, y, plain, width, 1);
       }
       String venue =
           Stream.of(show.house(), show.street(), show.town())
@@ -173,24 +174,24 @@ public final class TicketPdf {
       return writer.wrap(venue, left, y, plain, width, 2);
     }
 
-    private void place(Ticket ticket, float bottom) {
+    private void printSeat(Ticket ticket, float bottom) {
       String type =
           ticket.ticketTypeName().isEmpty() ? ticket.categoryName() : ticket.ticketTypeName();
-      String kind = texts.place(ticket.kind());
-      List<Part> parts = new ArrayList<>();
-      for (Part part :
+      String kind = texts.placeLabel(ticket.kind());
+      List<SeatField> parts = new ArrayList<>();
+      for (SeatField part :
           List.of(
-              new Part(texts.entrance(), ticket.entrance()),
-              new Part(texts.section(), ticket.section()),
-              new Part(texts.row(), ticket.row()),
-              new Part(kind.equals(ticket.seat()) ? texts.section() : kind, ticket.seat()))) {
+              new SeatField(texts.entrance(), ticket.entrance()),
+              new SeatField(texts.section(), ticket.section()),
+              new SeatField(texts.row(), ticket.row()),
+              new SeatField(kind.equals(ticket.seat()) ? texts.section() : kind, ticket.seat()))) {
         if (writer.canWrite(part.name)) {
           parts.add(part);
         }
       }
       float room = (width - 14 * (parts.size() - 1)) / parts.size();
       float x = left;
-      for (Part part : parts) {
+      for (SeatField part : parts) {
         float above = writer.write(part.label, x, bottom + 44, label, room);
         x += Math.max(above, writer.write(part.name, x, bottom + 22, PLACE, room)) + 14;
       }
@@ -201,7 +202,8 @@ public final class TicketPdf {
                   type,
                   price == null
                       ? ""
-                      : texts.amount(price.amount(), price.currency(), price.currencyDigits()),
+                      : texts.formatAmount(
+                          price.amount(), price.currency(), price.currencyDigits()),
                   age == null ? "" : texts.ageLimit(age),
                   writer.canWrite(buyer) ? buyer : "")
               .filter(part -> !part.isEmpty())
@@ -209,7 +211,7 @@ public final class TicketPdf {
       writer.write(details, left, bottom, plain, width);
     }
 
-    private void code(Ticket ticket, float x, float top) {
+    private void printQrCode(Ticket ticket, float x, float top) {
       String digits = ticket.code();
       if (digits == null) {
         throw new IllegalArgumentException("ticket " + ticket.number() + " is not valid");
@@ -217,8 +219,9 @@ public final class TicketPdf {
       TicketQrCode picture = TicketQrCode.of(digits);
       float module = CODE / (picture.size() + 2 * BORDER_MODULES);
       float border = BORDER_MODULES * module;
-      page.bars(picture.bars(), x + border, top - border, module);
-      String number = ticket.test() ? ticket.number() + " · " + texts.test() : ticket.number();
+      page.fillBars(picture.darkRuns(), x + border, top - border, module);
+      String number =
+          ticket.test() ? ticket.number() + " · " + texts.testNotice() : ticket.number();
       writer.write(number, x + border, top - CODE - 4, plain, CODE);
     }
   }

@@ -42,7 +42,7 @@ public record TicketPlace(int event, int object, int ordinal, String ticketType)
     return new TicketPlace(event, object, other, ticketType);
   }
 
-  boolean isNamedAs(TicketPlace other) {
+  boolean hasSameName(TicketPlace other) {
     return event == other.event && object == other.object && ordinal == other.ordinal;
   }
 
@@ -52,7 +52,7 @@ public record TicketPlace(int event, int object, int ordinal, String ticketType)
   }
 
   /** The place that a link names, of no ticket type; null for none. */
-  public static @Nullable TicketPlace named(int event, String name) {
+  public static @Nullable TicketPlace parse(int event, String name) {
     Matcher parts = NAME.matcher(name);
     return parts.matches()
         ? new TicketPlace(

@@ -29,7 +29,7 @@ public record TicketPlaces(
     List<TicketPlace> places,
     List<Integer> numbers,
     Map<Integer, Integer> resold,
-    List<Former> former,
+    List<FormerTicket> former,
     List<Exchange> exchanges) {
   public TicketPlaces {
     places = List.copyOf(places);
@@ -50,21 +50,22 @@ public record TicketPlaces(
   /**
    * A ticket that has been replaced.
    *
-   * @param now its replacement
+   * @param replacement its replacement
    * @param reusedWallMillis the time from which this name referred to the new place, or 0: earlier
    *     releases renamed all tickets of an area when one was returned
    */
-  public record Former(TicketPlace ticket, TicketPlace now, long reusedWallMillis) {
+  public record FormerTicket(TicketPlace ticket, TicketPlace replacement, long reusedWallMillis) {
     /** Whether another person has the ticket now. A change of seats keeps a recipient's ordinal. */
     public boolean isTransferred(TicketHistory history) {
-      return history.isTransferOrdinal(now.ordinal()) && ticket.ordinal() != now.ordinal();
+      return history.isTransferOrdinal(replacement.ordinal())
+          && ticket.ordinal() != replacement.ordinal();
     }
   }
 
   /** Distinguishes areas from single-person objects, whose tickets always have the same name. */
   @FunctionalInterface
   public interface Areas {
-    boolean has(int event, int object);
+    boolean isArea(int event, int object);
   }
 
   /** The places of an order of which nothing was given back. */
@@ -101,19 +102,19 @@ public record TicketPlaces(
       Areas areas,
       TicketHistory history,
       int corrections) {
-    Past past = new Past(areas, history);
+    HolderReplay replay = new HolderReplay(areas, history);
     int done = corrections - exchanges.size();
     int numberedAt =
-        history.of(TicketAction.NUMBER).stream()
+        history.changesOf(TicketAction.NUMBER).stream()
             .mapToInt(TicketChange::corrections)
             .findFirst()
             .orElse(-1);
     // The audit log does not have the order of the first lines.
     TicketPlace.of(numberedAt == 0 && done == 0 ? history.numberedLines() : first)
-        .forEach(past::give);
+        .forEach(replay::issueTicket);
     if (numberedAt >= 0 && numberedAt < done) {
       // The recorded lines were changed before the payment, so tickets are numbered by place.
-      past.number(
+      replay.renumber(
           first.stream()
               .sorted(
                   Comparator.comparingInt(OrderLine::event)
@@ -123,40 +124,40 @@ public record TicketPlaces(
     }
     for (Exchange exchange : exchanges) {
       if (done == numberedAt) {
-        past.number(history.numberedLines());
+        replay.renumber(history.numberedLines());
       }
-      past.transferUntil(done);
-      past.exchange(exchange, done++);
+      replay.transferUntil(done);
+      replay.applyExchange(exchange, done++);
     }
-    past.transferUntil(Integer.MAX_VALUE);
+    replay.transferUntil(Integer.MAX_VALUE);
     if (numberedAt < 0) {
-      past.number(lines);
+      replay.renumber(lines);
     }
-    List<Holder> holders = past.inTheOrderOf(lines);
+    List<Holder> holders = replay.holdersInLineOrder(lines);
     List<TicketPlace> places = holders.stream().map(holder -> holder.place).toList();
-    List<Former> former = new ArrayList<>(past.former(places));
+    List<FormerTicket> former = new ArrayList<>(replay.formerTickets(places));
     if (!exchanges.isEmpty()
         && history.transfers().isEmpty()
-        && history.of(TicketAction.RESELL).isEmpty()) {
-      former.addAll(reused(lines, places, exchanges.getLast().wallMillis()));
+        && history.changesOf(TicketAction.RESELL).isEmpty()) {
+      former.addAll(legacyAliases(lines, places, exchanges.getLast().wallMillis()));
     }
     return new TicketPlaces(
         places,
         holders.stream().map(holder -> holder.number).toList(),
-        past.resold,
+        replay.resold,
         former,
         exchanges);
   }
 
   /** The names that earlier releases gave to the same places, where no ticket has them now. */
-  private static List<Former> reused(
+  private static List<FormerTicket> legacyAliases(
       List<OrderLine> lines, List<TicketPlace> places, long wallMillis) {
     List<TicketPlace> counted = TicketPlace.of(lines);
-    List<Former> reused = new ArrayList<>();
+    List<FormerTicket> reused = new ArrayList<>();
     for (int at = 0; at < places.size(); at++) {
       TicketPlace name = counted.get(at);
-      if (places.stream().noneMatch(name::isNamedAs)) {
-        reused.add(new Former(name, places.get(at), wallMillis));
+      if (places.stream().noneMatch(name::hasSameName)) {
+        reused.add(new FormerTicket(name, places.get(at), wallMillis));
       }
     }
     return reused;
@@ -180,19 +181,19 @@ public record TicketPlaces(
   }
 
   /** Tracks each ticket holder through the exchanges. */
-  private static final class Past {
+  private static final class HolderReplay {
     private final Areas areas;
     private final List<Holder> holders = new ArrayList<>();
 
     /** The number of tickets ever issued for each area. */
-    private final Map<Long, Integer> named = new HashMap<>();
+    private final Map<Long, Integer> issuedCounts = new HashMap<>();
 
     private final TicketHistory history;
     private final Deque<TicketChange> transfers;
     private final Map<Integer, Integer> resold = new HashMap<>();
     private int lastNumber;
 
-    Past(Areas areas, TicketHistory history) {
+    HolderReplay(Areas areas, TicketHistory history) {
       this.areas = areas;
       this.history = history;
       this.transfers = new ArrayDeque<>(history.transfers());
@@ -214,7 +215,8 @@ public record TicketPlaces(
       return holders.stream()
           .filter(
               holder ->
-                  change.isOf(holder.place.event(), holder.place.object(), holder.place.ordinal()))
+                  change.isForTicket(
+                      holder.place.event(), holder.place.object(), holder.place.ordinal()))
           .findFirst();
     }
 
@@ -223,28 +225,28 @@ public record TicketPlaces(
     }
 
     /** Until their numbers were recorded, tickets were counted along the lines. */
-    void number(List<OrderLine> lines) {
-      List<Holder> ordered = inTheOrderOf(lines);
+    void renumber(List<OrderLine> lines) {
+      List<Holder> ordered = holdersInLineOrder(lines);
       lastNumber = 0;
       resold.clear();
       ordered.forEach(holder -> holder.number = ++lastNumber);
     }
 
-    void give(TicketPlace place) {
+    void issueTicket(TicketPlace place) {
       holders.add(new Holder(place, ++lastNumber));
-      named.merge(objectOf(place.event(), place.object()), 1, Integer::sum);
+      issuedCounts.merge(objectKey(place.event(), place.object()), 1, Integer::sum);
     }
 
-    void exchange(Exchange exchange, int correction) {
+    void applyExchange(Exchange exchange, int correction) {
       Optional<Holder> seller =
-          history.of(TicketAction.RESELL).stream()
+          history.changesOf(TicketAction.RESELL).stream()
               .filter(resale -> resale.corrections() == correction)
               .findFirst()
               .flatMap(this::holderOf);
       seller.ifPresent(holder -> resold.put(correction, holder.number));
       List<Holder> leaving = new ArrayList<>();
       for (TicketPlace place : TicketPlace.of(exchange.returned())) {
-        Holder last = seller.orElse(last(place));
+        Holder last = seller.orElse(lastHolderOf(place));
         if (last != null) {
           holders.remove(last);
           leaving.add(last);
@@ -253,7 +255,10 @@ public record TicketPlaces(
       Deque<TicketPlace> taken = new ArrayDeque<>();
       for (TicketPlace place : TicketPlace.of(exchange.taken())) {
         Holder stays =
-            leaving.stream().filter(holder -> isAt(holder, place)).findFirst().orElse(null);
+            leaving.stream()
+                .filter(holder -> holdsSameObject(holder, place))
+                .findFirst()
+                .orElse(null);
         if (stays == null) {
           taken.add(place);
         } else {
@@ -266,19 +271,19 @@ public record TicketPlaces(
       for (TicketPlace place : taken) {
         TicketPlace next = place.withOrdinal(nextOrdinal(place));
         if (leaving.isEmpty()) {
-          give(next);
+          issueTicket(next);
         } else {
           Holder moved = leaving.removeFirst();
           moved.moveTo(isRecipient(moved) ? next.withOrdinal(moved.place.ordinal()) : next);
           holders.add(moved);
-          named.merge(objectOf(next.event(), next.object()), 1, Integer::sum);
+          issuedCounts.merge(objectKey(next.event(), next.object()), 1, Integer::sum);
         }
       }
     }
 
     private int nextOrdinal(TicketPlace place) {
-      return areas.has(place.event(), place.object())
-          ? named.getOrDefault(objectOf(place.event(), place.object()), 0)
+      return areas.isArea(place.event(), place.object())
+          ? issuedCounts.getOrDefault(objectKey(place.event(), place.object()), 0)
           : 0;
     }
 
@@ -286,26 +291,26 @@ public record TicketPlaces(
      * The latest holder of such a place. Earlier holders and transfer recipients keep theirs
      * longest.
      */
-    private @Nullable Holder last(TicketPlace place) {
+    private @Nullable Holder lastHolderOf(TicketPlace place) {
       Holder found = null;
       for (Holder holder : holders) {
         boolean same = holder.place.ticketType().equals(place.ticketType());
         boolean spared = found != null && isRecipient(holder);
-        boolean replaces = isAt(holder, place) && same && !spared;
+        boolean replaces = holdsSameObject(holder, place) && same && !spared;
         found = replaces ? holder : found;
       }
       return found;
     }
 
-    private static boolean isAt(Holder holder, TicketPlace place) {
+    private static boolean holdsSameObject(Holder holder, TicketPlace place) {
       return holder.place.event() == place.event() && holder.place.object() == place.object();
     }
 
-    private static long objectOf(int event, int object) {
+    private static long objectKey(int event, int object) {
       return ((long) event << Integer.SIZE) | object;
     }
 
-    List<Holder> inTheOrderOf(List<OrderLine> lines) {
+    List<Holder> holdersInLineOrder(List<OrderLine> lines) {
       List<Holder> left = new ArrayList<>(holders);
       List<Holder> places = new ArrayList<>();
       for (TicketPlace place : TicketPlace.of(lines)) {
@@ -313,7 +318,8 @@ public record TicketPlaces(
             left.stream()
                 .filter(
                     holder ->
-                        isAt(holder, place) && holder.place.ticketType().equals(place.ticketType()))
+                        holdsSameObject(holder, place)
+                            && holder.place.ticketType().equals(place.ticketType()))
                 .findFirst()
                 .orElse(null);
         left.remove(its);
@@ -323,12 +329,12 @@ public record TicketPlaces(
       return places;
     }
 
-    List<Former> former(List<TicketPlace> places) {
-      List<Former> former = new ArrayList<>();
+    List<FormerTicket> formerTickets(List<TicketPlace> places) {
+      List<FormerTicket> former = new ArrayList<>();
       for (Holder holder : holders) {
         for (TicketPlace place : holder.before) {
-          if (places.stream().noneMatch(place::isNamedAs)) {
-            former.add(new Former(place, holder.place, 0));
+          if (places.stream().noneMatch(place::hasSameName)) {
+            former.add(new FormerTicket(place, holder.place, 0));
           }
         }
       }

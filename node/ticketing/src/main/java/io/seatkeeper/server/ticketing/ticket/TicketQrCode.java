@@ -29,7 +29,7 @@ public final class TicketQrCode {
   }
 
   /** The runs of dark modules in each row. */
-  List<Bar> bars() {
+  List<Bar> darkRuns() {
     List<Bar> bars = new ArrayList<>();
     for (int y = 0; y < size(); y++) {
       int start = 0;
@@ -46,9 +46,9 @@ public final class TicketQrCode {
   }
 
   /** The dark modules as an SVG path to fill, in which a module is 1 by 1. */
-  public String path() {
+  public String svgPath() {
     StringBuilder path = new StringBuilder();
-    for (Bar bar : bars()) {
+    for (Bar bar : darkRuns()) {
       path.append('M').append(bar.x()).append(' ').append(bar.y());
       path.append('h').append(bar.length()).append("v1h-").append(bar.length()).append('z');
     }

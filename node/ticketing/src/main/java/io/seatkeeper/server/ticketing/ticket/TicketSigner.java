@@ -13,14 +13,14 @@ public final class TicketSigner {
   /** An arena's tickets. Behind a longer email backlog, each ticket is signed twice. */
   private static final int CACHED_CODES = 20_000;
 
-  private final Map<Signed, String> codes =
+  private final Map<CacheKey, String> codes =
       Collections.synchronizedMap(new RecentlyUsed<>(CACHED_CODES));
 
-  private record Signed(TicketCode content, SigningKey key) {}
+  private record CacheKey(TicketCode content, SigningKey key) {}
 
   /** The same as {@link TicketCode#signed}. */
   public String sign(TicketCode content, SigningKey key) {
-    Signed signed = new Signed(content, key);
+    CacheKey signed = new CacheKey(content, key);
     String code = codes.get(signed);
     if (code == null) {
       // Outside the cache's lock, so that several threads can sign at once.

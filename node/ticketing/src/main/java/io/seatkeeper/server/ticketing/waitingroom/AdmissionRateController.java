@@ -15,30 +15,30 @@ import java.util.function.LongBinaryOperator;
  */
 final class AdmissionRateController {
   /** The initial limit, which a single node serves easily. */
-  static final int FIRST_INSIDE = 500;
+  static final int INITIAL_LIMIT = 500;
 
-  private static final int LEAST_INSIDE = 20;
-  private static final double MORE = 1.05;
+  private static final int MIN_LIMIT = 20;
+  private static final double INCREASE_FACTOR = 1.05;
 
   /** Latency rises only seconds after an admission, so each increase must be small. */
-  private static final int MAX_MORE = 200;
+  private static final int MAX_INCREASE = 200;
 
-  private static final double FEWER = 0.7;
+  private static final double DECREASE_FACTOR = 0.7;
 
   /** Visitors called longer ago than this have arrived, or will arrive late. */
-  private static final long PATIENCE_MILLIS = 15_000;
+  private static final long ARRIVAL_MILLIS = 15_000;
 
   /** Older calls do not predict the current turnout. */
-  private static final long MEMORY_MILLIS = 90_000;
+  private static final long WINDOW_MILLIS = 90_000;
 
   /** The number of called visitors needed to estimate the turnout. */
-  private static final int ENOUGH = 20;
+  private static final int MIN_SAMPLE = 20;
 
-  private static final double LEAST_SHARE = 0.05;
-  private static final long LONGEST_STEP_MILLIS = 5000;
+  private static final double MIN_TURNOUT = 0.05;
+  private static final long MAX_STEP_MILLIS = 5000;
 
   private final Deque<Call> calls = new ArrayDeque<>();
-  private double most;
+  private double limit;
   private double allowed;
   private long lastMillis;
   private long lastCame;
@@ -62,14 +62,14 @@ final class AdmissionRateController {
    * @param came the total number who have entered through the queue
    */
   AdmissionRateController(int choosing, long came) {
-    most = Math.max(FIRST_INSIDE, choosing);
+    limit = Math.max(INITIAL_LIMIT, choosing);
     lastChoosing = choosing;
     lastCame = came;
   }
 
   /** The number of visitors who may choose seats at once. */
-  int most() {
-    return (int) most;
+  int concurrencyLimit() {
+    return (int) limit;
   }
 
   /**
@@ -79,22 +79,24 @@ final class AdmissionRateController {
    * @param quick whether hold latency was on target since the last step
    * @param came counts the arrivals within a range of positions
    */
-  Step next(
+  Step nextStep(
       long nowMillis,
       WaitingRoomStatistics figures,
       AdmissionPolicy policy,
       boolean quick,
       LongBinaryOperator came) {
-    adapt(figures, quick);
+    adaptLimit(figures, quick);
     calls.addLast(new Call(nowMillis, figures.called()));
-    while (calls.getFirst().millis() < nowMillis - MEMORY_MILLIS) {
+    while (calls.getFirst().millis() < nowMillis - WINDOW_MILLIS) {
       calls.removeFirst();
     }
     // Who holds places already takes none of those that are free.
     long spots =
-        Math.max(0, Math.min(most() - figures.choosing(), figures.free() - figures.looking()));
-    long settled = calledAt(nowMillis - PATIENCE_MILLIS);
-    double share = share(settled, came);
+        Math.max(
+            0,
+            Math.min(concurrencyLimit() - figures.choosing(), figures.free() - figures.looking()));
+    long settled = calledCountAt(nowMillis - ARRIVAL_MILLIS);
+    double share = estimateTurnout(settled, came);
     double awaited =
         (figures.called() - settled) * share - came.applyAsLong(settled, figures.called());
     long more = (long) Math.ceil(Math.max(0, spots - Math.max(0, awaited)) / share);
@@ -109,33 +111,33 @@ final class AdmissionRateController {
   }
 
   private long stepMillis(long nowMillis) {
-    return calls.size() < 2 ? 1000 : Math.min(LONGEST_STEP_MILLIS, nowMillis - lastMillis);
+    return calls.size() < 2 ? 1000 : Math.min(MAX_STEP_MILLIS, nowMillis - lastMillis);
   }
 
   /**
    * Raises the limit only if it was well used since the last step: untested capacity is unknown.
    * Visitors who have already bought and left count too.
    */
-  private void adapt(WaitingRoomStatistics figures, boolean quick) {
+  private void adaptLimit(WaitingRoomStatistics figures, boolean quick) {
     long wereInside = lastChoosing + figures.came() - lastCame;
     if (!quick) {
-      most = Math.max(LEAST_INSIDE, Math.max(figures.choosing() / 2.0, most * FEWER));
-    } else if (wereInside * 2 >= most) {
-      most = Math.min(most * MORE, most + MAX_MORE);
+      limit = Math.max(MIN_LIMIT, Math.max(figures.choosing() / 2.0, limit * DECREASE_FACTOR));
+    } else if (wereInside * 2 >= limit) {
+      limit = Math.min(limit * INCREASE_FACTOR, limit + MAX_INCREASE);
     }
     lastChoosing = figures.choosing();
     lastCame = figures.came();
   }
 
   /** The share of earlier called visitors who arrived; 1 while the sample is too small. */
-  private double share(long settled, LongBinaryOperator came) {
+  private double estimateTurnout(long settled, LongBinaryOperator came) {
     long from = calls.getFirst().called();
-    return settled - from < ENOUGH
+    return settled - from < MIN_SAMPLE
         ? 1
-        : Math.clamp((double) came.applyAsLong(from, settled) / (settled - from), LEAST_SHARE, 1);
+        : Math.clamp((double) came.applyAsLong(from, settled) / (settled - from), MIN_TURNOUT, 1);
   }
 
-  private long calledAt(long millis) {
+  private long calledCountAt(long millis) {
     long called = calls.getFirst().called();
     for (Call call : calls) {
       if (call.millis() > millis) {

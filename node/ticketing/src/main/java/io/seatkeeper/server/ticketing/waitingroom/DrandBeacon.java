@@ -47,7 +47,7 @@ public record DrandBeacon(
   private static final String SUITE = "BLS_SIG_BLS12381G1_XMD:SHA-256_SSWU_RO_NUL_";
 
   /** Parses the form that a waiting room stores; null for an empty text. */
-  public static @Nullable DrandBeacon named(String name) {
+  public static @Nullable DrandBeacon parse(String name) {
     if (name.isEmpty()) {
       return null;
     }
@@ -57,7 +57,7 @@ public record DrandBeacon(
   }
 
   /** The form that a waiting room stores. */
-  public String name() {
+  public String encode() {
     return url + " " + publicKey + " " + genesisSeconds + " " + periodSeconds;
   }
 
@@ -82,11 +82,11 @@ public record DrandBeacon(
   }
 
   /** Takes a few milliseconds. */
-  public boolean hasKey() {
-    return key() != null;
+  public boolean hasValidKey() {
+    return decodeKey() != null;
   }
 
-  private @Nullable BLS12_381G2Point key() {
+  private @Nullable BLS12_381G2Point decodeKey() {
     try {
       BLS12_381G2Point key =
           BLS12_381Serialization.decompressG2(HexFormat.of().parseHex(publicKey));
@@ -96,22 +96,22 @@ public record DrandBeacon(
     }
   }
 
-  public boolean hasSaid(long round, byte[] signature) {
-    BLS12_381G2Point key = key();
+  public boolean isValidSignature(long round, byte[] signature) {
+    BLS12_381G2Point key = decodeKey();
     try {
-      ECPoint said = BLS12_381Serialization.decompressG1(signature, BLS12_381G1.createCurve());
+      ECPoint point = BLS12_381Serialization.decompressG1(signature, BLS12_381G1.createCurve());
       return key != null
-          && !said.isInfinity()
-          && BLS12_381SubgroupCheck.isInG1Subgroup(said)
-          && BLS12_381Pairing.pair(said, BLS12_381G2.getGenerator())
-              .equals(BLS12_381Pairing.pair(pointOf(round), key));
+          && !point.isInfinity()
+          && BLS12_381SubgroupCheck.isInG1Subgroup(point)
+          && BLS12_381Pairing.pair(point, BLS12_381G2.getGenerator())
+              .equals(BLS12_381Pairing.pair(hashRoundToCurve(round), key));
     } catch (IllegalArgumentException _) {
       return false;
     }
   }
 
   /** The curve point that a round signs. */
-  static ECPoint pointOf(long round) {
+  static ECPoint hashRoundToCurve(long round) {
     byte[] message = WorkspaceKeys.sha256().digest(ByteBuffer.allocate(8).putLong(round).array());
     return HashToEllipticCurve.getInstance(
             HashToCurveProfile.BLS12_381_G1_XMD_SHA_256_SSWU_RO, SUITE)

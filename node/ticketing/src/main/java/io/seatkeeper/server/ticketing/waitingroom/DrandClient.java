@@ -35,7 +35,7 @@ public final class DrandClient {
    *
    * @param relays base URLs. None has to be trusted, because the signature is verified
    */
-  byte @Nullable [] await(
+  byte @Nullable [] awaitRound(
       DrandBeacon beacon, List<String> relays, long round, BooleanSupplier wanted)
       throws InterruptedException {
     int tries = 0;
@@ -46,8 +46,8 @@ public final class DrandClient {
         continue;
       }
       for (String relay : relays) {
-        byte[] value = signatureIn(webhookClient.fetch(relay + "/public/" + round));
-        if (beacon.hasSaid(round, value)) {
+        byte[] value = parseSignature(webhookClient.fetch(relay + "/public/" + round));
+        if (beacon.isValidSignature(round, value)) {
           return value;
         }
       }
@@ -63,9 +63,10 @@ public final class DrandClient {
     return null;
   }
 
-  private static byte[] signatureIn(String answer) {
+  private static byte[] parseSignature(String response) {
     try {
-      return HexFormat.of().parseHex(String.valueOf(new JsonObject(answer).getValue("signature")));
+      return HexFormat.of()
+          .parseHex(String.valueOf(new JsonObject(response).getValue("signature")));
     } catch (DecodeException | IllegalArgumentException _) {
       return new byte[0];
     }

@@ -39,7 +39,7 @@ final class DrawSeedComputer implements AutoCloseable {
         byte[] value =
             beacon == null
                 ? new byte[0]
-                : beacons.await(
+                : beacons.awaitRound(
                     beacon,
                     beacon.relays(),
                     beacon.roundAfter(draw.closedWallMillis()),
@@ -47,11 +47,12 @@ final class DrawSeedComputer implements AutoCloseable {
         if (value != null) {
           byte[] made =
               DrawSeedChain.milestones(
-                  DrawSeedChain.start(draw.line().toArray(), value), steps, () -> wanted);
+                  DrawSeedChain.startHash(draw.queueHash().toArray(), value), steps, () -> wanted);
           seed =
               made == null
                   ? null
-                  : new RecordSeed(event, draw.line(), Bytes.copyOf(made), Bytes.copyOf(value));
+                  : new RecordSeed(
+                      event, draw.queueHash(), Bytes.copyOf(made), Bytes.copyOf(value));
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
@@ -60,15 +61,15 @@ final class DrawSeedComputer implements AutoCloseable {
   }
 
   /** The command that records a closed draw's seed; null while it is being computed. */
-  @Nullable RecordSeed seed(int event, QueueDraw draw, WaitingRoomSettings settings) {
-    DrandBeacon beacon = settings.beacon().isEmpty() ? null : DrandBeacon.named(draw.beacon());
-    Chain chain = chains.get(draw.line());
+  @Nullable RecordSeed pollSeed(int event, QueueDraw draw, WaitingRoomSettings settings) {
+    DrandBeacon beacon = settings.beacon().isEmpty() ? null : DrandBeacon.parse(draw.beacon());
+    Chain chain = chains.get(draw.queueHash());
     if (chain != null && Objects.equals(chain.beacon, beacon)) {
       return chain.seed;
     }
-    forget(draw.line());
+    cancel(draw.queueHash());
     Chain begun = new Chain(beacon);
-    chains.put(draw.line(), begun);
+    chains.put(draw.queueHash(), begun);
     Thread.ofPlatform()
         .name("draw-seed")
         .daemon()
@@ -76,7 +77,7 @@ final class DrawSeedComputer implements AutoCloseable {
     return null;
   }
 
-  private void forget(Bytes line) {
+  private void cancel(Bytes line) {
     Chain chain = chains.remove(line);
     if (chain != null) {
       chain.wanted = false;
@@ -84,12 +85,12 @@ final class DrawSeedComputer implements AutoCloseable {
   }
 
   /** Cancels all other computations: their seeds are known, or their waiting rooms are gone. */
-  void keep(Set<Bytes> lines) {
-    chains.keySet().stream().filter(line -> !lines.contains(line)).toList().forEach(this::forget);
+  void retainOnly(Set<Bytes> lines) {
+    chains.keySet().stream().filter(line -> !lines.contains(line)).toList().forEach(this::cancel);
   }
 
   @Override
   public void close() {
-    keep(Set.of());
+    retainOnly(Set.of());
   }
 }

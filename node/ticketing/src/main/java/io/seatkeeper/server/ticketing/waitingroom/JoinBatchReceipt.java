@@ -35,15 +35,15 @@ public record JoinBatchReceipt(
   }
 
   /** Its signature, in base64url. */
-  public String signedWith(SigningKey key) {
-    return Base64Url.of(key.sign(text()));
+  public String sign(SigningKey key) {
+    return Base64Url.of(key.sign(signingInput()));
   }
 
   public boolean isSigned(PublicKey key, Bytes signature) {
-    return SigningKey.isSigned(key, text(), signature.toArray());
+    return SigningKey.verify(key, signingInput(), signature.toArray());
   }
 
-  private byte[] text() {
+  private byte[] signingInput() {
     StringBuilder text = new StringBuilder("seatkeeper receipt\n");
     text.append(event).append('\n').append(Base64Url.of(puzzle)).append('\n');
     text.append(first).append('\n').append(atMillis).append('\n');

@@ -26,9 +26,9 @@ final class PausedSaleExtender {
   private final Map<Integer, Long> givenUntilLogMillis = new HashMap<>();
 
   /** The extension that admitted visitors are due now; null for none. */
-  @Nullable AddTime due(ShardView view, EventView event, long logMillis) {
+  @Nullable AddTime dueExtension(ShardView view, EventView event, long logMillis) {
     if (event.sale().state() != SaleState.PAUSED
-        || !VersionedFeature.FAIR_WAITING.isIn(view.behaviourVersion())
+        || !VersionedFeature.FAIR_WAITING.isEnabledAt(view.behaviourVersion())
         || view.group(event.group()).state() != GroupState.ACTIVE
         || !isAnybodyInside(view, Objects.requireNonNull(event.room()))) {
       givenUntilLogMillis.remove(event.event());
@@ -40,13 +40,13 @@ final class PausedSaleExtender {
         : new AddTime(event.event(), logMillis + AHEAD_MILLIS - given);
   }
 
-  void given(AddTime time) {
+  void recordExtension(AddTime time) {
     givenUntilLogMillis.computeIfPresent(time.event(), (_, until) -> until + time.millis());
   }
 
   private static boolean isAnybodyInside(ShardView view, WaitingRoomView room) {
-    for (int number = room.entries() - 1; number >= 0; number--) {
-      AdmittedVisitor visitor = room.entry(number);
+    for (int number = room.admissionCount() - 1; number >= 0; number--) {
+      AdmittedVisitor visitor = room.admission(number);
       TokenView token = view.token(visitor.token());
       if (token == null ? visitor.deadlineLogMillis() > view.logMillis() : !token.ended()) {
         return true;

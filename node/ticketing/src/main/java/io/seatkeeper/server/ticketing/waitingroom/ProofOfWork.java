@@ -17,7 +17,7 @@ public final class ProofOfWork {
   private ProofOfWork() {}
 
   /** Whether the numbers solve a waiting room's puzzle for a queue entry. */
-  public static boolean isSolved(WaitingRoomSettings settings, byte[] slip, List<Long> answers) {
+  public static boolean isSolved(WaitingRoomSettings settings, byte[] entry, List<Long> answers) {
     if (settings.puzzleBits() == 0) {
       return true;
     }
@@ -28,7 +28,7 @@ public final class ProofOfWork {
     byte[] puzzle = settings.puzzle().toArray();
     for (int number = 0; number < ANSWERS; number++) {
       sha.update(puzzle);
-      sha.update(slip);
+      sha.update(entry);
       sha.update((byte) number);
       byte[] hash = sha.digest(ByteBuffer.allocate(8).putLong(answers.get(number)).array());
       if (Long.numberOfLeadingZeros(ByteBuffer.wrap(hash).getLong()) < settings.puzzleBits()) {

@@ -25,12 +25,12 @@ import org.jspecify.annotations.Nullable;
  * person.
  */
 public final class QueueJoinBatcher implements AutoCloseable {
-  static final long GATHER_MILLIS = 250;
+  static final long LINGER_MILLIS = 250;
 
   private final TimeSource time;
   private final RoomLog log;
   private final Signer signer;
-  private final ConcurrentHashMap<String, Gathering> gatherings = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<String, PendingBatch> pendingBatches = new ConcurrentHashMap<>();
   private volatile boolean closed;
 
   /** Sends commands about events' waiting rooms. */
@@ -61,78 +61,79 @@ public final class QueueJoinBatcher implements AutoCloseable {
   /**
    * Adds an entry to an event's queue.
    *
-   * @param then called on another thread with the failure, or with a supplier of the position,
+   * @param callback called on another thread with the failure, or with a supplier of the position,
    *     which is cheap to retain
    * @return false if the batcher is closed; the callback is then never called
    */
   public boolean join(
       String event,
-      byte[] slip,
-      BiConsumer<@Nullable Supplier<PlaceInLine>, @Nullable Throwable> then) {
+      byte[] entry,
+      BiConsumer<@Nullable Supplier<PlaceInLine>, @Nullable Throwable> callback) {
     while (!closed) {
-      Gathering gathering = gatherings.computeIfAbsent(event, Gathering::new);
-      if (gathering.add(slip, then)) {
+      PendingBatch pending = pendingBatches.computeIfAbsent(event, PendingBatch::new);
+      if (pending.add(entry, callback)) {
         return true;
       }
-      gatherings.remove(event, gathering);
+      pendingBatches.remove(event, pending);
     }
     return false;
   }
 
   /** The batch that is being collected for an event. */
-  private final class Gathering {
+  private final class PendingBatch {
     private final String event;
-    private final List<byte[]> slips = new ArrayList<>();
-    private final List<BiConsumer<@Nullable Supplier<PlaceInLine>, @Nullable Throwable>> waiting =
+    private final List<byte[]> entries = new ArrayList<>();
+    private final List<BiConsumer<@Nullable Supplier<PlaceInLine>, @Nullable Throwable>> callbacks =
         new ArrayList<>();
     private boolean over;
 
-    Gathering(String event) {
+    PendingBatch(String event) {
       this.event = event;
     }
 
     /** Returns false if the batch is already sealed. */
     synchronized boolean add(
-        byte[] slip, BiConsumer<@Nullable Supplier<PlaceInLine>, @Nullable Throwable> then) {
+        byte[] entry, BiConsumer<@Nullable Supplier<PlaceInLine>, @Nullable Throwable> callback) {
       if (over) {
         return false;
       }
-      if (slips.isEmpty()) {
-        Thread.ofVirtual().name("slips-" + event).start(this::finish);
+      if (entries.isEmpty()) {
+        Thread.ofVirtual().name("slips-" + event).start(this::lingerAndCommit);
       }
-      slips.add(slip);
-      waiting.add(then);
+      entries.add(entry);
+      callbacks.add(callback);
       return true;
     }
 
-    private void finish() {
+    private void lingerAndCommit() {
       try {
-        time.sleep(Duration.ofMillis(GATHER_MILLIS));
+        time.sleep(Duration.ofMillis(LINGER_MILLIS));
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
       synchronized (this) {
         over = true;
       }
-      gatherings.remove(event, this);
+      pendingBatches.remove(event, this);
       try {
-        MerkleTree tree = new MerkleTree(new QueueDrawHasher(), slips);
+        MerkleTree tree = new MerkleTree(new QueueDrawHasher(), entries);
         Bytes root = Bytes.copyOf(tree.root());
         SlipsLogged logged =
-            (SlipsLogged) log.send(event, number -> new LogSlips(number, root, slips.size()));
-        answer(tree, logged, signer.sign(event, logged, new JoinBatch(root, slips.size())));
+            (SlipsLogged) log.send(event, number -> new LogSlips(number, root, entries.size()));
+        notifyJoiners(
+            tree, logged, signer.sign(event, logged, new JoinBatch(root, entries.size())));
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        waiting.forEach(each -> each.accept(null, e));
+        callbacks.forEach(each -> each.accept(null, e));
       } catch (RuntimeException e) {
-        waiting.forEach(each -> each.accept(null, e));
+        callbacks.forEach(each -> each.accept(null, e));
       }
     }
 
-    private void answer(MerkleTree tree, SlipsLogged logged, PlaceInLine.Receipt receipt) {
-      for (int leaf = 0; leaf < waiting.size(); leaf++) {
+    private void notifyJoiners(MerkleTree tree, SlipsLogged logged, PlaceInLine.Receipt receipt) {
+      for (int leaf = 0; leaf < callbacks.size(); leaf++) {
         int own = leaf;
-        waiting
+        callbacks
             .get(leaf)
             .accept(
                 () ->

@@ -22,14 +22,14 @@ public record QueueRegistrationSecrets(HoldTokenSigner workspace, String event) 
   private static final int NAME_BYTES = 8;
   private static final Set<String> GMAIL = Set.of("gmail.com", "googlemail.com");
 
-  public byte[] ofMail(String address) {
-    String plain = NormalizedText.clean(address).toLowerCase(Locale.ROOT);
+  public byte[] secretForMail(String address) {
+    String plain = NormalizedText.stripInvisible(address).toLowerCase(Locale.ROOT);
     int at = plain.lastIndexOf('@');
     // What follows a plus reaches the same person; at Gmail dots do not count either.
     String name = plain.substring(0, at).replaceFirst("(?<=.)\\+.*", "");
     String domain =
         IDN.toASCII(plain.substring(at + 1), IDN.ALLOW_UNASSIGNED).replaceFirst("\\.$", "");
-    return of(
+    return secretFor(
         "mail "
             + (GMAIL.contains(domain)
                 ? name.replace(".", "") + "@gmail.com"
@@ -37,12 +37,12 @@ public record QueueRegistrationSecrets(HoldTokenSigner workspace, String event) 
   }
 
   /** The phone number must be in E.164 format. */
-  public byte[] ofPhone(String phone) {
-    return of("phone " + phone);
+  public byte[] secretForPhone(String phone) {
+    return secretFor("phone " + phone);
   }
 
-  public byte[] ofCode(int code) {
-    return of("code " + code);
+  public byte[] secretForCode(int code) {
+    return secretFor("code " + code);
   }
 
   /** The codes that an organiser hands out. */
@@ -50,11 +50,11 @@ public record QueueRegistrationSecrets(HoldTokenSigner workspace, String event) 
     return new SignedPromoCodes(Base64Url.of(derive("codes")));
   }
 
-  private byte[] of(String person) {
-    return sealed(Arrays.copyOf(derive(person), NAME_BYTES));
+  private byte[] secretFor(String person) {
+    return appendMac(Arrays.copyOf(derive(person), NAME_BYTES));
   }
 
-  private byte[] sealed(byte[] name) {
+  private byte[] appendMac(byte[] name) {
     byte[] secret = Arrays.copyOf(name, QueueDrawHasher.SECRET_BYTES);
     System.arraycopy(
         derive("seal " + Base64Url.of(name)), 0, secret, NAME_BYTES, secret.length - NAME_BYTES);
@@ -64,12 +64,12 @@ public record QueueRegistrationSecrets(HoldTokenSigner workspace, String event) 
   /** The buyer's pseudonym of somebody who has registered; null for any other secret. */
   public @Nullable String buyerOf(byte[] secret) {
     byte[] name = Arrays.copyOf(secret, NAME_BYTES);
-    return MessageDigest.isEqual(sealed(name), secret)
+    return MessageDigest.isEqual(appendMac(name), secret)
         ? "registered:" + HexFormat.of().formatHex(name)
         : null;
   }
 
   private byte[] derive(String what) {
-    return workspace.derive("registration\n" + event + "\n" + what);
+    return workspace.deriveSecret("registration\n" + event + "\n" + what);
   }
 }

@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 public final class QueueSpeedEstimator {
   private static final long SHORT_MILLIS = 60_000;
   private static final long LONG_MILLIS = 300_000;
-  private static final long LEAST_MILLIS = 10_000;
-  private static final double DOUBT = 0.25;
+  private static final long MIN_MILLIS = 10_000;
+  private static final double MARGIN = 0.25;
 
-  private final Deque<Seen> seen = new ArrayDeque<>();
+  private final Deque<Sample> samples = new ArrayDeque<>();
 
-  private record Seen(long millis, long called) {}
+  private record Sample(long millis, long called) {}
 
   /** A low and a high estimate of the positions called per minute. */
   public record Range(long least, long most) {}
@@ -23,25 +23,25 @@ public final class QueueSpeedEstimator {
    *
    * @param nowMillis monotonic time
    */
-  public synchronized @Nullable Range tell(long nowMillis, long called) {
-    if (!seen.isEmpty() && seen.getLast().called() > called) {
-      seen.clear();
+  public synchronized @Nullable Range recordAndEstimate(long nowMillis, long called) {
+    if (!samples.isEmpty() && samples.getLast().called() > called) {
+      samples.clear();
     }
-    seen.addLast(new Seen(nowMillis, called));
-    while (seen.getFirst().millis() < nowMillis - LONG_MILLIS) {
-      seen.removeFirst();
+    samples.addLast(new Sample(nowMillis, called));
+    while (samples.getFirst().millis() < nowMillis - LONG_MILLIS) {
+      samples.removeFirst();
     }
-    if (nowMillis - seen.getFirst().millis() < LEAST_MILLIS || called == 0) {
+    if (nowMillis - samples.getFirst().millis() < MIN_MILLIS || called == 0) {
       return null;
     }
     double lately = perMinute(nowMillis - SHORT_MILLIS, nowMillis, called);
     double before = perMinute(nowMillis - LONG_MILLIS, nowMillis, called);
-    long least = (long) (Math.min(lately, before) * (1 - DOUBT));
-    return new Range(least, (long) Math.ceil(Math.max(lately, before) * (1 + DOUBT)));
+    long least = (long) (Math.min(lately, before) * (1 - MARGIN));
+    return new Range(least, (long) Math.ceil(Math.max(lately, before) * (1 + MARGIN)));
   }
 
   private double perMinute(long fromMillis, long nowMillis, long called) {
-    for (Seen each : seen) {
+    for (Sample each : samples) {
       if (each.millis() >= fromMillis && each.millis() < nowMillis) {
         return (called - each.called()) * 60_000.0 / (nowMillis - each.millis());
       }

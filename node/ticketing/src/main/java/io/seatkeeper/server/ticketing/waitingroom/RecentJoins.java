@@ -19,41 +19,42 @@ public final class RecentJoins {
   public static final long BEFORE_MILLIS = 60_000;
 
   /** About 60 MB. The oldest entries are evicted. */
-  private static final int MOST = 250_000;
+  private static final int MAX_ENTRIES = 250_000;
 
   private final TimeSource time;
-  private final SequencedMap<Asked, Told> asked = new LinkedHashMap<>();
+  private final SequencedMap<JoinKey, JoinResult> results = new LinkedHashMap<>();
 
   public RecentJoins(TimeSource time) {
     this.time = time;
   }
 
-  private record Asked(int event, Bytes slip) {}
+  private record JoinKey(int event, Bytes slip) {}
 
   /**
    * The result of an attempt to join.
    *
    * @param place null if the entry is not known to be committed
    */
-  public record Told(@Nullable Supplier<PlaceInLine> place, long nanos) {}
+  public record JoinResult(@Nullable Supplier<PlaceInLine> place, long nanos) {}
 
-  public synchronized void remember(int event, byte[] slip, @Nullable Supplier<PlaceInLine> place) {
-    asked.putLast(new Asked(event, Bytes.copyOf(slip)), new Told(place, time.nanos()));
-    if (asked.size() > MOST) {
-      asked.pollFirstEntry();
+  public synchronized void remember(
+      int event, byte[] entry, @Nullable Supplier<PlaceInLine> place) {
+    results.putLast(new JoinKey(event, Bytes.copyOf(entry)), new JoinResult(place, time.nanos()));
+    if (results.size() > MAX_ENTRIES) {
+      results.pollFirstEntry();
     }
   }
 
   /** Returns null if the entry made no recent attempt. */
-  public synchronized @Nullable Told of(int event, byte[] slip) {
-    return asked.get(new Asked(event, Bytes.copyOf(slip)));
+  public synchronized @Nullable JoinResult find(int event, byte[] entry) {
+    return results.get(new JoinKey(event, Bytes.copyOf(entry)));
   }
 
   /** Evicts the entries whose draw has closed. */
-  public synchronized void tidy() {
+  public synchronized void evictExpired() {
     long since = time.nanos() - TimeUnit.MILLISECONDS.toNanos(BEFORE_MILLIS);
-    while (!asked.isEmpty() && asked.firstEntry().getValue().nanos() - since < 0) {
-      asked.pollFirstEntry();
+    while (!results.isEmpty() && results.firstEntry().getValue().nanos() - since < 0) {
+      results.pollFirstEntry();
     }
   }
 }

@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
 public final class SeedDifficulty {
 
   /** An attacker has a fast machine, however slow this one is. */
-  static final long LEAST_STEPS_A_SECOND = 4_000_000;
+  static final long MIN_STEPS_PER_SECOND = 4_000_000;
 
   private static final long STEPS_A_RUN = 250_000;
 
@@ -26,20 +26,20 @@ public final class SeedDifficulty {
   private SeedDifficulty() {}
 
   /** Measured once, on first use. Only a platform thread has its own CPU time. */
-  private static final class Measured {
+  private static final class Calibration {
     static final CompletableFuture<Long> STEPS_A_SECOND =
         CompletableFuture.supplyAsync(
-            SeedDifficulty::best,
+            SeedDifficulty::measureStepsPerSecond,
             work -> Thread.ofPlatform().name("seed-work").daemon().start(work));
   }
 
   /** The number of steps that one core of this machine computes in the given time, at best. */
   public static long stepsFor(long millis) {
-    long steps = Math.max(LEAST_STEPS_A_SECOND, Measured.STEPS_A_SECOND.join()) / 1000 * millis;
+    long steps = Math.max(MIN_STEPS_PER_SECOND, Calibration.STEPS_A_SECOND.join()) / 1000 * millis;
     return Math.min(Limits.CHAIN_STEPS, steps);
   }
 
-  private static long best() {
+  private static long measureStepsPerSecond() {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     LongSupplier nanos =
         threads.isCurrentThreadCpuTimeSupported()

@@ -16,20 +16,20 @@ import org.jspecify.annotations.Nullable;
  * thread; a new instance resumes from the state.
  */
 public final class WaitingRoomAdmitter {
-  private final Map<Integer, Door> doors = new HashMap<>();
+  private final Map<Integer, RoomState> rooms = new HashMap<>();
 
-  private static final class Door {
-    private final AdmissionRateController pace;
+  private static final class RoomState {
+    private final AdmissionRateController controller;
 
     /** The queue positions of the visitors who have entered, in order of arrival. */
     private final LongArrayList positions = new LongArrayList();
 
-    Door(WaitingRoomStatistics figures) {
-      pace = new AdmissionRateController(figures.choosing(), figures.came());
+    RoomState(WaitingRoomStatistics figures) {
+      controller = new AdmissionRateController(figures.choosing(), figures.came());
     }
 
     /** Counts the arrivals within a range of positions. */
-    long came(long from, long until) {
+    long countArrivals(long from, long until) {
       long came = 0;
       for (int at = 0; at < positions.size(); at++) {
         long position = positions.getLong(at);
@@ -38,12 +38,12 @@ public final class WaitingRoomAdmitter {
       return came;
     }
 
-    void read(WaitingRoomView room) {
-      if (room.entries() < positions.size()) {
+    void readArrivals(WaitingRoomView room) {
+      if (room.admissionCount() < positions.size()) {
         positions.clear();
       }
-      for (int entry = positions.size(); entry < room.entries(); entry++) {
-        positions.addLong(room.entry(entry).position());
+      for (int entry = positions.size(); entry < room.admissionCount(); entry++) {
+        positions.addLong(room.admission(entry).position());
       }
     }
   }
@@ -54,21 +54,22 @@ public final class WaitingRoomAdmitter {
    * @param nowMillis monotonic time
    * @param quick whether hold latency was on target since the last call
    */
-  public @Nullable MoveDoor move(ShardView view, EventView event, long nowMillis, boolean quick) {
+  public @Nullable MoveDoor nextAdmission(
+      ShardView view, EventView event, long nowMillis, boolean quick) {
     WaitingRoomView room = event.room();
     if (room == null
         || !room.isDrawn()
-        || room.rule().paused()
+        || room.policy().paused()
         || event.sale().state() != SaleState.ON_SALE) {
-      doors.remove(event.event());
+      rooms.remove(event.event());
       return null;
     }
     WaitingRoomStatistics figures = WaitingRoomStatistics.of(view, event, room);
-    Door door = doors.computeIfAbsent(event.event(), _ -> new Door(figures));
-    door.read(room);
+    RoomState state = rooms.computeIfAbsent(event.event(), _ -> new RoomState(figures));
+    state.readArrivals(room);
     AdmissionRateController.Step step =
-        door.pace.next(nowMillis, figures, room.rule(), quick, door::came);
-    return step.called() > room.called() || step.admitted() > room.admitted()
+        state.controller.nextStep(nowMillis, figures, room.policy(), quick, state::countArrivals);
+    return step.called() > room.calledCount() || step.admitted() > room.admissionLimit()
         ? new MoveDoor(event.event(), step.called(), step.admitted())
         : null;
   }

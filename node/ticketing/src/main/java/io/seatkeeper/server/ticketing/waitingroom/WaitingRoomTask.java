@@ -40,18 +40,18 @@ import org.jspecify.annotations.Nullable;
 public final class WaitingRoomTask implements AutoCloseable {
 
   private static final String NAME = "room-keeper";
-  private static final long EVERY_MILLIS = 1000;
+  private static final long INTERVAL_MILLIS = 1000;
 
   private final TimeSource time;
   private final ShardRouter shards;
   private final BooleanSupplier quick;
   private final DrawSeedComputer seeds;
-  private final Map<Shard, Led> led = new HashMap<>();
+  private final Map<Shard, LeaderState> leaderStates = new HashMap<>();
   private final Map<Shard, Set<Bytes>> undrawn = new HashMap<>();
-  private @Nullable ScheduledTask upkeep;
+  private @Nullable ScheduledTask task;
 
   /** The state that only a shard's leader keeps. */
-  private record Led(WaitingRoomAdmitter doors, PausedSaleExtender clocks) {}
+  private record LeaderState(WaitingRoomAdmitter admitter, PausedSaleExtender extender) {}
 
   /**
    * Creates the task.
@@ -67,33 +67,33 @@ public final class WaitingRoomTask implements AutoCloseable {
   }
 
   public void start(Scheduler scheduler) {
-    upkeep = PeriodicTask.every(scheduler, EVERY_MILLIS, NAME, this::look);
+    task = PeriodicTask.every(scheduler, INTERVAL_MILLIS, NAME, this::processShards);
   }
 
-  private void look() throws InterruptedException {
+  private void processShards() throws InterruptedException {
     boolean isQuick = quick.getAsBoolean();
-    for (Shard shard : shards.ofEvents()) {
-      PeriodicTask.attempt(NAME, () -> lookAfter(shard, isQuick));
+    for (Shard shard : shards.eventShards()) {
+      PeriodicTask.runLoggingFailure(NAME, () -> processShard(shard, isQuick));
     }
-    seeds.keep(undrawn.values().stream().flatMap(Set::stream).collect(Collectors.toSet()));
+    seeds.retainOnly(undrawn.values().stream().flatMap(Set::stream).collect(Collectors.toSet()));
   }
 
-  private void lookAfter(Shard shard, boolean isQuick) throws InterruptedException {
-    for (RoomCommand seed : shard.read(view -> seeds(shard, view))) {
+  private void processShard(Shard shard, boolean isQuick) throws InterruptedException {
+    for (RoomCommand seed : shard.read(view -> finishedSeeds(shard, view))) {
       var _ = shard.submit(Request.unkeyed(seed));
     }
     if (!shard.status().leader()) {
-      led.remove(shard);
+      leaderStates.remove(shard);
       return;
     }
-    Led ours =
-        led.computeIfAbsent(
-            shard, _ -> new Led(new WaitingRoomAdmitter(), new PausedSaleExtender()));
+    LeaderState ours =
+        leaderStates.computeIfAbsent(
+            shard, _ -> new LeaderState(new WaitingRoomAdmitter(), new PausedSaleExtender()));
     long logMillis = shard.logMillis();
-    for (RoomCommand command : shard.read(view -> commands(view, ours, isQuick, logMillis))) {
+    for (RoomCommand command : shard.read(view -> leaderCommands(view, ours, isQuick, logMillis))) {
       CompletableFuture<Reply> reply = shard.submit(Request.unkeyed(command));
       if (command instanceof AddTime added && isDone(reply)) {
-        ours.clocks().given(added);
+        ours.extender().recordExtension(added);
       }
     }
   }
@@ -108,15 +108,16 @@ public final class WaitingRoomTask implements AutoCloseable {
     }
   }
 
-  private List<RoomCommand> seeds(Shard shard, ShardView view) {
+  private List<RoomCommand> finishedSeeds(Shard shard, ShardView view) {
     List<RoomCommand> known = new ArrayList<>();
     Set<Bytes> lines = new HashSet<>();
     for (EventView event : view.eventsWithRooms()) {
       WaitingRoomView room = Objects.requireNonNull(event.room());
       for (QueueDraw draw : room.draws()) {
         if (draw.closed() && !draw.isDrawn()) {
-          lines.add(draw.line());
-          Optional.ofNullable(seeds.seed(event.event(), draw, room.plan())).ifPresent(known::add);
+          lines.add(draw.queueHash());
+          Optional.ofNullable(seeds.pollSeed(event.event(), draw, room.settings()))
+              .ifPresent(known::add);
         }
       }
     }
@@ -124,21 +125,23 @@ public final class WaitingRoomTask implements AutoCloseable {
     return known;
   }
 
-  private List<RoomCommand> commands(ShardView view, Led ours, boolean isQuick, long logMillis) {
+  private List<RoomCommand> leaderCommands(
+      ShardView view, LeaderState ours, boolean isQuick, long logMillis) {
     List<RoomCommand> commands = new ArrayList<>();
     long nowMillis = TimeUnit.NANOSECONDS.toMillis(time.nanos());
     for (EventView event : view.eventsWithRooms()) {
-      Optional.ofNullable(ours.doors().move(view, event, nowMillis, isQuick))
+      Optional.ofNullable(ours.admitter().nextAdmission(view, event, nowMillis, isQuick))
           .ifPresent(commands::add);
-      Optional.ofNullable(ours.clocks().due(view, event, logMillis)).ifPresent(commands::add);
+      Optional.ofNullable(ours.extender().dueExtension(view, event, logMillis))
+          .ifPresent(commands::add);
     }
     return commands;
   }
 
   @Override
   public void close() {
-    if (upkeep != null) {
-      upkeep.close();
+    if (task != null) {
+      task.close();
     }
     seeds.close();
   }

@@ -21,7 +21,7 @@ class StripeAmountTest {
     "UZS, 4500, 4500"
   })
   void shouldCountAsStripeDoes(String currency, long minorUnits, long amount) {
-    assertThat(StripeAmount.of(currency, minorUnits)).isEqualTo(amount);
+    assertThat(StripeAmount.fromMinorUnits(currency, minorUnits)).isEqualTo(amount);
   }
 
   @ParameterizedTest
@@ -33,7 +33,7 @@ class StripeAmountTest {
     "HUF, 17499, below Stripe's minimum"
   })
   void shouldSayWhatStripeCannotTake(String currency, long minorUnits, String said) {
-    assertThat(StripeAmount.fault(currency, minorUnits)).contains(said);
+    assertThat(StripeAmount.validate(currency, minorUnits)).contains(said);
   }
 
   @ParameterizedTest
@@ -50,6 +50,6 @@ class StripeAmountTest {
     "UZS, 1200000000"
   })
   void shouldTakeTheRest(String currency, long minorUnits) {
-    assertThat(StripeAmount.fault(currency, minorUnits)).isNull();
+    assertThat(StripeAmount.validate(currency, minorUnits)).isNull();
   }
 }

@@ -36,7 +36,7 @@ class StripeKeysTest {
   void shouldReadSeveralSecretsOfWebhooks() throws IOException {
     StripeKeys keys = read(GOOD + "webhook: whsec_new\nWebhook: \"whsec_old\"\n");
 
-    assertThat(keys.signing()).containsExactly("whsec_new", "whsec_old");
+    assertThat(keys.signingSecrets()).containsExactly("whsec_new", "whsec_old");
   }
 
   @Test

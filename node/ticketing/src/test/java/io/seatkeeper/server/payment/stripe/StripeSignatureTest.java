@@ -21,7 +21,7 @@ class StripeSignatureTest {
   private static final String HEADER = "t=" + SIGNED + ",v1=" + RIGHT;
 
   private static @Nullable String fault(@Nullable String header, long now, String... secrets) {
-    return StripeSignature.fault(header, BODY, List.of(secrets), now);
+    return StripeSignature.verify(header, BODY, List.of(secrets), now);
   }
 
   @Test
@@ -45,7 +45,7 @@ class StripeSignatureTest {
   void shouldRefuseABodyThatWasWrittenAnew() {
     byte[] same = new String(BODY, UTF_8).replace("é", "\\u00e9").getBytes(UTF_8);
 
-    assertThat(StripeSignature.fault(HEADER, same, List.of("whsec_a"), SIGNED))
+    assertThat(StripeSignature.verify(HEADER, same, List.of("whsec_a"), SIGNED))
         .contains("changed in transit");
   }
 

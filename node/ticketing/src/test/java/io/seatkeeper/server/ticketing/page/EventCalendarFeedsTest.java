@@ -39,7 +39,8 @@ class EventCalendarFeedsTest {
             LegalPages.NONE);
 
     String calendar =
-        new String(EventCalendarFeeds.calendar(List.of(moved), "https://tickets.example"), UTF_8);
+        new String(
+            EventCalendarFeeds.renderCalendar(List.of(moved), "https://tickets.example"), UTF_8);
 
     assertThat(calendar)
         .contains("SEQUENCE:90\r\n", "DTSTAMP:20261201T100130Z\r\n", "STATUS:CONFIRMED\r\n");

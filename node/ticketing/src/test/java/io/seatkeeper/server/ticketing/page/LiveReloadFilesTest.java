@@ -42,7 +42,7 @@ class LiveReloadFilesTest {
 
   private static final class NoShops implements ShopRedirectKeys {
     @Override
-    public String lineKey(String event) {
+    public String queueKey(String event) {
       return "";
     }
 
@@ -73,7 +73,7 @@ class LiveReloadFilesTest {
   @Test
   void shouldSendAFileThatHasChangedToABrowserThatKeepsTheOldOne() throws Exception {
     write("map/map-words.js", "export const first = 1;");
-    page.follow(folder);
+    page.enableLiveReload(folder);
     String kept = get("/page/map-words.js", "none").headers().firstValue("etag").orElseThrow();
     assertThat(get("/page/map-words.js", kept).statusCode()).isEqualTo(304);
 
@@ -87,7 +87,7 @@ class LiveReloadFilesTest {
 
   @Test
   void shouldShowADocumentAsItIsNow() throws Exception {
-    page.follow(folder);
+    page.enableLiveReload(folder);
     assertThat(get("/door", "none").body()).contains("<door-page");
 
     write("door/door.html", "<html lang=\"@lang@\">edited");
@@ -98,7 +98,7 @@ class LiveReloadFilesTest {
   @Test
   void shouldSayATextAsItIsNow() throws Exception {
     Path english = write("text/languages/en.json", "{\"line.title\": \"First\"}");
-    page.follow(folder);
+    page.enableLiveReload(folder);
     assertThat(get("/page/texts/en/line.js", "none").body()).contains("First");
 
     write("text/languages/en.json", "{\"line.title\": \"Second\"}");
@@ -110,14 +110,14 @@ class LiveReloadFilesTest {
   @Test
   void shouldKeepTheTextsWhileTheirFileIsBroken() throws Exception {
     write("text/languages/en.json", "{\"line.title\": ");
-    page.follow(folder);
+    page.enableLiveReload(folder);
 
     assertThat(get("/page/texts/en/line.js", "none").body()).contains("Waiting room");
   }
 
   @Test
   void shouldSendWhatTheFolderDoesNotHaveFromTheProgram() throws Exception {
-    page.follow(folder);
+    page.enableLiveReload(folder);
 
     assertThat(get("/page/map-words.js", "none").statusCode()).isEqualTo(200);
     assertThat(get("/page/picture-reader.js", "none").statusCode()).isEqualTo(200);

@@ -46,7 +46,7 @@ class PageFilesTest {
     }
     Deque<String> open =
         new ArrayDeque<>(
-            PageSourceFiles.all().keySet().stream()
+            PageSourceFiles.readAll().keySet().stream()
                 .filter(path -> path.endsWith(".js") && !path.startsWith("/page/door-"))
                 .toList());
     Set<String> seen = new LinkedHashSet<>(open);
@@ -162,7 +162,7 @@ class PageFilesTest {
   @Test
   void shouldLoadAllModulesOfAPageFromOneFolderOnceLibrariesAreMapped() {
     String html = text(PAGE.get("/e/show"));
-    String folder = StaticFiles.OURS.folder();
+    String folder = StaticFiles.BUILT_IN.folder();
 
     assertThat(loadedBy("/e/show"))
         .filteredOn(path -> !path.startsWith("/page/texts/"))
@@ -174,6 +174,6 @@ class PageFilesTest {
   @ParameterizedTest
   @ValueSource(strings = {"/o/show/K7Q2-9XFD", "/o/show/K7Q2-9XFD/12-0", "/door"})
   void shouldNameNoContentWhereAServiceWorkerKeepsThePage(String document) {
-    assertThat(text(PAGE.get(document))).doesNotContain("?v=", StaticFiles.OURS.folder());
+    assertThat(text(PAGE.get(document))).doesNotContain("?v=", StaticFiles.BUILT_IN.folder());
   }
 }

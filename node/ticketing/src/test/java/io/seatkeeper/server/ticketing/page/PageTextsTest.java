@@ -193,7 +193,8 @@ class PageTextsTest {
       throws IOException {
     String missing =
         without(english.keySet(), texts.keySet()).stream()
-            .map(name -> TranslationFiles.write(Map.of(name, english.getOrDefault(name, Map.of()))))
+            .map(
+                name -> TranslationFiles.toJson(Map.of(name, english.getOrDefault(name, Map.of()))))
             .map(text -> "  " + text.substring(1, text.length() - 1).replaceFirst(":", ": "))
             .collect(Collectors.joining(",\n", "{\n", "\n}\n"));
     Path folder = Files.createDirectories(Path.of("target", "missing-texts"));
@@ -227,7 +228,7 @@ class PageTextsTest {
     PageTexts texts = new PageTexts();
     assertThat(texts.text("de", "line.room")).isEqualTo("Warteraum");
 
-    texts.reword(
+    texts.setOverrides(
         Map.of("de", Map.of("line.room", Map.of("", "Foyer"), "line.none", Map.of("", "nichts"))));
 
     assertThat(texts.text("de", "line.room")).isEqualTo("Foyer");
@@ -240,7 +241,8 @@ class PageTextsTest {
   void shouldSayTheOriginalWhereAnOwnTextHasOtherForms() {
     PageTexts texts = new PageTexts();
 
-    texts.reword(Map.of("de", Map.of("line.room", Map.of("one", "Foyer", "other", "Foyers"))));
+    texts.setOverrides(
+        Map.of("de", Map.of("line.room", Map.of("one", "Foyer", "other", "Foyers"))));
 
     assertThat(texts.text("de", "line.room")).isEqualTo("Warteraum");
   }

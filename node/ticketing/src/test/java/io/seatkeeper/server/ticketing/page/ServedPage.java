@@ -50,7 +50,7 @@ final class ServedPage implements AutoCloseable {
   /** Knows all events but one. */
   private static final class Shops implements ShopRedirectKeys {
     @Override
-    public String lineKey(String event) {
+    public String queueKey(String event) {
       return event.equals("nothing") ? "" : "pk_live_line";
     }
 

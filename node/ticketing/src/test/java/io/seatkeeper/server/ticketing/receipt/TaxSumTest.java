@@ -32,7 +32,7 @@ class TaxSumTest {
   @Test
   void shouldReckonTheTaxOnceForEachRate() {
     // A ticket alone has 0.065 of tax: three of them have 0.196, and not three times 0.07.
-    List<TaxSum> sums = TaxSum.of(List.of(charge("7", 100, 3)), true);
+    List<TaxSum> sums = TaxSum.sumByRate(List.of(charge("7", 100, 3)), true);
 
     assertThat(sums).containsExactly(new TaxSum(TaxRate.of("7", ""), 280, 300));
     assertThat(sums.getFirst().tax()).isEqualTo(20);
@@ -45,7 +45,7 @@ class TaxSumTest {
     List<TaxedPriceComponent> charges = charges(random);
 
     for (boolean included : new boolean[] {true, false}) {
-      List<TaxSum> sums = TaxSum.of(charges, included);
+      List<TaxSum> sums = TaxSum.sumByRate(charges, included);
 
       long paid = charges.stream().mapToLong(TaxedPriceComponent::amount).sum();
       assertThat(sums.stream().mapToLong(sum -> sum.net() + sum.tax()).sum())

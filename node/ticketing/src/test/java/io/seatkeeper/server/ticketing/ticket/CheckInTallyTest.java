@@ -34,7 +34,7 @@ class CheckInTallyTest {
             Map.of());
 
     assertThat(tally.inside()).isEqualTo(1);
-    assertThat(tally.twice()).isEmpty();
+    assertThat(tally.duplicates()).isEmpty();
     assertThat(tally.entrances())
         .containsExactly(
             new Entrance("North", 1, 2, 0, 0, 11), new Entrance("South", 1, 1, 2, 0, 40));
@@ -48,7 +48,7 @@ class CheckInTallyTest {
             Map.of());
 
     assertThat(tally.inside()).isEqualTo(1);
-    assertThat(tally.twice())
+    assertThat(tally.duplicates())
         .singleElement()
         .satisfies(
             twice -> {
@@ -68,7 +68,9 @@ class CheckInTallyTest {
             Map.of(before, now));
 
     assertThat(tally.inside()).isEqualTo(1);
-    assertThat(tally.twice()).extracting(CheckInTally.Twice::ticket).containsExactly(now);
+    assertThat(tally.duplicates())
+        .extracting(CheckInTally.DuplicateEntry::ticket)
+        .containsExactly(now);
   }
 
   @Test
@@ -86,23 +88,23 @@ class CheckInTallyTest {
             Map.of());
 
     assertThat(tally.inside()).isEqualTo(2);
-    assertThat(tally.twice()).isEmpty();
+    assertThat(tally.duplicates()).isEmpty();
   }
 
   @Test
   void shouldKeepScansInFewBytes() {
     List<Scan> scans = new ArrayList<>();
-    for (int number = 0; number < ScanChunk.MOST + 10; number++) {
+    for (int number = 0; number < ScanChunk.MAX_SCANS + 10; number++) {
       scans.add(new Scan(0xFFFFFF, 0xFFFF, ORDER, 0xFFFFFFFFL, Step.OUT, true, number % 2 == 0));
     }
 
-    ScanChunk chunk = new ScanChunk("Süd", List.of()).with(scans);
+    ScanChunk chunk = new ScanChunk("Süd", List.of()).withScans(scans);
     byte[] stored = chunk.write();
 
-    assertThat(chunk.scans()).isEqualTo(scans.subList(0, ScanChunk.MOST));
-    assertThat(stored).hasSize(2 + 4 + 15 * ScanChunk.MOST);
+    assertThat(chunk.scans()).isEqualTo(scans.subList(0, ScanChunk.MAX_SCANS));
+    assertThat(stored).hasSize(2 + 4 + 15 * ScanChunk.MAX_SCANS);
     assertThat(ScanChunk.read(stored)).isEqualTo(chunk);
-    assertThat(Scan.of(scans.getFirst().text())).isEqualTo(scans.getFirst());
+    assertThat(Scan.parse(scans.getFirst().toBase64())).isEqualTo(scans.getFirst());
   }
 
   @ParameterizedTest
@@ -129,10 +131,12 @@ class CheckInTallyTest {
 
   @Test
   void shouldTakeNoOtherTextForAScan() {
-    String right = scan(1, 10, Step.IN).text();
+    String right = scan(1, 10, Step.IN).toBase64();
 
-    assertThat(Scan.of(right.substring(1))).isNull();
-    assertThat(Scan.of("*" + right.substring(1))).isNull();
-    assertThat(Scan.of(right.substring(0, right.length() - 1) + "D")).as("a fourth step").isNull();
+    assertThat(Scan.parse(right.substring(1))).isNull();
+    assertThat(Scan.parse("*" + right.substring(1))).isNull();
+    assertThat(Scan.parse(right.substring(0, right.length() - 1) + "D"))
+        .as("a fourth step")
+        .isNull();
   }
 }

@@ -26,7 +26,7 @@ class TicketCodeTest {
     String digits = CODE.signed(KEY);
 
     assertThat(digits).matches("1[0-9]{200}");
-    assertThat(TicketCode.verified(digits, KEY.publicKey())).isEqualTo(CODE);
+    assertThat(TicketCode.verify(digits, KEY.publicKey())).isEqualTo(CODE);
   }
 
   @Test
@@ -40,8 +40,8 @@ class TicketCodeTest {
     TicketCode largest =
         new TicketCode(0xFFFFFFFFL, 0xFFFFFF, 0xFFFF, 0xFFFFFFFFFFL, 255, 0xFFFFFFFFL);
 
-    assertThat(TicketCode.verified(smallest.signed(KEY), KEY.publicKey())).isEqualTo(smallest);
-    assertThat(TicketCode.verified(largest.signed(KEY), KEY.publicKey())).isEqualTo(largest);
+    assertThat(TicketCode.verify(smallest.signed(KEY), KEY.publicKey())).isEqualTo(smallest);
+    assertThat(TicketCode.verify(largest.signed(KEY), KEY.publicKey())).isEqualTo(largest);
   }
 
   @Test
@@ -53,7 +53,7 @@ class TicketCodeTest {
             at -> {
               char changed = digits.charAt(at) == '9' ? '0' : (char) (digits.charAt(at) + 1);
               String forged = digits.substring(0, at) + changed + digits.substring(at + 1);
-              assertThat(TicketCode.verified(forged, KEY.publicKey())).isNull();
+              assertThat(TicketCode.verify(forged, KEY.publicKey())).isNull();
             });
   }
 
@@ -62,7 +62,7 @@ class TicketCodeTest {
     String digits = CODE.signed(key("another secret"));
 
     assertThat(TicketCode.isCode(digits)).isTrue();
-    assertThat(TicketCode.verified(digits, KEY.publicKey())).isNull();
+    assertThat(TicketCode.verify(digits, KEY.publicKey())).isNull();
   }
 
   @Test
@@ -84,7 +84,7 @@ class TicketCodeTest {
         .allSatisfy(
             text -> {
               assertThat(TicketCode.isCode(text)).isFalse();
-              assertThat(TicketCode.verified(text, KEY.publicKey())).isNull();
+              assertThat(TicketCode.verify(text, KEY.publicKey())).isNull();
             });
   }
 

@@ -8,7 +8,7 @@ import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.server.ticketing.ticket.TicketPlaces.Areas;
 import io.seatkeeper.server.ticketing.ticket.TicketPlaces.Exchange;
-import io.seatkeeper.server.ticketing.ticket.TicketPlaces.Former;
+import io.seatkeeper.server.ticketing.ticket.TicketPlaces.FormerTicket;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -50,7 +50,8 @@ class TicketPlacesTest {
         after(List.of(adult, child), List.of(child), new Exchange(5000, List.of(adult), List.of()));
 
     assertThat(places.former())
-        .containsExactly(new Former(place(FLOOR, 0, "child"), place(FLOOR, 1, "child"), 5000));
+        .containsExactly(
+            new FormerTicket(place(FLOOR, 0, "child"), place(FLOOR, 1, "child"), 5000));
   }
 
   @Test
@@ -69,8 +70,8 @@ class TicketPlacesTest {
     assertThat(places.places()).containsExactly(place(3, 0, ""));
     assertThat(places.former())
         .containsExactly(
-            new Former(place(1, 0, ""), place(3, 0, ""), 0),
-            new Former(place(2, 0, ""), place(3, 0, ""), 0));
+            new FormerTicket(place(1, 0, ""), place(3, 0, ""), 0),
+            new FormerTicket(place(2, 0, ""), place(3, 0, ""), 0));
   }
 
   @Test
@@ -86,7 +87,8 @@ class TicketPlacesTest {
             new Exchange(6000, List.of(second), List.of(first)));
 
     assertThat(places.places()).containsExactly(place(1, 0, ""));
-    assertThat(places.former()).containsExactly(new Former(place(2, 0, ""), place(1, 0, ""), 0));
+    assertThat(places.former())
+        .containsExactly(new FormerTicket(place(2, 0, ""), place(1, 0, ""), 0));
   }
 
   @Test
@@ -118,7 +120,7 @@ class TicketPlacesTest {
   }
 
   private static TicketHistory transferOf(int object, int ordinal, int corrections) {
-    return TicketHistory.NONE.with(
+    return TicketHistory.NONE.withChange(
         new TicketChange(
             TicketAction.TRANSFER, GALA, object, ordinal, "", corrections, 4000, 77, ""));
   }
@@ -132,10 +134,10 @@ class TicketPlacesTest {
         TicketPlaces.of(
             first, List.of(new Exchange(5000, first, now)), now, AREAS, transferOf(1, 0, 0), 1);
 
-    assertThat(places.places()).containsExactly(place(2, TicketHistory.HIGHEST_ORDINAL, ""));
+    assertThat(places.places()).containsExactly(place(2, TicketHistory.MAX_ORDINAL, ""));
     assertThat(places.former())
-        .extracting(Former::ticket)
-        .containsExactly(place(1, 0, ""), place(1, TicketHistory.HIGHEST_ORDINAL, ""));
+        .extracting(FormerTicket::ticket)
+        .containsExactly(place(1, 0, ""), place(1, TicketHistory.MAX_ORDINAL, ""));
   }
 
   @Test
@@ -147,9 +149,9 @@ class TicketPlacesTest {
         TicketPlaces.of(
             first, List.of(new Exchange(3000, first, now)), now, AREAS, transferOf(2, 0, 1), 1);
 
-    assertThat(places.places()).containsExactly(place(2, TicketHistory.HIGHEST_ORDINAL, ""));
+    assertThat(places.places()).containsExactly(place(2, TicketHistory.MAX_ORDINAL, ""));
     assertThat(places.former())
-        .extracting(Former::ticket)
+        .extracting(FormerTicket::ticket)
         .containsExactly(place(1, 0, ""), place(2, 0, ""));
   }
 
@@ -166,7 +168,7 @@ class TicketPlacesTest {
             transferOf(FLOOR, 1, 0),
             1);
 
-    assertThat(places.places()).containsExactly(place(FLOOR, TicketHistory.HIGHEST_ORDINAL, ""));
+    assertThat(places.places()).containsExactly(place(FLOOR, TicketHistory.MAX_ORDINAL, ""));
   }
 
   @Test
@@ -174,7 +176,7 @@ class TicketPlacesTest {
     OrderLine kept = new OrderLine(1, 2, 1, "adult", 0, 0);
     OrderLine moved = new OrderLine(1, 7, 1, "adult", 0, 0);
     TicketHistory history =
-        TicketHistory.NONE.numbering(List.of(new OrderLine(1, 1, 1, "adult", 0, 0), kept), 0);
+        TicketHistory.NONE.withNumbering(List.of(new OrderLine(1, 1, 1, "adult", 0, 0), kept), 0);
     List<OrderLine> paid = List.of(kept, moved);
     List<Exchange> returning = List.of(new Exchange(1, List.of(moved), List.of()));
 

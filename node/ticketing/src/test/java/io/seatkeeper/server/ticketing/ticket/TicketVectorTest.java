@@ -37,8 +37,7 @@ class TicketVectorTest {
 
   @Test
   void shouldReadThePrintedCode() {
-    assertThat(TicketCode.verified(printed.getString("code"), key.publicKey()))
-        .isEqualTo(content());
+    assertThat(TicketCode.verify(printed.getString("code"), key.publicKey())).isEqualTo(content());
   }
 
   @Test

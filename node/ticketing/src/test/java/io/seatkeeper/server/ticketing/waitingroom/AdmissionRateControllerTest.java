@@ -28,7 +28,7 @@ class AdmissionRateControllerTest {
         new WaitingRoomStatistics(PEOPLE, called, came, 0, inside, inside - served, free);
     long before = came;
     AdmissionRateController.Step step =
-        controller.next(
+        controller.nextStep(
             nowMillis, figures, policy, quick, (from, until) -> Math.round((until - from) * share));
     long coming = Math.min(Math.round((step.called() - called) * share), step.admitted() - before);
     called = step.called();
@@ -41,7 +41,7 @@ class AdmissionRateControllerTest {
     free = 30;
 
     for (int second = 0; second < 60; second++) {
-      second(1, true, AdmissionPolicy.MEASURED);
+      second(1, true, AdmissionPolicy.ADAPTIVE);
     }
 
     assertThat(inside).isEqualTo(30);
@@ -51,10 +51,10 @@ class AdmissionRateControllerTest {
   @Test
   void shouldLetOthersTryWhereThoseInsideTakeNothingMore() {
     free = 30;
-    second(1, true, AdmissionPolicy.MEASURED);
+    second(1, true, AdmissionPolicy.ADAPTIVE);
     served = inside;
 
-    second(1, true, AdmissionPolicy.MEASURED);
+    second(1, true, AdmissionPolicy.ADAPTIVE);
 
     assertThat(inside).isEqualTo(60);
   }
@@ -63,7 +63,7 @@ class AdmissionRateControllerTest {
   void shouldCallMorePeopleWhereSomeStayAway() {
     for (int second = 0; second < 120; second++) {
       inside = 0;
-      second(0.5, true, AdmissionPolicy.MEASURED);
+      second(0.5, true, AdmissionPolicy.ADAPTIVE);
     }
 
     assertThat((double) came / called).isBetween(0.45, 0.55);
@@ -73,28 +73,28 @@ class AdmissionRateControllerTest {
   @Test
   void shouldLetMoreInWhileHoldsAreQuickAndFewerWhenNot() {
     for (int second = 0; second < 60; second++) {
-      second(1, true, AdmissionPolicy.MEASURED);
+      second(1, true, AdmissionPolicy.ADAPTIVE);
     }
     int quick = inside;
     assertThat(quick).isGreaterThan(5000);
     long calledBefore = called;
 
     for (int second = 0; second < 10; second++) {
-      second(1, false, AdmissionPolicy.MEASURED);
+      second(1, false, AdmissionPolicy.ADAPTIVE);
     }
 
     assertThat(called).isEqualTo(calledBefore);
-    assertThat(controller.most()).isLessThan(quick);
+    assertThat(controller.concurrencyLimit()).isLessThan(quick);
   }
 
   @Test
   void shouldLetMoreInWhereEverybodyIsQuicklyDone() {
     for (int second = 0; second < 60; second++) {
       inside = 0;
-      second(1, true, AdmissionPolicy.MEASURED);
+      second(1, true, AdmissionPolicy.ADAPTIVE);
     }
 
-    assertThat(controller.most()).isGreaterThan(5000);
+    assertThat(controller.concurrencyLimit()).isGreaterThan(5000);
   }
 
   @Test

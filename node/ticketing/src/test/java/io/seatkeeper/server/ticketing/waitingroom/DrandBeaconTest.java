@@ -18,7 +18,7 @@ class DrandBeaconTest {
 
   @Test
   void shouldBelieveARoundOfQuicknet() {
-    assertThat(DrandBeacon.QUICKNET.hasSaid(1000, ROUND_1000)).isTrue();
+    assertThat(DrandBeacon.QUICKNET.isValidSignature(1000, ROUND_1000)).isTrue();
     assertThat(DrandBeacon.QUICKNET.wallMillisOf(1000)).isEqualTo(MADE_MILLIS);
   }
 
@@ -27,11 +27,11 @@ class DrandBeaconTest {
     byte[] nowhere = new byte[48];
     nowhere[0] = (byte) 0xC0;
 
-    assertThat(DrandBeacon.QUICKNET.hasSaid(1001, ROUND_1000)).isFalse();
-    assertThat(DrandBeacon.QUICKNET.hasSaid(1000, TestBeacon.valueOf(1000))).isFalse();
-    assertThat(DrandBeacon.QUICKNET.hasSaid(1000, nowhere)).isFalse();
-    assertThat(DrandBeacon.QUICKNET.hasSaid(1000, new byte[48])).isFalse();
-    assertThat(DrandBeacon.QUICKNET.hasSaid(1000, new byte[0])).isFalse();
+    assertThat(DrandBeacon.QUICKNET.isValidSignature(1001, ROUND_1000)).isFalse();
+    assertThat(DrandBeacon.QUICKNET.isValidSignature(1000, TestBeacon.valueOf(1000))).isFalse();
+    assertThat(DrandBeacon.QUICKNET.isValidSignature(1000, nowhere)).isFalse();
+    assertThat(DrandBeacon.QUICKNET.isValidSignature(1000, new byte[48])).isFalse();
+    assertThat(DrandBeacon.QUICKNET.isValidSignature(1000, new byte[0])).isFalse();
   }
 
   @Test

@@ -16,13 +16,15 @@ class DrandClientTest {
     try (TestBeacon lying = new TestBeacon();
         TestBeacon honest = new TestBeacon();
         WebhookClient http =
-            new WebhookClient(WebhookUrlPolicy.and(List.of("127.0.0.1")), TimeSource.SYSTEM)) {
+            new WebhookClient(
+                WebhookUrlPolicy.allowingHosts(List.of("127.0.0.1")), TimeSource.SYSTEM)) {
       lying.lie();
       String empty = lying.beacon().url() + "/nothing";
       List<String> relays = List.of(empty, lying.beacon().url(), honest.beacon().url());
 
       byte[] value =
-          new DrandClient(http, TimeSource.SYSTEM).await(lying.beacon(), relays, 7, () -> true);
+          new DrandClient(http, TimeSource.SYSTEM)
+              .awaitRound(lying.beacon(), relays, 7, () -> true);
 
       assertThat(value).isEqualTo(TestBeacon.valueOf(7));
     }

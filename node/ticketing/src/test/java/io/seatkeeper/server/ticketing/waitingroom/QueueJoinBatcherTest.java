@@ -33,12 +33,13 @@ class QueueJoinBatcherTest {
         PlaceInLine place = places.get(number).join();
         LogSlips batch = logged.get(place.batch());
         byte[] path = Base64.getUrlDecoder().decode(place.path());
-        byte[] root = new QueueDrawHasher().root(slip(number), place.leaf(), batch.people(), path);
+        byte[] root =
+            new QueueDrawHasher().rootFromProof(slip(number), place.leaf(), batch.people(), path);
         assertThat(root).isEqualTo(batch.root().toArray());
       }
       long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
       assertThat(logged)
-          .hasSizeLessThanOrEqualTo((int) (tookMillis / QueueJoinBatcher.GATHER_MILLIS));
+          .hasSizeLessThanOrEqualTo((int) (tookMillis / QueueJoinBatcher.LINGER_MILLIS));
       assertThat(logged.stream().mapToInt(LogSlips::people).sum()).isEqualTo(CROWD);
     }
   }

@@ -17,9 +17,9 @@ class QueueSpeedEstimatorTest {
     for (int second = 0; second < seconds; second++) {
       nowMillis += 1000;
       called += callsPerSecond;
-      estimator.tell(nowMillis, called);
+      estimator.recordAndEstimate(nowMillis, called);
     }
-    return estimator.tell(nowMillis, called);
+    return estimator.recordAndEstimate(nowMillis, called);
   }
 
   @Test

@@ -59,7 +59,7 @@ public final class TestBeacon implements AutoCloseable {
   /** What it says in a round. */
   public static byte[] valueOf(long round) {
     return BLS12_381Serialization.compressG1(
-        DrandBeacon.pointOf(round).multiply(SECRET).normalize());
+        DrandBeacon.hashRoundToCurve(round).multiply(SECRET).normalize());
   }
 
   private void answer(HttpExchange exchange) throws IOException {

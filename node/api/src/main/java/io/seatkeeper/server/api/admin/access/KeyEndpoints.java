@@ -94,28 +94,28 @@ public final class KeyEndpoints {
   }
 
   private ApiResponse list(Exchange exchange) {
-    Credential shown = exchange.credential();
+    Credential caller = exchange.credential();
     List<AccessKey> items =
-        workspace(shown).keys().stream().map(key -> describe(key, shown)).toList();
+        workspaceOf(caller).keys().stream().map(key -> describe(key, caller)).toList();
     return ApiResponse.json(200, new AccessKeys(items));
   }
 
-  private static AccessKey describe(WorkspaceKey key, Credential shown) {
+  private static AccessKey describe(WorkspaceKey key, Credential caller) {
     return new AccessKey(
         key.name(),
         key.secret() ? SECRET : PUBLIC,
         key.addedWallMillis() == 0 ? null : Instant.ofEpochMilli(key.addedWallMillis()).toString(),
-        key.hash().equals(shown.keyHash()),
-        key.secret() ? KeyRoleNames.word(key.role()) : null);
+        key.hash().equals(caller.keyHash()),
+        key.secret() ? KeyRoleNames.nameOf(key.role()) : null);
   }
 
-  private WorkspaceView workspace(Credential shown) {
+  private WorkspaceView workspaceOf(Credential caller) {
     return shards
         .catalogue()
         .read(
             view ->
                 view.workspaces().stream()
-                    .filter(workspace -> workspace.workspace().equals(shown.workspace()))
+                    .filter(workspace -> workspace.workspace().equals(caller.workspace()))
                     .findFirst()
                     .orElseThrow());
   }
@@ -127,41 +127,44 @@ public final class KeyEndpoints {
   private ApiResponse add(Exchange exchange) throws InterruptedException {
     KeyRequests.NewKey wanted = exchange.body(KeyRequests.NewKey.class);
     boolean secret = isSecret(wanted);
-    KeyRole role = KeyRoleNames.of(wanted.role());
+    KeyRole role = KeyRoleNames.parse(wanted.role());
     if (!secret && role != KeyRole.OWNER) {
       throw Problems.invalidValue("/role", "Only secret keys have a role. Omit role or kind.");
     }
-    WorkspaceView workspace = workspace(exchange.credential());
-    RequestKey asked = exchange.keys().privateRequestKey();
-    String before = derived(workspace, secret, asked);
+    WorkspaceView workspace = workspaceOf(exchange.credential());
+    RequestKey requestKey = exchange.keys().privateRequestKey();
+    String before = deriveKey(workspace, secret, requestKey);
     String key = before;
-    for (RequestKey next = asked; isRevoked(workspace, key); next = after(next)) {
+    for (RequestKey next = requestKey; isRevoked(workspace, key); next = nextRequestKey(next)) {
       before = key;
-      key = derived(workspace, secret, after(next));
+      key = deriveKey(workspace, secret, nextRequestKey(next));
     }
     AddKey command =
         new AddKey(workspace.workspace(), wanted.name(), secret, WorkspaceKeys.hash(key), role);
-    Reply reply = change(new Request(command, asked));
+    Reply reply = submitAndRefresh(new Request(command, requestKey));
     // The log may still know the request, and answer for the key that was revoked since.
-    String told = isKnown(workspace(exchange.credential()), key) ? key : before;
-    NewAccessKey added = new NewAccessKey(wanted.name(), secret ? SECRET : PUBLIC, told);
-    return CommandDispatcher.stamped(ApiResponse.json(201, added), reply)
-        .with("cache-control", "no-store");
+    String returnedKey = isKnown(workspaceOf(exchange.credential()), key) ? key : before;
+    NewAccessKey added = new NewAccessKey(wanted.name(), secret ? SECRET : PUBLIC, returnedKey);
+    return CommandDispatcher.withCausalToken(ApiResponse.json(201, added), reply)
+        .withHeader("cache-control", "no-store");
   }
 
-  private static String derived(WorkspaceView workspace, boolean secret, RequestKey asked) {
-    return WorkspaceKeys.derived(
-        workspace.mode(), secret, workspace.tokenSecret().toArray(), asked);
+  private static String deriveKey(WorkspaceView workspace, boolean secret, RequestKey requestKey) {
+    return WorkspaceKeys.deriveKey(
+        workspace.mode(), secret, workspace.tokenSecret().toArray(), requestKey);
   }
 
-  private static RequestKey after(RequestKey asked) {
+  private static RequestKey nextRequestKey(RequestKey requestKey) {
     return new RequestKey(
-        asked.identityHigh(), asked.identityLow(), asked.digestHigh(), asked.digestLow() + 1);
+        requestKey.identityHigh(),
+        requestKey.identityLow(),
+        requestKey.digestHigh(),
+        requestKey.digestLow() + 1);
   }
 
   private boolean isRevoked(WorkspaceView workspace, String key) {
-    String paper = REVOKED.prefix() + WorkspaceKeys.hash(key);
-    return shards.catalogue().read(view -> view.paper(workspace.workspace(), paper)) != null;
+    String document = REVOKED.prefix() + WorkspaceKeys.hash(key);
+    return shards.catalogue().read(view -> view.document(workspace.workspace(), document)) != null;
   }
 
   private static boolean isKnown(WorkspaceView workspace, String key) {
@@ -178,24 +181,26 @@ public final class KeyEndpoints {
   }
 
   private ApiResponse revoke(Exchange exchange) throws InterruptedException {
-    WorkspaceView workspace = workspace(exchange.credential());
+    WorkspaceView workspace = workspaceOf(exchange.credential());
     String name = exchange.param("name");
     for (WorkspaceKey key : workspace.keys()) {
       if (key.name().equals(name)) {
-        noteRevoked(workspace, key);
+        recordRevocation(workspace, key);
       }
     }
     RevokeKey command = new RevokeKey(workspace.workspace(), name);
-    return CommandDispatcher.stamped(ApiResponse.empty(204), change(Request.unkeyed(command)));
+    return CommandDispatcher.withCausalToken(
+        ApiResponse.empty(204), submitAndRefresh(Request.unkeyed(command)));
   }
 
-  private void noteRevoked(WorkspaceView workspace, WorkspaceKey key) throws InterruptedException {
+  private void recordRevocation(WorkspaceView workspace, WorkspaceKey key)
+      throws InterruptedException {
     Bytes name = Bytes.copyOf(key.name().getBytes(UTF_8));
-    StorePaper paper =
+    StorePaper document =
         new StorePaper(
             workspace.workspace(), REVOKED.prefix() + key.hash(), StorePaper.ANY_REVISION, name);
     try {
-      change(Request.unkeyed(paper));
+      submitAndRefresh(Request.unkeyed(document));
     } catch (ProblemException e) {
       // Old behaviour versions have no documents. The key must be revoked regardless.
       LOG.warn("Could not record the revocation of key {}; revoking it anyway", key.name(), e);
@@ -203,7 +208,7 @@ public final class KeyEndpoints {
   }
 
   /** This node's key cache is current on return; other nodes follow shortly. */
-  private Reply change(Request request) throws InterruptedException {
+  private Reply submitAndRefresh(Request request) throws InterruptedException {
     Reply reply = dispatcher.submit(shards.catalogue(), request);
     keys.refresh();
     return reply;

@@ -13,28 +13,28 @@ public final class KeyRequests {
   @ApiDoc
   public record NewKey(
       @ApiDoc("Up to 32 lower-case letters, digits and hyphens, such as shop.")
-          @FieldLimits(least = 1, most = 32)
+          @FieldLimits(min = 1, max = 32)
           String name,
-      @ApiDoc("secret (the default) or public.") @FieldLimits(most = 6) @Nullable String kind,
+      @ApiDoc("secret (the default) or public.") @FieldLimits(max = 6) @Nullable String kind,
       @ApiDoc(
               "The role of a secret key: owner (full access, the default), box-office (sales,"
                   + " orders and payments), door (check-in) or reader (read-only).")
-          @FieldLimits(most = 10)
+          @FieldLimits(max = 10)
           @Nullable String role) {}
 
   /** A login to the box office. */
   @Json
   @ApiDoc("Provide secretKey, or mail and password.")
   public record LogIn(
-      @ApiDoc("The workspace's secret key.") @FieldLimits(least = 1, most = 100)
+      @ApiDoc("The workspace's secret key.") @FieldLimits(min = 1, max = 100)
           @Nullable String secretKey,
-      @ApiDoc("A staff account's email address.") @FieldLimits(least = 3, most = 254)
+      @ApiDoc("A staff account's email address.") @FieldLimits(min = 3, max = 254)
           @Nullable String mail,
-      @ApiDoc("Its password.") @FieldLimits(least = 1, most = 200) @Nullable String password,
+      @ApiDoc("Its password.") @FieldLimits(min = 1, max = 200) @Nullable String password,
       @ApiDoc(
               "The code from the authenticator app, or a recovery code, if the account has a second"
                   + " factor.")
-          @FieldLimits(most = 64)
+          @FieldLimits(max = 64)
           @Nullable String code) {
     /** Keeps the secrets out of logs. */
     @Override

@@ -59,7 +59,7 @@ public final class SessionEndpoints {
   private final Shard catalogue;
   private final CommandDispatcher dispatcher;
   private final ApiKeyCache keys;
-  private final StaffLogin staff;
+  private final StaffLogin staffLogin;
   private final TrustedProxies proxies;
   private final FailedAttemptLimiter limiter = new FailedAttemptLimiter();
   private final SecureRandom random = new SecureRandom();
@@ -73,13 +73,13 @@ public final class SessionEndpoints {
       Shard catalogue,
       CommandDispatcher dispatcher,
       ApiKeyCache keys,
-      StaffLogin staff,
+      StaffLogin staffLogin,
       TrustedProxies proxies,
       TimeSource time) {
     this.catalogue = catalogue;
     this.dispatcher = dispatcher;
     this.keys = keys;
-    this.staff = staff;
+    this.staffLogin = staffLogin;
     this.proxies = proxies;
     this.time = time;
   }
@@ -90,7 +90,7 @@ public final class SessionEndpoints {
             .with(ALLOWED_IN_QUARANTINE)
             .accepting(KeyRequests.LogIn.class)
             .returning(200, LoggedIn.class)
-            .handle(this::begin),
+            .handle(this::logIn),
         Route.get(PATH, WORKSPACE, SECRET)
             .allowing(READER, DOOR, BOX_OFFICE)
             .returning(200, LoggedIn.class)
@@ -100,31 +100,33 @@ public final class SessionEndpoints {
             .with(ALLOWED_IN_QUARANTINE)
             .replaying(Route.Replay.BY_ENDPOINT)
             .returning(204)
-            .handle(this::end));
+            .handle(this::logOut));
   }
 
-  private ApiResponse begin(Exchange exchange) throws InterruptedException {
+  private ApiResponse logIn(Exchange exchange) throws InterruptedException {
     HttpServerRequest request = exchange.request();
-    SessionCookie.refuseForeign(request);
+    SessionCookie.rejectCrossOrigin(request);
     KeyRequests.LogIn body = exchange.body(KeyRequests.LogIn.class);
     String key = body.secretKey();
     String mail = body.mail();
     String password = body.password();
     Credential credential;
     if (key != null) {
-      credential = withKey(request, key);
+      credential = authenticateKey(request, key);
     } else if (mail != null && password != null) {
-      credential = staff.logIn(exchange, mail, password, body.code());
+      credential = staffLogin.logIn(exchange, mail, password, body.code());
     } else {
       throw Problems.missingField("/secretKey", "Provide secretKey, or mail and password.");
     }
-    Session session = keys.begin(credential, random, time.millis());
-    return described(credential, session)
-        .with(SET_COOKIE, SessionCookie.keep(request, session, ApiKeyCache.SESSION.toSeconds()));
+    Session session = keys.startSession(credential, random, time.millis());
+    return sessionResponse(credential, session)
+        .withHeader(
+            SET_COOKIE,
+            SessionCookie.loginHeader(request, session, ApiKeyCache.SESSION_LIFETIME.toSeconds()));
   }
 
-  private Credential withKey(HttpServerRequest request, String key) {
-    String address = caller(request);
+  private Credential authenticateKey(HttpServerRequest request, String key) {
+    String address = clientNetwork(request);
     int waitSeconds = limiter.waitSeconds(address, time.nanos());
     if (waitSeconds > 0) {
       throw Problem.of(
@@ -133,71 +135,72 @@ public final class SessionEndpoints {
                   + waitSeconds
                   + " seconds.")
           .retryAfter(waitSeconds)
-          .thrown();
+          .toException();
     }
-    Credential credential = credential(key.strip());
+    Credential credential = findCredential(key.strip());
     if (credential == null) {
-      limiter.wrong(address, time.nanos());
+      limiter.recordFailure(address, time.nanos());
       throw Problem.of(
               ProblemCode.KEY_UNKNOWN, "Unknown or revoked key. Secret keys begin with sk_.")
-          .at("/secretKey")
-          .thrown();
+          .withPointer("/secretKey")
+          .toException();
     }
     if (!credential.secret()) {
       throw Problem.of(
               ProblemCode.SECRET_KEY_NEEDED,
               "This is a public key. Log in to the box office with a secret key, which begins with"
                   + " sk_.")
-          .at("/secretKey")
-          .thrown();
+          .withPointer("/secretKey")
+          .toException();
     }
     return credential;
   }
 
   /** The rate limit key: an IPv4 address, or the /64 prefix of an IPv6 address. */
-  private String caller(HttpServerRequest request) {
+  private String clientNetwork(HttpServerRequest request) {
     InetAddress address = proxies.client(request);
     byte[] bytes = address == null ? new byte[0] : address.getAddress();
     return HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, Long.BYTES));
   }
 
-  private @Nullable Credential credential(String key) {
+  private @Nullable Credential findCredential(String key) {
     if (!WorkspaceKeys.isKey(key)) {
       return null;
     }
-    Credential known = keys.known(key);
-    if (known == null && keys.mayHaveMore()) {
+    Credential known = keys.lookUp(key);
+    if (known == null && keys.mayBeStale()) {
       keys.refresh();
-      return keys.known(key);
+      return keys.lookUp(key);
     }
     return known;
   }
 
   private ApiResponse read(Exchange exchange) {
-    String cookie = SessionCookie.of(exchange.request());
-    Session session = cookie == null ? null : keys.session(cookie, time.millis());
-    return described(exchange.credential(), session);
+    String cookie = SessionCookie.read(exchange.request());
+    Session session = cookie == null ? null : keys.verifySession(cookie, time.millis());
+    return sessionResponse(exchange.credential(), session);
   }
 
-  private ApiResponse end(Exchange exchange) throws InterruptedException {
-    String cookie = SessionCookie.of(exchange.request());
-    Session session = cookie == null ? null : keys.session(cookie, time.millis());
+  private ApiResponse logOut(Exchange exchange) throws InterruptedException {
+    String cookie = SessionCookie.read(exchange.request());
+    Session session = cookie == null ? null : keys.verifySession(cookie, time.millis());
     if (session != null) {
-      endCopies(session);
+      revokeSession(session);
     }
-    return ApiResponse.empty(204).with(SET_COOKIE, SessionCookie.forget(exchange.request()));
+    return ApiResponse.empty(204)
+        .withHeader(SET_COOKIE, SessionCookie.logoutHeader(exchange.request()));
   }
 
   /** Invalidates all copies of the session's cookie, on every node. */
-  private void endCopies(Session session) throws InterruptedException {
+  private void revokeSession(Session session) throws InterruptedException {
     String workspace = session.credential().workspace();
     boolean done = false;
     while (!done) {
       StoredDocument document =
-          catalogue.read(view -> view.paper(workspace, RevokedSessions.PAPER));
-      Bytes ended = RevokedSessions.of(document).with(session, time.millis());
+          catalogue.read(view -> view.document(workspace, RevokedSessions.DOCUMENT));
+      Bytes ended = RevokedSessions.of(document).withSession(session, time.millis());
       long revision = document == null ? 0 : document.revision();
-      StorePaper store = new StorePaper(workspace, RevokedSessions.PAPER, revision, ended);
+      StorePaper store = new StorePaper(workspace, RevokedSessions.DOCUMENT, revision, ended);
       try {
         dispatcher.submit(catalogue, Request.unkeyed(store));
         done = true;
@@ -214,7 +217,7 @@ public final class SessionEndpoints {
     keys.refresh();
   }
 
-  private ApiResponse described(Credential credential, @Nullable Session session) {
+  private ApiResponse sessionResponse(Credential credential, @Nullable Session session) {
     long remaining = session == null ? 0 : Math.max(0, session.untilMillis() - time.millis());
     return ApiResponse.json(
         200,
@@ -223,7 +226,7 @@ public final class SessionEndpoints {
             credential.mode().name().toLowerCase(Locale.ROOT),
             session == null ? "" : session.csrf(),
             remaining,
-            KeyRoleNames.word(credential.role()),
+            KeyRoleNames.nameOf(credential.role()),
             StaffGrants.accountOf(credential),
             GoLiveEndpoint.isDone(catalogue, credential.workspace()) ? Boolean.TRUE : null));
   }

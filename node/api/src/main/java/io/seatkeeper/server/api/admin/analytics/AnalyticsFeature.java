@@ -42,7 +42,7 @@ public final class AnalyticsFeature extends ApiFeature {
     this.snapshot =
         new SqlSnapshot(
             context.shards(), context.archive(), context.time(), eventDetails, tills, scans);
-    this.budget = context.background().share("snapshot");
+    this.budget = context.background().newShare("snapshot");
     addRoutes(
         Route.read("/v1/sales.sqlite", WORKSPACE, SECRET)
             .returning(200, Content.binary("application/vnd.sqlite3"))
@@ -54,18 +54,18 @@ public final class AnalyticsFeature extends ApiFeature {
     exchange.offload(
         () -> {
           if (!downloads.tryAcquire(WAIT_SECONDS, TimeUnit.SECONDS)) {
-            throw Problems.overloaded(RETRY_SECONDS).thrown();
+            throw Problems.overloaded(RETRY_SECONDS).toException();
           }
           return SqliteDownload.start(
                   context.readModel().temporaryFolder(),
-                  sql -> write(workspace, sql),
+                  sql -> writeSnapshot(workspace, sql),
                   downloads::release)
               .requireNoFailure();
         },
         file -> TableDownload.send(exchange, "sales", file, file::cancel));
   }
 
-  private void write(String workspace, Sql sql) throws SQLException {
+  private void writeSnapshot(String workspace, Sql sql) throws SQLException {
     try (SlicedWork work = budget.beginSliced(MAX_PAUSE, () -> false)) {
       sql.setCheckpoint(work::checkpoint);
       snapshot.write(workspace, sql);

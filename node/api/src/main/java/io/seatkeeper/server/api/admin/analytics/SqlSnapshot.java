@@ -61,7 +61,7 @@ final class SqlSnapshot {
   private final ShardRouter shards;
   private final EventArchive archive;
   private final TimeSource time;
-  private final EventDetailsStore shows;
+  private final EventDetailsStore eventDetails;
   private final TillStore tills;
   private final ScanStore scans;
 
@@ -94,28 +94,28 @@ final class SqlSnapshot {
     }
   }
 
-  private record Read(Event event, Stream<OrderView> orders) {}
+  private record EventWithOrders(Event event, Stream<OrderView> orders) {}
 
   SqlSnapshot(
       ShardRouter shards,
       EventArchive archive,
       TimeSource time,
-      EventDetailsStore shows,
+      EventDetailsStore eventDetails,
       TillStore tills,
       ScanStore scans) {
     this.shards = shards;
     this.archive = archive;
     this.time = time;
-    this.shows = shows;
+    this.eventDetails = eventDetails;
     this.tills = tills;
     this.scans = scans;
   }
 
   void write(String workspace, Sql sql) throws SQLException {
-    sql.script(SCHEMA);
-    sql.update("INSERT INTO snapshot VALUES (?, ?)", workspace, time(time.millis()));
+    sql.runScript(SCHEMA);
+    sql.update("INSERT INTO snapshot VALUES (?, ?)", workspace, formatTime(time.millis()));
     for (int number : eventNumbers(workspace)) {
-      Read read = read(number);
+      EventWithOrders read = readEvent(number);
       if (read != null) {
         writeEvent(sql, workspace, read.event);
         OrderMapper mapper = new OrderMapper(archive, null);
@@ -132,25 +132,25 @@ final class SqlSnapshot {
 
   private SortedSet<Integer> eventNumbers(String workspace) {
     SortedSet<Integer> numbers = new TreeSet<>();
-    for (Shard shard : shards.ofEvents()) {
+    for (Shard shard : shards.eventShards()) {
       numbers.addAll(
           shard.<List<Integer>>read(
               view -> view.events(workspace).stream().map(EventView::event).toList()));
     }
-    archive.of(workspace).forEach(past -> numbers.add(past.name().number()));
+    archive.listDeleted(workspace).forEach(past -> numbers.add(past.name().number()));
     return numbers;
   }
 
   /** Null if the event was purged meanwhile, and had no orders. */
-  private @Nullable Read read(int number) {
-    for (Shard shard : archive.homeFirst(number).toList()) {
-      Read read =
+  private @Nullable EventWithOrders readEvent(int number) {
+    for (Shard shard : archive.shardsToSearch(number).toList()) {
+      EventWithOrders read =
           shard.read(
               view -> {
                 EventView event = view.event(number);
                 return event == null
                     ? null
-                    : new Read(
+                    : new EventWithOrders(
                         Event.of(event, event.deleted() ? Status.DELETED : Status.ACTIVE),
                         view.orders(number).stream());
               });
@@ -158,69 +158,74 @@ final class SqlSnapshot {
         return read;
       }
     }
-    EventArchive.Past past = archive.purged(number);
+    EventArchive.PastEvent past = archive.purgedEvent(number);
     return past == null
         ? null
         : past.read(
             (event, orders) ->
-                new Read(Event.of(event, Status.PURGED), orders.get().map(archive::latest)));
+                new EventWithOrders(
+                    Event.of(event, Status.PURGED), orders.get().map(archive::latestOrderState)));
   }
 
   private void writeEvent(Sql sql, String workspace, Event event) throws SQLException {
     boolean active = event.status == Status.ACTIVE;
     Show show =
-        active ? shows.of(workspace, event.key).record() : shows.ofDeleted(workspace, event.number);
+        active
+            ? eventDetails.get(workspace, event.key).record()
+            : eventDetails.getDeleted(workspace, event.number);
     String startsAt = show.startsAt();
     sql.update(
         "INSERT INTO events VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
         event.number,
         event.key,
         event.name,
-        word(event.status),
+        lowerCaseName(event.status),
         event.chart,
         event.venue.seatCount(),
         event.booked,
-        startsAt == null ? null : time(Instant.parse(startsAt).toEpochMilli()),
+        startsAt == null ? null : formatTime(Instant.parse(startsAt).toEpochMilli()),
         show.timeZone(),
-        time(event.createdWallMillis));
+        formatTime(event.createdWallMillis));
     for (PhoneScans phone :
-        active ? scans.of(workspace, event.key) : scans.ofDeleted(workspace, event.number)) {
+        active
+            ? scans.scansOf(workspace, event.key)
+            : scans.scansOfDeletedEvent(workspace, event.number)) {
       for (Scan scan : phone.scans()) {
         boolean known = scan.object() < event.venue.objectCount();
         sql.update(
             "INSERT INTO scans VALUES (?, ?, ?, ?, ?)",
             event.number,
             known ? event.venue.object(scan.object()).label() : null,
-            word(scan.step()),
+            lowerCaseName(scan.step()),
             phone.entrance(),
-            time(TimeUnit.SECONDS.toMillis(scan.seconds())));
+            formatTime(TimeUnit.SECONDS.toMillis(scan.seconds())));
       }
     }
   }
 
   private void writeOrder(Sql sql, OrderView order, OrderMapper mapper) throws SQLException {
-    boolean hasCode = ExternallyPaidOrders.hasOtherCode(order);
-    String shopReference = order.marks().note().reference();
+    boolean hasCode = ExternallyPaidOrders.hasPromoCode(order);
+    String shopReference = order.annotations().note().reference();
     long id =
         sql.insert(
             "INSERT INTO orders VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
             order.reference(),
             order.event(),
-            OrderMapper.state(order.state()),
+            OrderMapper.formatState(order.state()),
             order.currency(),
-            PriceBodies.digits(order.currency()),
+            PriceBodies.currencyDecimals(order.currency()),
             order.orderFee(),
             order.total(),
-            order.paid(),
+            order.totalPaid(),
             order.refunded(),
             order.refundDue(),
-            order.payment().isEmpty() ? null : tills.paidBy(order),
+            order.payment().isEmpty() ? null : tills.paymentMethodOf(order),
             hasCode ? order.code() : null,
-            hasCode ? order.saved() : 0,
+            hasCode ? order.discount() : 0,
             shopReference.isEmpty() ? null : shopReference,
-            time(order.openedWallMillis()),
-            time(order.changedWallMillis()));
-    List<Line> lines = mapper.lines(order);
+            formatTime(order.openedWallMillis()),
+            formatTime(order.changedWallMillis()));
+    List<Line> lines = mapper.mapLines(order);
     for (int at = 0; at < lines.size(); at++) {
       Line line = lines.get(at);
       sql.update(
@@ -237,12 +242,12 @@ final class SqlSnapshot {
     }
   }
 
-  private static String word(Enum<?> value) {
+  private static String lowerCaseName(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT);
   }
 
   /** In whole seconds, so that times sort as text. */
-  private static String time(long wallMillis) {
+  private static String formatTime(long wallMillis) {
     return Instant.ofEpochSecond(Math.floorDiv(wallMillis, 1000)).toString();
   }
 }

@@ -44,9 +44,9 @@ final class SqliteDownload implements Download {
 
   private final Path folder;
   private final CompletableFuture<FileChannel> written = new CompletableFuture<>();
-  private final Runnable ended;
+  private final Runnable onEnd;
   private volatile boolean cancelled;
-  private long sent;
+  private long sentBytes;
   private boolean finished;
 
   /** Fills the database. */
@@ -55,9 +55,9 @@ final class SqliteDownload implements Download {
     void write(Sql sql) throws SQLException;
   }
 
-  private SqliteDownload(Path folder, Runnable ended) {
+  private SqliteDownload(Path folder, Runnable onEnd) {
     this.folder = folder;
-    this.ended = ended;
+    this.onEnd = onEnd;
   }
 
   /**
@@ -101,7 +101,7 @@ final class SqliteDownload implements Download {
    */
   SqliteDownload requireNoFailure() {
     try {
-      var _ = await();
+      var _ = awaitFile();
       return this;
     } catch (ProblemException e) {
       cancel();
@@ -110,7 +110,7 @@ final class SqliteDownload implements Download {
   }
 
   /** The file; null if it is still being written. */
-  private @Nullable FileChannel await() {
+  private @Nullable FileChannel awaitFile() {
     try {
       return written.get(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS);
     } catch (TimeoutException _) {
@@ -121,22 +121,22 @@ final class SqliteDownload implements Download {
         throw Problem.of(
                 ProblemCode.UNAVAILABLE,
                 "The node cannot write the snapshot. Check the free space on its disk.")
-            .thrown();
+            .toException();
       }
-      throw Problems.of(e).thrown();
+      throw Problems.of(e).toException();
     }
   }
 
   @Override
-  public byte[] next() {
-    FileChannel file = sent == 0 && !written.isDone() ? null : await();
+  public byte[] nextChunk() {
+    FileChannel file = sentBytes == 0 && !written.isDone() ? null : awaitFile();
     if (file == null) {
-      return sent < MAGIC.length ? new byte[] {MAGIC[(int) sent++]} : new byte[0];
+      return sentBytes < MAGIC.length ? new byte[] {MAGIC[(int) sentBytes++]} : new byte[0];
     }
     try {
       ByteBuffer part = ByteBuffer.allocate(PART_BYTES);
-      sent += Math.max(0, file.read(part, sent));
-      finished = sent >= file.size();
+      sentBytes += Math.max(0, file.read(part, sentBytes));
+      finished = sentBytes >= file.size();
       return Arrays.copyOf(part.array(), part.position());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -149,12 +149,12 @@ final class SqliteDownload implements Download {
   }
 
   @Override
-  public String type() {
+  public String contentType() {
     return "application/vnd.sqlite3";
   }
 
   @Override
-  public String disposition(String fileName) {
+  public String contentDisposition(String fileName) {
     return "attachment; filename=\"" + fileName + ".sqlite\"";
   }
 
@@ -173,7 +173,7 @@ final class SqliteDownload implements Download {
     } catch (IOException e) {
       LOG.warn("Could not delete {}: {}", folder, e.toString());
     } finally {
-      ended.run();
+      onEnd.run();
     }
   }
 }

@@ -10,7 +10,7 @@ import java.time.Duration;
  */
 record ArchiveDelays(Duration afterEnd, Duration afterChange) {
   /** Most refunds come within a month. A new leader looks for late payments a day back. */
-  static final ArchiveDelays USUAL = new ArchiveDelays(Duration.ofDays(30), Duration.ofDays(1));
+  static final ArchiveDelays DEFAULT = new ArchiveDelays(Duration.ofDays(30), Duration.ofDays(1));
 
   static final ArchiveDelays UNDER_PRESSURE =
       new ArchiveDelays(Duration.ofDays(1), Duration.ofHours(1));

@@ -33,15 +33,16 @@ public final class ArchiveFeature extends ApiFeature {
     this.heap = new HeapUsage(context.shards());
     this.groups = new FinishedGroups(eventDetails);
     this.documents = new FinishedDocuments(context.shards(), kinds);
-    schedule(scheduler -> PeriodicTask.every(scheduler, EVERY_MILLIS, "archive", this::run));
+    schedule(
+        scheduler -> PeriodicTask.every(scheduler, EVERY_MILLIS, "archive", this::archiveFinished));
   }
 
-  private void run() throws InterruptedException {
-    ArchiveDelays delays = isUnderPressure() ? ArchiveDelays.UNDER_PRESSURE : ArchiveDelays.USUAL;
-    for (Shard shard : context.shards().ofEvents()) {
-      archive(shard, () -> groups.on(shard, delays, context.time().instant()));
+  private void archiveFinished() throws InterruptedException {
+    ArchiveDelays delays = isUnderPressure() ? ArchiveDelays.UNDER_PRESSURE : ArchiveDelays.DEFAULT;
+    for (Shard shard : context.shards().eventShards()) {
+      archive(shard, () -> groups.archiveCommands(shard, delays, context.time().instant()));
     }
-    archive(context.catalogue(), () -> documents.find(delays, context.time().instant()));
+    archive(context.catalogue(), () -> documents.archiveCommands(delays, context.time().instant()));
     context.events().evictArchived();
   }
 
@@ -57,8 +58,8 @@ public final class ArchiveFeature extends ApiFeature {
   /** A failure ends the shard's round: a full disk or a lost majority would fail the rest too. */
   private static void archive(Shard shard, Supplier<List<Drop>> due) throws InterruptedException {
     if (shard.isLedHere()
-        && VersionedFeature.ARCHIVE.isIn(shard.read(ShardView::behaviourVersion))) {
-      PeriodicTask.attempt(
+        && VersionedFeature.ARCHIVE.isEnabledAt(shard.read(ShardView::behaviourVersion))) {
+      PeriodicTask.runLoggingFailure(
           "archive",
           () -> {
             for (Drop command : due.get()) {

@@ -44,10 +44,10 @@ final class FinishedDocuments {
   }
 
   /** Returns the commands that archive the finished documents. */
-  List<Drop> find(ArchiveDelays delays, Instant now) {
+  List<Drop> archiveCommands(ArchiveDelays delays, Instant now) {
     List<Drop> due = new ArrayList<>();
     for (String prefix : immediate) {
-      for (StoredDocument document : DocumentMirror.list(shards.catalogue(), prefix)) {
+      for (StoredDocument document : DocumentMirror.listResident(shards.catalogue(), prefix)) {
         String subject = ArchiveDocuments.subjectOf(document.name());
         due.add(new ArchiveDocuments(document.workspace(), subject, immediate, 0));
       }
@@ -60,23 +60,23 @@ final class FinishedDocuments {
               if (millis < changedBefore && !inUse.contains(subject.name())) {
                 due.add(
                     new ArchiveDocuments(
-                        subject.workspace(), subject.name(), foldersOf(subject.name()), 0));
+                        subject.workspace(), subject.name(), prefixesOf(subject.name()), 0));
               }
             });
     return due;
   }
 
-  private List<String> foldersOf(String subject) {
+  private List<String> prefixesOf(String subject) {
     return NUMBER.matcher(subject).matches() ? byKeyOrNumber : byKey;
   }
 
   /** By workspace and subject. */
   private Map<DocumentKey, Long> lastChanges() {
     Map<DocumentKey, Long> lastChanges = new TreeMap<>();
-    for (String folder : byKeyOrNumber) {
-      for (StoredDocument document : DocumentMirror.list(shards.catalogue(), folder)) {
+    for (String prefix : byKeyOrNumber) {
+      for (StoredDocument document : DocumentMirror.listResident(shards.catalogue(), prefix)) {
         String subject = ArchiveDocuments.subjectOf(document.name());
-        if (byKey.contains(folder) || NUMBER.matcher(subject).matches()) {
+        if (byKey.contains(prefix) || NUMBER.matcher(subject).matches()) {
           lastChanges.merge(
               new DocumentKey(document.workspace(), subject),
               document.storedWallMillis(),
@@ -90,7 +90,7 @@ final class FinishedDocuments {
   /** The keys and numbers of the events in memory. */
   private Set<String> residentSubjects() {
     Set<String> subjects = new HashSet<>();
-    for (Shard shard : shards.ofEvents()) {
+    for (Shard shard : shards.eventShards()) {
       subjects.addAll(
           shard.<List<String>>read(
               view ->

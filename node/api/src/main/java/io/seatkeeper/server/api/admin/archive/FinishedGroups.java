@@ -30,33 +30,36 @@ import java.util.function.Supplier;
  * held or unsettled. Used by one thread.
  */
 final class FinishedGroups {
-  private final EventDetailsStore shows;
+  private final EventDetailsStore eventDetails;
 
   /**
    * By shard. Saves reading the audit log of an event that has not changed since the last round.
    */
-  private final Map<Shard, Map<Seen, Instant>> lastChanges = new HashMap<>();
+  private final Map<Shard, Map<EventSummary, Instant>> lastChanges = new HashMap<>();
 
-  private record Seen(int number, long version, String workspace, String key, boolean closed) {
-    static Seen of(EventView event) {
+  private record EventSummary(
+      int number, long version, String workspace, String key, boolean closed) {
+    static EventSummary of(EventView event) {
       boolean closed = event.sale().state() == SaleState.CLOSED;
-      return new Seen(event.event(), event.version(), event.workspace(), event.key(), closed);
+      return new EventSummary(
+          event.event(), event.version(), event.workspace(), event.key(), closed);
     }
   }
 
-  FinishedGroups(EventDetailsStore shows) {
-    this.shows = shows;
+  FinishedGroups(EventDetailsStore eventDetails) {
+    this.eventDetails = eventDetails;
   }
 
   /** The commands that archive a shard's finished groups, the oldest first. */
-  List<Drop> on(Shard shard, ArchiveDelays delays, Instant now) {
-    List<Seen> events = shard.read(view -> view.residentEvents().stream().map(Seen::of).toList());
-    Map<Seen, Instant> known = lastChanges.computeIfAbsent(shard, _ -> new HashMap<>());
+  List<Drop> archiveCommands(Shard shard, ArchiveDelays delays, Instant now) {
+    List<EventSummary> events =
+        shard.read(view -> view.residentEvents().stream().map(EventSummary::of).toList());
+    Map<EventSummary, Instant> known = lastChanges.computeIfAbsent(shard, _ -> new HashMap<>());
     known.keySet().retainAll(new HashSet<>(events));
-    Function<Seen, Instant> lastChange =
+    Function<EventSummary, Instant> lastChange =
         event -> known.computeIfAbsent(event, _ -> lastChange(shard, event, now));
-    Map<String, List<Seen>> groups = new LinkedHashMap<>();
-    for (Seen event : events) {
+    Map<String, List<EventSummary>> groups = new LinkedHashMap<>();
+    for (EventSummary event : events) {
       groups.computeIfAbsent(EventDirectory.groupOf(event.key), _ -> new ArrayList<>()).add(event);
     }
     Instant endedBefore = now.minus(delays.afterEnd());
@@ -64,7 +67,7 @@ final class FinishedGroups {
     List<Drop> due = new ArrayList<>();
     groups.forEach(
         (group, its) -> {
-          if (its.stream().allMatch(event -> end(event, lastChange).isBefore(endedBefore))
+          if (its.stream().allMatch(event -> endTime(event, lastChange).isBefore(endedBefore))
               && its.stream().map(lastChange).allMatch(changedBefore::isAfter)) {
             due.add(new ArchiveCommand.ArchiveGroup(group, 0));
           }
@@ -72,14 +75,14 @@ final class FinishedGroups {
     return due;
   }
 
-  private Instant end(Seen event, Function<Seen, Instant> lastChange) {
-    Show show = shows.of(event.workspace, event.key).record();
-    return end(show, event.closed, () -> lastChange.apply(event));
+  private Instant endTime(EventSummary event, Function<EventSummary, Instant> lastChange) {
+    Show show = eventDetails.get(event.workspace, event.key).record();
+    return endTime(show, event.closed, () -> lastChange.apply(event));
   }
 
   /** An event without a date ends with the last change of its closed sale. */
-  static Instant end(Show show, boolean closed, Supplier<Instant> lastChange) {
-    Instant end = EventSchedule.end(show);
+  static Instant endTime(Show show, boolean closed, Supplier<Instant> lastChange) {
+    Instant end = EventSchedule.endTime(show);
     if (end.equals(Instant.MAX)) {
       return closed ? lastChange.get() : end;
     }
@@ -88,7 +91,7 @@ final class FinishedGroups {
   }
 
   /** Without a readable audit log, the time counts from now. */
-  private static Instant lastChange(Shard shard, Seen event, Instant now) {
+  private static Instant lastChange(Shard shard, EventSummary event, Instant now) {
     try {
       AuditQuery newest =
           new AuditQuery(event.number, Direction.NEWEST_FIRST, 0, 0, new About.Everything(), 1);

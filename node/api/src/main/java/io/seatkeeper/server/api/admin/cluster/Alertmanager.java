@@ -27,28 +27,28 @@ import org.jspecify.annotations.Nullable;
  * with a timeout. Safe for concurrent use.
  */
 final class Alertmanager implements AutoCloseable {
-  private static final Duration CONNECT = Duration.ofSeconds(1);
-  private static final Duration ANSWER = Duration.ofSeconds(2);
-  private static final long KEPT_NANOS = Duration.ofSeconds(3).toNanos();
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(2);
+  private static final long CACHE_NANOS = Duration.ofSeconds(3).toNanos();
   private static final int MAX_BYTES = 1 << 20;
   private static final int MAX_ALERTS = 100;
   private static final int MAX_TEXT = 1_000;
   private static final List<String> SEVERITIES = List.of("critical", "page", "error", "warning");
   private static final JsonType<List<AlertmanagerAlert>> LIST =
-      Json.lenient(AlertmanagerAlert.class).list();
+      Json.lenientType(AlertmanagerAlert.class).list();
 
   private final TimeSource time;
   private final @Nullable URI address;
   private final HttpClient client =
       HttpClient.newBuilder()
-          .connectTimeout(CONNECT)
+          .connectTimeout(CONNECT_TIMEOUT)
           .followRedirects(HttpClient.Redirect.NEVER)
           .build();
   private List<Alert> alerts = List.of();
-  private int more;
+  private int omitted;
   private @Nullable String failure;
-  private @Nullable Long heardNanos;
-  private @Nullable Long askedNanos;
+  private @Nullable Long lastSuccessNanos;
+  private @Nullable Long lastFetchNanos;
 
   /**
    * @param address null if none is configured
@@ -65,34 +65,33 @@ final class Alertmanager implements AutoCloseable {
       return new Alerts(null, false, null, null, 0, List.of());
     }
     long now = time.nanos();
-    if (askedNanos == null || now - askedNanos > KEPT_NANOS) {
-      ask(source);
-      askedNanos = time.nanos();
+    if (lastFetchNanos == null || now - lastFetchNanos > CACHE_NANOS) {
+      fetchAlerts(source);
+      lastFetchNanos = time.nanos();
     }
     return new Alerts(
         source.toString(),
         failure == null,
-        heardNanos == null ? null : (time.nanos() - heardNanos) / 1_000_000,
+        lastSuccessNanos == null ? null : (time.nanos() - lastSuccessNanos) / 1_000_000,
         failure,
-        more,
+        omitted,
         alerts);
   }
 
-  private void ask(URI source) {
+  private void fetchAlerts(URI source) {
     String path = source.getPath() == null ? "" : source.getPath().replaceAll("/+$", "");
-    URI question =
-        source.resolve(path + "/api/v2/alerts?active=true&silenced=false&inhibited=false");
-    HttpRequest request = HttpRequest.newBuilder(question).timeout(ANSWER).build();
+    URI uri = source.resolve(path + "/api/v2/alerts?active=true&silenced=false&inhibited=false");
+    HttpRequest request = HttpRequest.newBuilder(uri).timeout(RESPONSE_TIMEOUT).build();
     try {
       HttpResponse<byte[]> response =
           client.send(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_BYTES));
       if (response.statusCode() == 200) {
-        hear(LIST.fromJson(new String(response.body(), UTF_8)));
+        cacheAlerts(LIST.fromJson(new String(response.body(), UTF_8)));
       } else {
         failure = "It responded with status " + response.statusCode() + ".";
       }
     } catch (IOException e) {
-      failure = "It did not respond: " + reason(e) + ".";
+      failure = "It did not respond: " + failureReason(e) + ".";
     } catch (JsonException | IllegalStateException e) {
       failure = "Its response does not match Alertmanager's API v2.";
     } catch (InterruptedException e) {
@@ -101,51 +100,51 @@ final class Alertmanager implements AutoCloseable {
     }
   }
 
-  private static String reason(IOException failure) {
+  private static String failureReason(IOException failure) {
     String message = failure.getMessage();
     return message == null || message.isEmpty() ? failure.getClass().getSimpleName() : message;
   }
 
-  private void hear(List<AlertmanagerAlert> heard) {
+  private void cacheAlerts(List<AlertmanagerAlert> received) {
     List<Alert> read = new ArrayList<>();
-    heard.forEach(each -> read.add(worded(each)));
+    received.forEach(each -> read.add(toAlert(each)));
     read.sort(
-        Comparator.comparingInt((Alert alert) -> rank(alert.severity()))
+        Comparator.comparingInt((Alert alert) -> severityRank(alert.severity()))
             .thenComparing(Alert::since, Comparator.reverseOrder()));
     alerts = List.copyOf(read.subList(0, Math.min(MAX_ALERTS, read.size())));
-    more = read.size() - alerts.size();
+    omitted = read.size() - alerts.size();
     failure = null;
-    heardNanos = time.nanos();
+    lastSuccessNanos = time.nanos();
   }
 
-  private static int rank(String severity) {
+  private static int severityRank(String severity) {
     int at = SEVERITIES.indexOf(severity);
     return at < 0 ? SEVERITIES.size() : at;
   }
 
-  private static Alert worded(AlertmanagerAlert alert) {
+  private static Alert toAlert(AlertmanagerAlert alert) {
     Map<String, String> labels = new TreeMap<>(alert.labels() == null ? Map.of() : alert.labels());
     labels.keySet().removeAll(List.of("alertname", "severity"));
     String runbook = alert.annotation("runbook_url");
     return new Alert(
-        bounded(alert.label("alertname")),
-        bounded(alert.label("severity")),
-        bounded(alert.annotation("summary")),
-        bounded(alert.annotation("description")),
-        bounded(alert.startsAt() == null ? "" : alert.startsAt()),
-        isLink(runbook) ? bounded(runbook) : null,
+        truncate(alert.label("alertname")),
+        truncate(alert.label("severity")),
+        truncate(alert.annotation("summary")),
+        truncate(alert.annotation("description")),
+        truncate(alert.startsAt() == null ? "" : alert.startsAt()),
+        isWebUrl(runbook) ? truncate(runbook) : null,
         labels.entrySet().stream()
             .limit(20)
-            .map(label -> bounded(label.getKey() + "=" + label.getValue()))
+            .map(label -> truncate(label.getKey() + "=" + label.getValue()))
             .toList());
   }
 
   /** Alert rules are untrusted, so only web URLs become links. */
-  private static boolean isLink(String text) {
+  private static boolean isWebUrl(String text) {
     return text.startsWith("https://") || text.startsWith("http://");
   }
 
-  private static String bounded(String text) {
+  private static String truncate(String text) {
     return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT - 1) + "…";
   }
 

@@ -36,14 +36,14 @@ import org.jspecify.annotations.Nullable;
 public final class BackupEndpoints {
 
   private final Node node;
-  private final Supplier<@Nullable ContinuousBackup> follows;
+  private final Supplier<@Nullable ContinuousBackup> continuousBackup;
 
   /**
-   * @param follows supplies null while no continuous backup is running
+   * @param continuousBackup supplies null while no continuous backup is running
    */
-  public BackupEndpoints(Node node, Supplier<@Nullable ContinuousBackup> follows) {
+  public BackupEndpoints(Node node, Supplier<@Nullable ContinuousBackup> continuousBackup) {
     this.node = node;
-    this.follows = follows;
+    this.continuousBackup = continuousBackup;
   }
 
   public List<Route> routes() {
@@ -51,43 +51,44 @@ public final class BackupEndpoints {
         Route.get("/v1/cluster/backup", CLUSTER, SECRET)
             .allowing(READER, BOX_OFFICE)
             .returning(200, BackupStatus.class)
-            .handle(this::read),
+            .handle(this::readStatus),
         Route.put("/v1/cluster/backup", CLUSTER, SECRET)
             .accepting(BackupStep.class)
             .returning(200, BackupState.class)
-            .handle(this::takeStep));
+            .handle(this::startOrFinishBackup));
   }
 
-  private ApiResponse read(Exchange exchange) {
-    ContinuousBackup backup = follows.get();
+  private ApiResponse readStatus(Exchange exchange) {
+    ContinuousBackup backup = continuousBackup.get();
     return ApiResponse.json(
         200,
         backup == null
             ? new BackupStatus(null, null, null)
             : new BackupStatus(
                 backup.folder().toString(),
-                time(backup.copiedWallMillis()),
-                backup.fault().isEmpty() ? null : backup.fault()));
+                formatTime(backup.copiedWallMillis()),
+                backup.lastError().isEmpty() ? null : backup.lastError()));
   }
 
-  private static @Nullable String time(long wallMillis) {
+  private static @Nullable String formatTime(long wallMillis) {
     return wallMillis == 0 ? null : Instant.ofEpochMilli(wallMillis).toString();
   }
 
-  private ApiResponse takeStep(Exchange exchange) throws IOException, InterruptedException {
+  private ApiResponse startOrFinishBackup(Exchange exchange)
+      throws IOException, InterruptedException {
     if (exchange.body(BackupStep.class).whole()) {
-      node.backedUp();
-      return answer(Map.of());
+      node.recordBackup();
+      return stateResponse(Map.of());
     }
     List<Replica> replicas = node.logs();
     try {
-      return answer(ClusterBackup.snapshots(replicas));
+      return stateResponse(ClusterBackup.takeSnapshots(replicas));
     } catch (PeerRefusedException e) {
-      throw Problem.of(ProblemCode.CLUSTER_REFUSED, String.valueOf(e.getMessage())).thrown();
+      throw Problem.of(ProblemCode.CLUSTER_REFUSED, String.valueOf(e.getMessage())).toException();
     }
   }
 
-  private ApiResponse answer(Map<String, SnapshotId> written) {
+  private ApiResponse stateResponse(Map<String, SnapshotId> written) {
     List<LogSnapshot> snapshots = new ArrayList<>();
     written.forEach((log, snapshot) -> snapshots.add(new LogSnapshot(log, snapshot.fileName())));
     NodeIdentity identity = node.identity();
@@ -98,6 +99,6 @@ public final class BackupEndpoints {
             Long.toHexString(identity.incarnation()),
             identity.shards(),
             snapshots,
-            time(node.backupWallMillis())));
+            formatTime(node.backupWallMillis())));
   }
 }

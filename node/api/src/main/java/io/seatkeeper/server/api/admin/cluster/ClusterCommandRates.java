@@ -21,7 +21,7 @@ final class ClusterCommandRates {
 
   private static final int EVERY_MILLIS = 1000;
   private static final long DEADLINE_MILLIS = 800;
-  private static final JsonType<CommandSeries> SERIES = Json.lenient(CommandSeries.class);
+  private static final JsonType<CommandSeries> SERIES = Json.lenientType(CommandSeries.class);
 
   private final CommandRates rates;
   private final String name;
@@ -38,37 +38,37 @@ final class ClusterCommandRates {
     this.clusterAdminClient = clusterAdminClient;
   }
 
-  private CommandSeries own(int seconds) {
+  private CommandSeries localSeries(int seconds) {
     CommandRates.Series own = rates.series(seconds);
     return new CommandSeries(
         EVERY_MILLIS,
         List.of(name),
         own.committed(),
         own.holds(),
-        own.refused(),
+        own.rejected(),
         own.medianMicros(),
-        own.slowMicros());
+        own.p99Micros());
   }
 
-  byte[] ownReport(int seconds) {
-    return SERIES.toJsonBytes(own(Math.clamp(seconds, 1, CommandRates.SECONDS)));
+  byte[] localReport(int seconds) {
+    return SERIES.toJsonBytes(localSeries(Math.clamp(seconds, 1, CommandRates.SECONDS)));
   }
 
   /** Returns the last complete seconds, merged over all nodes that respond. */
-  CommandSeries of(int seconds) {
-    CommandSeries all = own(seconds);
+  CommandSeries clusterSeries(int seconds) {
+    CommandSeries all = localSeries(seconds);
     ClusterAdminClient others = clusterAdminClient;
     if (others != null) {
-      for (byte[] report : others.reports(SUBJECT, seconds, DEADLINE_MILLIS).values()) {
-        CommandSeries told = read(report);
-        all = told == null ? all : sum(all, told, seconds);
+      for (byte[] report : others.fetchReports(SUBJECT, seconds, DEADLINE_MILLIS).values()) {
+        CommandSeries reported = parseReport(report);
+        all = reported == null ? all : sum(all, reported, seconds);
       }
     }
     return all;
   }
 
   /** Returns null for an incompatible format from another build. */
-  private static @Nullable CommandSeries read(byte[] report) {
+  private static @Nullable CommandSeries parseReport(byte[] report) {
     try {
       return SERIES.fromJson(report);
     } catch (JsonException | IllegalStateException e) {

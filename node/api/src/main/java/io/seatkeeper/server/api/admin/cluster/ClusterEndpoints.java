@@ -6,7 +6,7 @@ import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.CLUSTER;
 
 import io.seatkeeper.replication.cluster.ClusterAdminClient;
-import io.seatkeeper.replication.cluster.ClusterAdminClient.Seen;
+import io.seatkeeper.replication.cluster.ClusterAdminClient.KnownNode;
 import io.seatkeeper.replication.cluster.ClusterParticipant;
 import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.peer.PeerRefusedException;
@@ -39,16 +39,16 @@ import org.slf4j.LoggerFactory;
 /** Endpoints of the operator page: cluster status, alerts, leadership transfer and drain. */
 public final class ClusterEndpoints implements AutoCloseable {
   /** The report subject for a node's full view of the cluster. */
-  public static final String WHOLE = "cluster";
+  public static final String CLUSTER_SUBJECT = "cluster";
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterEndpoints.class);
-  private static final long SEEN_NANOS = Duration.ofSeconds(3).toNanos();
-  private static final long LOOK_MILLIS = 50;
+  private static final long AWAIT_NANOS = Duration.ofSeconds(3).toNanos();
+  private static final long POLL_MILLIS = 50;
 
   private final TimeSource time;
   private final NodeReporter reporter;
   private final @Nullable ClusterAdminClient clusterAdminClient;
-  private final AtomicBoolean aloneDrains;
+  private final AtomicBoolean standaloneDraining;
   private final ClusterState state;
   private final ClusterCommandRates clusterCommandRates;
   private final Alertmanager alertmanager;
@@ -57,42 +57,42 @@ public final class ClusterEndpoints implements AutoCloseable {
    * Creates the endpoints.
    *
    * @param alertmanager null if none is configured
-   * @param aloneDrains whether a standalone node reports itself as not ready
+   * @param standaloneDraining whether a standalone node reports itself as not ready
    */
   public ClusterEndpoints(
       NodeReporter reporter,
       CommandRates rates,
       @Nullable URI alertmanager,
-      AtomicBoolean aloneDrains,
+      AtomicBoolean standaloneDraining,
       TimeSource time) {
     this.reporter = reporter;
-    this.aloneDrains = aloneDrains;
+    this.standaloneDraining = standaloneDraining;
     this.time = time;
     this.clusterAdminClient =
-        reporter.node().cluster().map(ClusterParticipant::operator).orElse(null);
+        reporter.node().cluster().map(ClusterParticipant::adminClient).orElse(null);
     this.state = new ClusterState(reporter, clusterAdminClient, time);
     this.clusterCommandRates = new ClusterCommandRates(rates, ownName(), clusterAdminClient);
     this.alertmanager = new Alertmanager(alertmanager, time);
     if (clusterAdminClient != null) {
-      clusterAdminClient.onReport(this::report);
+      clusterAdminClient.setReporter(this::reportForPeer);
     }
   }
 
   private String ownName() {
     return clusterAdminClient == null
-        ? ClusterState.ALONE
+        ? ClusterState.STANDALONE_NAME
         : clusterAdminClient.nodes().stream()
-            .filter(Seen::self)
-            .map(seen -> seen.hello().name())
+            .filter(KnownNode::self)
+            .map(seen -> seen.status().name())
             .findFirst()
-            .orElse(ClusterState.ALONE);
+            .orElse(ClusterState.STANDALONE_NAME);
   }
 
-  private byte[] report(String subject, int amount) {
+  private byte[] reportForPeer(String subject, int amount) {
     return switch (subject) {
-      case WHOLE -> Json.type(Cluster.class).toJsonBytes(state.now());
-      case ClusterState.SUBJECT -> state.ownReport();
-      case ClusterCommandRates.SUBJECT -> clusterCommandRates.ownReport(amount);
+      case CLUSTER_SUBJECT -> Json.type(Cluster.class).toJsonBytes(state.current());
+      case ClusterState.SUBJECT -> state.localReport();
+      case ClusterCommandRates.SUBJECT -> clusterCommandRates.localReport(amount);
       default -> throw new PeerRefusedException("This build does not report on " + subject + ".");
     };
   }
@@ -102,7 +102,7 @@ public final class ClusterEndpoints implements AutoCloseable {
         Route.get("/v1/cluster", CLUSTER, SECRET)
             .allowing(READER, BOX_OFFICE)
             .returning(200, Cluster.class)
-            .handle(this::read),
+            .handle(this::readStatus),
         Route.get("/v1/cluster/series", CLUSTER, SECRET)
             .allowing(READER, BOX_OFFICE)
             .integerQuery("seconds")
@@ -115,117 +115,117 @@ public final class ClusterEndpoints implements AutoCloseable {
         Route.postUnkeyed("/v1/cluster/shards/{shard}/transfer", CLUSTER, SECRET)
             .accepting(Transfer.class)
             .returning(200, Transferred.class)
-            .handle(this::transfer),
+            .handle(this::transferLeadership),
         Route.put("/v1/cluster/nodes/{node}/drain", CLUSTER, SECRET)
             .accepting(Drain.class)
             .returning(200, Drained.class)
             .handle(this::drain));
   }
 
-  private ApiResponse read(Exchange exchange) {
-    return ApiResponse.json(200, state.now());
+  private ApiResponse readStatus(Exchange exchange) {
+    return ApiResponse.json(200, state.current());
   }
 
   private ApiResponse readSeries(Exchange exchange) {
     int seconds = (int) exchange.query("seconds", 1, CommandRates.SECONDS, CommandRates.SECONDS);
-    return ApiResponse.json(200, clusterCommandRates.of(seconds));
+    return ApiResponse.json(200, clusterCommandRates.clusterSeries(seconds));
   }
 
   private ApiResponse readAlerts(Exchange exchange) {
     return ApiResponse.json(200, alertmanager.alerts());
   }
 
-  private ApiResponse transfer(Exchange exchange) throws InterruptedException {
+  private ApiResponse transferLeadership(Exchange exchange) throws InterruptedException {
     String shard = exchange.param("shard");
     String to = exchange.body(Transfer.class).to();
-    if (reporter.node().replicas().stream().noneMatch(each -> each.shard().equals(shard))) {
+    if (reporter.node().replicaStatuses().stream().noneMatch(each -> each.shard().equals(shard))) {
       throw Problem.of(
               ProblemCode.SHARD_UNKNOWN,
               "There is no shard " + shard + ". GET /v1/cluster lists them.")
-          .thrown();
+          .toException();
     }
-    knownNode(to);
+    requireKnownNode(to);
     LOG.info("An operator requested a leadership transfer of {} to {}", shard, to);
     if (clusterAdminClient != null) {
-      carryOut(() -> clusterAdminClient.transfer(shard, to));
-      await(nodes -> Objects.equals(leader(nodes, shard), to));
+      runAdminCall(() -> clusterAdminClient.transferLeadership(shard, to));
+      awaitPeerStatus(nodes -> Objects.equals(leaderOf(nodes, shard), to));
     }
-    String leader = clusterAdminClient == null ? to : leader(clusterAdminClient.nodes(), shard);
+    String leader = clusterAdminClient == null ? to : leaderOf(clusterAdminClient.nodes(), shard);
     return ApiResponse.json(200, new Transferred(shard, leader));
   }
 
   private ApiResponse drain(Exchange exchange) throws InterruptedException {
     String name = exchange.param("node");
     boolean draining = exchange.body(Drain.class).draining();
-    knownNode(name);
+    requireKnownNode(name);
     LOG.info("An operator {} {}", draining ? "drains" : "stops draining", name);
     if (clusterAdminClient == null) {
-      aloneDrains.set(draining);
+      standaloneDraining.set(draining);
     } else {
-      carryOut(() -> clusterAdminClient.drain(name, draining));
-      await(nodes -> !draining || leads(nodes, name).isEmpty());
+      runAdminCall(() -> clusterAdminClient.drain(name, draining));
+      awaitPeerStatus(nodes -> !draining || shardsLedBy(nodes, name).isEmpty());
     }
     List<String> leads =
-        clusterAdminClient == null ? state.now().nodes().getFirst().leads() : leads(name);
+        clusterAdminClient == null ? state.current().nodes().getFirst().leads() : shardsLedBy(name);
     return ApiResponse.json(200, new Drained(name, draining, leads));
   }
 
-  private void knownNode(String name) {
+  private void requireKnownNode(String name) {
     boolean known =
         clusterAdminClient == null
-            ? name.equals(ClusterState.ALONE)
+            ? name.equals(ClusterState.STANDALONE_NAME)
             : clusterAdminClient.nodes().stream()
-                .anyMatch(seen -> seen.hello().name().equals(name));
+                .anyMatch(seen -> seen.status().name().equals(name));
     if (!known) {
       throw Problem.of(
               ProblemCode.NODE_UNKNOWN,
               "There is no node " + name + ". GET /v1/cluster lists them.")
-          .thrown();
+          .toException();
     }
   }
 
-  static void carryOut(Runnable order) {
+  static void runAdminCall(Runnable call) {
     try {
-      order.run();
+      call.run();
     } catch (PeerRefusedException e) {
-      throw Problem.of(ProblemCode.CLUSTER_REFUSED, String.valueOf(e.getMessage())).thrown();
+      throw Problem.of(ProblemCode.CLUSTER_REFUSED, String.valueOf(e.getMessage())).toException();
     } catch (PeerUnreachableException e) {
       throw Problem.of(
               ProblemCode.OUTCOME_UNKNOWN,
               e.getMessage() + " Check the cluster's status before retrying.")
-          .thrown();
+          .toException();
     }
   }
 
   /** Waits briefly for a change to show in the peers' status, so that the response includes it. */
-  private void await(Predicate<List<Seen>> done) throws InterruptedException {
-    long deadlineNanos = time.nanos() + SEEN_NANOS;
-    ClusterAdminClient sees = Objects.requireNonNull(clusterAdminClient);
-    while (!done.test(sees.nodes()) && time.nanos() - deadlineNanos < 0) {
-      time.sleep(Duration.ofMillis(LOOK_MILLIS));
+  private void awaitPeerStatus(Predicate<List<KnownNode>> done) throws InterruptedException {
+    long deadlineNanos = time.nanos() + AWAIT_NANOS;
+    ClusterAdminClient client = Objects.requireNonNull(clusterAdminClient);
+    while (!done.test(client.nodes()) && time.nanos() - deadlineNanos < 0) {
+      time.sleep(Duration.ofMillis(POLL_MILLIS));
     }
   }
 
-  private List<String> leads(String name) {
-    return leads(Objects.requireNonNull(clusterAdminClient).nodes(), name);
+  private List<String> shardsLedBy(String name) {
+    return shardsLedBy(Objects.requireNonNull(clusterAdminClient).nodes(), name);
   }
 
-  private static List<String> leads(List<Seen> nodes, String name) {
+  private static List<String> shardsLedBy(List<KnownNode> nodes, String name) {
     return nodes.stream()
-        .filter(seen -> seen.answers() && seen.hello().name().equals(name))
-        .flatMap(seen -> seen.hello().groups().stream())
+        .filter(seen -> seen.reachable() && seen.status().name().equals(name))
+        .flatMap(seen -> seen.status().groups().stream())
         .filter(PeerStatus.Log::leads)
         .map(PeerStatus.Log::group)
         .toList();
   }
 
-  private static @Nullable String leader(List<Seen> nodes, String shard) {
+  private static @Nullable String leaderOf(List<KnownNode> nodes, String shard) {
     String leader = null;
     long term = -1;
-    for (Seen seen : nodes) {
-      for (PeerStatus.Log log : seen.hello().groups()) {
-        if (seen.answers() && log.group().equals(shard) && log.leads() && log.term() > term) {
-          leader = seen.hello().name();
+    for (KnownNode seen : nodes) {
+      for (PeerStatus.Log log : seen.status().groups()) {
+        if (seen.reachable() && log.group().equals(shard) && log.leads() && log.term() > term) {
+          leader = seen.status().name();
           term = log.term();
         }
       }

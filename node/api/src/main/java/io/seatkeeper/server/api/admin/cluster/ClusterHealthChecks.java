@@ -7,7 +7,7 @@ import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterMember;
 import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterNode;
 import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterReplica;
 import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterShard;
-import io.seatkeeper.server.api.admin.cluster.ClusterState.Known;
+import io.seatkeeper.server.api.admin.cluster.ClusterState.NodeReplicas;
 import io.seatkeeper.server.api.admin.cluster.NodeReport.ReplicaReport;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,47 +20,48 @@ import java.util.stream.Collectors;
 
 /** Finds problems in a cluster from its nodes' reports alone. */
 final class ClusterHealthChecks {
-  static final long LAGS_ENTRIES = 1_000;
-  static final long LITTLE_DISK_BYTES = 1L << 30;
-  static final long NO_DISK_BYTES = 256L << 20;
-  static final int LITTLE_DISK_PERCENT = 5;
+  static final long MAX_LAG_ENTRIES = 1_000;
+  static final long LOW_DISK_BYTES = 1L << 30;
+  static final long CRITICAL_DISK_BYTES = 256L << 20;
+  static final int LOW_DISK_PERCENT = 5;
 
   private static final String CRITICAL = "critical";
   private static final String WARNING = "warning";
 
   private final List<ClusterNode> nodes;
   private final List<ClusterShard> shards;
-  private final List<Known> known;
-  private final List<Check> found = new ArrayList<>();
+  private final List<NodeReplicas> nodeReplicas;
+  private final List<Check> findings = new ArrayList<>();
 
-  ClusterHealthChecks(List<ClusterNode> nodes, List<ClusterShard> shards, List<Known> known) {
+  ClusterHealthChecks(
+      List<ClusterNode> nodes, List<ClusterShard> shards, List<NodeReplicas> nodeReplicas) {
     this.nodes = List.copyOf(nodes);
     this.shards = List.copyOf(shards);
-    this.known = List.copyOf(known);
+    this.nodeReplicas = List.copyOf(nodeReplicas);
   }
 
   /** Returns the failed checks, the most severe first. */
-  List<Check> all(FaultTolerance tolerance) {
+  List<Check> runAll(FaultTolerance tolerance) {
     shards.forEach(this::checkShard);
-    atRisk().forEach(this::addAtRisk);
-    fenced().forEach(this::addFenced);
+    shardsAtRisk().forEach(this::addAtRisk);
+    fencedEvents().forEach(this::addFenced);
     nodes.forEach(this::checkNode);
     if (tolerance.isReduced()) {
-      add(
+      addFinding(
           "fault-tolerance-reduced",
           WARNING,
           "cluster",
           "The cluster could survive the loss of any %s, but its voters have not been moved yet."
-              .formatted(tolerance.attainable().word()));
+              .formatted(tolerance.attainable().apiName()));
     }
-    found.sort((one, other) -> one.severity().compareTo(other.severity()));
-    return List.copyOf(found);
+    findings.sort((one, other) -> one.severity().compareTo(other.severity()));
+    return List.copyOf(findings);
   }
 
   private void checkShard(ClusterShard shard) {
     String name = shard.shard();
     if (shard.leader() == null) {
-      add(
+      addFinding(
           "no-leader",
           CRITICAL,
           name,
@@ -74,8 +75,8 @@ final class ClusterHealthChecks {
         continue;
       }
       Long lag = replica.lagEntries();
-      if (lag != null && lag > LAGS_ENTRIES) {
-        add(
+      if (lag != null && lag > MAX_LAG_ENTRIES) {
+        addFinding(
             "replica-lags",
             WARNING,
             replica.node(),
@@ -84,7 +85,7 @@ final class ClusterHealthChecks {
       }
       ClusterReplica same = byIndex.putIfAbsent(replica.appliedIndex(), replica);
       if (same != null && !same.stateHash().equals(replica.stateHash())) {
-        add(
+        addFinding(
             "state-differs",
             CRITICAL,
             name,
@@ -95,7 +96,7 @@ final class ClusterHealthChecks {
   }
 
   /** The shards that one more failure would stop, grouped by their missing voters. */
-  private Map<String, List<String>> atRisk() {
+  private Map<String, List<String>> shardsAtRisk() {
     Map<String, List<String>> atRisk = new LinkedHashMap<>();
     for (ClusterShard shard : shards) {
       List<ClusterMember> voters = shard.members().stream().filter(ClusterMember::votes).toList();
@@ -114,7 +115,7 @@ final class ClusterHealthChecks {
   }
 
   private void addAtRisk(String missing, List<String> names) {
-    add(
+    addFinding(
         "no-loss-left",
         CRITICAL,
         missing,
@@ -125,23 +126,23 @@ final class ClusterHealthChecks {
   private void checkNode(ClusterNode node) {
     String name = node.name();
     if (!node.alive()) {
-      add(
+      addFinding(
           "member-silent",
           WARNING,
           name,
-          "%s has not responded for %s.".formatted(name, span(node.silentMillis())));
+          "%s has not responded for %s.".formatted(name, formatDuration(node.silentMillis())));
       return;
     }
     if (!node.ready() && !node.draining()) {
       String reason = node.reason();
-      add(
+      addFinding(
           "node-not-ready",
           WARNING,
           name,
           name + (reason == null ? " responds, but is not ready." : " is not ready. " + reason));
     }
     if (Boolean.FALSE.equals(node.clockTrusted())) {
-      add(
+      addFinding(
           "clock-not-trusted",
           WARNING,
           name,
@@ -156,11 +157,11 @@ final class ClusterHealthChecks {
     if (free == null || size == null || size <= 0) {
       return;
     }
-    boolean little = free < LITTLE_DISK_BYTES || free * 100 < size * LITTLE_DISK_PERCENT;
+    boolean little = free < LOW_DISK_BYTES || free * 100 < size * LOW_DISK_PERCENT;
     if (little) {
-      add(
+      addFinding(
           "disk-nearly-full",
-          free < NO_DISK_BYTES ? CRITICAL : WARNING,
+          free < CRITICAL_DISK_BYTES ? CRITICAL : WARNING,
           node.name(),
           String.format(
               Locale.ROOT,
@@ -173,9 +174,9 @@ final class ClusterHealthChecks {
   }
 
   /** Maps each event that any live node reports as fenced to its shard. */
-  private Map<String, String> fenced() {
+  private Map<String, String> fencedEvents() {
     Map<String, String> fenced = new LinkedHashMap<>();
-    for (Known each : known) {
+    for (NodeReplicas each : nodeReplicas) {
       for (ReplicaReport replica : each.replicas()) {
         if (each.node().alive() && replica.fenced() != null) {
           replica.fenced().forEach(event -> fenced.put(event, replica.shard()));
@@ -186,7 +187,7 @@ final class ClusterHealthChecks {
   }
 
   private void addFenced(String event, String shard) {
-    add(
+    addFinding(
         "event-fenced",
         CRITICAL,
         event,
@@ -194,11 +195,11 @@ final class ClusterHealthChecks {
             .formatted(event, shard));
   }
 
-  private void add(String check, String severity, String subject, String summary) {
-    found.add(new Check(check, severity, subject, summary));
+  private void addFinding(String check, String severity, String subject, String summary) {
+    findings.add(new Check(check, severity, subject, summary));
   }
 
-  private static String span(long millis) {
+  private static String formatDuration(long millis) {
     Duration duration = Duration.ofMillis(millis);
     return duration.toMinutes() < 2 ? duration.toSeconds() + " s" : duration.toMinutes() + " min";
   }

@@ -69,7 +69,7 @@ public final class ClusterResponses {
           @Nullable String reason) {}
 
   @Json
-  @ResponseSchema(as = "ClockOffset")
+  @ResponseSchema(schemaName = "ClockOffset")
   public record Clock(
       @ApiDoc("The other node.") String node,
       @ApiDoc("How far its wall clock is ahead.") long offsetMillis,
@@ -160,7 +160,7 @@ public final class ClusterResponses {
       @ApiDoc("The firing alerts, most severe first.") List<Alert> alerts) {}
 
   @Json
-  @ResponseSchema(as = "FiringAlert")
+  @ResponseSchema(schemaName = "FiringAlert")
   public record Alert(
       @ApiDoc("The alert's name.") String name,
       @ApiDoc("Its severity label.") String severity,
@@ -172,8 +172,7 @@ public final class ClusterResponses {
 
   @Json
   @ApiDoc
-  public record Transfer(
-      @ApiDoc("The node's name.") @FieldLimits(least = 1, most = NAME) String to) {}
+  public record Transfer(@ApiDoc("The node's name.") @FieldLimits(min = 1, max = NAME) String to) {}
 
   @Json
   @ResponseSchema

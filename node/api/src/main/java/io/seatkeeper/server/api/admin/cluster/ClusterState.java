@@ -5,7 +5,7 @@ import io.avaje.jsonb.JsonType;
 import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.QuorumStatus;
 import io.seatkeeper.replication.cluster.ClusterAdminClient;
-import io.seatkeeper.replication.cluster.ClusterAdminClient.Seen;
+import io.seatkeeper.replication.cluster.ClusterAdminClient.KnownNode;
 import io.seatkeeper.replication.cluster.ClusterParticipant;
 import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.node.Node;
@@ -37,11 +37,11 @@ final class ClusterState {
   static final String SUBJECT = "state";
 
   /** The placeholder name of a standalone node. */
-  static final String ALONE = "node";
+  static final String STANDALONE_NAME = "node";
 
   private static final long DEADLINE_MILLIS = 800;
   private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
-  private static final JsonType<NodeReport> REPORT = Json.lenient(NodeReport.class);
+  private static final JsonType<NodeReport> REPORT = Json.lenientType(NodeReport.class);
 
   private final TimeSource time;
   private final NodeReporter reporter;
@@ -61,42 +61,48 @@ final class ClusterState {
   }
 
   /** A node and its last reported replicas. */
-  record Known(ClusterNode node, List<ReplicaReport> replicas) {}
+  record NodeReplicas(ClusterNode node, List<ReplicaReport> replicas) {}
 
   /** Waits briefly for unresponsive nodes. The result is cached, so concurrent callers share it. */
-  synchronized Cluster now() {
+  synchronized Cluster current() {
     long nowNanos = time.nanos();
     Cluster known = last;
     if (known == null || nowNanos - lastNanos > FRESH_NANOS) {
-      known = look();
+      known = collectStatus();
       last = known;
       lastNanos = time.nanos();
     }
     return known;
   }
 
-  private Cluster look() {
-    List<Known> nodes = new ArrayList<>();
+  private Cluster collectStatus() {
+    List<NodeReplicas> nodes = new ArrayList<>();
     NodeReport own = reporter.report();
     ClusterAdminClient others = clusterAdminClient;
     if (others == null) {
-      nodes.add(new Known(alone(own), own.all()));
+      nodes.add(new NodeReplicas(standaloneNode(own), own.replicasOrEmpty()));
     } else {
-      Map<String, NodeReport> reports = ask(others);
-      List<Seen> seen = others.nodes();
-      lastReports.keySet().retainAll(seen.stream().map(each -> each.hello().node()).toList());
+      Map<String, NodeReport> reports = fetchReports(others);
+      List<KnownNode> seen = others.nodes();
+      lastReports.keySet().retainAll(seen.stream().map(each -> each.status().node()).toList());
       lastReports.putAll(reports);
-      for (Seen each : seen) {
-        nodes.add(known(each, each.self() ? own : lastReports.get(each.hello().node())));
+      for (KnownNode each : seen) {
+        nodes.add(toNodeReplicas(each, each.self() ? own : lastReports.get(each.status().node())));
       }
-      others.unheard().forEach(member -> nodes.add(new Known(unheard(member), List.of())));
+      others
+          .neverSeenMembers()
+          .forEach(member -> nodes.add(new NodeReplicas(unreachedNode(member), List.of())));
       nodes.sort(Comparator.comparing(known -> known.node().name()));
     }
-    List<QuorumStatus> votes = others == null ? List.of() : reporter.node().votes();
+    List<QuorumStatus> votes = others == null ? List.of() : reporter.node().quorumStatuses();
     ShardReplicaListing table = ShardReplicaListing.of(nodes, own, votes);
-    List<ClusterNode> named = nodes.stream().map(each -> table.withLeads(each.node())).toList();
+    List<ClusterNode> named = nodes.stream().map(each -> table.withLedShards(each.node())).toList();
     String self =
-        named.stream().filter(ClusterNode::self).findFirst().map(ClusterNode::name).orElse(ALONE);
+        named.stream()
+            .filter(ClusterNode::self)
+            .findFirst()
+            .map(ClusterNode::name)
+            .orElse(STANDALONE_NAME);
     Node node = reporter.node();
     FaultTolerance tolerance =
         node.cluster().map(ClusterParticipant::faultTolerance).orElse(FaultTolerance.NONE);
@@ -106,23 +112,23 @@ final class ClusterState {
         time.instant().truncatedTo(ChronoUnit.MILLIS).toString(),
         named,
         table.shards(),
-        new ClusterHealthChecks(named, table.shards(), nodes).all(tolerance),
+        new ClusterHealthChecks(named, table.shards(), nodes).runAll(tolerance),
         node.placement().map(each -> placement(tolerance, each.preferredRegions())).orElse(null));
   }
 
   private static ClusterPlacement placement(FaultTolerance tolerance, Map<String, String> regions) {
     return new ClusterPlacement(
-        tolerance.current().word(),
-        tolerance.attainable().word(),
+        tolerance.current().apiName(),
+        tolerance.attainable().apiName(),
         regions.entrySet().stream()
             .map(each -> new PreferredRegion(each.getKey(), each.getValue()))
             .toList());
   }
 
-  private static Map<String, NodeReport> ask(ClusterAdminClient others) {
+  private static Map<String, NodeReport> fetchReports(ClusterAdminClient others) {
     Map<String, NodeReport> reports = new HashMap<>();
     others
-        .reports(SUBJECT, 0, DEADLINE_MILLIS)
+        .fetchReports(SUBJECT, 0, DEADLINE_MILLIS)
         .forEach(
             (node, report) -> {
               try {
@@ -135,36 +141,56 @@ final class ClusterState {
     return reports;
   }
 
-  byte[] ownReport() {
+  byte[] localReport() {
     return REPORT.toJsonBytes(reporter.report());
   }
 
-  private static ClusterNode alone(NodeReport own) {
-    return node(
-        new PeerStatus.Peer(ALONE, "", true), ALONE, "", new Seen(lone(), true, true, 0), own);
+  private static ClusterNode standaloneNode(NodeReport own) {
+    return toClusterNode(
+        new PeerStatus.Peer(STANDALONE_NAME, "", true),
+        STANDALONE_NAME,
+        "",
+        new KnownNode(placeholderStatus(), true, true, 0),
+        own);
   }
 
-  private static PeerStatus lone() {
+  private static PeerStatus placeholderStatus() {
     return new PeerStatus(
-        ALONE, "", 0, 1, ALONE, "", "", true, false, 0, List.of(), List.of(), NodeBuildInfo.own());
+        STANDALONE_NAME,
+        "",
+        0,
+        1,
+        STANDALONE_NAME,
+        "",
+        "",
+        true,
+        false,
+        0,
+        List.of(),
+        List.of(),
+        NodeBuildInfo.current());
   }
 
-  private static Known known(Seen seen, @Nullable NodeReport report) {
-    PeerStatus status = seen.hello();
+  private static NodeReplicas toNodeReplicas(KnownNode seen, @Nullable NodeReport report) {
+    PeerStatus status = seen.status();
     PeerStatus.Peer peer = new PeerStatus.Peer(status.node(), status.address(), status.votes());
-    ClusterNode node = node(peer, status.name(), status.region(), seen, report);
-    return new Known(
+    ClusterNode node = toClusterNode(peer, status.name(), status.region(), seen, report);
+    return new NodeReplicas(
         node,
-        report == null || report.all().isEmpty()
-            ? status.groups().stream().map(ClusterState::replica).toList()
-            : report.all());
+        report == null || report.replicasOrEmpty().isEmpty()
+            ? status.groups().stream().map(ClusterState::toReplicaReport).toList()
+            : report.replicasOrEmpty());
   }
 
-  private static ClusterNode node(
-      PeerStatus.Peer peer, String name, String region, Seen seen, @Nullable NodeReport report) {
-    String zone = seen.hello().locality().zone();
-    NodeReport told = report == null ? NodeReport.NOTHING : report;
-    boolean draining = Objects.requireNonNullElse(told.draining(), seen.hello().draining());
+  private static ClusterNode toClusterNode(
+      PeerStatus.Peer peer,
+      String name,
+      String region,
+      KnownNode seen,
+      @Nullable NodeReport report) {
+    String zone = seen.status().locality().zone();
+    NodeReport reported = report == null ? NodeReport.EMPTY : report;
+    boolean draining = Objects.requireNonNullElse(reported.draining(), seen.status().draining());
     return new ClusterNode(
         peer.id(),
         name,
@@ -173,33 +199,33 @@ final class ClusterState {
         peer.address(),
         peer.voter(),
         seen.self(),
-        seen.answers(),
+        seen.reachable(),
         seen.silentMillis(),
-        seen.answers() && Objects.requireNonNullElse(told.ready(), !draining),
+        seen.reachable() && Objects.requireNonNullElse(reported.ready(), !draining),
         draining,
         List.of(),
-        seen.hello().clocks().stream()
+        seen.status().clocks().stream()
             .map(clock -> new Clock(clock.node(), clock.offsetMillis(), clock.errorMillis()))
             .toList(),
-        told.version(),
-        told.behaviour(),
-        told.upMillis(),
-        told.clockTrusted(),
-        told.diskFreeBytes(),
-        told.diskSizeBytes(),
-        told.watchers(),
-        seen.answers() ? told.reason() : null);
+        reported.version(),
+        reported.behaviour(),
+        reported.upMillis(),
+        reported.clockTrusted(),
+        reported.diskFreeBytes(),
+        reported.diskSizeBytes(),
+        reported.watchers(),
+        seen.reachable() ? reported.reason() : null);
   }
 
   /** A member that has not responded since this process started. Only its address is known. */
-  private static ClusterNode unheard(PeerStatus.Peer member) {
+  private static ClusterNode unreachedNode(PeerStatus.Peer member) {
     long silentMillis = ManagementFactory.getRuntimeMXBean().getUptime();
-    Seen seen = new Seen(lone(), false, false, silentMillis);
-    return node(member, member.address(), "", seen, null);
+    KnownNode seen = new KnownNode(placeholderStatus(), false, false, silentMillis);
+    return toClusterNode(member, member.address(), "", seen, null);
   }
 
   /** The fallback for builds that send no reports. */
-  private static ReplicaReport replica(PeerStatus.Log log) {
+  private static ReplicaReport toReplicaReport(PeerStatus.Log log) {
     return new ReplicaReport(
         log.group(),
         log.role(),

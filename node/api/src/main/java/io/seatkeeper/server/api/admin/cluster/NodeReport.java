@@ -27,7 +27,7 @@ public record NodeReport(
     @Nullable List<ReplicaReport> replicas,
     @Nullable String reason) {
   /** The placeholder for a node that sends no reports. */
-  static final NodeReport NOTHING =
+  static final NodeReport EMPTY =
       new NodeReport(null, null, null, null, null, null, null, null, null, null, null);
 
   /**
@@ -58,7 +58,7 @@ public record NodeReport(
       @Nullable Integer fencedEvents,
       @Nullable List<String> fenced) {}
 
-  List<ReplicaReport> all() {
+  List<ReplicaReport> replicasOrEmpty() {
     return replicas == null ? List.of() : replicas;
   }
 }

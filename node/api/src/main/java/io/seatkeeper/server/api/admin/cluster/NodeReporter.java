@@ -32,7 +32,7 @@ public record NodeReporter(
   private static final int MAX_FENCED_NAMED = 5;
   private static final String UNPACKAGED = "not packaged";
 
-  private record Fenced(int behaviour, int count, List<String> first) {}
+  private record FencedEvents(int behaviour, int count, List<String> first) {}
 
   NodeReport report() {
     File disk = directory.toFile();
@@ -49,14 +49,14 @@ public record NodeReporter(
         disk.getUsableSpace(),
         disk.getTotalSpace(),
         watchers.getAsInt(),
-        node.replicas().stream().map(this::replica).toList(),
+        node.replicaStatuses().stream().map(this::replicaReport).toList(),
         readiness.ready() ? null : readiness.reason());
   }
 
-  private ReplicaReport replica(ReplicaStatus replica) {
+  private ReplicaReport replicaReport(ReplicaStatus replica) {
     LocalShard shard = node.replica(replica.shard()).shard();
     ShardStatus status = shard.status();
-    Fenced fenced = shard.readLog(NodeReporter::fenced);
+    FencedEvents fenced = shard.readState(NodeReporter::findFencedEvents);
     return new ReplicaReport(
         replica.shard(),
         replica.role(),
@@ -80,9 +80,9 @@ public record NodeReporter(
         fenced.first());
   }
 
-  private static Fenced fenced(StateMachineProgressView log) {
+  private static FencedEvents findFencedEvents(StateMachineProgressView log) {
     if (!(log instanceof ShardView view)) {
-      return new Fenced(log.behaviourVersion(), 0, List.of());
+      return new FencedEvents(log.behaviourVersion(), 0, List.of());
     }
     int count = 0;
     List<String> first = new ArrayList<>();
@@ -94,6 +94,6 @@ public record NodeReporter(
         }
       }
     }
-    return new Fenced(view.behaviourVersion(), count, first);
+    return new FencedEvents(view.behaviourVersion(), count, first);
   }
 }

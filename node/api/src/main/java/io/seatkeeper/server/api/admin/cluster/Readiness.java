@@ -3,7 +3,7 @@ package io.seatkeeper.server.api.admin.cluster;
 import io.seatkeeper.replication.QuorumStatus;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardStatus;
-import io.seatkeeper.replication.cluster.ClusterAdminClient.Seen;
+import io.seatkeeper.replication.cluster.ClusterAdminClient.KnownNode;
 import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.node.Node;
 import java.util.ArrayList;
@@ -28,19 +28,23 @@ public record Readiness(boolean serving, String reason) {
   record Log(String shard, boolean takesRequests, boolean led) {}
 
   public static Readiness of(Node node, boolean draining) {
-    if (node.stop().isPresent()) {
-      return unfit("The node is shutting down: " + node.stop().get().reason().word() + ".");
+    if (node.fatalStop().isPresent()) {
+      return notServing(
+          "The node is shutting down: " + node.fatalStop().get().reason().word() + ".");
     }
     if (draining) {
-      return unfit("The node is handing over its work: it was drained, or is about to stop.");
+      return notServing("The node is handing over its work: it was drained, or is about to stop.");
     }
     List<Log> logs = new ArrayList<>();
     for (Shard shard : node.shards()) {
       ShardStatus status = shard.status();
       logs.add(
-          new Log(status.group(), status.ready(), status.ready() || isLed(node, status.group())));
+          new Log(
+              status.group(),
+              status.ready(),
+              status.ready() || hasRemoteLeader(node, status.group())));
     }
-    Readiness readiness = of(logs, node.votes());
+    Readiness readiness = of(logs, node.quorumStatuses());
     // A rolling upgrade must not continue past a node that has not rejoined every shard.
     return node.shards().stream()
         .filter(shard -> readiness.ready() && !shard.hasCaughtUp())
@@ -60,17 +64,17 @@ public record Readiness(boolean serving, String reason) {
     Optional<Log> lacking =
         logs.stream().filter(log -> !log.takesRequests() && log.led()).findFirst();
     if (lacking.isPresent()) {
-      return unfit(
+      return notServing(
           "The node has not caught up with the leader of "
               + lacking.get().shard()
               + ", or cannot reach it.");
     }
     return logs.stream().anyMatch(Log::takesRequests)
-        ? new Readiness(true, awaited(votes))
-        : unfit("The node cannot reach the leader of any shard.");
+        ? new Readiness(true, pendingVoteReason(votes))
+        : notServing("The node cannot reach the leader of any shard.");
   }
 
-  private static String awaited(List<QuorumStatus> votes) {
+  private static String pendingVoteReason(List<QuorumStatus> votes) {
     for (QuorumStatus log : votes) {
       if (log.voteAwaited() != null) {
         return log.voteAwaited();
@@ -79,7 +83,7 @@ public record Readiness(boolean serving, String reason) {
     return "";
   }
 
-  private static Readiness unfit(String reason) {
+  private static Readiness notServing(String reason) {
     return new Readiness(false, reason);
   }
 
@@ -87,17 +91,17 @@ public record Readiness(boolean serving, String reason) {
    * Whether a peer leads the log, or follows a leader other than this node. A peer that has lost
    * its leader is a candidate, and does not count.
    */
-  private static boolean isLed(Node node, String shard) {
+  private static boolean hasRemoteLeader(Node node, String shard) {
     String self = node.identity().node().toString();
-    return node.cluster().map(link -> link.operator().nodes()).orElse(List.of()).stream()
-        .filter(seen -> seen.answers() && !seen.self())
-        .map(Seen::hello)
+    return node.cluster().map(link -> link.adminClient().nodes()).orElse(List.of()).stream()
+        .filter(seen -> seen.reachable() && !seen.self())
+        .map(KnownNode::status)
         .flatMap(hello -> hello.groups().stream())
         .filter(log -> log.group().equals(shard))
-        .anyMatch(log -> log.leads() || follows(log, self));
+        .anyMatch(log -> log.leads() || followsOtherLeader(log, self));
   }
 
-  private static boolean follows(PeerStatus.Log log, String self) {
+  private static boolean followsOtherLeader(PeerStatus.Log log, String self) {
     return log.role().equals(FOLLOWER) && !log.leader().isEmpty() && !log.leader().equals(self);
   }
 

@@ -5,7 +5,7 @@ import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterMember;
 import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterNode;
 import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterReplica;
 import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterShard;
-import io.seatkeeper.server.api.admin.cluster.ClusterState.Known;
+import io.seatkeeper.server.api.admin.cluster.ClusterState.NodeReplicas;
 import io.seatkeeper.server.api.admin.cluster.NodeReport.ReplicaReport;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,22 +25,24 @@ record ShardReplicaListing(List<ClusterShard> shards) {
    *
    * @param own this node's report, which lists every shard
    */
-  static ShardReplicaListing of(List<Known> nodes, NodeReport own, List<QuorumStatus> votes) {
+  static ShardReplicaListing of(
+      List<NodeReplicas> nodes, NodeReport own, List<QuorumStatus> votes) {
     List<ClusterShard> shards = new ArrayList<>();
-    for (ReplicaReport each : own.all()) {
+    for (ReplicaReport each : own.replicasOrEmpty()) {
       String name = each.shard();
       QuorumStatus ofShard =
           votes.stream().filter(log -> log.shard().equals(name)).findFirst().orElse(null);
-      shards.add(shard(name, nodes, ofShard));
+      shards.add(toClusterShard(name, nodes, ofShard));
     }
     return new ShardReplicaListing(shards);
   }
 
-  private static ClusterShard shard(String name, List<Known> nodes, @Nullable QuorumStatus votes) {
+  private static ClusterShard toClusterShard(
+      String name, List<NodeReplicas> nodes, @Nullable QuorumStatus votes) {
     String leader = null;
     ReplicaReport leading = null;
-    for (Known known : nodes) {
-      ReplicaReport replica = of(known, name);
+    for (NodeReplicas known : nodes) {
+      ReplicaReport replica = findReplica(known, name);
       if (replica != null
           && known.node().alive()
           && replica.role().equals(LEADER)
@@ -50,31 +52,31 @@ record ShardReplicaListing(List<ClusterShard> shards) {
       }
     }
     List<ClusterReplica> replicas = new ArrayList<>();
-    for (Known known : nodes) {
-      ReplicaReport replica = of(known, name);
+    for (NodeReplicas known : nodes) {
+      ReplicaReport replica = findReplica(known, name);
       if (replica != null) {
-        replicas.add(replica(known.node(), replica, leading));
+        replicas.add(toClusterReplica(known.node(), replica, leading));
       }
     }
     return new ClusterShard(
-        name, leader, replicas, votes == null ? null : votes.lossesLeft(), members(votes));
+        name, leader, replicas, votes == null ? null : votes.tolerableFailures(), members(votes));
   }
 
   private static List<ClusterMember> members(@Nullable QuorumStatus votes) {
     List<ClusterMember> members = new ArrayList<>();
     if (votes != null) {
-      votes.voters().forEach(member -> members.add(member(member, true)));
-      votes.followers().forEach(member -> members.add(member(member, false)));
+      votes.voters().forEach(member -> members.add(toClusterMember(member, true)));
+      votes.followers().forEach(member -> members.add(toClusterMember(member, false)));
     }
     return members;
   }
 
-  private static ClusterMember member(QuorumStatus.Member member, boolean votes) {
+  private static ClusterMember toClusterMember(QuorumStatus.Member member, boolean votes) {
     String name = member.name().isEmpty() ? member.address() : member.name();
-    return new ClusterMember(name, member.id(), votes, member.heard());
+    return new ClusterMember(name, member.id(), votes, member.reachable());
   }
 
-  private static @Nullable ReplicaReport of(Known known, String shard) {
+  private static @Nullable ReplicaReport findReplica(NodeReplicas known, String shard) {
     for (ReplicaReport replica : known.replicas()) {
       if (replica.shard().equals(shard)) {
         return replica;
@@ -83,7 +85,7 @@ record ShardReplicaListing(List<ClusterShard> shards) {
     return null;
   }
 
-  private static ClusterReplica replica(
+  private static ClusterReplica toClusterReplica(
       ClusterNode node, ReplicaReport replica, @Nullable ReplicaReport leading) {
     return new ClusterReplica(
         node.name(),
@@ -106,14 +108,14 @@ record ShardReplicaListing(List<ClusterShard> shards) {
         replica.fencedEvents());
   }
 
-  List<String> ledBy(String node) {
+  List<String> shardsLedBy(String node) {
     return shards.stream()
         .filter(shard -> Objects.equals(shard.leader(), node))
         .map(ClusterShard::shard)
         .toList();
   }
 
-  ClusterNode withLeads(ClusterNode node) {
+  ClusterNode withLedShards(ClusterNode node) {
     return new ClusterNode(
         node.id(),
         node.name(),
@@ -126,7 +128,7 @@ record ShardReplicaListing(List<ClusterShard> shards) {
         node.silentMillis(),
         node.ready(),
         node.draining(),
-        ledBy(node.name()),
+        shardsLedBy(node.name()),
         node.clocks(),
         node.version(),
         node.behaviour(),

@@ -47,8 +47,8 @@ import java.util.function.Function;
 
 /** Serves an event's audit log, the paginated history of all its changes. */
 public final class AuditEndpoint {
-  private static final int PAGE = 100;
-  private static final int LARGEST_PAGE = 1000;
+  private static final int DEFAULT_PAGE_SIZE = 100;
+  private static final int MAX_PAGE_SIZE = 1000;
   private static final int MAX_DOWNLOADS = 4;
 
   private final EventDirectory events;
@@ -67,17 +67,18 @@ public final class AuditEndpoint {
             .integerQuery("after", "limit")
             .query("object", "order", "direction")
             .returning(200, Audit.class)
-            .handle(this::audit),
+            .handle(this::readPage),
         Route.read("/v1/events/{event}/audit.csv", EVENT, SECRET)
             .allowing(READER, BOX_OFFICE)
             .query("object", "order", "direction")
             .returning(200, Content.CSV)
-            .handleOnLoop(exchange -> table(exchange, _ -> new CsvTable())),
+            .handleOnLoop(exchange -> downloadTable(exchange, _ -> new CsvTable())),
         Route.read("/v1/events/{event}/audit.xlsx", EVENT, SECRET)
             .allowing(READER, BOX_OFFICE)
             .query("object", "order", "direction")
             .returning(200, Content.XLSX)
-            .handleOnLoop(exchange -> table(exchange, zone -> new XlsxTable("History", zone))));
+            .handleOnLoop(
+                exchange -> downloadTable(exchange, zone -> new XlsxTable("History", zone))));
   }
 
   /**
@@ -85,24 +86,24 @@ public final class AuditEndpoint {
    *
    * @param format creates an empty table for a time zone
    */
-  private void table(Exchange exchange, Function<ZoneId, TableExport> format) {
+  private void downloadTable(Exchange exchange, Function<ZoneId, TableExport> format) {
     exchange.offload(
         () -> {
           EventMetadata metadata =
-              events.findKept(WorkspaceScope.of(exchange), exchange.param("event"));
+              events.findIncludingDeleted(WorkspaceScope.of(exchange), exchange.param("event"));
           AuditQuery query =
               new AuditQuery(
                   metadata.number(),
-                  direction(exchange),
+                  parseDirection(exchange),
                   0,
                   0,
-                  about(metadata, exchange),
-                  LARGEST_PAGE);
+                  parseFilter(metadata, exchange),
+                  MAX_PAGE_SIZE);
           TableExport empty = format.apply(timeZone(metadata));
           if (!downloads.tryAcquire()) {
-            throw Problems.overloaded(2).thrown();
+            throw Problems.overloaded(2).toException();
           }
-          return new AuditLogRows(auditLog, query, entry -> describe(metadata, entry), empty);
+          return new AuditLogRows(auditLog, query, entry -> toAuditItem(metadata, entry), empty);
         },
         rows ->
             TableDownload.send(
@@ -122,40 +123,48 @@ public final class AuditEndpoint {
                 }));
   }
 
-  private ApiResponse audit(Exchange exchange) {
-    EventMetadata metadata = events.findKept(WorkspaceScope.of(exchange), exchange.param("event"));
-    int limit = (int) exchange.query("limit", 1, LARGEST_PAGE, PAGE);
+  private ApiResponse readPage(Exchange exchange) {
+    EventMetadata metadata =
+        events.findIncludingDeleted(WorkspaceScope.of(exchange), exchange.param("event"));
+    int limit = (int) exchange.query("limit", 1, MAX_PAGE_SIZE, DEFAULT_PAGE_SIZE);
     long after = exchange.query(Route.AFTER, 0, Long.MAX_VALUE, 0);
     AuditQuery query =
         new AuditQuery(
-            metadata.number(), direction(exchange), after, 0, about(metadata, exchange), limit);
+            metadata.number(),
+            parseDirection(exchange),
+            after,
+            0,
+            parseFilter(metadata, exchange),
+            limit);
     AuditPage page = auditLog.read(query);
     List<AuditItem> items =
-        page.records().stream().map(entry -> describe(metadata, entry)).toList();
+        page.records().stream().map(entry -> toAuditItem(metadata, entry)).toList();
     Long next = page.next() == 0 ? null : page.next();
     return ApiResponse.json(200, new Audit(items, next));
   }
 
-  private static About about(EventMetadata metadata, Exchange exchange) {
+  private static About parseFilter(EventMetadata metadata, Exchange exchange) {
     String label = exchange.query("object");
     String order = exchange.query("order");
     if (label != null && order != null) {
       throw Problems.invalidQuery("order", "Filter by object or by order, not both.");
     }
     if (label != null) {
-      return new OneObject(metadata.object(label));
+      return new OneObject(metadata.objectIndex(label));
     }
-    return order == null ? new About.Everything() : new OneOrder(reference(metadata, order));
+    return order == null
+        ? new About.Everything()
+        : new OneOrder(resolveOrderReference(metadata, order));
   }
 
   /** Normalises the reference of an order that was opened here. Other references stay as typed. */
-  private static String reference(EventMetadata metadata, String typed) {
-    String reference = OrderKeys.reference(typed);
+  private static String resolveOrderReference(EventMetadata metadata, String typed) {
+    String reference = OrderKeys.normaliseReference(typed);
     boolean known = metadata.shard().read(view -> view.order(metadata.number(), reference) != null);
     return known ? reference : typed;
   }
 
-  private static Direction direction(Exchange exchange) {
+  private static Direction parseDirection(Exchange exchange) {
     String direction = exchange.query("direction");
     return switch (direction == null ? "oldest" : direction) {
       case "oldest" -> Direction.OLDEST_FIRST;
@@ -166,12 +175,12 @@ public final class AuditEndpoint {
     };
   }
 
-  private static AuditItem describe(EventMetadata metadata, AuditRecord entry) {
+  private static AuditItem toAuditItem(EventMetadata metadata, AuditRecord entry) {
     String at = Instant.ofEpochMilli(entry.wallMillis()).toString();
-    String key = SeatDetailsEndpoints.orNull(entry.change().by());
+    String key = SeatDetailsEndpoints.emptyToNull(entry.change().by());
     return switch (entry.change()) {
       case ObjectChanged change -> {
-        VenueObject drawn = metadata.venueWith(change.object()).object(change.object());
+        VenueObject drawn = metadata.venueContaining(change.object()).object(change.object());
         boolean area = drawn.kind() == ObjectKind.AREA;
         yield new AuditItem(
             change.eventVersion(),
@@ -188,7 +197,7 @@ public final class AuditEndpoint {
             area ? change.areaHeld() : null,
             area ? change.areaBooked() : null,
             SeatDetailsEndpoints.tokenText(change.token()),
-            SeatDetailsEndpoints.orNull(change.order()),
+            SeatDetailsEndpoints.emptyToNull(change.order()),
             null,
             key);
       }

@@ -30,8 +30,8 @@ final class AuditLogRows implements TableRows {
     this.query = query;
     this.describe = describe;
     this.table =
-        table.head(
-            "time" + table.timesIn(),
+        table.headerRow(
+            "time" + table.timeZoneSuffix(),
             "what",
             "place",
             "quantity",
@@ -55,34 +55,34 @@ final class AuditLogRows implements TableRows {
   }
 
   @Override
-  public byte[] next() {
-    AuditQuery asked = Objects.requireNonNull(query);
-    AuditPage page = auditLog.read(asked);
-    page.records().forEach(this::add);
-    query = page.next() == 0 ? null : asked.next(page);
-    return query == null ? table.finish() : table.take();
+  public byte[] nextChunk() {
+    AuditQuery current = Objects.requireNonNull(query);
+    AuditPage page = auditLog.read(current);
+    page.records().forEach(this::addRow);
+    query = page.next() == 0 ? null : current.nextPage(page);
+    return query == null ? table.finish() : table.drainBytes();
   }
 
-  private void add(AuditRecord entry) {
+  private void addRow(AuditRecord entry) {
     AuditItem item = describe.apply(entry);
-    table.time(entry.wallMillis()).cell(item.what()).cell(text(item.label()));
+    table.timeCell(entry.wallMillis()).cell(item.what()).cell(orEmpty(item.label()));
     if (item.quantity() == null) {
       table.cell("");
     } else {
       table.cell(item.quantity());
     }
     table
-        .cell(text(item.previousStatus()))
-        .cell(text(item.status()))
+        .cell(orEmpty(item.previousStatus()))
+        .cell(orEmpty(item.status()))
         .cell(Boolean.TRUE.equals(item.blocked()) ? "yes" : "")
-        .cell(text(item.order()))
-        .cell(text(item.key()))
-        .cell(text(item.detail()))
+        .cell(orEmpty(item.order()))
+        .cell(orEmpty(item.key()))
+        .cell(orEmpty(item.detail()))
         .cell(item.version())
-        .end();
+        .endRow();
   }
 
-  private static String text(@Nullable String value) {
+  private static String orEmpty(@Nullable String value) {
     return value == null ? "" : value;
   }
 }

@@ -58,7 +58,7 @@ public final class DeletedEventDocuments {
   }
 
   public ScheduledTask start(Scheduler scheduler) {
-    return PeriodicTask.every(scheduler, EVERY_MILLIS, "deleted-papers", this::tidyUp);
+    return PeriodicTask.every(scheduler, EVERY_MILLIS, "deleted-papers", this::cleanUpOrphans);
   }
 
   /**
@@ -66,24 +66,24 @@ public final class DeletedEventDocuments {
    *
    * @throws io.seatkeeper.server.problem.ProblemException if a till is open
    */
-  public void requireDone(EventMetadata event) {
+  public void requireDeletable(EventMetadata event) {
     tills.requireClosed(event);
   }
 
   /**
    * Frees an event's key: sets its documents aside if it can be undeleted, or else removes them.
    */
-  public void leave(EventMetadata event) throws InterruptedException {
+  public void releaseKey(EventMetadata event) throws InterruptedException {
     boolean recoverable = EventDirectory.isDeleted(event);
     for (DocumentKind<?> kind : kinds) {
       String name = kind.prefix() + event.key();
       for (StoredDocument document :
-          catalogue.read(view -> view.withParts(event.workspace(), name))) {
+          catalogue.read(view -> view.documentWithParts(event.workspace(), name))) {
         if (recoverable) {
           String part = document.name().substring(name.length());
           move(document, DocumentStore.nameAfterDeletion(kind, event.number()) + part);
         } else {
-          forget(document);
+          remove(document);
         }
       }
     }
@@ -93,34 +93,34 @@ public final class DeletedEventDocuments {
   }
 
   /** Ensures that a new event inherits no documents from an earlier event with the same key. */
-  public void makeWay(EventMetadata created) throws InterruptedException {
+  public void clearReusedKey(EventMetadata created) throws InterruptedException {
     // A node that died while it deleted that one has left them.
-    List<EventMetadata> deleted = events.deleted(WorkspaceScope.of(created), created.key());
-    leave(deleted.isEmpty() ? created : deleted.getFirst());
+    List<EventMetadata> deleted = events.findDeleted(WorkspaceScope.of(created), created.key());
+    releaseKey(deleted.isEmpty() ? created : deleted.getFirst());
   }
 
   /** Prepares to purge a deleted event, whose documents may have stayed under its key. */
   public void beforePurge(EventMetadata event) throws InterruptedException {
     CommandDispatcher.catchUp(shards.shards(), CATCH_UP);
     boolean latest =
-        events.deleted(WorkspaceScope.of(event), event.key()).stream()
+        events.findDeleted(WorkspaceScope.of(event), event.key()).stream()
             .limit(1)
             .allMatch(last -> last.number() == event.number());
-    if (latest && shards.having(event.key()) == null) {
-      leave(event);
+    if (latest && shards.shardWithEvent(event.key()) == null) {
+      releaseKey(event);
     }
   }
 
   /** Frees the space of a purged event's documents. */
   public void afterPurge(EventMetadata event) throws InterruptedException {
-    for (StoredDocument document : aside(event.workspace(), event.number())) {
-      forget(document);
+    for (StoredDocument document : retainedDocuments(event.workspace(), event.number())) {
+      remove(document);
     }
   }
 
   /** Moves the documents of an undeleted event back under its key. */
-  public void bringBack(EventMetadata event) throws InterruptedException {
-    for (StoredDocument document : aside(event.workspace(), event.number())) {
+  public void restore(EventMetadata event) throws InterruptedException {
+    for (StoredDocument document : retainedDocuments(event.workspace(), event.number())) {
       String name = document.name().substring(document.name().indexOf('.') + 1);
       int end = name.indexOf('.');
       String kind = end < 0 ? name : name.substring(0, end);
@@ -128,26 +128,27 @@ public final class DeletedEventDocuments {
     }
   }
 
-  private List<StoredDocument> aside(String workspace, int event) {
+  private List<StoredDocument> retainedDocuments(String workspace, int event) {
     return catalogue.read(
-        view -> view.papers(workspace, DocumentStore.DELETED.prefix() + event + "."));
+        view -> view.documents(workspace, DocumentStore.DELETED.prefix() + event + "."));
   }
 
   private void move(StoredDocument document, String name) throws InterruptedException {
     String workspace = document.workspace();
-    if (VersionedFeature.DOCUMENT_RESERVE.isIn(catalogue.read(ShardView::behaviourVersion))) {
-      send(new RenamePaper(workspace, document.name(), PaperCommand.ANY_REVISION, name));
+    if (VersionedFeature.DOCUMENT_RESERVE.isEnabledAt(
+        catalogue.read(ShardView::behaviourVersion))) {
+      submit(new RenamePaper(workspace, document.name(), PaperCommand.ANY_REVISION, name));
     } else {
-      send(new StorePaper(workspace, name, PaperCommand.ANY_REVISION, document.bytes()));
-      forget(document);
+      submit(new StorePaper(workspace, name, PaperCommand.ANY_REVISION, document.bytes()));
+      remove(document);
     }
   }
 
-  private void forget(StoredDocument document) throws InterruptedException {
-    send(new RemovePaper(document.workspace(), document.name(), PaperCommand.ANY_REVISION));
+  private void remove(StoredDocument document) throws InterruptedException {
+    submit(new RemovePaper(document.workspace(), document.name(), PaperCommand.ANY_REVISION));
   }
 
-  private void send(PaperCommand command) throws InterruptedException {
+  private void submit(PaperCommand command) throws InterruptedException {
     try {
       dispatcher.submit(catalogue, Request.unkeyed(command));
     } catch (ProblemException refused) {
@@ -159,11 +160,12 @@ public final class DeletedEventDocuments {
   }
 
   /** Removes the documents of purged events, and completes undeletions that a crash interrupted. */
-  private void tidyUp() throws InterruptedException {
+  private void cleanUpOrphans() throws InterruptedException {
     if (!catalogue.status().leader()) {
       return;
     }
-    List<StoredDocument> all = DocumentMirror.list(catalogue, DocumentStore.DELETED.prefix());
+    List<StoredDocument> all =
+        DocumentMirror.listResident(catalogue, DocumentStore.DELETED.prefix());
     if (all.isEmpty()) {
       return;
     }
@@ -177,9 +179,9 @@ public final class DeletedEventDocuments {
               10);
       String key = keyOf(number);
       if (key == null) {
-        forget(document);
+        remove(document);
       } else if (isRestored(document.workspace(), key, number)) {
-        bringBack(events.find(WorkspaceScope.of(document.workspace()), key));
+        restore(events.find(WorkspaceScope.of(document.workspace()), key));
       }
     }
   }
@@ -191,7 +193,7 @@ public final class DeletedEventDocuments {
 
   /** Returns the key of an event, deleted or not; null if it was purged. */
   private @Nullable String keyOf(int event) {
-    for (Shard shard : shards.ofEvents()) {
+    for (Shard shard : shards.eventShards()) {
       String key =
           shard.read(
               view -> {
@@ -207,6 +209,6 @@ public final class DeletedEventDocuments {
 
   /** A moving event may not be visible on its target shard yet. */
   private void catchUp() {
-    CommandDispatcher.catchUp(shards.ofEvents(), CATCH_UP);
+    CommandDispatcher.catchUp(shards.eventShards(), CATCH_UP);
   }
 }

@@ -35,7 +35,7 @@ public final class DeletionBodies {
       @ApiDoc(value = "The event's start time; absent if not set.", format = "date-time")
           @Nullable String startsAt,
       @ApiDoc("The time zone for displaying the start time.") @Nullable String timeZone) {
-    DeletedEvent of(Show show) {
+    DeletedEvent withStartOf(Show show) {
       return new DeletedEvent(
           event, key, name, keyTaken, deletedAt, until, booked, show.startsAt(), show.timeZone());
     }

@@ -54,7 +54,7 @@ public final class DeletionEndpoints {
   private final ShardRouter shards;
   private final EventDirectory events;
   private final CommandDispatcher dispatcher;
-  private final EventDetailsStore shows;
+  private final EventDetailsStore eventDetails;
   private final DeletedEventDocuments documents;
   private final EventDeleter deleter;
 
@@ -62,13 +62,13 @@ public final class DeletionEndpoints {
       ShardRouter shards,
       EventDirectory events,
       CommandDispatcher dispatcher,
-      EventDetailsStore shows,
+      EventDetailsStore eventDetails,
       DeletedEventDocuments documents,
       TimeSource time) {
     this.shards = shards;
     this.events = events;
     this.dispatcher = dispatcher;
-    this.shows = shows;
+    this.eventDetails = eventDetails;
     this.documents = documents;
     this.time = time;
     this.deleter = new EventDeleter(dispatcher);
@@ -89,31 +89,31 @@ public final class DeletionEndpoints {
             .with(RETURNS_TOKEN)
             .accepting(Deletion.class)
             .returning(204)
-            .handle(this::bringBack),
+            .handle(this::undelete),
         Route.delete(DELETED + "/{event}", EVENT, SECRET)
             .with(RETURNS_TOKEN)
             .returning(204)
-            .handle(this::forget));
+            .handle(this::purge));
   }
 
   private ApiResponse delete(Exchange exchange) throws InterruptedException {
-    boolean over = flag("over", exchange.query("over"), ProblemCode.QUERY_INVALID);
-    boolean strict = flag(STRICT, exchange.header(STRICT), ProblemCode.REQUEST_MALFORMED);
-    return dispatcher.whileMoving(
+    boolean over = parseFlag("over", exchange.query("over"), ProblemCode.QUERY_INVALID);
+    boolean strict = parseFlag(STRICT, exchange.header(STRICT), ProblemCode.REQUEST_MALFORMED);
+    return dispatcher.retryWhileMoving(
         () -> {
           EventMetadata event = events.find(exchange);
-          documents.requireDone(event);
+          documents.requireDeletable(event);
           Reply reply = strict ? deleteUnlessSelling(event, over) : deleter.delete(event, over);
-          documents.leave(event);
-          return CommandDispatcher.stamped(ApiResponse.empty(204), reply);
+          documents.releaseKey(event);
+          return CommandDispatcher.withCausalToken(ApiResponse.empty(204), reply);
         });
   }
 
-  private static boolean flag(String name, @Nullable String value, ProblemCode invalid) {
+  private static boolean parseFlag(String name, @Nullable String value, ProblemCode invalid) {
     if (value != null && !value.equals("true") && !value.equals("false")) {
       throw Problem.of(invalid, "The value of " + name + " must be true or false.")
-          .about(name)
-          .thrown();
+          .withField(name)
+          .toException();
     }
     return "true".equals(value);
   }
@@ -121,14 +121,15 @@ public final class DeletionEndpoints {
   private Reply deleteUnlessSelling(EventMetadata event, boolean over) throws InterruptedException {
     if (over
         && event.shard().read(view -> CommandVersionGuard.hasPaidOrders(view, event.number()))) {
-      requireOver(event);
+      requireEventEnded(event);
     }
-    return send(event, new DeleteEvent(event.number(), over));
+    return submit(event, new DeleteEvent(event.number(), over));
   }
 
   /** Verifies the caller's claim that the event is over, to protect buyers who have paid. */
-  private void requireOver(EventMetadata event) throws InterruptedException {
-    ShowTimeParser parser = ShowTimeParser.of(shows.of(event.workspace(), event.key()).record());
+  private void requireEventEnded(EventMetadata event) throws InterruptedException {
+    ShowTimeParser parser =
+        ShowTimeParser.of(eventDetails.get(event.workspace(), event.key()).record());
     Instant end = parser.ends() == null ? parser.starts() : parser.ends();
     if (end == null) {
       return;
@@ -140,36 +141,38 @@ public final class DeletionEndpoints {
                       .formatted(event.key(), end)
                   + " take place, cancel it, which refunds the buyers. If only its date is wrong,"
                   + " correct that first.")
-          .thrown();
+          .toException();
     }
     // The event is over, even if nobody ended its sale.
-    deleter.pause(event);
+    deleter.pauseSale(event);
   }
 
-  private Reply send(EventMetadata event, EventCommand command) throws InterruptedException {
+  private Reply submit(EventMetadata event, EventCommand command) throws InterruptedException {
     return dispatcher.submit(event, Request.unkeyed(command));
   }
 
   private ApiResponse list(Exchange exchange) {
     String workspace = exchange.credential().workspace();
     List<DeletedEvent> found = new ArrayList<>();
-    for (Shard shard : shards.ofEvents()) {
+    for (Shard shard : shards.eventShards()) {
       shard
-          .read(view -> deleted(view, workspace))
-          .forEach((number, event) -> found.add(event.of(shows.ofDeleted(workspace, number))));
+          .read(view -> deletedEvents(view, workspace))
+          .forEach(
+              (number, event) ->
+                  found.add(event.withStartOf(eventDetails.getDeleted(workspace, number))));
     }
     found.sort(Comparator.comparing(DeletedEvent::deletedAt).reversed());
     return ApiResponse.json(200, new DeletedEvents(found));
   }
 
-  private static Map<Integer, DeletedEvent> deleted(ShardView view, String workspace) {
+  private static Map<Integer, DeletedEvent> deletedEvents(ShardView view, String workspace) {
     return view.deletedEvents().stream()
         .filter(event -> event.workspace().equals(workspace))
         .filter(event -> view.group(event.group()).state() == GroupState.ACTIVE)
-        .collect(Collectors.toMap(EventView::event, event -> document(view, event)));
+        .collect(Collectors.toMap(EventView::event, event -> toDeletedEvent(view, event)));
   }
 
-  private static DeletedEvent document(ShardView view, EventView event) {
+  private static DeletedEvent toDeletedEvent(ShardView view, EventView event) {
     long left = event.deletion().untilLogMillis() - view.logMillis();
     return new DeletedEvent(
         EventDirectory.nameOfDeleted(event.key(), event.event()),
@@ -183,13 +186,13 @@ public final class DeletionEndpoints {
         null);
   }
 
-  private ApiResponse bringBack(Exchange exchange) throws InterruptedException {
+  private ApiResponse undelete(Exchange exchange) throws InterruptedException {
     boolean stays = exchange.body(Deletion.class).deleted();
-    return dispatcher.whileMoving(
+    return dispatcher.retryWhileMoving(
         () -> {
-          EventMetadata event = find(exchange);
+          EventMetadata event = findDeleted(exchange);
           if (event != null && stays) {
-            return CommandDispatcher.stamped(
+            return CommandDispatcher.withCausalToken(
                 ApiResponse.empty(204), event.shard().status().token());
           }
           if (event == null) {
@@ -197,35 +200,36 @@ public final class DeletionEndpoints {
             EventMetadata back =
                 events.find(
                     WorkspaceScope.of(exchange), EventDirectory.keyOf(exchange.param("event")));
-            if (!EventDirectory.isNamed(exchange.param("event"), back.key(), back.number())) {
-              throw Problems.eventUnknown(exchange.param("event")).thrown();
+            if (!EventDirectory.matchesName(exchange.param("event"), back.key(), back.number())) {
+              throw Problems.eventUnknown(exchange.param("event")).toException();
             }
-            return CommandDispatcher.stamped(ApiResponse.empty(204), back.shard().status().token());
+            return CommandDispatcher.withCausalToken(
+                ApiResponse.empty(204), back.shard().status().token());
           }
-          Reply reply = send(event, new BringEventBack(event.number()));
-          documents.bringBack(event);
-          return CommandDispatcher.stamped(ApiResponse.empty(204), reply);
+          Reply reply = submit(event, new BringEventBack(event.number()));
+          documents.restore(event);
+          return CommandDispatcher.withCausalToken(ApiResponse.empty(204), reply);
         });
   }
 
-  private ApiResponse forget(Exchange exchange) throws InterruptedException {
-    return dispatcher.whileMoving(
+  private ApiResponse purge(Exchange exchange) throws InterruptedException {
+    return dispatcher.retryWhileMoving(
         () -> {
-          EventMetadata event = find(exchange);
+          EventMetadata event = findDeleted(exchange);
           if (event == null) {
-            throw Problems.eventUnknown(exchange.param("event")).thrown();
+            throw Problems.eventUnknown(exchange.param("event")).toException();
           }
           documents.beforePurge(event);
-          Reply reply = send(event, new ForgetEvent(event.number()));
+          Reply reply = submit(event, new ForgetEvent(event.number()));
           documents.afterPurge(event);
-          return CommandDispatcher.stamped(ApiResponse.empty(204), reply);
+          return CommandDispatcher.withCausalToken(ApiResponse.empty(204), reply);
         });
   }
 
   /** The deleted event that a path names; null when there is none. */
-  private @Nullable EventMetadata find(Exchange exchange) {
+  private @Nullable EventMetadata findDeleted(Exchange exchange) {
     List<EventMetadata> deleted =
-        events.deleted(WorkspaceScope.of(exchange), exchange.param("event"));
+        events.findDeleted(WorkspaceScope.of(exchange), exchange.param("event"));
     return deleted.isEmpty() ? null : deleted.getFirst();
   }
 }

@@ -23,7 +23,7 @@ record DocumentQuota(DataKinds kinds) implements CommandDispatcher.BeforeCommand
   private static final int RESERVED_DOCUMENTS = 10_000;
 
   @Override
-  public @Nullable Refused before(Shard shard, Command command) {
+  public @Nullable Refused intercept(Shard shard, Command command) {
     if (!(command instanceof StorePaper store)
         || kinds.quotaOf(store.name()) == QuotaClass.ESSENTIAL) {
       return null;
@@ -36,10 +36,11 @@ record DocumentQuota(DataKinds kinds) implements CommandDispatcher.BeforeCommand
 
   private static boolean fits(ShardView view, StorePaper store, boolean bulky) {
     ShardView.Usage usage = view.indexes().usage();
-    StoredDocument before = view.paper(store.workspace(), store.name());
+    StoredDocument before = view.document(store.workspace(), store.name());
     int growth = store.bytes().length() - (before == null ? 0 : before.bytes().length());
     // Bulky documents stop at the limit that the whole store had before version 18.
-    long maxBytes = bulky ? Limits.ALL_PAPER_BYTES : Limits.ALL_DOCUMENT_BYTES - RESERVED_BYTES;
+    long maxBytes =
+        bulky ? Limits.LEGACY_ALL_DOCUMENT_BYTES : Limits.ALL_DOCUMENT_BYTES - RESERVED_BYTES;
     return (growth <= 0 || usage.documentBytes() + growth <= maxBytes)
         && (before != null || usage.documents() < Limits.DOCUMENTS - RESERVED_DOCUMENTS);
   }

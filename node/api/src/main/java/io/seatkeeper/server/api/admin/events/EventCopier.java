@@ -69,12 +69,12 @@ public final class EventCopier {
   private static final String DATE = "\\d{4}-\\d{2}-\\d{2}(-\\d{4})?";
 
   /** The maximum number of steps per date: enough for two million modified objects. */
-  private static final int STEPS_A_DATE = 20_000;
+  private static final int MAX_STEPS_PER_DATE = 20_000;
 
   private final EventShardAssigner assigner;
   private final CommandDispatcher dispatcher;
   private final SetupListener setups;
-  private final EventDetailsStore shows;
+  private final EventDetailsStore eventDetails;
   private final PromoCodeStore codes;
   private final TaxStore taxes;
   private final List<DocumentStore<?>> copiedUnchanged;
@@ -83,7 +83,7 @@ public final class EventCopier {
       EventShardAssigner assigner,
       CommandDispatcher dispatcher,
       SetupListener setups,
-      EventDetailsStore shows,
+      EventDetailsStore eventDetails,
       PromoCodeStore codes,
       TaxStore taxes,
       DocumentStores stores,
@@ -91,7 +91,7 @@ public final class EventCopier {
     this.assigner = assigner;
     this.dispatcher = dispatcher;
     this.setups = setups;
-    this.shows = shows;
+    this.eventDetails = eventDetails;
     this.codes = codes;
     this.taxes = taxes;
     this.copiedUnchanged =
@@ -121,10 +121,10 @@ public final class EventCopier {
           event.settings(),
           event.prices(),
           event.sale(),
-          changes(event));
+          objectUpdates(event));
     }
 
-    Original movedBy(UnaryOperator<@Nullable String> moved) {
+    Original withShiftedTiers(UnaryOperator<@Nullable String> moved) {
       List<TicketType> types =
           prices.ticketTypes().stream()
               .map(
@@ -134,8 +134,8 @@ public final class EventCopier {
                           type.name(),
                           new Tier(
                               type.tier().quantity(),
-                              moved(type.tier().fromWallMillis(), moved),
-                              moved(type.tier().untilWallMillis(), moved),
+                              shiftTime(type.tier().fromWallMillis(), moved),
+                              shiftTime(type.tier().untilWallMillis(), moved),
                               type.tier().after())))
               .toList();
       return new Original(
@@ -150,7 +150,7 @@ public final class EventCopier {
           updates);
     }
 
-    private static long moved(long wallMillis, UnaryOperator<@Nullable String> moved) {
+    private static long shiftTime(long wallMillis, UnaryOperator<@Nullable String> moved) {
       String time =
           wallMillis == 0 ? null : moved.apply(Instant.ofEpochMilli(wallMillis).toString());
       return time == null ? 0 : Instant.parse(time).toEpochMilli();
@@ -162,14 +162,14 @@ public final class EventCopier {
     }
 
     /** The organiser's changes to objects since the event was created. */
-    private static List<ObjectUpdate> changes(EventView event) {
+    private static List<ObjectUpdate> objectUpdates(EventView event) {
       List<ObjectUpdate> updates = new ArrayList<>();
       for (int object = 0; object < event.venue().objectCount(); object++) {
         Boolean forSale = event.forSale(object) ? null : Boolean.FALSE;
         String reason = event.blockReason(object).isEmpty() ? null : event.blockReason(object);
         String channel = event.channel(object).isEmpty() ? null : event.channel(object);
         List<ChannelCapacity> parts =
-            event.venue().areaOf(object) < 0 ? null : parts(event.allotments(object));
+            event.venue().areaOf(object) < 0 ? null : channelCapacities(event.allotments(object));
         if (forSale != null || reason != null || channel != null || parts != null) {
           updates.add(new ObjectUpdate(object, forSale, reason, channel, parts, null));
         }
@@ -177,7 +177,8 @@ public final class EventCopier {
       return updates;
     }
 
-    private static @Nullable List<ChannelCapacity> parts(List<AllotmentView> allotments) {
+    private static @Nullable List<ChannelCapacity> channelCapacities(
+        List<AllotmentView> allotments) {
       return allotments.size() < 2
           ? null
           : allotments.stream()
@@ -203,33 +204,34 @@ public final class EventCopier {
                   return seen == null ? null : Original.of(seen);
                 });
     if (original == null) {
-      throw Problems.eventUnknown(event.key()).thrown();
+      throw Problems.eventUnknown(event.key()).toException();
     }
-    ShowTimeParser parser = ShowTimeParser.of(shows.of(event.workspace(), event.key()).record());
+    ShowTimeParser parser =
+        ShowTimeParser.of(eventDetails.get(event.workspace(), event.key()).record());
     boolean sameSale = Boolean.TRUE.equals(wanted.sameSale());
     String base =
         Boolean.TRUE.equals(wanted.sameGroup())
-            ? baseInGroup(event.key())
+            ? keyPrefixInGroup(event.key())
             : event.key().replaceFirst("-" + DATE + "$", "") + "-";
-    Map<String, Instant> dates = keys(wanted.dates(), base, parser.zone());
+    Map<String, Instant> dates = datesByKey(wanted.dates(), base, parser.zone());
     List<CopiedEvent> copies = new ArrayList<>();
     for (Map.Entry<String, Instant> date : dates.entrySet()) {
-      int firstStep = copies.size() * STEPS_A_DATE;
-      Steps steps = new Steps(exchange, EventDirectory.groupOf(date.getKey()), firstStep);
+      int firstStep = copies.size() * MAX_STEPS_PER_DATE;
+      StepSender steps = new StepSender(exchange, EventDirectory.groupOf(date.getKey()), firstStep);
       EventPromoCodes coded =
-          codes.of(event).forCopy(sameSale, time -> parser.moved(time, date.getValue()));
+          codes.get(event).forCopy(sameSale, time -> parser.shiftToStart(time, date.getValue()));
       int number =
-          make(
+          createCopy(
               steps,
-              original.movedBy(time -> parser.moved(time, date.getValue())),
+              original.withShiftedTiers(time -> parser.shiftToStart(time, date.getValue())),
               date.getKey(),
               coded,
               sameSale && original.isSelling());
       for (DocumentStore<?> store : copiedUnchanged) {
         store.copy(event.workspace(), event.key(), date.getKey());
       }
-      shows.copyToDate(event, date.getKey(), date.getValue());
-      taxes.hand(event.workspace(), event.number(), event.workspace(), number);
+      eventDetails.copyToDate(event, date.getKey(), date.getValue());
+      taxes.copyTaxes(event.workspace(), event.number(), event.workspace(), number);
       copies.add(new CopiedEvent(date.getKey(), date.getValue().toString()));
     }
     return new Copied(copies);
@@ -242,38 +244,38 @@ public final class EventCopier {
    * @param known the draft's number if an earlier attempt created it; otherwise 0
    * @return the draft's number
    */
-  public int remake(Shard shard, int deleted, String workspace, int known)
+  public int recreateAsDraft(Shard shard, int deleted, String workspace, int known)
       throws InterruptedException {
     Original original =
         shard.read(view -> Original.of(Objects.requireNonNull(view.event(deleted))));
-    EventShardAssigner.Place place =
-        assigner.prepare(workspace, original.key, original.chart, original.chartVersion);
-    IdempotentCommandSender steps = assigner.asker();
-    int number = known == 0 ? create(steps, place, original, workspace, original.key) : known;
-    furnish(steps, place.shard(), original, number);
+    EventShardAssigner.EventPlacement place =
+        assigner.assignAndProvision(workspace, original.key, original.chart, original.chartVersion);
+    IdempotentCommandSender steps = assigner.commandSender();
+    int number = known == 0 ? createDraft(steps, place, original, workspace, original.key) : known;
+    copyPricesAndObjects(steps, place.shard(), original, number);
     return number;
   }
 
   /** Returns the key without date suffixes, which all dates of a run share. */
-  static String runOf(String key) {
+  static String keyWithoutDate(String key) {
     return key.replaceFirst("([.-]" + DATE + ")+$", "");
   }
 
   /** The key prefix for additional dates in the event's placement group. */
-  private static String baseInGroup(String key) {
+  private static String keyPrefixInGroup(String key) {
     String group = EventDirectory.groupOf(key);
-    String run = runOf(key);
+    String run = keyWithoutDate(key);
     return run.length() > group.length() ? run + "-" : group + ".";
   }
 
   /** Maps the new events' keys to their start times. A second key for a day includes the time. */
-  private static Map<String, Instant> keys(List<CopyDate> dates, String base, ZoneId zone) {
+  private static Map<String, Instant> datesByKey(List<CopyDate> dates, String base, ZoneId zone) {
     Map<String, Instant> keys = new LinkedHashMap<>();
     for (int at = 0; at < dates.size(); at++) {
       CopyDate date = dates.get(at);
       Instant starts =
           Instant.ofEpochMilli(
-              SaleScheduleBuilder.millis(date.startsAt(), "/dates/" + at + "/startsAt"));
+              SaleScheduleBuilder.parseMillis(date.startsAt(), "/dates/" + at + "/startsAt"));
       String day = base + DAY.format(starts.atZone(zone));
       String key = date.key() != null ? date.key() : day;
       if (date.key() == null && keys.containsKey(day)) {
@@ -287,53 +289,53 @@ public final class EventCopier {
   }
 
   /** Submits the commands that create one event, each with its own idempotency key. */
-  private final class Steps implements IdempotentCommandSender {
+  private final class StepSender implements IdempotentCommandSender {
     private final Exchange exchange;
     private final String group;
     private int next;
 
-    Steps(Exchange exchange, String group, int first) {
+    StepSender(Exchange exchange, String group, int first) {
       this.exchange = exchange;
       this.group = group;
       this.next = first;
     }
 
     @Override
-    public Reply ask(Shard shard, Command command) throws InterruptedException {
+    public Reply send(Shard shard, Command command) throws InterruptedException {
       Reply reply =
           dispatcher.submit(
               shard, new Request(command, exchange.keys().requestKey(group, null, next++)));
-      setups.carriedOut(command);
+      setups.onApplied(command);
       return reply;
     }
   }
 
-  private int make(
-      Steps steps, Original original, String key, EventPromoCodes coded, boolean sameSale)
+  private int createCopy(
+      StepSender steps, Original original, String key, EventPromoCodes coded, boolean sameSale)
       throws InterruptedException {
-    EventShardAssigner.Place place =
-        assigner.prepare(original.workspace, key, original.chart, original.chartVersion);
+    EventShardAssigner.EventPlacement place =
+        assigner.assignAndProvision(original.workspace, key, original.chart, original.chartVersion);
     Shard shard = place.shard();
-    int number = create(steps, place, original, original.workspace, key);
+    int number = createDraft(steps, place, original, original.workspace, key);
     if (!coded.equals(EventPromoCodes.NONE)) {
       // Codes precede prices, so that members' prices are never public.
-      codes.change(
+      codes.update(
           original.workspace, key, kept -> kept.equals(EventPromoCodes.NONE) ? coded : kept);
     }
-    furnish(steps, shard, original, number);
+    copyPricesAndObjects(steps, shard, original, number);
     SaleSchedule schedule = original.sale.schedule();
     if (sameSale && !schedule.equals(SaleSchedule.NONE)) {
-      steps.ask(shard, new ScheduleSale(number, schedule));
+      steps.send(shard, new ScheduleSale(number, schedule));
     }
     if (sameSale && original.sale.state() == SaleState.ON_SALE) {
-      steps.ask(shard, new SetSaleState(number, SaleState.ON_SALE));
+      steps.send(shard, new SetSaleState(number, SaleState.ON_SALE));
     }
     return number;
   }
 
-  private static int create(
+  private static int createDraft(
       IdempotentCommandSender steps,
-      EventShardAssigner.Place place,
+      EventShardAssigner.EventPlacement place,
       Original original,
       String workspace,
       String key)
@@ -347,18 +349,18 @@ public final class EventCopier {
             place.chartVersion(),
             original.settings,
             true);
-    return ((EventCreated) steps.ask(place.shard(), create).outcome()).event();
+    return ((EventCreated) steps.send(place.shard(), create).outcome()).event();
   }
 
-  private static void furnish(
+  private static void copyPricesAndObjects(
       IdempotentCommandSender steps, Shard shard, Original original, int number)
       throws InterruptedException {
     if (!original.prices.equals(Prices.FREE)) {
-      steps.ask(shard, new SetPrices(number, original.prices));
+      steps.send(shard, new SetPrices(number, original.prices));
     }
     for (int from = 0; from < original.updates.size(); from += Limits.OBJECTS_PER_COMMAND) {
       int to = Math.min(from + Limits.OBJECTS_PER_COMMAND, original.updates.size());
-      steps.ask(shard, new UpdateObjects(number, original.updates.subList(from, to)));
+      steps.send(shard, new UpdateObjects(number, original.updates.subList(from, to)));
     }
   }
 }

@@ -39,65 +39,67 @@ public final class EventDeleter {
   public Reply delete(EventMetadata event, boolean over) throws InterruptedException {
     DeleteEvent delete = new DeleteEvent(event.number(), over);
     try {
-      return send(event, delete);
+      return submit(event, delete);
     } catch (ProblemException refused) {
       if (!refused.problem().is(Rejection.EVENT_SELLS)
           && !refused.problem().is(Rejection.PLACES_HELD)) {
         throw refused;
       }
     }
-    pause(event);
+    pauseSale(event);
     // A released offer would count as declined, and the list would hold its places again.
-    if (event.shard().read(view -> hasOpenList(view.event(event.number())))) {
-      send(event, new WaitingListCommand.SetWaitingList(event.number(), Mode.CLOSED));
+    if (event.shard().read(view -> hasOpenWaitingList(view.event(event.number())))) {
+      submit(event, new WaitingListCommand.SetWaitingList(event.number(), Mode.CLOSED));
     }
-    for (ReleaseObjects release : event.shard().read(view -> holds(view.event(event.number())))) {
+    for (ReleaseObjects release :
+        event.shard().read(view -> holdReleases(view.event(event.number())))) {
       // A refusal means that the hold has ended meanwhile.
       var _ = allowRejection(() -> dispatcher.submit(event, _ -> Request.unkeyed(release)));
     }
-    return send(event, delete);
+    return submit(event, delete);
   }
 
   /** Pauses the sale if it is open or scheduled. Unlike a closed sale, it can be resumed. */
-  public void pause(EventMetadata event) throws InterruptedException {
-    if (event.shard().read(view -> sells(view.event(event.number())))) {
-      send(event, new SetSaleState(event.number(), SaleState.PAUSED));
+  public void pauseSale(EventMetadata event) throws InterruptedException {
+    if (event.shard().read(view -> isSelling(view.event(event.number())))) {
+      submit(event, new SetSaleState(event.number(), SaleState.PAUSED));
     }
   }
 
-  private static boolean hasOpenList(@Nullable EventView event) {
+  private static boolean hasOpenWaitingList(@Nullable EventView event) {
     return event != null && event.waitingList().header().mode() != Mode.CLOSED;
   }
 
-  private static boolean sells(@Nullable EventView event) {
+  private static boolean isSelling(@Nullable EventView event) {
     return event != null
         && (event.sale().state() == SaleState.ON_SALE
             || event.sale().state() == SaleState.SCHEDULED);
   }
 
-  private static List<ReleaseObjects> holds(@Nullable EventView event) {
+  private static List<ReleaseObjects> holdReleases(@Nullable EventView event) {
     List<ReleaseObjects> releases = new ArrayList<>();
     for (int object = 0; event != null && object < event.venue().objectCount(); object++) {
       if (event.venue().areaOf(object) >= 0) {
         for (AreaShareView share : event.areaShares(object)) {
           if (share.token() != 0) {
-            releases.add(release(event, share.token(), object, share.quantity()));
+            releases.add(releaseCommand(event, share.token(), object, share.quantity()));
           }
         }
       } else if (event.token(object) != 0) {
-        releases.add(release(event, event.token(object), object, 1));
+        releases.add(releaseCommand(event, event.token(object), object, 1));
       }
     }
     return releases;
   }
 
-  private static ReleaseObjects release(EventView event, long token, int object, int quantity) {
+  private static ReleaseObjects releaseCommand(
+      EventView event, long token, int object, int quantity) {
     Selection selection =
         Selection.withQuantities(event.event(), new int[] {object}, new int[] {quantity});
     return new ReleaseObjects(token, "", List.of(selection));
   }
 
-  private Reply send(EventMetadata event, Command command) throws InterruptedException {
+  private Reply submit(EventMetadata event, Command command) throws InterruptedException {
     return dispatcher.submit(event, Request.unkeyed(command));
   }
 }

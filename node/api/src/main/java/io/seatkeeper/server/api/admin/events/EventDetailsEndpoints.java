@@ -11,7 +11,7 @@ import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentEndpoint;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
 import io.seatkeeper.server.api.inventory.salesrules.OnlineSaleGate;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationBodies.CalledOff;
@@ -46,11 +46,11 @@ public final class EventDetailsEndpoints {
   private final TimeSource time;
   private final ResalePolicy resale;
   private final EventDirectory events;
-  private final EventDetailsStore book;
-  private final EventCancellationStore calledOff;
+  private final EventDetailsStore eventDetails;
+  private final EventCancellationStore cancellations;
   private final PictureStore pictures;
   private final OrganiserProfileStore profiles;
-  private final EventListingCache board;
+  private final EventListingCache listings;
   private final EventCopier copier;
   private final DocumentStore<CheckoutSettings> checkoutSettings;
   private final OnlineSaleGate onlineSale;
@@ -58,11 +58,11 @@ public final class EventDetailsEndpoints {
 
   EventDetailsEndpoints(
       EventDirectory events,
-      EventDetailsStore book,
-      EventCancellationStore calledOff,
+      EventDetailsStore eventDetails,
+      EventCancellationStore cancellations,
       PictureStore pictures,
       OrganiserProfileStore profiles,
-      EventListingCache board,
+      EventListingCache listings,
       DocumentStore<CheckoutSettings> checkoutSettings,
       OnlineSaleGate onlineSale,
       SellerEndpoints sellers,
@@ -70,11 +70,11 @@ public final class EventDetailsEndpoints {
       ResalePolicy resale,
       TimeSource time) {
     this.events = events;
-    this.book = book;
-    this.calledOff = calledOff;
+    this.eventDetails = eventDetails;
+    this.cancellations = cancellations;
     this.pictures = pictures;
     this.profiles = profiles;
-    this.board = board;
+    this.listings = listings;
     this.checkoutSettings = checkoutSettings;
     this.onlineSale = onlineSale;
     this.sellers = sellers;
@@ -86,21 +86,26 @@ public final class EventDetailsEndpoints {
   public List<Route> routes() {
     List<Route> routes =
         new ArrayList<>(
-            new DocumentEndpoint<>(events, book.papers(), this::checked, this::shown, time)
+            new DocumentEndpoint<>(
+                    events,
+                    eventDetails.documents(),
+                    this::validateAndNormalise,
+                    this::detailsResponse,
+                    time)
                 .routes("/v1/events/{event}/show", RouteAccess.OPEN, KeptShow.class));
     routes.add(
         Route.post("/v1/events/{event}/copies", EVENT, SECRET)
             .accepting(Copies.class)
             .returning(201, Copied.class)
-            .handle(this::copy));
+            .handle(this::copyToDates));
     return routes;
   }
 
-  private Show checked(EventMetadata metadata, Show typed) {
+  private Show validateAndNormalise(EventMetadata metadata, Show typed) {
     ShowTimeParser.of(typed);
-    check(typed);
-    Show show = OffsetTimeZone.told(typed, zoneOfSale(metadata));
-    if (show.picture() != null && !pictures.has(metadata.workspace(), show.picture())) {
+    validateWebsiteAndCountry(typed);
+    Show show = OffsetTimeZone.withInferredZone(typed, zoneOfSale(metadata));
+    if (show.picture() != null && !pictures.contains(metadata.workspace(), show.picture())) {
       throw Problems.invalidValue(
           "/picture", "There is no such picture. Upload it with POST /v1/pictures first.");
     }
@@ -117,16 +122,17 @@ public final class EventDetailsEndpoints {
             });
   }
 
-  private static void check(Show show) {
+  private static void validateWebsiteAndCountry(Show show) {
     String website = show.website();
-    if (website != null && !website.isEmpty() && !UrlInput.isPage(website)) {
+    if (website != null && !website.isEmpty() && !UrlInput.isWebUrl(website)) {
       throw Problems.invalidValue("/website", "Enter the full URL, starting with https://.");
     }
     OrganiserProfileStore.checkCountry(
         show.place() == null ? null : show.place().country(), "/place/country");
   }
 
-  private ApiResponse shown(Exchange exchange, EventMetadata metadata, Kept<Show> kept) {
+  private ApiResponse detailsResponse(
+      Exchange exchange, EventMetadata metadata, Versioned<Show> kept) {
     String name =
         metadata
             .shard()
@@ -135,43 +141,45 @@ public final class EventDetailsEndpoints {
                   EventView seen = view.event(metadata.number());
                   return seen == null ? null : seen.name();
                 });
-    Letterhead house = profiles.letterhead(metadata.workspace());
-    Seller seller = sellers.of(metadata.workspace());
+    Letterhead letterhead = profiles.letterhead(metadata.workspace());
+    Seller seller = sellers.sellerOf(metadata.workspace());
     boolean ticketList =
         Boolean.TRUE.equals(
-            checkoutSettings.of(metadata.workspace(), metadata.key()).record().ticketList());
-    List<FurtherDate> others = board.otherDates(metadata.key(), nameOf(metadata, name));
+            checkoutSettings.get(metadata.workspace(), metadata.key()).record().ticketList());
+    List<FurtherDate> others = listings.otherDates(metadata.key(), requireName(metadata, name));
     return ApiResponse.json(
         200,
         new KeptShow(
             metadata.key(),
-            nameOf(metadata, name),
+            requireName(metadata, name),
             kept.revision(),
             kept.record(),
-            note(metadata),
-            house.name().isEmpty() ? null : house.name(),
-            house.logo().isEmpty() ? null : house.logo(),
+            cancellationNote(metadata),
+            letterhead.name().isEmpty() ? null : letterhead.name(),
+            letterhead.logo().isEmpty() ? null : letterhead.logo(),
             others.isEmpty() ? null : others,
             seller.equals(Seller.NONE) ? null : seller,
             ticketList ? Boolean.TRUE : null,
             onlineSale.isClosed(metadata) ? Boolean.TRUE : null,
-            resale.of(metadata).mode() == WaitingListCommand.Mode.CLOSED ? null : Boolean.TRUE));
+            resale.currentSettings(metadata).mode() == WaitingListCommand.Mode.CLOSED
+                ? null
+                : Boolean.TRUE));
   }
 
   /** The organiser's message to buyers; null unless the event is cancelled. */
-  private @Nullable String note(EventMetadata metadata) {
-    CalledOff said = calledOff.of(metadata.workspace(), metadata.key());
-    return said == null ? null : said.note();
+  private @Nullable String cancellationNote(EventMetadata metadata) {
+    CalledOff cancellation = cancellations.find(metadata.workspace(), metadata.key());
+    return cancellation == null ? null : cancellation.note();
   }
 
-  private static String nameOf(EventMetadata metadata, @Nullable String name) {
+  private static String requireName(EventMetadata metadata, @Nullable String name) {
     if (name == null) {
-      throw Problems.eventUnknown(metadata.key()).thrown();
+      throw Problems.eventUnknown(metadata.key()).toException();
     }
     return name;
   }
 
-  private ApiResponse copy(Exchange exchange) throws InterruptedException {
+  private ApiResponse copyToDates(Exchange exchange) throws InterruptedException {
     Copies body = exchange.body(Copies.class);
     EventMetadata metadata = events.find(exchange);
     return ApiResponse.json(201, copier.copy(exchange, metadata, body));

@@ -61,7 +61,7 @@ public final class EventEndpoints {
   private final SetupListener setups;
   private final DoubleSaleDetector detector;
   private final DeletedEventDocuments documents;
-  private final DocumentStore<AskedOfBuyers> asked;
+  private final DocumentStore<AskedOfBuyers> requiredDetails;
   private final EventDetailsStore eventDetails;
   private final EventCancellationStore cancellations;
 
@@ -72,7 +72,7 @@ public final class EventEndpoints {
       SetupListener setups,
       DoubleSaleDetector detector,
       DeletedEventDocuments documents,
-      DocumentStore<AskedOfBuyers> asked,
+      DocumentStore<AskedOfBuyers> requiredDetails,
       EventDetailsStore eventDetails,
       EventCancellationStore cancellations) {
     this.shards = shards;
@@ -81,7 +81,7 @@ public final class EventEndpoints {
     this.setups = setups;
     this.detector = detector;
     this.documents = documents;
-    this.asked = asked;
+    this.requiredDetails = requiredDetails;
     this.eventDetails = eventDetails;
     this.cancellations = cancellations;
     this.assigner = new EventShardAssigner(shards, events, dispatcher, setups);
@@ -114,16 +114,16 @@ public final class EventEndpoints {
               + " digits, _ and -, and begins with a letter or digit.");
     }
     EventSettings settings =
-        EventRequests.Settings.change(body.settings()).appliedTo(EventSettings.DEFAULT);
+        EventRequests.Settings.toSettingsChange(body.settings()).appliedTo(EventSettings.DEFAULT);
     String group = EventDirectory.groupOf(body.key());
-    return dispatcher.whileMoving(() -> create(exchange, body, group, settings));
+    return dispatcher.retryWhileMoving(() -> create(exchange, body, group, settings));
   }
 
   private ApiResponse create(
       Exchange exchange, EventRequests.NewEvent body, String group, EventSettings settings)
       throws InterruptedException {
-    EventShardAssigner.Place place =
-        assigner.prepare(
+    EventShardAssigner.EventPlacement place =
+        assigner.assignAndProvision(
             exchange.credential().workspace(),
             body.key(),
             body.chart(),
@@ -140,34 +140,37 @@ public final class EventEndpoints {
     Shard shard = place.shard();
     Reply reply =
         dispatcher.submit(shard, new Request(command, exchange.keys().requestKey(group, null)));
-    setups.carriedOut(command);
+    setups.onApplied(command);
     if (!reply.repeated()) {
-      documents.makeWay(events.find(WorkspaceScope.of(exchange), body.key()));
+      documents.clearReusedKey(events.find(WorkspaceScope.of(exchange), body.key()));
     }
     String workspace = exchange.credential().workspace();
-    if (!reply.repeated() || asked.of(workspace, body.key()).revision() == 0) {
-      ask(workspace, body.key(), body.settings());
+    if (!reply.repeated() || requiredDetails.get(workspace, body.key()).revision() == 0) {
+      storeRequiredDetails(workspace, body.key(), body.settings());
     }
     int number = ((EventCreated) reply.outcome()).event();
     Event event =
-        described(seen(shard, number, body.key()), workspace, exchange.credential().mode());
-    return CommandDispatcher.stamped(ApiResponse.json(201, event), reply);
+        toResponse(
+            readSnapshot(shard, number, body.key()), workspace, exchange.credential().mode());
+    return CommandDispatcher.withCausalToken(ApiResponse.json(201, event), reply);
   }
 
   /** An event of a key's workspace; empty if it is gone. */
   Optional<Event> describe(Credential caller, String key) {
     WorkspaceScope scope = WorkspaceScope.of(caller);
     // A moving event is briefly on two shards; the target has the higher version.
-    return shards.ofEvents().stream()
-        .flatMap(shard -> Stream.ofNullable(shard.read(view -> Seen.of(scope.event(view, key)))))
-        .reduce(Seen::later)
-        .map(seen -> described(seen, caller.workspace(), caller.mode()));
+    return shards.eventShards().stream()
+        .flatMap(
+            shard ->
+                Stream.ofNullable(shard.read(view -> EventSnapshot.of(scope.findEvent(view, key)))))
+        .reduce(EventSnapshot::newerOf)
+        .map(snapshot -> toResponse(snapshot, caller.workspace(), caller.mode()));
   }
 
   private ApiResponse read(Exchange exchange) {
     EventMetadata event = events.find(exchange);
-    Seen seen = seen(event.shard(), event.number(), event.key());
-    return ApiResponse.json(200, described(seen, event.workspace(), event.mode()));
+    EventSnapshot snapshot = readSnapshot(event.shard(), event.number(), event.key());
+    return ApiResponse.json(200, toResponse(snapshot, event.workspace(), event.mode()));
   }
 
   private ApiResponse update(Exchange exchange) throws InterruptedException {
@@ -183,7 +186,7 @@ public final class EventEndpoints {
           "The chart must be changed in a separate request. Send name and settings in another"
               + " one.");
     }
-    return dispatcher.whileMoving(() -> update(exchange, body));
+    return dispatcher.retryWhileMoving(() -> update(exchange, body));
   }
 
   private ApiResponse update(Exchange exchange, EventRequests.EventPatch body)
@@ -192,47 +195,49 @@ public final class EventEndpoints {
     Shard shard = event.shard();
     UpdateEvent command =
         new UpdateEvent(
-            event.number(), body.name(), EventRequests.Settings.change(body.settings()));
+            event.number(), body.name(), EventRequests.Settings.toSettingsChange(body.settings()));
     Reply reply =
         body.chartVersion() != null
-            ? updater.change(
+            ? updater.switchVersion(
                 exchange.keys().requestKey(event.group(), null), event, body.chartVersion())
             : dispatcher.submit(
                 event, new Request(command, exchange.keys().requestKey(event.group(), null)));
-    ask(event.workspace(), event.key(), body.settings());
+    storeRequiredDetails(event.workspace(), event.key(), body.settings());
     Event updated =
-        described(seen(shard, event.number(), event.key()), event.workspace(), event.mode());
-    return CommandDispatcher.stamped(ApiResponse.json(200, updated), reply);
+        toResponse(
+            readSnapshot(shard, event.number(), event.key()), event.workspace(), event.mode());
+    return CommandDispatcher.withCausalToken(ApiResponse.json(200, updated), reply);
   }
 
   /** Stores the details that the event's page requires of buyers. The engine does not need them. */
-  private void ask(String workspace, String key, EventRequests.@Nullable Settings wanted)
+  private void storeRequiredDetails(
+      String workspace, String key, EventRequests.@Nullable Settings wanted)
       throws InterruptedException {
     if (wanted != null && wanted.mailOptional() != null) {
       AskedOfBuyers asks = new AskedOfBuyers(wanted.mailOptional());
-      asked.store(workspace, key, PaperCommand.ANY_REVISION, asks);
+      requiredDetails.store(workspace, key, PaperCommand.ANY_REVISION, asks);
     }
   }
 
-  private Event described(Seen seen, String workspace, Mode mode) {
-    return seen.described(
+  private Event toResponse(EventSnapshot snapshot, String workspace, Mode mode) {
+    return snapshot.toResponse(
         mode,
         detector,
-        asked.of(workspace, seen.key()).record(),
-        ShowTimeParser.of(eventDetails.of(workspace, seen.key()).record()),
-        cancellations.of(workspace, seen.key()) != null);
+        requiredDetails.get(workspace, snapshot.key()).record(),
+        ShowTimeParser.of(eventDetails.get(workspace, snapshot.key()).record()),
+        cancellations.find(workspace, snapshot.key()) != null);
   }
 
-  private static Seen seen(Shard shard, int number, String key) {
-    Seen seen = shard.read(view -> Seen.of(view.event(number)));
-    if (seen == null) {
-      throw Problems.eventUnknown(key).thrown();
+  private static EventSnapshot readSnapshot(Shard shard, int number, String key) {
+    EventSnapshot snapshot = shard.read(view -> EventSnapshot.of(view.event(number)));
+    if (snapshot == null) {
+      throw Problems.eventUnknown(key).toException();
     }
-    return seen;
+    return snapshot;
   }
 
   /** A copy of an event's state, so that the response can be built outside the shard's lock. */
-  private record Seen(
+  private record EventSnapshot(
       int number,
       String key,
       String name,
@@ -246,16 +251,16 @@ public final class EventEndpoints {
       SaleState saleState,
       boolean saleStopped,
       EventSettings settings) {
-    static @Nullable Seen of(@Nullable EventView event) {
-      return event == null ? null : ofKnown(event);
+    static @Nullable EventSnapshot of(@Nullable EventView event) {
+      return event == null ? null : copyOf(event);
     }
 
-    Seen later(Seen other) {
+    EventSnapshot newerOf(EventSnapshot other) {
       return other.version > version ? other : this;
     }
 
-    static Seen ofKnown(EventView event) {
-      return new Seen(
+    static EventSnapshot copyOf(EventView event) {
+      return new EventSnapshot(
           event.event(),
           event.key(),
           event.name(),
@@ -271,12 +276,12 @@ public final class EventEndpoints {
           event.settings());
     }
 
-    Event described(
+    Event toResponse(
         Mode mode,
         DoubleSaleDetector detector,
         AskedOfBuyers asked,
         ShowTimeParser parser,
-        boolean calledOff) {
+        boolean cancelled) {
       Instant starts = parser.starts();
       return new Event(
           key,
@@ -290,13 +295,13 @@ public final class EventEndpoints {
           venue.seatCount(),
           fenced,
           Instant.ofEpochMilli(createdWallMillis).toString(),
-          SaleBodies.word(saleState),
+          SaleBodies.formatState(saleState),
           saleStopped,
           detector.soldTwice(number),
           EventRules.of(settings, asked.mailOptional()),
           starts == null ? null : starts.toString(),
           starts == null ? null : parser.zone().getId(),
-          calledOff ? true : null);
+          cancelled ? true : null);
     }
   }
 }

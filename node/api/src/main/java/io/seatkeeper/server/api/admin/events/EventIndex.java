@@ -84,16 +84,16 @@ final class EventIndex implements Mirror {
     }
   }
 
-  EventIndex(ShardRouter shards, ReadModel readModel, EventDetailsStore shows) {
+  EventIndex(ShardRouter shards, ReadModel readModel, EventDetailsStore eventDetails) {
     this.shards = shards;
-    this.database = readModel.database("events");
+    this.database = readModel.addDatabase("events");
     DocumentMirror documents = new DocumentMirror(shards.catalogue());
-    documents.add(
+    documents.addProjection(
         new DocumentProjection(
             EventDetailsStore.KIND.prefix(),
             DATES,
             (sql, id, key, document) -> {
-              String startsAt = shows.papers().parse(document).startsAt();
+              String startsAt = eventDetails.documents().parse(document).startsAt();
               sql.update(
                   "INSERT INTO dates VALUES (?, ?, ?, ?)",
                   id,
@@ -101,12 +101,12 @@ final class EventIndex implements Mirror {
                   key,
                   startsAt == null ? UNDATED : Instant.parse(startsAt).toEpochMilli());
             }));
-    database.add(documents);
-    database.add(this);
+    database.addMirror(documents);
+    database.addMirror(this);
   }
 
   /** Returns a page of distinct keys: a moving event is briefly on two shards. */
-  List<String> keys(String workspace, String after, int limit) {
+  List<String> keysAfter(String workspace, String after, int limit) {
     return database.query(
         sql ->
             sql.list(
@@ -139,7 +139,7 @@ final class EventIndex implements Mirror {
               search.past ? BY_START.formatted("<", "DESC") : BY_START.formatted(">", "ASC"),
               row -> {
                 if (words.stream()
-                    .allMatch(new SearchText(row.getString(3), row.getString(4))::has)) {
+                    .allMatch(new SearchText(row.getString(3), row.getString(4))::contains)) {
                   found.add(new Position(row.getLong(1), row.getString(2)));
                 }
                 return found.size() < limit;
@@ -163,18 +163,18 @@ final class EventIndex implements Mirror {
 
   @Override
   public void catchUp(Sql sql) throws SQLException {
-    for (Shard shard : shards.ofEvents()) {
+    for (Shard shard : shards.eventShards()) {
       Changes<Integer> changes =
           shard.read(view -> view.indexes().changedEvents(cursors.get(shard)));
       List<Integer> changed = changes.keys();
-      for (int number : changed == null ? differences(sql, shard) : new TreeSet<>(changed)) {
+      for (int number : changed == null ? findStaleEvents(sql, shard) : new TreeSet<>(changed)) {
         update(sql, shard, number);
       }
       cursors.put(shard, changes.next());
     }
   }
 
-  private static Set<Integer> differences(Sql sql, Shard shard) throws SQLException {
+  private static Set<Integer> findStaleEvents(Sql sql, Shard shard) throws SQLException {
     Set<Row> missing =
         new HashSet<>(
             shard.<List<Row>>read(

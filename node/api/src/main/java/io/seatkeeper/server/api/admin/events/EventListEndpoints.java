@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Endpoints that list a workspace's events by key or by date, and search them. */
 final class EventListEndpoints {
-  private static final int PAGE = 100;
-  private static final int LARGEST_PAGE = 1000;
+  private static final int DEFAULT_PAGE_SIZE = 100;
+  private static final int MAX_PAGE_SIZE = 1000;
   private static final int MAX_TEXT = 200;
   private static final Pattern CURSOR = Pattern.compile("(-?\\d{1,19})/(.+)");
 
@@ -47,31 +47,31 @@ final class EventListEndpoints {
             .integerQuery("limit")
             .query("after")
             .returning(200, Events.class)
-            .handle(this::byKey),
+            .handle(this::listByKey),
         Route.read("/v1/upcoming-events", WORKSPACE, SECRET)
             .allowing(READER, DOOR, BOX_OFFICE)
             .query("search", "after")
             .integerQuery("limit")
             .returning(200, Events.class)
-            .handle(exchange -> byDate(exchange, false)),
+            .handle(exchange -> listByDate(exchange, false)),
         Route.read("/v1/past-events", WORKSPACE, SECRET)
             .allowing(READER, DOOR, BOX_OFFICE)
             .query("search", "after")
             .integerQuery("limit")
             .returning(200, Events.class)
-            .handle(exchange -> byDate(exchange, true)));
+            .handle(exchange -> listByDate(exchange, true)));
   }
 
-  private ApiResponse byKey(Exchange exchange) {
-    int limit = limit(exchange);
+  private ApiResponse listByKey(Exchange exchange) {
+    int limit = parseLimit(exchange);
     String after = Objects.requireNonNullElse(exchange.query(Route.AFTER), "");
-    List<String> keys = index.keys(exchange.credential().workspace(), after, limit + 1);
-    return page(
+    List<String> keys = index.keysAfter(exchange.credential().workspace(), after, limit + 1);
+    return pageResponse(
         exchange, keys.stream().limit(limit), keys.size() > limit ? keys.get(limit - 1) : null);
   }
 
-  private ApiResponse byDate(Exchange exchange, boolean past) {
-    int limit = limit(exchange);
+  private ApiResponse listByDate(Exchange exchange, boolean past) {
+    int limit = parseLimit(exchange);
     String text = Objects.requireNonNullElse(exchange.query("search"), "");
     if (text.length() > MAX_TEXT) {
       throw Problems.invalidQuery(
@@ -79,20 +79,23 @@ final class EventListEndpoints {
     }
     Search search =
         new Search(
-            exchange.credential().workspace(), past, text, position(exchange.query(Route.AFTER)));
+            exchange.credential().workspace(),
+            past,
+            text,
+            parseCursor(exchange.query(Route.AFTER)));
     List<Position> found = index.find(search, time.instant(), limit + 1);
     Position last = found.size() > limit ? found.get(limit - 1) : null;
-    return page(
+    return pageResponse(
         exchange,
         found.stream().limit(limit).map(Position::key),
         last == null ? null : last.startsAtMillis() + "/" + last.key());
   }
 
-  private static int limit(Exchange exchange) {
-    return (int) exchange.query("limit", 1, LARGEST_PAGE, PAGE);
+  private static int parseLimit(Exchange exchange) {
+    return (int) exchange.query("limit", 1, MAX_PAGE_SIZE, DEFAULT_PAGE_SIZE);
   }
 
-  private static @Nullable Position position(@Nullable String cursor) {
+  private static @Nullable Position parseCursor(@Nullable String cursor) {
     if (cursor == null) {
       return null;
     }
@@ -104,7 +107,7 @@ final class EventListEndpoints {
     return new Position(Long.parseLong(parts.group(1)), parts.group(2));
   }
 
-  private ApiResponse page(Exchange exchange, Stream<String> keys, @Nullable String next) {
+  private ApiResponse pageResponse(Exchange exchange, Stream<String> keys, @Nullable String next) {
     List<Event> items =
         keys.flatMap(key -> events.describe(exchange.credential(), key).stream()).toList();
     return ApiResponse.json(200, new Events(items, next));

@@ -17,12 +17,12 @@ public final class EventRequests {
       @ApiDoc(
               "name or group.name, each [a-z0-9][a-z0-9_-]{0,63}; the part before the dot is the"
                   + " placement group.")
-          @FieldLimits(least = 1, most = CommonRequests.KEY)
+          @FieldLimits(min = 1, max = CommonRequests.MAX_KEY)
           String key,
-      @ApiDoc("The chart's key.") @FieldLimits(least = 1, most = 64) String chart,
-      @ApiDoc("The chart's version; defaults to the latest.") @FieldLimits(least = 1)
+      @ApiDoc("The chart's key.") @FieldLimits(min = 1, max = 64) String chart,
+      @ApiDoc("The chart's version; defaults to the latest.") @FieldLimits(min = 1)
           @Nullable Integer chartVersion,
-      @ApiDoc("The display name; defaults to the key.") @FieldLimits(most = 256)
+      @ApiDoc("The display name; defaults to the key.") @FieldLimits(max = 256)
           @Nullable String name,
       @Nullable Settings settings,
       @ApiDoc(
@@ -33,31 +33,31 @@ public final class EventRequests {
   @Json
   @ApiDoc
   public record EventPatch(
-      @ApiDoc("The display name.") @FieldLimits(most = 256) @Nullable String name,
+      @ApiDoc("The display name.") @FieldLimits(max = 256) @Nullable String name,
       @Nullable Settings settings,
       @ApiDoc(
               "Another version of the event's chart, sent in a separate request; 0 for the latest."
                   + " If sold or held places would be lost, the request is rejected and lists"
                   + " them.")
-          @FieldLimits(least = 0)
+          @FieldLimits(min = 0)
           @Nullable Integer chartVersion) {}
 
   @Json
   @ApiDoc("Omitted fields are unchanged.")
   public record Settings(
       @ApiDoc("The maximum number of places per buyer; 0 for no limit.")
-          @FieldLimits(most = 1_000_000)
+          @FieldLimits(max = 1_000_000)
           @Nullable Integer purchaseLimit,
       @ApiDoc("The maximum number of places that one hold token may hold at once.")
-          @FieldLimits(least = 1, most = 1000)
+          @FieldLimits(min = 1, max = 1000)
           @Nullable Integer objectsPerToken,
       @ApiDoc("The maximum hold duration that the event accepts.")
-          @FieldLimits(least = 1000, most = 2_592_000_000L)
+          @FieldLimits(min = 1000, max = 2_592_000_000L)
           @Nullable Long maxHoldMillis,
       @ApiDoc("How many times a hold token with holds in this event may be extended.")
-          @FieldLimits(most = 100)
+          @FieldLimits(max = 100)
           @Nullable Integer maxExtensions,
-      @ApiDoc("The maximum total extension.") @FieldLimits(most = 2_592_000_000L)
+      @ApiDoc("The maximum total extension.") @FieldLimits(max = 2_592_000_000L)
           @Nullable Long maxExtendedMillis,
       @ApiDoc(
               "Whether to reject a buyer's selection that leaves a single-seat gap, if shifting it"
@@ -68,7 +68,7 @@ public final class EventRequests {
               "Whether buyers may omit their email address on the event's own page. API orders"
                   + " never need one. Requires feature version 8.")
           @Nullable Boolean mailOptional) {
-    static SettingsChange change(@Nullable Settings wanted) {
+    static SettingsChange toSettingsChange(@Nullable Settings wanted) {
       return wanted == null
           ? SettingsChange.NONE
           : new SettingsChange(

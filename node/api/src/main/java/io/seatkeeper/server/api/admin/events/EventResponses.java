@@ -20,14 +20,14 @@ public final class EventResponses {
       @ApiDoc("The chart's key.") String chart,
       @ApiDoc("The chart version that the event is pinned to.") int chartVersion,
       @ApiDoc("The placement group.") String group,
-      @ApiDoc("The workspace's mode.") @FieldLimits(words = {"test", "live"}) String mode,
+      @ApiDoc("The workspace's mode.") @FieldLimits(allowed = {"test", "live"}) String mode,
       @ApiDoc("Increases by one with every change.") long version,
       @ApiDoc("The number of objects; an area counts as one.") int objects,
       @ApiDoc("The number of places: objects plus the capacities of areas.") long seats,
       @ApiDoc("Whether it stopped selling because an invariant was violated.") boolean fenced,
       @ApiDoc(value = "When it was created, for display.", format = "date-time") String createdAt,
       @ApiDoc("The state of the sale.")
-          @FieldLimits(words = {"draft", "scheduled", "on-sale", "paused", "closed"})
+          @FieldLimits(allowed = {"draft", "scheduled", "on-sale", "paused", "closed"})
           String saleState,
       @ApiDoc(
               "Whether the sale is stopped for everyone, including the shop's servers. If so, the"

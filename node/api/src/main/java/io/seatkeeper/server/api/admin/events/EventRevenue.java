@@ -25,13 +25,13 @@ final class EventRevenue {
   private static final int REST = 50;
 
   private final TimeSource time;
-  private final Map<Integer, Counted> events = new ConcurrentHashMap<>();
+  private final Map<Integer, CachedTotals> events = new ConcurrentHashMap<>();
 
   EventRevenue(TimeSource time) {
     this.time = time;
   }
 
-  private record Counted(long againNanos, Map<String, EventRevenueView> byCurrency) {}
+  private record CachedTotals(long expiryNanos, Map<String, EventRevenueView> byCurrency) {}
 
   /**
    * Returns an event's revenue in its own currency first, then in its orders' other currencies.
@@ -39,35 +39,35 @@ final class EventRevenue {
    * @param currency empty for a free event
    * @param sum the shard's total for the event
    */
-  List<Money> of(Shard shard, int event, String currency, EventRevenueView sum) {
+  List<Money> totalsByCurrency(Shard shard, int event, String currency, EventRevenueView sum) {
     if (sum.equals(EventRevenueView.NONE)) {
-      return List.of(document(currency, sum));
+      return List.of(toMoney(currency, sum));
     }
-    Map<String, EventRevenueView> counted = counted(shard, event).byCurrency;
+    Map<String, EventRevenueView> counted = cachedTotals(shard, event).byCurrency;
     if (counted.keySet().stream().allMatch(currency::equals)) {
-      return List.of(document(currency, sum));
+      return List.of(toMoney(currency, sum));
     }
     List<Money> money = new ArrayList<>();
-    money.add(document(currency, counted.getOrDefault(currency, EventRevenueView.NONE)));
+    money.add(toMoney(currency, counted.getOrDefault(currency, EventRevenueView.NONE)));
     counted.forEach(
         (other, amounts) -> {
           if (!other.equals(currency)) {
-            money.add(document(other, amounts));
+            money.add(toMoney(other, amounts));
           }
         });
     return money;
   }
 
-  private Counted counted(Shard shard, int event) {
-    Counted known = events.get(event);
-    if (known == null || time.nanos() - known.againNanos >= 0) {
-      known = count(shard, event);
+  private CachedTotals cachedTotals(Shard shard, int event) {
+    CachedTotals known = events.get(event);
+    if (known == null || time.nanos() - known.expiryNanos >= 0) {
+      known = sumOrders(shard, event);
       events.put(event, known);
     }
     return known;
   }
 
-  private Counted count(Shard shard, int event) {
+  private CachedTotals sumOrders(Shard shard, int event) {
     long begun = time.nanos();
     Map<String, EventRevenueView> byCurrency = new TreeMap<>();
     for (OrderView order : shard.read(view -> view.orders(event))) {
@@ -78,23 +78,23 @@ final class EventRevenue {
     }
     byCurrency.values().removeIf(EventRevenueView.NONE::equals);
     long ended = time.nanos();
-    return new Counted(ended + REST * (ended - begun), byCurrency);
+    return new CachedTotals(ended + REST * (ended - begun), byCurrency);
   }
 
-  private static Money document(String currency, EventRevenueView money) {
+  private static Money toMoney(String currency, EventRevenueView money) {
     return new Money(
         currency,
-        PriceBodies.digits(currency),
+        PriceBodies.currencyDecimals(currency),
         money.open(),
         money.authorised(),
         money.captured(),
         money.refundDue(),
         money.refunded(),
-        orNull(money.kept()),
-        orNull(money.owed()));
+        nullIfZero(money.retained()),
+        nullIfZero(money.owed()));
   }
 
-  private static @Nullable Long orNull(long amount) {
+  private static @Nullable Long nullIfZero(long amount) {
     return amount == 0 ? null : amount;
   }
 }

@@ -55,16 +55,16 @@ public final class EventShardAssigner {
       SetupListener setups) {
     this.shards = shards;
     this.events = events;
-    this.commandSender = (shard, command) -> send(dispatcher, setups, shard, command);
+    this.commandSender = (shard, command) -> submit(dispatcher, setups, shard, command);
     this.provisioner = new ShardProvisioner(commandSender);
   }
 
-  IdempotentCommandSender asker() {
+  IdempotentCommandSender commandSender() {
     return commandSender;
   }
 
   /** The shard and chart version for a new event. */
-  public record Place(Shard shard, int chartVersion) {}
+  public record EventPlacement(Shard shard, int chartVersion) {}
 
   /**
    * Assigns a shard to a new event, and copies the workspace and the chart to it.
@@ -73,16 +73,16 @@ public final class EventShardAssigner {
    * @throws io.seatkeeper.server.problem.ProblemException if the chart is unknown or the key is
    *     reserved
    */
-  public Place prepare(String workspace, String key, String chart, int version)
+  public EventPlacement assignAndProvision(String workspace, String key, String chart, int version)
       throws InterruptedException {
     // The engine checks this only after the group has been placed.
     if (!Limits.EVENT_KEY.matcher(key).matches()) {
-      throw Problem.of(Rejection.MALFORMED_COMMAND, "key").thrown();
+      throw Problem.of(Rejection.MALFORMED_COMMAND, "key").toException();
     }
     // A deleted live event needs its key to be restored.
-    if (events.deleted(WorkspaceScope.any(), key).stream()
+    if (events.findDeleted(WorkspaceScope.any(), key).stream()
         .anyMatch(event -> event.mode() == Mode.LIVE && !event.workspace().equals(workspace))) {
-      throw Problem.of(Rejection.EVENT_EXISTS, key).thrown();
+      throw Problem.of(Rejection.EVENT_EXISTS, key).toException();
     }
     Function<ShardView, @Nullable ChartView> find = view -> view.chart(workspace, chart, version);
     if (shards.catalogue().read(find) == null) {
@@ -90,25 +90,26 @@ public final class EventShardAssigner {
     }
     ChartView wanted = shards.catalogue().read(find);
     if (wanted == null) {
-      throw Problem.of(Rejection.CHART_UNKNOWN, chart).thrown();
+      throw Problem.of(Rejection.CHART_UNKNOWN, chart).toException();
     }
     // Recorded with one shard too: another node may already know of a second.
-    Shard shard = place(key);
+    Shard shard = placeGroup(key);
     if (shard.equals(shards.catalogue())) {
-      return new Place(shard, version);
+      return new EventPlacement(shard, version);
     }
-    provisioner.workspace(shards.catalogue(), shard, workspace);
-    provisioner.chart(shard, wanted);
-    return new Place(shard, wanted.version());
+    provisioner.copyWorkspace(shards.catalogue(), shard, workspace);
+    provisioner.copyChart(shard, wanted);
+    return new EventPlacement(shard, wanted.version());
   }
 
   /** The shard of an event's group; a new group is assigned one. */
-  private Shard place(String key) throws InterruptedException {
+  private Shard placeGroup(String key) throws InterruptedException {
     String group = EventDirectory.groupOf(key);
     ShardPlacementView placed = shards.catalogue().read(view -> view.placement(group));
     String name = placed == null ? null : placed.shard();
     if (name == null) {
-      Reply reply = commandSender.ask(shards.catalogue(), new PlaceGroup(group, emptiest(key)));
+      Reply reply =
+          commandSender.send(shards.catalogue(), new PlaceGroup(group, pickLeastLoadedShard(key)));
       name = ((GroupPlaced) reply.outcome()).shard();
     }
     Shard shard = shards.named(name);
@@ -119,13 +120,13 @@ public final class EventShardAssigner {
   }
 
   /** Archived events cause no load. Placements break ties, because they precede their events. */
-  private synchronized String emptiest(String key) {
+  private synchronized String pickLeastLoadedShard(String key) {
     long now = shards.catalogue().logMillis();
     assigned.removeIf(
         each ->
             now - each.logMillis > CREATION_MILLIS || ShardRouter.isActiveOn(each.shard, each.key));
     Comparator<Shard> load =
-        Comparator.comparingLong(this::eventsOn)
+        Comparator.comparingLong(this::eventCountOn)
             .thenComparingInt(
                 shard ->
                     shards.catalogue().read(view -> view.indexes().placementsOn(shard.name())));
@@ -134,17 +135,17 @@ public final class EventShardAssigner {
     return emptiest.name();
   }
 
-  private long eventsOn(Shard shard) {
+  private long eventCountOn(Shard shard) {
     return shard.read(ShardView::eventCount)
         + assigned.stream().filter(each -> each.shard.equals(shard)).count();
   }
 
   /** These commands are idempotent, so they need no idempotency key. */
-  private static Reply send(
+  private static Reply submit(
       CommandDispatcher dispatcher, SetupListener setups, Shard shard, Command command)
       throws InterruptedException {
     Reply reply = dispatcher.submit(shard, Request.unkeyed(command));
-    setups.carriedOut(command);
+    setups.onApplied(command);
     return reply;
   }
 }

@@ -66,42 +66,44 @@ public final class EventStatisticsEndpoint {
         Route.read("/v1/events/{event}/figures", EVENT, SECRET)
             .allowing(READER, BOX_OFFICE)
             .returning(200, Figures.class)
-            .handle(this::figures));
+            .handle(this::readStatistics));
   }
 
-  private ApiResponse figures(Exchange exchange) {
-    EventMetadata event = events.findKept(WorkspaceScope.of(exchange), exchange.param("event"));
-    Count count = event.shard().read(view -> Count.of(view, event.number()));
+  private ApiResponse readStatistics(Exchange exchange) {
+    EventMetadata event =
+        events.findIncludingDeleted(WorkspaceScope.of(exchange), exchange.param("event"));
+    PlaceCounts count = event.shard().read(view -> PlaceCounts.of(view, event.number()));
     if (count == null) {
-      throw Problems.eventUnknown(event.key()).thrown();
+      throw Problems.eventUnknown(event.key()).toException();
     }
-    EventRates.Series series = metricRegistry.rates().series(event.number());
+    EventRates.Series series = metricRegistry.eventRates().series(event.number());
     Figures figures =
-        count.described(
-            eventRevenue.of(event.shard(), event.number(), count.currency, count.money),
-            metricRegistry.witness().soldTwice(event.number()),
-            Math.max(watchers.applyAsInt(event.number()), atGateway(exchange)),
+        count.toFigures(
+            eventRevenue.totalsByCurrency(
+                event.shard(), event.number(), count.currency, count.money),
+            metricRegistry.doubleSaleDetector().soldTwice(event.number()),
+            Math.max(watchers.applyAsInt(event.number()), gatewayWatchers(exchange)),
             new Series(
                 EVERY_MILLIS,
                 time.instant().truncatedTo(ChronoUnit.SECONDS).toString(),
                 series.sold(),
                 series.attempts(),
-                series.refusals(),
+                series.rejections(),
                 series.held(),
                 series.expired(),
-                series.askedToWait()),
-            Duration.ofSeconds(series.standstillSeconds()).toMillis());
+                series.throttled()),
+            Duration.ofSeconds(series.stallSeconds()).toMillis());
     return ApiResponse.json(200, figures);
   }
 
   /** The number of watchers that a gateway reports. They share one feed from this node. */
-  private static int atGateway(Exchange exchange) {
-    String told = exchange.header(LiveFeed.WATCHING);
-    return told != null && told.matches("[0-9]{1,9}") ? Integer.parseInt(told) : 0;
+  private static int gatewayWatchers(Exchange exchange) {
+    String header = exchange.header(LiveFeed.WATCHING);
+    return header != null && header.matches("[0-9]{1,9}") ? Integer.parseInt(header) : 0;
   }
 
   /** Every place counted once, under the shard's lock. */
-  private static final class Count {
+  private static final class PlaceCounts {
     private static final int STATUS = 0x3F;
     private static final int NOT_FOR_SALE = 0x40;
     private static final int BLOCKED = 0x80;
@@ -118,7 +120,7 @@ public final class EventStatisticsEndpoint {
     private long notForSale;
     private long free;
 
-    private Count(EventView event, EventRevenueView money) {
+    private PlaceCounts(EventView event, EventRevenueView money) {
       this.version = event.version();
       this.currency = event.prices().currency();
       this.money = money;
@@ -132,17 +134,17 @@ public final class EventStatisticsEndpoint {
         if (venue.areaOf(object) >= 0) {
           addArea(event, venue.object(object), object, state);
         } else {
-          add(state);
+          addSeat(state);
         }
       }
     }
 
-    static @Nullable Count of(ShardView view, int number) {
+    static @Nullable PlaceCounts of(ShardView view, int number) {
       EventView event = view.event(number);
-      return event == null ? null : new Count(event, view.money(number));
+      return event == null ? null : new PlaceCounts(event, view.revenue(number));
     }
 
-    private void add(int state) {
+    private void addSeat(int state) {
       seats++;
       switch (state & STATUS) {
         case EventView.FREE -> addFree(state, 1);
@@ -171,7 +173,7 @@ public final class EventStatisticsEndpoint {
       }
     }
 
-    Figures described(
+    Figures toFigures(
         List<Money> moneys, long soldTwice, int watching, Series series, long standstillMillis) {
       return new Figures(
           version,
@@ -187,7 +189,7 @@ public final class EventStatisticsEndpoint {
           watching,
           series,
           onSale.free(),
-          onSale.isMuchLeft(booked) ? standstillMillis : 0,
+          onSale.hasSignificantStock(booked) ? standstillMillis : 0,
           moneys.size() > 1 ? moneys.subList(1, moneys.size()) : null);
     }
   }

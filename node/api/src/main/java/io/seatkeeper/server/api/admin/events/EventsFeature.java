@@ -52,17 +52,17 @@ public final class EventsFeature extends ApiFeature {
     ShardRouter shards = context.shards();
     EventDirectory events = context.events();
     CommandDispatcher dispatcher = context.dispatcher();
-    SetupListener setups = context.setups();
+    SetupListener setups = context.setupListener();
     deletedDocuments = new DeletedEventDocuments(shards, events, dispatcher, tills, kinds);
     schedule(deletedDocuments::start);
-    dispatcher.listen(new DocumentQuota(kinds));
+    dispatcher.addListener(new DocumentQuota(kinds));
     EventEndpoints endpoints =
         new EventEndpoints(
             shards,
             events,
             dispatcher,
             setups,
-            context.metrics().witness(),
+            context.metrics().doubleSaleDetector(),
             deletedDocuments,
             requiredDetails,
             eventDetails,

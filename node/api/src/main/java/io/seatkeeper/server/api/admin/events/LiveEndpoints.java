@@ -14,7 +14,7 @@ import io.seatkeeper.server.exchange.RequestPipeline;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.live.EncodedSeatMap;
 import io.seatkeeper.server.live.EncodedSeatMapCache;
-import io.seatkeeper.server.live.EncodedSeatMapCache.Reading;
+import io.seatkeeper.server.live.EncodedSeatMapCache.CachedMap;
 import io.seatkeeper.server.live.EventUnknownException;
 import io.seatkeeper.server.live.LiveFeed;
 import io.seatkeeper.server.live.TooManyWatchersException;
@@ -58,23 +58,23 @@ public final class LiveEndpoints {
             .header("If-None-Match")
             .returning(200, Content.schema("ObjectMap", AreaState.class))
             .returning(304)
-            .handleOnLoop(this::map),
+            .handleOnLoop(this::serveSeatMap),
         Route.get("/v1/events/{event}/changes", EVENT, OPEN)
             .header("Last-Event-ID")
             .returning(200, Content.EVENT_STREAM)
-            .handleOnLoop(this::changes));
+            .handleOnLoop(this::streamChanges));
   }
 
-  private void map(Exchange exchange) {
+  private void serveSeatMap(Exchange exchange) {
     String ifNoneMatch = exchange.header(HttpHeaders.IF_NONE_MATCH);
     String accepted = exchange.header(HttpHeaders.ACCEPT_ENCODING);
     boolean gzip = accepted != null && accepted.contains("gzip");
     var _ =
-        reading(exchange)
+        readSeatMap(exchange)
             .thenApplyAsync(
                 reading -> {
                   long age = feed.ageMillis(exchange.param("event"));
-                  return answer(reading, age, ifNoneMatch, gzip);
+                  return seatMapResponse(reading, age, ifNoneMatch, gzip);
                 },
                 executor)
             .whenComplete(
@@ -84,22 +84,22 @@ public final class LiveEndpoints {
                         .post(
                             () -> {
                               if (failure == null) {
-                                exchange.answer(response);
+                                exchange.respond(response);
                               } else {
-                                exchange.refuse(problem(exchange, failure));
+                                exchange.reject(toProblem(exchange, failure));
                               }
                             }));
   }
 
-  private CompletableFuture<Reading> reading(Exchange exchange) {
+  private CompletableFuture<CachedMap> readSeatMap(Exchange exchange) {
     String event = exchange.param("event");
     return CausalReads.isLinearizable(exchange)
         ? cache.readFresh(event)
-        : cache.read(event, seen(exchange));
+        : cache.read(event, causalToken(exchange));
   }
 
   /** The request pipeline has waited for the token's index; the map must reflect it too. */
-  private static @Nullable CausalToken seen(Exchange exchange) {
+  private static @Nullable CausalToken causalToken(Exchange exchange) {
     String inQuery = exchange.query(Route.AFTER);
     String text = inQuery == null ? exchange.header(RequestPipeline.SEATKEEPER_TOKEN) : inQuery;
     try {
@@ -109,42 +109,42 @@ public final class LiveEndpoints {
     }
   }
 
-  private ApiResponse answer(
-      Reading reading, long leastAgeMillis, @Nullable String ifNoneMatch, boolean gzip) {
+  private ApiResponse seatMapResponse(
+      CachedMap reading, long minAgeMillis, @Nullable String ifNoneMatch, boolean gzip) {
     EncodedSeatMap map = reading.map();
-    long ageMillis = Math.max(leastAgeMillis, reading.ageMillis(time.nanos()));
+    long ageMillis = Math.max(minAgeMillis, reading.ageMillis(time.nanos()));
     ApiResponse response;
-    if (map.isNamedBy(ifNoneMatch)) {
+    if (map.matchesEtag(ifNoneMatch)) {
       response = ApiResponse.empty(304);
     } else if (gzip) {
-      response = json(map.gzip(ageMillis)).with("content-encoding", "gzip");
+      response = jsonResponse(map.gzip(ageMillis)).withHeader("content-encoding", "gzip");
     } else {
-      response = json(map.json(ageMillis));
+      response = jsonResponse(map.json(ageMillis));
     }
     return response
-        .with("etag", map.etag())
-        .with("cache-control", "no-cache")
-        .with("vary", "accept-encoding")
-        .with(RequestPipeline.SEATKEEPER_TOKEN.toString(), map.token().toString());
+        .withHeader("etag", map.etag())
+        .withHeader("cache-control", "no-cache")
+        .withHeader("vary", "accept-encoding")
+        .withHeader(RequestPipeline.SEATKEEPER_TOKEN.toString(), map.token().toString());
   }
 
-  private static ApiResponse json(byte[] body) {
+  private static ApiResponse jsonResponse(byte[] body) {
     return new ApiResponse(200, ApiResponse.JSON, Buffer.buffer(body), List.of());
   }
 
-  private void changes(Exchange exchange) {
+  private void streamChanges(Exchange exchange) {
     if (exchange.request().method().equals(HttpMethod.HEAD)) {
-      exchange.answer(ApiResponse.of(200, "text/event-stream", new byte[0]));
+      exchange.respond(ApiResponse.of(200, "text/event-stream", new byte[0]));
       return;
     }
     String event = exchange.param("event");
     String lastEventId = exchange.header("last-event-id");
     var _ =
-        feed.watch(event, lastEventId, exchange.request(), exchange::stream)
-            .onFailure(failure -> exchange.refuse(problem(exchange, failure)));
+        feed.watch(event, lastEventId, exchange.request(), exchange::startStream)
+            .onFailure(failure -> exchange.reject(toProblem(exchange, failure)));
   }
 
-  private static Problem problem(Exchange exchange, Throwable failure) {
+  private static Problem toProblem(Exchange exchange, Throwable failure) {
     Throwable cause = failure;
     while (cause instanceof CompletionException && cause.getCause() != null) {
       cause = cause.getCause();

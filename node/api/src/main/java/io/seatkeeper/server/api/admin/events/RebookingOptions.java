@@ -22,7 +22,7 @@ import io.seatkeeper.server.api.shop.orders.CorrectionBodies.OtherDate;
 import io.seatkeeper.server.api.shop.orders.CorrectionBodies.OtherDateList;
 import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
 import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.api.shop.tickets.ScannerTokenExpiry;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
@@ -43,26 +43,31 @@ public final class RebookingOptions {
   private final TimeSource time;
   private final ShardRouter shards;
   private final OrderService orders;
-  private final EventDetailsStore shows;
-  private final EventCancellationStore calledOff;
+  private final EventDetailsStore eventDetails;
+  private final EventCancellationStore cancellations;
 
   public RebookingOptions(
       ShardRouter shards,
       OrderService orders,
-      EventDetailsStore shows,
-      EventCancellationStore calledOff,
+      EventDetailsStore eventDetails,
+      EventCancellationStore cancellations,
       TimeSource time) {
     this.shards = shards;
     this.orders = orders;
-    this.shows = shows;
-    this.calledOff = calledOff;
+    this.eventDetails = eventDetails;
+    this.cancellations = cancellations;
     this.time = time;
   }
 
-  private record Seen(
-      String key, String name, String group, boolean here, boolean stopped, String currency) {
-    static Seen of(EventView event, boolean here) {
-      return new Seen(
+  private record Candidate(
+      String key,
+      String name,
+      String group,
+      boolean activeOnShard,
+      boolean stopped,
+      String currency) {
+    static Candidate of(EventView event, boolean here) {
+      return new Candidate(
           event.key(),
           event.name(),
           event.group(),
@@ -81,48 +86,52 @@ public final class RebookingOptions {
 
   private ApiResponse list(Exchange exchange) {
     EventMetadata event = orders.events().find(exchange);
-    Found found = orders.find(event, OrderEndpoints.reference(exchange));
-    SortedMap<String, Seen> near = new TreeMap<>();
-    for (Shard shard : shards.ofEvents()) {
-      for (Seen seen : shard.read(view -> near(view, event))) {
-        near.merge(seen.key, seen, (one, other) -> other.here ? other : one);
+    LoadedOrder found = orders.find(event, OrderEndpoints.pathReference(exchange));
+    SortedMap<String, Candidate> near = new TreeMap<>();
+    for (Shard shard : shards.eventShards()) {
+      for (Candidate candidate : shard.read(view -> findCandidates(view, event))) {
+        near.merge(candidate.key, candidate, (one, other) -> other.activeOnShard ? other : one);
       }
     }
     List<OtherDate> items = new ArrayList<>();
-    for (Seen seen : near.values()) {
-      Show show = shows.of(event.workspace(), seen.key).record();
-      String hindrance = hindrance(event, found.order(), seen, show);
-      items.add(new OtherDate(seen.key, seen.name, show.startsAt(), show.timeZone(), hindrance));
+    for (Candidate candidate : near.values()) {
+      Show show = eventDetails.get(event.workspace(), candidate.key).record();
+      String hindrance = ineligibilityReason(event, found.order(), candidate, show);
+      items.add(
+          new OtherDate(
+              candidate.key, candidate.name, show.startsAt(), show.timeZone(), hindrance));
     }
     items.sort(
         Comparator.comparing(
-            RebookingOptions::begins, Comparator.nullsLast(Comparator.<Instant>naturalOrder())));
+            RebookingOptions::startTime, Comparator.nullsLast(Comparator.<Instant>naturalOrder())));
     return ApiResponse.json(200, new OtherDateList(items));
   }
 
-  private static @Nullable Instant begins(OtherDate date) {
+  private static @Nullable Instant startTime(OtherDate date) {
     return date.startsAt() == null ? null : Instant.parse(date.startsAt());
   }
 
   /** The events of the same group, and the other dates of the same run. */
-  private static List<Seen> near(ShardView view, EventMetadata event) {
-    String run = EventCopier.runOf(event.key());
+  private static List<Candidate> findCandidates(ShardView view, EventMetadata event) {
+    String run = EventCopier.keyWithoutDate(event.key());
     return view.indexes().eventsWithPrefix(EventDirectory.groupOf(run)).stream()
         .filter(other -> other.workspace().equals(event.workspace()))
         .filter(other -> !other.key().equals(event.key()))
         .filter(
             other ->
-                other.group().equals(event.group()) || EventCopier.runOf(other.key()).equals(run))
-        .map(other -> Seen.of(other, view.group(other.group()).state() == GroupState.ACTIVE))
+                other.group().equals(event.group())
+                    || EventCopier.keyWithoutDate(other.key()).equals(run))
+        .map(other -> Candidate.of(other, view.group(other.group()).state() == GroupState.ACTIVE))
         .toList();
   }
 
-  private @Nullable String hindrance(EventMetadata event, OrderView order, Seen other, Show show) {
-    Instant over = ScannerTokenExpiry.over(ShowTimeParser.of(show));
+  private @Nullable String ineligibilityReason(
+      EventMetadata event, OrderView order, Candidate other, Show show) {
+    Instant over = ScannerTokenExpiry.checkInEnd(ShowTimeParser.of(show));
     if (over != null && over.isBefore(time.instant())) {
       return "over";
     }
-    if (calledOff.of(event.workspace(), other.key) != null) {
+    if (cancellations.find(event.workspace(), other.key) != null) {
       return "called-off";
     }
     if (!other.group.equals(event.group())) {

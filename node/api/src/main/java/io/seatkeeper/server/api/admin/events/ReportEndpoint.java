@@ -41,34 +41,35 @@ public final class ReportEndpoint {
             .allowing(READER, BOX_OFFICE)
             .with(BACKGROUND)
             .returning(200, Content.schema("Report"))
-            .handle(this::report),
+            .handle(this::jsonReport),
         Route.read("/v1/events/{event}/report.csv", EVENT, SECRET)
             .allowing(READER, BOX_OFFICE)
             .returning(200, Content.CSV)
-            .handle(exchange -> table(exchange, new CsvTable())),
+            .handle(exchange -> downloadTable(exchange, new CsvTable())),
         Route.read("/v1/events/{event}/report.xlsx", EVENT, SECRET)
             .allowing(READER, BOX_OFFICE)
             .returning(200, Content.XLSX)
-            .handle(exchange -> table(exchange, new XlsxTable("Report", ZoneOffset.UTC))));
+            .handle(exchange -> downloadTable(exchange, new XlsxTable("Report", ZoneOffset.UTC))));
   }
 
-  private ApiResponse report(Exchange exchange) {
-    return ApiResponse.json(200, tables(exchange).toJson());
+  private ApiResponse jsonReport(Exchange exchange) {
+    return ApiResponse.json(200, buildTables(exchange).toJson());
   }
 
-  private ApiResponse table(Exchange exchange, TableExport table) {
-    tables(exchange).writeTo(table);
-    return table.answer("report-" + exchange.param("event"));
+  private ApiResponse downloadTable(Exchange exchange, TableExport table) {
+    buildTables(exchange).writeTo(table);
+    return table.toResponse("report-" + exchange.param("event"));
   }
 
-  private Tables tables(Exchange exchange) {
-    Copy copy =
-        archive.read(exchange.param("event"), exchange.credential(), (event, _) -> new Copy(event));
+  private Tables buildTables(Exchange exchange) {
+    EventSnapshot copy =
+        archive.read(
+            exchange.param("event"), exchange.credential(), (event, _) -> new EventSnapshot(event));
     return new Tables(copy.venue, copy);
   }
 
   /** An event's state in arrays by object, taken under the shard's lock. */
-  private static final class Copy {
+  private static final class EventSnapshot {
     private final Venue venue;
     private final long version;
     private final List<String> statusNames = new ArrayList<>();
@@ -78,11 +79,11 @@ public final class ReportEndpoint {
     private final String[] channels;
     private final List<List<AllotmentView>> allotments = new ArrayList<>();
 
-    Copy(EventView event) {
+    EventSnapshot(EventView event) {
       venue = event.venue();
       int objects = venue.objectCount();
       version = event.version();
-      for (int code = 0; code < event.statusCodes(); code++) {
+      for (int code = 0; code < event.statusCodeCount(); code++) {
         statusNames.add(event.statusName(code));
       }
       statuses = new int[objects];
@@ -114,23 +115,23 @@ public final class ReportEndpoint {
 
     void write(JsonWriter writer) {
       writer.beginObject();
-      number(writer, "objects", objects);
-      number(writer, "people", people);
-      number(writer, "free", free);
-      number(writer, "held", held);
-      number(writer, "booked", booked);
-      number(writer, "other", other);
-      number(writer, "notForSale", notForSale);
-      number(writer, "blocked", blocked);
+      writeNumber(writer, "objects", objects);
+      writeNumber(writer, "people", people);
+      writeNumber(writer, "free", free);
+      writeNumber(writer, "held", held);
+      writeNumber(writer, "booked", booked);
+      writeNumber(writer, "other", other);
+      writeNumber(writer, "notForSale", notForSale);
+      writeNumber(writer, "blocked", blocked);
       writer.endObject();
     }
 
     void write(TableExport table) {
       table.cell(objects).cell(people).cell(free).cell(held).cell(booked);
-      table.cell(other).cell(notForSale).cell(blocked).end();
+      table.cell(other).cell(notForSale).cell(blocked).endRow();
     }
 
-    private static void number(JsonWriter writer, String name, long value) {
+    private static void writeNumber(JsonWriter writer, String name, long value) {
       writer.name(name);
       writer.value(value);
     }
@@ -139,16 +140,16 @@ public final class ReportEndpoint {
   /** The four tables, summed up outside the lock. */
   private static final class Tables {
     private final Venue venue;
-    private final Copy copy;
+    private final EventSnapshot copy;
     private final Map<String, Row> byStatus = new TreeMap<>();
     private final Map<String, Row> byCategory = new TreeMap<>();
     private final Map<String, Row> bySection = new TreeMap<>();
     private final Map<String, Row> byChannel = new TreeMap<>();
 
-    Tables(Venue venue, Copy copy) {
+    Tables(Venue venue, EventSnapshot copy) {
       this.venue = venue;
       this.copy = copy;
-      copy.statusNames.forEach(name -> row(byStatus, name));
+      copy.statusNames.forEach(name -> rowFor(byStatus, name));
       for (int object = 0; object < venue.objectCount(); object++) {
         if (venue.object(object).kind() == ObjectKind.AREA) {
           addArea(object);
@@ -163,41 +164,41 @@ public final class ReportEndpoint {
       int status = copy.statuses[object];
       for (Row row :
           List.of(
-              row(byStatus, copy.statusNames.get(status)),
-              category(drawn),
-              section(drawn),
-              row(byChannel, copy.channels[object]))) {
+              rowFor(byStatus, copy.statusNames.get(status)),
+              categoryRow(drawn),
+              sectionRow(drawn),
+              rowFor(byChannel, copy.channels[object]))) {
         row.objects++;
         row.people += drawn.capacity();
         row.free += status == EventView.FREE ? 1 : 0;
         row.held += status == EventView.HELD ? 1 : 0;
         row.booked += status == EventView.BOOKED ? 1 : 0;
         row.other += status > EventView.BOOKED ? 1 : 0;
-        flags(row, object, 1);
+        countUnavailable(row, object, 1);
       }
     }
 
     private void addArea(int object) {
       VenueObject drawn = venue.object(object);
-      if (drawn.isGone()) {
+      if (drawn.isRemoved()) {
         return;
       }
       int held = 0;
       int booked = 0;
       for (AllotmentView part : copy.allotments.get(venue.areaOf(object))) {
-        Row row = row(byChannel, part.channel());
+        Row row = rowFor(byChannel, part.channel());
         row.objects++;
         row.people += part.capacity();
         addPlaces(row, part.capacity(), part.held(), part.booked());
-        flags(row, object, part.capacity());
+        countUnavailable(row, object, part.capacity());
         held += part.held();
         booked += part.booked();
       }
-      for (Row row : List.of(category(drawn), section(drawn))) {
+      for (Row row : List.of(categoryRow(drawn), sectionRow(drawn))) {
         row.objects++;
         row.people += drawn.capacity();
         addPlaces(row, drawn.capacity(), held, booked);
-        flags(row, object, drawn.capacity());
+        countUnavailable(row, object, drawn.capacity());
       }
       addStatus(object, EventView.HELD, held);
       addStatus(object, EventView.BOOKED, booked);
@@ -207,7 +208,7 @@ public final class ReportEndpoint {
     /** An area is counted under each status that a part of it has, with that part. */
     private void addStatus(int object, int status, int places) {
       if (places > 0) {
-        Row row = row(byStatus, copy.statusNames.get(status));
+        Row row = rowFor(byStatus, copy.statusNames.get(status));
         row.objects++;
         row.people += places;
         addPlaces(
@@ -215,7 +216,7 @@ public final class ReportEndpoint {
             places,
             status == EventView.HELD ? places : 0,
             status == EventView.BOOKED ? places : 0);
-        flags(row, object, places);
+        countUnavailable(row, object, places);
       }
     }
 
@@ -225,20 +226,20 @@ public final class ReportEndpoint {
       row.free += places - held - booked;
     }
 
-    private void flags(Row row, int object, int places) {
+    private void countUnavailable(Row row, int object, int places) {
       row.notForSale += copy.forSale[object] ? 0 : places;
       row.blocked += copy.blocked[object] ? places : 0;
     }
 
-    private Row category(VenueObject drawn) {
-      return row(byCategory, venue.categories().get(drawn.category()).key());
+    private Row categoryRow(VenueObject drawn) {
+      return rowFor(byCategory, venue.categories().get(drawn.category()).key());
     }
 
-    private Row section(VenueObject drawn) {
-      return row(bySection, venue.sections().get(drawn.section()).label());
+    private Row sectionRow(VenueObject drawn) {
+      return rowFor(bySection, venue.sections().get(drawn.section()).label());
     }
 
-    private static Row row(Map<String, Row> table, String key) {
+    private static Row rowFor(Map<String, Row> table, String key) {
       return table.computeIfAbsent(key, _ -> new Row());
     }
 
@@ -249,17 +250,17 @@ public final class ReportEndpoint {
             writer.beginObject();
             writer.name("version");
             writer.value(copy.version);
-            table(writer, "byStatus", byStatus);
-            table(writer, "byCategory", byCategory);
-            table(writer, "bySection", bySection);
-            table(writer, "byChannel", byChannel);
+            writeTable(writer, "byStatus", byStatus);
+            writeTable(writer, "byCategory", byCategory);
+            writeTable(writer, "bySection", bySection);
+            writeTable(writer, "byChannel", byChannel);
             writer.endObject();
           });
     }
 
     /** Writes the four tables as one, whose first column names the grouping. */
     void writeTo(TableExport table) {
-      table.head(
+      table.headerRow(
           "by",
           "key",
           "objects",
@@ -270,20 +271,20 @@ public final class ReportEndpoint {
           "other",
           "not for sale",
           "blocked");
-      rows(table, "status", byStatus);
-      rows(table, "category", byCategory);
-      rows(table, "section", bySection);
-      rows(table, "channel", byChannel);
+      writeRows(table, "status", byStatus);
+      writeRows(table, "category", byCategory);
+      writeRows(table, "section", bySection);
+      writeRows(table, "channel", byChannel);
     }
 
-    private static void rows(TableExport table, String by, Map<String, Row> rows) {
+    private static void writeRows(TableExport table, String by, Map<String, Row> rows) {
       for (Map.Entry<String, Row> row : rows.entrySet()) {
         table.cell(by).cell(row.getKey());
         row.getValue().write(table);
       }
     }
 
-    private static void table(JsonWriter writer, String name, Map<String, Row> rows) {
+    private static void writeTable(JsonWriter writer, String name, Map<String, Row> rows) {
       writer.name(name);
       writer.beginObject();
       for (Map.Entry<String, Row> row : rows.entrySet()) {

@@ -62,52 +62,56 @@ public final class SaleEndpoints {
             .with(RETURNS_TOKEN, ALLOWED_IN_QUARANTINE)
             .accepting(SaleRequests.State.class)
             .returning(200, Sale.class)
-            .handle(this::turn));
+            .handle(this::setState));
   }
 
   private ApiResponse read(Exchange exchange) {
-    return describe(look(events.find(exchange), _ -> List.of()));
+    return saleResponse(readSnapshot(events.find(exchange), _ -> List.of()));
   }
 
   private ApiResponse schedule(Exchange exchange) throws InterruptedException {
     SaleRequests.Schedule body = exchange.body(SaleRequests.Schedule.class);
-    return change(
+    return submitChange(
         exchange,
         (metadata, before) ->
-            new ScheduleSale(metadata.number(), SaleScheduleBuilder.of(body, before.schedule())));
+            new ScheduleSale(
+                metadata.number(), SaleScheduleBuilder.build(body, before.schedule())));
   }
 
-  private ApiResponse turn(Exchange exchange) throws InterruptedException {
+  private ApiResponse setState(Exchange exchange) throws InterruptedException {
     String wanted = exchange.body(SaleRequests.State.class).state();
-    return change(
+    return submitChange(
         exchange,
         (metadata, _) ->
             wanted.equals(STOPPED)
                 ? new StopSale(metadata.number())
-                : new SetSaleState(metadata.number(), SaleBodies.state(wanted)));
+                : new SetSaleState(metadata.number(), SaleBodies.parseState(wanted)));
   }
 
   /** These commands are idempotent, so they need no idempotency key. */
-  private ApiResponse change(
+  private ApiResponse submitChange(
       Exchange exchange, BiFunction<EventMetadata, EventSale, Command> command)
       throws InterruptedException {
-    return dispatcher.whileMoving(
+    return dispatcher.retryWhileMoving(
         () -> {
           EventMetadata metadata = events.find(exchange);
-          EventSale before = look(metadata, _ -> List.of()).sale;
-          Command asked = command.apply(metadata, before);
-          Reply reply = dispatcher.submit(metadata, Request.unkeyed(asked));
+          EventSale before = readSnapshot(metadata, _ -> List.of()).sale;
+          Command requested = command.apply(metadata, before);
+          Reply reply = dispatcher.submit(metadata, Request.unkeyed(requested));
           long now = bodies.now();
-          return CommandDispatcher.stamped(
-              describe(look(metadata, view -> SaleWarnings.of(view, asked, before, now))), reply);
+          return CommandDispatcher.withCausalToken(
+              saleResponse(
+                  readSnapshot(metadata, view -> SaleWarnings.of(view, requested, before, now))),
+              reply);
         });
   }
 
   /** A copy of a sale's state, with its shard's time and any warnings. */
-  private record Seen(EventSale sale, long wallMillis, List<String> notes) {}
+  private record SaleSnapshot(EventSale sale, long wallMillis, List<String> notes) {}
 
-  private static Seen look(EventMetadata metadata, Function<EventView, List<String>> notes) {
-    Seen seen =
+  private static SaleSnapshot readSnapshot(
+      EventMetadata metadata, Function<EventView, List<String>> notes) {
+    SaleSnapshot snapshot =
         metadata
             .shard()
             .read(
@@ -115,15 +119,15 @@ public final class SaleEndpoints {
                   EventView found = view.event(metadata.number());
                   return found == null
                       ? null
-                      : new Seen(found.sale(), view.wallMillis(), notes.apply(found));
+                      : new SaleSnapshot(found.sale(), view.wallMillis(), notes.apply(found));
                 });
-    if (seen == null) {
-      throw Problems.eventUnknown(metadata.key()).thrown();
+    if (snapshot == null) {
+      throw Problems.eventUnknown(metadata.key()).toException();
     }
-    return seen;
+    return snapshot;
   }
 
-  private ApiResponse describe(Seen seen) {
-    return ApiResponse.json(200, bodies.json(seen.sale, seen.wallMillis, seen.notes));
+  private ApiResponse saleResponse(SaleSnapshot snapshot) {
+    return ApiResponse.json(200, bodies.toJson(snapshot.sale, snapshot.wallMillis, snapshot.notes));
   }
 }

@@ -51,9 +51,9 @@ final class UnusedChartVersionsEndpoint {
     CommandDispatcher.catchUp(shards.shards(), CATCH_UP);
     ChartView newest = shards.catalogue().read(view -> view.chart(workspace, chart));
     if (newest == null) {
-      throw Problem.of(Rejection.CHART_UNKNOWN, chart).thrown();
+      throw Problem.of(Rejection.CHART_UNKNOWN, chart).toException();
     }
-    Set<Integer> used = used(workspace, chart);
+    Set<Integer> used = usedVersions(workspace, chart);
     // Each shard of events has its own copies. The catalogue comes last, as their source.
     for (Shard shard : shards.shards().reversed()) {
       for (ChartView version : shard.read(view -> view.chartVersions(workspace, chart))) {
@@ -62,16 +62,17 @@ final class UnusedChartVersionsEndpoint {
         }
       }
     }
-    return CommandDispatcher.stamped(ApiResponse.empty(204), shards.catalogue().status().token());
+    return CommandDispatcher.withCausalToken(
+        ApiResponse.empty(204), shards.catalogue().status().token());
   }
 
   /**
    * Reads events before receipts: an event stores its receipts' chart version before it switches to
    * another.
    */
-  private Set<Integer> used(String workspace, String chart) {
+  private Set<Integer> usedVersions(String workspace, String chart) {
     Set<Integer> used = new HashSet<>();
-    for (Shard shard : shards.ofEvents()) {
+    for (Shard shard : shards.eventShards()) {
       used.addAll(
           shard.<List<Integer>>read(
               view ->
@@ -82,7 +83,7 @@ final class UnusedChartVersionsEndpoint {
                       .toList()));
     }
     CommandDispatcher.catchUp(List.of(shards.catalogue()), CATCH_UP);
-    used.addAll(wordingArchive.chartVersions(workspace, chart));
+    used.addAll(wordingArchive.chartVersionsInUse(workspace, chart));
     return used;
   }
 
@@ -92,7 +93,7 @@ final class UnusedChartVersionsEndpoint {
             instanceof Refused refused
         && refused.rejection() != Rejection.CHART_VERSION_IN_USE
         && refused.rejection() != Rejection.CHART_UNKNOWN) {
-      throw Problem.of(refused).thrown();
+      throw Problem.of(refused).toException();
     }
   }
 }

@@ -9,5 +9,5 @@ public interface NodeCondition {
   Readiness readiness();
 
   /** The reason that the node is shutting down; empty while it is live. */
-  Optional<Stop> stop();
+  Optional<Stop> stopReason();
 }

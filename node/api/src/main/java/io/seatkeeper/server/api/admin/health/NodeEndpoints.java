@@ -49,24 +49,24 @@ public final class NodeEndpoints {
         Route.get("/health/live", NODE, OPEN)
             .returning(200, Content.schema("Live"))
             .returning(503, Content.schema("Live"))
-            .handleOnLoop(exchange -> exchange.answer(live())),
+            .handleOnLoop(exchange -> exchange.respond(livenessResponse())),
         Route.get("/health/ready", NODE, OPEN)
             .returning(200, Content.schema("Ready"))
             .returning(503, Content.schema("Ready"))
-            .handleOnLoop(exchange -> exchange.answer(ready())),
+            .handleOnLoop(exchange -> exchange.respond(readinessResponse())),
         Route.get("/health/serving", NODE, OPEN)
             .returning(200, Content.schema("Serving"))
             .returning(503, Content.schema("Serving"))
-            .handleOnLoop(exchange -> exchange.answer(serving())),
+            .handleOnLoop(exchange -> exchange.respond(servingResponse())),
         Route.get("/metrics", NODE, INSIDE)
             .allowing(READER, BOX_OFFICE)
             .returning(200, Content.text("text/plain"))
-            .handle(this::scrape));
+            .handle(this::scrapeMetrics));
   }
 
   /** The endpoint is public, so the details of a shutdown are only logged. */
-  private ApiResponse live() {
-    Optional<Stop> stop = condition.stop();
+  private ApiResponse livenessResponse() {
+    Optional<Stop> stop = condition.stopReason();
     return ApiResponse.json(
         stop.isEmpty() ? 200 : 503,
         Json.write(
@@ -75,23 +75,24 @@ public final class NodeEndpoints {
               writer.beginObject();
               writer.name("live");
               writer.value(stop.isEmpty());
-              reason(writer, stop.map(why -> why.reason().word()).orElse(""));
+              writeReason(writer, stop.map(why -> why.reason().word()).orElse(""));
               writer.endObject();
             }));
   }
 
   /** For tools that stop, drain or replace nodes. */
-  private ApiResponse ready() {
+  private ApiResponse readinessResponse() {
     List<ShardStatus> statuses = shards.shards().stream().map(Shard::status).toList();
     Readiness readiness = condition.readiness();
     // A node that is shutting down gives the same one-word reason as the liveness check.
-    String reason = condition.stop().map(stop -> stop.reason().word()).orElse(readiness.reason());
-    return health(
+    String reason =
+        condition.stopReason().map(stop -> stop.reason().word()).orElse(readiness.reason());
+    return healthResponse(
         readiness.ready(),
         writer -> {
           writer.name("ready");
           writer.value(readiness.ready());
-          reason(writer, reason);
+          writeReason(writer, reason);
           writer.name("shards");
           writer.beginArray();
           for (ShardStatus status : statuses) {
@@ -111,25 +112,25 @@ public final class NodeEndpoints {
   }
 
   /** For load balancers. */
-  private ApiResponse serving() {
+  private ApiResponse servingResponse() {
     Readiness readiness = condition.readiness();
-    return health(
+    return healthResponse(
         readiness.serving(),
         writer -> {
           writer.name("serving");
           writer.value(readiness.serving());
-          reason(writer, readiness.serving() ? "" : readiness.reason());
+          writeReason(writer, readiness.serving() ? "" : readiness.reason());
         });
   }
 
-  private static void reason(JsonWriter writer, String reason) {
+  private static void writeReason(JsonWriter writer, String reason) {
     if (!reason.isEmpty()) {
       writer.name("reason");
       writer.value(reason);
     }
   }
 
-  private ApiResponse health(boolean well, Consumer<JsonWriter> fields) {
+  private ApiResponse healthResponse(boolean healthy, Consumer<JsonWriter> fields) {
     byte[] body =
         Json.write(
             256,
@@ -142,11 +143,11 @@ public final class NodeEndpoints {
               }
               writer.endObject();
             });
-    ApiResponse response = ApiResponse.json(well ? 200 : 503, body);
-    return well ? response : response.with("retry-after", "1");
+    ApiResponse response = ApiResponse.json(healthy ? 200 : 503, body);
+    return healthy ? response : response.withHeader("retry-after", "1");
   }
 
-  private ApiResponse scrape(Exchange exchange) {
+  private ApiResponse scrapeMetrics(Exchange exchange) {
     return ApiResponse.of(200, PROMETHEUS, metricRegistry.scrape().getBytes(UTF_8));
   }
 }

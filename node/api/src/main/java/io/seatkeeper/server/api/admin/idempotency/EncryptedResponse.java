@@ -29,7 +29,7 @@ final class EncryptedResponse {
 
   private EncryptedResponse() {}
 
-  static byte[] seal(ApiResponse response, byte[] key)
+  static byte[] encrypt(ApiResponse response, byte[] key)
       throws IOException, GeneralSecurityException {
     ByteArrayOutputStream plain = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(new DeflaterOutputStream(plain))) {
@@ -47,7 +47,8 @@ final class EncryptedResponse {
     return ByteBuffer.allocate(NONCE_BYTES + encrypted.length).put(nonce).put(encrypted).array();
   }
 
-  static ApiResponse open(byte[] sealed, byte[] key) throws IOException, GeneralSecurityException {
+  static ApiResponse decrypt(byte[] sealed, byte[] key)
+      throws IOException, GeneralSecurityException {
     byte[] plain =
         cipher(Cipher.DECRYPT_MODE, key, sealed)
             .doFinal(sealed, NONCE_BYTES, sealed.length - NONCE_BYTES);

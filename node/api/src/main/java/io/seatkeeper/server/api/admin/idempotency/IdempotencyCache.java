@@ -112,23 +112,23 @@ public final class IdempotencyCache {
   }
 
   /** The routes with the cache in front of those that use it. */
-  public List<Route> around(List<Route> routes) {
+  public List<Route> wrapRoutes(List<Route> routes) {
     return routes.stream()
         .map(
             route ->
                 switch (route.replay()) {
                   case BY_ENDPOINT -> route;
                   case CACHED ->
-                      cached(route, (exchange, first) -> exchange.answer(repeated(first)));
+                      wrapRoute(route, (exchange, first) -> exchange.respond(markReplayed(first)));
                   case CURRENT_STATE -> {
-                    Endpoint read = readOf(route, routes);
-                    yield cached(route, (exchange, _) -> reread(exchange, read));
+                    Endpoint read = findGetEndpoint(route, routes);
+                    yield wrapRoute(route, (exchange, _) -> replayCurrentState(exchange, read));
                   }
                 })
         .toList();
   }
 
-  private static Endpoint readOf(Route change, List<Route> routes) {
+  private static Endpoint findGetEndpoint(Route change, List<Route> routes) {
     return routes.stream()
         .filter(
             each ->
@@ -138,12 +138,12 @@ public final class IdempotencyCache {
         .endpoint();
   }
 
-  private static void reread(Exchange exchange, Endpoint read) {
-    exchange.beforeAnswer(response -> exchange.answer(repeated(response)));
+  private static void replayCurrentState(Exchange exchange, Endpoint read) {
+    exchange.interceptResponse(response -> exchange.respond(markReplayed(response)));
     read.handle(exchange);
   }
 
-  private Route cached(Route route, BiConsumer<Exchange, ApiResponse> replay) {
+  private Route wrapRoute(Route route, BiConsumer<Exchange, ApiResponse> replay) {
     return route.withEndpoint(
         exchange -> {
           Credential caller = exchange.credentialOrNull();
@@ -155,8 +155,8 @@ public final class IdempotencyCache {
           exchange.offload(
               // A body that cannot be digested is for the endpoint to refuse.
               () ->
-                  exchange.body().isReadable(route.bodyBytes())
-                      ? look(exchange, caller, shardFor(exchange, route))
+                  exchange.body().isReadable(route.maxBodyBytes())
+                      ? lookUp(exchange, caller, shardFor(exchange, route))
                       : Lookup.BYPASS,
               lookup -> {
                 if (lookup.first != null) {
@@ -165,9 +165,10 @@ public final class IdempotencyCache {
                 }
                 Slot slot = lookup.slot;
                 if (slot != null) {
-                  exchange.beforeAnswer(
+                  exchange.interceptResponse(
                       response ->
-                          exchange.finish(() -> store(slot, route, response), exchange::answer));
+                          exchange.offloadUnlimited(
+                              () -> store(slot, route, response), exchange::respond));
                 }
                 route.endpoint().handle(exchange);
               });
@@ -182,7 +183,7 @@ public final class IdempotencyCache {
     return event == null ? catalogue : event.shard();
   }
 
-  private Lookup look(Exchange exchange, Credential caller, Shard shard)
+  private Lookup lookUp(Exchange exchange, Credential caller, Shard shard)
       throws IOException, GeneralSecurityException, InterruptedException {
     boolean current = catchUp(shard);
     // A role sees only its own responses, and a restored cluster none of the lost history.
@@ -193,21 +194,22 @@ public final class IdempotencyCache {
         new Slot(
             shard,
             caller.workspace(),
-            KIND.prefix() + HexFormat.of().formatHex(keys.derive(context + " name"), 0, 16),
-            Bytes.copyOf(keys.derive(context + " secret")));
+            KIND.prefix() + HexFormat.of().formatHex(keys.deriveSecret(context + " name"), 0, 16),
+            Bytes.copyOf(keys.deriveSecret(context + " secret")));
     // A response stays where it is when its event moves.
     StoredDocument stored =
         shards.shards().stream()
             .flatMap(
-                each -> each.read(view -> Stream.ofNullable(view.paper(slot.workspace, slot.name))))
+                each ->
+                    each.read(view -> Stream.ofNullable(view.document(slot.workspace, slot.name))))
             .max(Comparator.comparingLong(StoredDocument::storedWallMillis))
             .orElse(null);
     ApiResponse first =
-        stored == null || stored.storedWallMillis() < oldestWallMillis()
+        stored == null || stored.storedWallMillis() < expiryCutoffMillis()
             ? null
-            : EncryptedResponse.open(stored.bytes().toArray(), slot.secret.toArray());
+            : EncryptedResponse.decrypt(stored.bytes().toArray(), slot.secret.toArray());
     boolean writable =
-        current && VersionedFeature.PAPERS.isIn(shard.read(ShardView::behaviourVersion));
+        current && VersionedFeature.DOCUMENTS.isEnabledAt(shard.read(ShardView::behaviourVersion));
     return new Lookup(first, writable ? slot : null);
   }
 
@@ -221,7 +223,7 @@ public final class IdempotencyCache {
     }
   }
 
-  private long oldestWallMillis() {
+  private long expiryCutoffMillis() {
     return time.millis() - catalogue.read(ShardView::requestWindowMillis);
   }
 
@@ -230,7 +232,7 @@ public final class IdempotencyCache {
       throws IOException, GeneralSecurityException, InterruptedException {
     ApiResponse kept =
         route.replay() == Replay.CACHED ? response : ApiResponse.empty(response.status());
-    Bytes sealed = Bytes.copyOf(EncryptedResponse.seal(kept, slot.secret.toArray()));
+    Bytes sealed = Bytes.copyOf(EncryptedResponse.encrypt(kept, slot.secret.toArray()));
     try {
       dispatcher.submit(
           slot.shard,
@@ -242,10 +244,10 @@ public final class IdempotencyCache {
     return response;
   }
 
-  private static ApiResponse repeated(ApiResponse first) {
-    ApiResponse response = first.replacing(CommandDispatcher.REPEATED_HEADER, "true");
+  private static ApiResponse markReplayed(ApiResponse first) {
+    ApiResponse response = first.replaceHeader(CommandDispatcher.REPEATED_HEADER, "true");
     return first.headers().contains(SeatsioWire.KEY_STATUS)
-        ? response.replacing(SeatsioWire.KEY_STATUS, "replayed")
+        ? response.replaceHeader(SeatsioWire.KEY_STATUS, "replayed")
         : response;
   }
 
@@ -258,9 +260,9 @@ public final class IdempotencyCache {
   }
 
   private void evictFrom(Shard shard) {
-    List<StoredDocument> all = DocumentMirror.list(shard, KIND.prefix());
+    List<StoredDocument> all = DocumentMirror.listResident(shard, KIND.prefix());
     for (List<StoredDocument> some :
-        evicted(all, oldestWallMillis(), BOUNDS).stream()
+        selectForEviction(all, expiryCutoffMillis(), BOUNDS).stream()
             .gather(Gatherers.windowFixed(EVICTED_AT_ONCE))
             .toList()) {
       // What fails is still there in the next round.
@@ -275,7 +277,7 @@ public final class IdempotencyCache {
   }
 
   /** The responses that have expired, and the oldest of those that exceed the bounds. */
-  static List<StoredDocument> evicted(
+  static List<StoredDocument> selectForEviction(
       List<StoredDocument> all, long oldestWallMillis, Bounds bounds) {
     List<StoredDocument> newestFirst =
         all.stream().sorted(Comparator.comparingLong(StoredDocument::revision).reversed()).toList();

@@ -67,7 +67,7 @@ final class ColumnDetector {
    *
    * @param about zero-based column indexes
    */
-  record Doubt(Code code, List<Integer> about, String message) {}
+  record Ambiguity(Code code, List<Integer> about, String message) {}
 
   ColumnDetector(
       SheetRow headers, List<SheetRow> lines, List<ImportColumnKind> kinds, ExportFormat format) {
@@ -77,28 +77,30 @@ final class ColumnDetector {
     this.format = format;
     this.columns = new ImportColumns(headers);
     for (int column = 0; column < headers.width(); column++) {
-      columns.set(column, meaning(column));
+      columns.setKind(column, detectKind(column));
     }
     for (ImportColumnKind kind : columns.kinds()) {
       List<Integer> filled =
-          columns.of(kind).stream().filter(column -> values(column).findAny().isPresent()).toList();
+          columns.indexesOf(kind).stream()
+              .filter(column -> columnValues(column).findAny().isPresent())
+              .toList();
       int best = filled.isEmpty() ? Integer.MAX_VALUE : columns.rank(filled.getFirst());
-      columns.of(kind).stream()
-          .filter(column -> !kind.isOfPerson() && columns.rank(column) > best)
-          .forEach(column -> columns.set(column, null));
+      columns.indexesOf(kind).stream()
+          .filter(column -> !kind.isNameOrEmail() && columns.rank(column) > best)
+          .forEach(column -> columns.setKind(column, null));
     }
     if (columns.has(CODE)) {
-      columns.of(MEMBER).forEach(column -> columns.set(column, null));
+      columns.indexesOf(MEMBER).forEach(column -> columns.setKind(column, null));
     }
   }
 
-  static boolean isSpent(String cell) {
-    return SPENT.matcher(RowStatus.word(cell)).matches();
+  static boolean isUsedUpStatus(String cell) {
+    return SPENT.matcher(RowStatus.normalise(cell)).matches();
   }
 
-  private @Nullable ImportColumnKind meaning(int column) {
+  private @Nullable ImportColumnKind detectKind(int column) {
     String header = headers.cell(column);
-    ImportColumnKind own = format.column(header);
+    ImportColumnKind own = format.columnKind(header);
     if (own != null && kinds.contains(own) && !(format.isComplete && columns.has(own))) {
       return own;
     }
@@ -107,21 +109,24 @@ final class ColumnDetector {
     }
     ImportColumnKind kind = ImportColumnKind.of(header, kinds);
     if (kind == null) {
-      return RowStatus.word(header).equals("state")
-              && any(column, _ -> true)
-              && all(column, cell -> RowStatus.of(cell) != RowStatus.UNKNOWN)
+      return RowStatus.normalise(header).equals("state")
+              && anyValueMatches(column, _ -> true)
+              && allValuesMatch(column, cell -> RowStatus.of(cell) != RowStatus.UNKNOWN)
           ? STATUS
           : null;
     }
     return switch (kind) {
-      case FIRST_SEAT, LAST_SEAT -> all(column, NUMBER.asMatchPredicate()) ? kind : null;
+      case FIRST_SEAT, LAST_SEAT -> allValuesMatch(column, NUMBER.asMatchPredicate()) ? kind : null;
       case NAME ->
-          any(column, _ -> true) && all(column, cell -> cell.length() > 1 && isFlag(cell))
+          anyValueMatches(column, _ -> true)
+                  && allValuesMatch(column, cell -> cell.length() > 1 && isFlag(cell))
               ? null
               : kind;
       case CANCELLED ->
-          all(column, cell -> isFlag(cell) || !AMOUNT.matcher(cell).matches()) ? kind : null;
-      case ACTIVE -> all(column, ColumnDetector::isFlag) ? kind : STATUS;
+          allValuesMatch(column, cell -> isFlag(cell) || !AMOUNT.matcher(cell).matches())
+              ? kind
+              : null;
+      case ACTIVE -> allValuesMatch(column, ColumnDetector::isFlag) ? kind : STATUS;
       default -> kind;
     };
   }
@@ -130,140 +135,146 @@ final class ColumnDetector {
     return RowStatus.isYes(cell) || RowStatus.isNo(cell);
   }
 
-  private Stream<String> values(int column) {
+  private Stream<String> columnValues(int column) {
     return lines.stream()
-        .map(row -> ImportColumns.value(row, column))
+        .map(row -> ImportColumns.cellText(row, column))
         .filter(cell -> !cell.isEmpty());
   }
 
-  private boolean all(int column, Predicate<String> test) {
-    return values(column).allMatch(test);
+  private boolean allValuesMatch(int column, Predicate<String> test) {
+    return columnValues(column).allMatch(test);
   }
 
-  private boolean any(int column, Predicate<String> test) {
-    return values(column).distinct().anyMatch(test);
+  private boolean anyValueMatches(int column, Predicate<String> test) {
+    return columnValues(column).distinct().anyMatch(test);
   }
 
-  private String named(int column) {
+  private String describeColumn(int column) {
     return "column "
         + (column + 1)
         + (headers.cell(column).isEmpty()
             ? ""
-            : " (" + ExampleCollector.cut(headers.cell(column)) + ")");
+            : " (" + ExampleCollector.truncate(headers.cell(column)) + ")");
   }
 
   /** Merges all ambiguities into one question, so that one answer settles them; null for none. */
-  @Nullable Doubt doubt(int width) {
-    List<Doubt> doubts = new ArrayList<>();
+  @Nullable Ambiguity findAmbiguity(int width) {
+    List<Ambiguity> doubts = new ArrayList<>();
     for (ImportColumnKind kind : columns.kinds()) {
-      addRivals(kind, doubts);
+      addCompetingColumns(kind, doubts);
     }
-    for (int column : columns.of(SEAT)) {
-      if (SEATS_OR_COUNT.contains(RowStatus.word(headers.cell(column)))
+    for (int column : columns.indexesOf(SEAT)) {
+      if (SEATS_OR_COUNT.contains(RowStatus.normalise(headers.cell(column)))
           && !columns.has(COUNT)
-          && any(column, _ -> true)
-          && all(column, NUMBER.asMatchPredicate())) {
-        columns.set(column, columns.has(ROW) && !columns.has(FIRST_SEAT) ? SEAT : COUNT);
+          && anyValueMatches(column, _ -> true)
+          && allValuesMatch(column, NUMBER.asMatchPredicate())) {
+        columns.setKind(column, columns.has(ROW) && !columns.has(FIRST_SEAT) ? SEAT : COUNT);
         doubts.add(
-            new Doubt(
+            new Ambiguity(
                 Code.NAME_OR_COUNT,
                 List.of(column),
-                "It is not clear whether " + named(column) + " has seat numbers or quantities."));
+                "It is not clear whether "
+                    + describeColumn(column)
+                    + " has seat numbers or quantities."));
       }
     }
     Set<Integer> asked =
         doubts.stream().flatMap(doubt -> doubt.about.stream()).collect(Collectors.toSet());
     for (int column = 0; column < width && !format.isComplete; column++) {
       ImportColumnKind likely =
-          columns.kindOf(column) == null && !asked.contains(column) ? suspected(column) : null;
+          columns.kindOf(column) == null && !asked.contains(column) ? guessKind(column) : null;
       if (likely != null) {
-        columns.set(column, likely);
+        columns.setKind(column, likely);
         doubts.add(
-            new Doubt(
+            new Ambiguity(
                 Code.UNKNOWN_COLUMN,
                 List.of(column),
                 "The values in "
-                    + named(column)
+                    + describeColumn(column)
                     + " may change what is imported, and look like "
-                    + likely.word()
+                    + likely.parameterName()
                     + "."));
       }
     }
     return doubts.isEmpty()
         ? null
-        : new Doubt(
+        : new Ambiguity(
             doubts.getFirst().code,
             doubts.stream().flatMap(doubt -> doubt.about.stream()).distinct().sorted().toList(),
-            doubts.stream().limit(3).map(Doubt::message).collect(Collectors.joining(" ")));
+            doubts.stream().limit(3).map(Ambiguity::message).collect(Collectors.joining(" ")));
   }
 
   /** "Uses" beside "Max uses" is how often a code was used, even where both are equal. */
-  private void addRivals(ImportColumnKind kind, List<Doubt> doubts) {
-    List<Integer> its = columns.of(kind);
-    for (int at = 1; at < its.size() && !kind.addsUp(); at++) {
+  private void addCompetingColumns(ImportColumnKind kind, List<Ambiguity> doubts) {
+    List<Integer> its = columns.indexesOf(kind);
+    for (int at = 1; at < its.size() && !kind.usesAllColumns(); at++) {
       int other = its.get(at);
       for (int first : its.subList(0, at)) {
         if (columns.kindOf(first) == kind
             && columns.rank(first) == columns.rank(other)
-            && (kind == USES || differ(first, other))) {
+            && (kind == USES || columnsDiffer(first, other))) {
           doubts.add(
-              new Doubt(
+              new Ambiguity(
                   Code.TWO_COLUMNS,
                   List.of(first, other),
                   "Both "
-                      + named(first)
+                      + describeColumn(first)
                       + " and "
-                      + named(other)
+                      + describeColumn(other)
                       + " could be "
-                      + kind.word()
+                      + kind.parameterName()
                       + "."));
           boolean firstCounts =
               kind == USES && headers.cell(first).length() < headers.cell(other).length();
-          columns.set(firstCounts ? first : other, kind == USES ? USED : null);
+          columns.setKind(firstCounts ? first : other, kind == USES ? USED : null);
           break;
         }
       }
     }
   }
 
-  private boolean differ(int one, int other) {
+  private boolean columnsDiffer(int one, int other) {
     return lines.stream()
         .anyMatch(
             row -> {
-              String first = ImportColumns.value(row, one);
-              String second = ImportColumns.value(row, other);
+              String first = ImportColumns.cellText(row, one);
+              String second = ImportColumns.cellText(row, other);
               return !first.isEmpty() && !second.isEmpty() && !first.equalsIgnoreCase(second);
             });
   }
 
   /** The likely kind of an unmapped column; null if it cannot affect the import. */
-  private @Nullable ImportColumnKind suspected(int column) {
-    String header = RowStatus.word(headers.cell(column));
+  private @Nullable ImportColumnKind guessKind(int column) {
+    String header = RowStatus.normalise(headers.cell(column));
     boolean ofCodes = kinds.contains(CODE);
-    if (any(column, cell -> RowStatus.of(cell) == RowStatus.ENDED || (ofCodes && isSpent(cell)))) {
+    if (anyValueMatches(
+        column,
+        cell -> RowStatus.of(cell) == RowStatus.ENDED || (ofCodes && isUsedUpStatus(cell)))) {
       return STATUS;
     }
-    if (ENDING.matcher(header).find() && any(column, cell -> !RowStatus.isNo(cell))) {
+    if (ENDING.matcher(header).find() && anyValueMatches(column, cell -> !RowStatus.isNo(cell))) {
       return CANCELLED;
     }
     boolean counts =
-        any(column, _ -> true)
-            && all(column, cell -> NUMBER.matcher(cell).matches() || isFlag(cell));
+        anyValueMatches(column, _ -> true)
+            && allValuesMatch(column, cell -> NUMBER.matcher(cell).matches() || isFlag(cell));
     if (ofCodes) {
       return counts && USAGE.matcher(header).find() ? (columns.has(USES) ? USED : USES) : null;
     }
     if (counts
         && !columns.has(COUNT)
         && HOW_MANY.matcher(header).find()
-        && any(column, cell -> !cell.equals("1") && !RowStatus.isNo(cell))) {
+        && anyValueMatches(column, cell -> !cell.equals("1") && !RowStatus.isNo(cell))) {
       return COUNT;
     }
-    if (!columns.has(MAIL) && any(column, _ -> true) && all(column, MailAddress::isOne)) {
+    if (!columns.has(MAIL)
+        && anyValueMatches(column, _ -> true)
+        && allValuesMatch(column, MailAddress::isValid)) {
       return MAIL;
     }
     return WHEN.matcher(header).find()
             && !NOT_THE_EVENT.matcher(header).find()
-            && !all(column, ColumnDetector::isFlag)
+            && !allValuesMatch(column, ColumnDetector::isFlag)
             && splitsAnEvent(column)
         ? SHOW_DATE
         : null;
@@ -275,7 +286,7 @@ final class ColumnDetector {
     return lines.stream()
         .anyMatch(
             row -> {
-              String cell = ImportColumns.value(row, column);
+              String cell = ImportColumns.cellText(row, column);
               return !cell.isEmpty()
                   && !seen.computeIfAbsent(
                           List.of(columns.cells(row, SHOW), columns.cells(row, SHOW_DATE)),

@@ -126,7 +126,8 @@ enum ExportFormat {
   }
 
   static ExportFormat of(SheetRow headers) {
-    Set<String> words = headers.cells().stream().map(RowStatus::word).collect(Collectors.toSet());
+    Set<String> words =
+        headers.cells().stream().map(RowStatus::normalise).collect(Collectors.toSet());
     return Stream.of(values())
         .filter(
             format ->
@@ -136,12 +137,12 @@ enum ExportFormat {
   }
 
   /** Null for a header that means nothing special here. */
-  @Nullable ImportColumnKind column(String header) {
-    return columns.get(RowStatus.word(header));
+  @Nullable ImportColumnKind columnKind(String header) {
+    return columns.get(RowStatus.normalise(header));
   }
 
-  RowStatus status(String cell) {
+  RowStatus parseStatus(String cell) {
     return Objects.requireNonNullElseGet(
-        statuses.get(RowStatus.word(cell)), () -> RowStatus.of(cell));
+        statuses.get(RowStatus.normalise(cell)), () -> RowStatus.of(cell));
   }
 }

@@ -20,7 +20,7 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.admin.imports.ImportedOrders.Imported;
+import io.seatkeeper.server.api.admin.imports.ImportedOrders.ImportedOrder;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
@@ -55,28 +55,28 @@ final class GuestBooker {
 
   private final TimeSource time;
   private final CommandDispatcher dispatcher;
-  private final PersonalDataStore people;
+  private final PersonalDataStore personalData;
   private final OrderService orders;
   private final OrderOperations operations;
-  private final BuyerRetentionPolicy times;
-  private final NotificationService service;
+  private final BuyerRetentionPolicy retention;
+  private final NotificationService notifications;
   private final SecureRandom random = new SecureRandom();
 
   GuestBooker(
-      PersonalDataStore people,
+      PersonalDataStore personalData,
       CommandDispatcher dispatcher,
       TimeSource time,
       OrderService orders,
       OrderOperations operations,
-      BuyerRetentionPolicy times,
-      NotificationService service) {
-    this.people = people;
+      BuyerRetentionPolicy retention,
+      NotificationService notifications) {
+    this.personalData = personalData;
     this.dispatcher = dispatcher;
     this.time = time;
     this.orders = orders;
     this.operations = operations;
-    this.times = times;
-    this.service = service;
+    this.retention = retention;
+    this.notifications = notifications;
   }
 
   /**
@@ -84,7 +84,7 @@ final class GuestBooker {
    *
    * @param state null where there is none yet
    */
-  record Listed(GuestParty party, OrderKeys.Naming naming, @Nullable OrderState state) {
+  record PartyOrder(GuestParty party, OrderKeys.OrderIds naming, @Nullable OrderState state) {
     /** Whether it still has to be booked. An open order is left from an interrupted import. */
     boolean isMissing() {
       return state == null || state == OrderState.OPEN;
@@ -96,16 +96,17 @@ final class GuestBooker {
    *
    * @param twin distinguishes parts of one party in the same area
    */
-  Listed look(EventMetadata metadata, GuestParty party, int twin) {
+  PartyOrder findOrder(EventMetadata metadata, GuestParty party, int twin) {
     String who =
         party.reference().isEmpty()
             ? NormalizedText.fold(party.name() + "\n" + party.mail())
             : party.reference();
-    String whole = metadata.key() + "\n" + who + "\n" + party.peopleByObject().keySet() + twin;
+    String whole = metadata.key() + "\n" + who + "\n" + party.quantityByObject().keySet() + twin;
     ByteBuffer hash = ByteBuffer.wrap(WorkspaceKeys.sha256().digest(whole.getBytes(UTF_8)));
     RequestKey identity = new RequestKey(hash.getLong(), hash.getLong(), 0, 0);
     for (int attempt = 0; ; attempt++) {
-      OrderKeys.Naming naming = orders.keysOf(metadata).naming(metadata.group(), identity, attempt);
+      OrderKeys.OrderIds naming =
+          orders.keysOf(metadata).deriveIds(metadata.group(), identity, attempt);
       OrderView order =
           metadata.shard().read(view -> view.order(metadata.number(), naming.reference()));
       boolean isTaken =
@@ -113,7 +114,7 @@ final class GuestBooker {
               && (order.state() == OrderState.EXPIRED
                   || !order.idempotencyId().equals(naming.idempotencyId()));
       if (!isTaken || attempt == MAX_ATTEMPTS) {
-        return new Listed(party, naming, order == null || isTaken ? null : order.state());
+        return new PartyOrder(party, naming, order == null || isTaken ? null : order.state());
       }
     }
   }
@@ -122,21 +123,22 @@ final class GuestBooker {
    * Books a missing party.
    *
    * @param mails whether to email its tickets
-   * @param longestMillis the event's maximum hold duration
+   * @param maxHoldMillis the event's maximum hold duration
    * @return the rejection; null on success
    */
-  @Nullable Problem book(EventMetadata metadata, Listed listed, boolean mails, long longestMillis)
+  @Nullable Problem book(
+      EventMetadata metadata, PartyOrder listed, boolean mails, long maxHoldMillis)
       throws InterruptedException {
     String reference = listed.naming().reference();
     Refused refused =
         listed.state() == null
-            ? open(metadata, listed, Math.min(HOLD_MILLIS, longestMillis))
+            ? holdAndOpenOrder(metadata, listed, Math.min(HOLD_MILLIS, maxHoldMillis))
             : null;
     if (refused != null) {
       return Problem.of(refused);
     }
     // Store the buyer first, because the confirmation triggers the email.
-    keep(metadata, listed, mails);
+    storeBuyer(metadata, listed, mails);
     try {
       operations.confirm(orders.find(metadata, reference), "", null);
       return null;
@@ -148,33 +150,33 @@ final class GuestBooker {
     }
   }
 
-  private @Nullable Refused open(EventMetadata metadata, Listed listed, long holdMillis)
-      throws InterruptedException {
+  private @Nullable Refused holdAndOpenOrder(
+      EventMetadata metadata, PartyOrder listed, long holdMillis) throws InterruptedException {
     GuestParty party = listed.party();
     long token = random.nextLong() | 1;
-    SortedMap<Integer, Integer> wanted = party.peopleByObject();
+    SortedMap<Integer, Integer> wanted = party.quantityByObject();
     int[] objects = wanted.keySet().stream().mapToInt(Integer::intValue).toArray();
     int[] quantities = wanted.values().stream().mapToInt(Integer::intValue).toArray();
     Refused refused =
-        refusal(
+        trySubmit(
             metadata,
             at ->
                 new HoldObjects(
                     new TokenLease(
-                        token, at.workspace(), at.shard().leastLogMillis() + holdMillis, ""),
+                        token, at.workspace(), at.shard().minLogMillis() + holdMillis, ""),
                     List.of(Selection.withQuantities(at.number(), objects, quantities)),
                     ChannelAccess.EVERY));
     return refused != null
         ? refused
-        : refusal(
+        : trySubmit(
             metadata,
             at ->
                 new OpenOrder(
                     at.number(),
                     listed.naming().reference(),
                     token,
-                    party.items(at.number()),
-                    at.shard().leastLogMillis() + holdMillis,
+                    party.orderItems(at.number()),
+                    at.shard().minLogMillis() + holdMillis,
                     listed.naming().idempotencyId(),
                     Caller.ORGANISER,
                     ExternallyPaidOrders.CODE,
@@ -182,7 +184,7 @@ final class GuestBooker {
                     new ShopNote(party.reference(), "", "")));
   }
 
-  private @Nullable Refused refusal(
+  private @Nullable Refused trySubmit(
       EventMetadata metadata, Function<EventMetadata, Command> command)
       throws InterruptedException {
     Reply reply =
@@ -190,7 +192,7 @@ final class GuestBooker {
     return reply.outcome() instanceof Refused refused ? refused : null;
   }
 
-  private void keep(EventMetadata metadata, Listed listed, boolean mails)
+  private void storeBuyer(EventMetadata metadata, PartyOrder listed, boolean mails)
       throws InterruptedException {
     GuestParty party = listed.party();
     if (party.name().isEmpty() && party.mail().isEmpty()) {
@@ -199,12 +201,12 @@ final class GuestBooker {
     List<BuyerMail> before =
         mails || party.mail().isEmpty()
             ? List.of()
-            : List.of(NotificationService.ticketsHeldBack(time.instant()));
-    people.keep(
+            : List.of(NotificationService.heldBackMarker(time.instant()));
+    personalData.saveBuyer(
         metadata.workspace(),
         metadata.group(),
         PersonalDataChange.ANY_REVISION,
-        times.endWallMillis(metadata.workspace(), metadata.key(), true),
+        retention.endWallMillis(metadata.workspace(), metadata.key(), true),
         new Buyer(
             metadata.key(),
             listed.naming().reference(),
@@ -220,34 +222,36 @@ final class GuestBooker {
   }
 
   /** Removes the places of an existing order that the list no longer has. */
-  void reduce(EventMetadata event, Imported imported) throws InterruptedException {
+  void removeUnlistedPlaces(EventMetadata event, ImportedOrder imported)
+      throws InterruptedException {
     List<OrderItem> places =
         imported.unclaimed.entrySet().stream()
             .map(each -> new OrderItem(event.number(), each.getKey(), each.getValue(), ""))
             .toList();
-    var _ = operations.giveBack(orders.find(event, imported.order.reference()), places);
+    var _ = operations.removePlaces(orders.find(event, imported.order.reference()), places);
   }
 
   /** A new address has had no tickets yet, and gets them only on request. */
-  Buyer renamed(Imported imported, Buyer next) {
+  Buyer updatedBuyer(ImportedOrder imported, Buyer next) {
     boolean moved =
         !next.mail().equalsIgnoreCase(Objects.requireNonNull(imported.buyer).buyer().mail());
     return moved
-        ? next.withMails(List.of(NotificationService.ticketsHeldBack(time.instant())))
+        ? next.withMails(List.of(NotificationService.heldBackMarker(time.instant())))
         : next;
   }
 
-  void rename(EventMetadata event, Imported imported, Buyer next) throws InterruptedException {
-    PersonalDataStore.Kept before = Objects.requireNonNull(imported.buyer);
-    people.keep(
+  void updateBuyer(EventMetadata event, ImportedOrder imported, Buyer next)
+      throws InterruptedException {
+    PersonalDataStore.StoredBuyer before = Objects.requireNonNull(imported.buyer);
+    personalData.saveBuyer(
         event.workspace(),
         event.group(),
         before.revision(),
         before.endsWallMillis(),
-        renamed(imported, next));
+        updatedBuyer(imported, next));
   }
 
-  void sendTickets(EventMetadata metadata, Imported imported) throws InterruptedException {
-    service.sendTickets(orders.find(metadata, imported.order.reference()));
+  void sendTickets(EventMetadata metadata, ImportedOrder imported) throws InterruptedException {
+    notifications.sendTickets(orders.find(metadata, imported.order.reference()));
   }
 }

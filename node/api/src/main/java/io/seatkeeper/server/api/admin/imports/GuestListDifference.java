@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.admin.imports;
 
-import io.seatkeeper.server.api.admin.imports.GuestBooker.Listed;
+import io.seatkeeper.server.api.admin.imports.GuestBooker.PartyOrder;
 import io.seatkeeper.server.api.admin.imports.GuestParty.Place;
-import io.seatkeeper.server.api.admin.imports.ImportedOrders.Imported;
+import io.seatkeeper.server.api.admin.imports.ImportedOrders.ImportedOrder;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.shop.tickets.ImportedBarcodeStore;
 import io.seatkeeper.server.cells.ExampleCollector;
@@ -28,24 +28,24 @@ final class GuestListDifference {
   static final String SIMILAR = "similar";
 
   /** New orders, and those that an interrupted import left open. */
-  final List<Listed> missing = new ArrayList<>();
+  final List<PartyOrder> missing = new ArrayList<>();
 
   /** Existing orders that are to lose their unclaimed places. */
-  final Set<Imported> reduced = new LinkedHashSet<>();
+  final Set<ImportedOrder> reduced = new LinkedHashSet<>();
 
   /** The buyers of existing orders that get another name or address. */
-  final Map<Imported, Buyer> renamed = new LinkedHashMap<>();
+  final Map<ImportedOrder, Buyer> renamed = new LinkedHashMap<>();
 
   /** The old barcodes of the places that existing orders have. */
-  final List<ImportedBarcodeStore.Wanted> barcodes = new ArrayList<>();
+  final List<ImportedBarcodeStore.BarcodeRequest> barcodes = new ArrayList<>();
 
   private final EventMetadata event;
   private final GuestBooker booker;
   private final ImportedOrders imported;
   private final Options options;
-  private final Set<Imported> outdated = new LinkedHashSet<>();
-  private final Set<Imported> enlarged = new HashSet<>();
-  private final Set<Imported> confirmedSame = new HashSet<>();
+  private final Set<ImportedOrder> outdated = new LinkedHashSet<>();
+  private final Set<ImportedOrder> enlarged = new HashSet<>();
+  private final Set<ImportedOrder> confirmedSame = new HashSet<>();
 
   /**
    * The caller's choices.
@@ -62,7 +62,7 @@ final class GuestListDifference {
    */
   private static final class Entry {
     private final GuestParty party;
-    private final Set<Imported> orders = new LinkedHashSet<>();
+    private final Set<ImportedOrder> orders = new LinkedHashSet<>();
     private List<Place> open;
 
     Entry(GuestParty party) {
@@ -83,29 +83,31 @@ final class GuestListDifference {
   void compare(List<GuestParty> parties, UploadedSpreadsheetRows list) {
     List<Entry> entries = parties.stream().map(Entry::new).toList();
     if (!imported.all().isEmpty()) {
-      entries.forEach(entry -> claim(entry, byIdentity(entry.party)));
-      entries.forEach(entry -> claim(entry, imported.same(entry.party)));
-      entries.forEach(entry -> claim(entry, unmatched(entry, imported.incomplete(entry.party))));
+      entries.forEach(entry -> claimPlaces(entry, ordersByIdentity(entry.party)));
+      entries.forEach(entry -> claimPlaces(entry, imported.exactMatches(entry.party)));
+      entries.forEach(
+          entry ->
+              claimPlaces(entry, firstUnmatchedOrder(entry, imported.partialMatches(entry.party))));
       claimSimilar(entries, list);
     }
     entries.forEach(this::planBookings);
-    known().forEach(this::planChanges);
+    matchedOrders().forEach(this::planChanges);
   }
 
   /** Finds orders whose buyers were renamed or erased since. */
-  private List<Imported> byIdentity(GuestParty party) {
+  private List<ImportedOrder> ordersByIdentity(GuestParty party) {
     Map<Set<Integer>, Integer> twins = new HashMap<>();
-    return party.inParts(options.maxPeople).stream()
+    return party.split(options.maxPeople).stream()
         .map(
             part ->
-                booker.look(
-                    event, part, twins.merge(part.peopleByObject().keySet(), 1, Integer::sum)))
-        .flatMap(listed -> Stream.ofNullable(imported.of(listed.naming().reference())))
+                booker.findOrder(
+                    event, part, twins.merge(part.quantityByObject().keySet(), 1, Integer::sum)))
+        .flatMap(listed -> Stream.ofNullable(imported.find(listed.naming().reference())))
         .toList();
   }
 
   /** Only an order that no row has, and that has one of these places, may be the same guest's. */
-  private static List<Imported> unmatched(Entry entry, List<Imported> orders) {
+  private static List<ImportedOrder> firstUnmatchedOrder(Entry entry, List<ImportedOrder> orders) {
     return !entry.orders.isEmpty()
         ? List.of()
         : orders.stream()
@@ -122,7 +124,8 @@ final class GuestListDifference {
   private void claimSimilar(List<Entry> entries, UploadedSpreadsheetRows list) {
     ExampleCollector unclear = new ExampleCollector();
     for (Entry entry : entries) {
-      List<Imported> similar = unmatched(entry, imported.similar(entry.party));
+      List<ImportedOrder> similar =
+          firstUnmatchedOrder(entry, imported.similarMatches(entry.party));
       boolean sameSeat =
           similar.stream()
               .anyMatch(
@@ -133,14 +136,14 @@ final class GuestListDifference {
                                   !isArea(place) && each.unclaimed.containsKey(place.object())));
       if (sameSeat || options.similar.equals("same")) {
         confirmedSame.addAll(sameSeat ? List.of() : similar);
-        claim(entry, similar);
+        claimPlaces(entry, similar);
       } else if (!similar.isEmpty() && options.similar.isEmpty()) {
         unclear.add(() -> "line " + entry.party.line());
       }
     }
-    unclear.note(
+    unclear.report(
         lines -> {
-          throw list.question(
+          throw list.choiceRequired(
               SeatListImportQuestion.Code.SIMILAR,
               SIMILAR,
               lines + " Specify similar=same to correct those guests, or similar=new to add these.",
@@ -155,15 +158,15 @@ final class GuestListDifference {
     return event.venue().areaOf(place.object()) >= 0;
   }
 
-  private void claim(Entry entry, List<Imported> orders) {
-    List<Imported> sorted =
+  private void claimPlaces(Entry entry, List<ImportedOrder> orders) {
+    List<ImportedOrder> sorted =
         orders.stream().sorted(Comparator.comparing(each -> !each.isBooked())).toList();
     for (boolean ofReturned : List.of(false, true)) {
-      for (Imported order : sorted) {
+      for (ImportedOrder order : sorted) {
         List<Place> open = new ArrayList<>();
         for (Place place : entry.open) {
-          int had = order.claim(place.object(), place.quantity(), ofReturned);
-          barcodes.addAll(wanted(order.order.reference(), place.slice(0, had)));
+          int had = order.claimPlaces(place.object(), place.quantity(), ofReturned);
+          barcodes.addAll(barcodesOf(order.order.reference(), place.slice(0, had)));
           if (had < place.quantity()) {
             open.add(place.slice(had, place.quantity()));
           }
@@ -179,9 +182,9 @@ final class GuestListDifference {
     }
   }
 
-  static List<ImportedBarcodeStore.Wanted> wanted(String order, Place place) {
+  static List<ImportedBarcodeStore.BarcodeRequest> barcodesOf(String order, Place place) {
     return place.barcodes().stream()
-        .map(code -> new ImportedBarcodeStore.Wanted(order, place.object(), code))
+        .map(code -> new ImportedBarcodeStore.BarcodeRequest(order, place.object(), code))
         .toList();
   }
 
@@ -191,8 +194,8 @@ final class GuestListDifference {
   private void planBookings(Entry entry) {
     List<Place> places = new ArrayList<>();
     for (Place place : entry.open) {
-      Imported sameArea =
-          !isArea(place) || entry.party.people() > options.maxPeople
+      ImportedOrder sameArea =
+          !isArea(place) || entry.party.quantity() > options.maxPeople
               ? null
               : entry.orders.stream()
                   .filter(each -> each.order.quantityOf(event.number(), place.object()) > 0)
@@ -206,17 +209,18 @@ final class GuestListDifference {
       }
     }
     Map<Set<Integer>, Integer> twins = new HashMap<>();
-    for (GuestParty part : entry.party.with(places).inParts(options.maxPeople)) {
-      Listed listed;
+    for (GuestParty part : entry.party.withPlaces(places).split(options.maxPeople)) {
+      PartyOrder listed;
       do {
         listed =
-            booker.look(event, part, twins.merge(part.peopleByObject().keySet(), 1, Integer::sum));
+            booker.findOrder(
+                event, part, twins.merge(part.quantityByObject().keySet(), 1, Integer::sum));
       } while (!listed.isMissing());
       missing.add(listed);
     }
   }
 
-  private void planChanges(Imported order) {
+  private void planChanges(ImportedOrder order) {
     GuestParty party = Objects.requireNonNull(order.party);
     if (!order.isBooked()) {
       return;
@@ -227,11 +231,11 @@ final class GuestListDifference {
     if (order.buyer != null && !party.places().isEmpty()) {
       Buyer before = order.buyer.buyer();
       Buyer listed =
-          before.named(
+          before.withContact(
               party.name().isEmpty() ? before.name() : party.name(),
               party.mail().isEmpty() ? before.mail() : party.mail());
       Buyer completed =
-          before.named(
+          before.withContact(
               before.name().isEmpty() ? party.name() : before.name(),
               before.mail().isEmpty() ? party.mail() : before.mail());
       Buyer next = options.updates || confirmedSame.contains(order) ? listed : completed;
@@ -245,11 +249,11 @@ final class GuestListDifference {
   }
 
   /** The existing orders that the list has. */
-  List<Imported> known() {
+  List<ImportedOrder> matchedOrders() {
     return imported.all().stream().filter(each -> each.party != null).toList();
   }
 
-  int changed() {
+  int changedCount() {
     return (int)
         Stream.of(reduced, renamed.keySet(), enlarged)
             .flatMap(Collection::stream)
@@ -257,23 +261,25 @@ final class GuestListDifference {
             .count();
   }
 
-  int outdated() {
+  int outdatedCount() {
     return outdated.size();
   }
 
-  void tell(ListImportReport report) {
-    List<Imported> known = known();
-    note(
+  void addNotes(ListImportReport report) {
+    List<ImportedOrder> known = matchedOrders();
+    noteOrders(
         report,
         outdated.stream(),
         "These orders already exist with other places, names or addresses and were not changed");
-    note(report, reduced.stream(), "These orders lose the places that the list no longer has");
-    note(report, renamed.keySet().stream(), "These orders get the name or address from the list");
-    note(
+    noteOrders(
+        report, reduced.stream(), "These orders lose the places that the list no longer has");
+    noteOrders(
+        report, renamed.keySet().stream(), "These orders get the name or address from the list");
+    noteOrders(
         report,
         known.stream().filter(each -> each.isBooked() && each.isEditedHere),
         "These orders were changed here and stay as they are");
-    note(
+    noteOrders(
         report,
         known.stream().filter(each -> !each.isBooked()),
         "These orders were cancelled here and are not booked again");
@@ -281,17 +287,18 @@ final class GuestListDifference {
     imported.all().stream()
         .filter(each -> !known.isEmpty() && each.party == null && each.isBooked())
         .forEach(each -> absent.add(each.order::reference));
-    absent.note(
-        report::note, "These orders from earlier imports are not in this list and stay booked");
+    absent.report(
+        report::addNote, "These orders from earlier imports are not in this list and stay booked");
   }
 
-  private static void note(ListImportReport report, Stream<Imported> orders, String what) {
+  private static void noteOrders(
+      ListImportReport report, Stream<ImportedOrder> orders, String what) {
     ExampleCollector lines = new ExampleCollector();
     orders
         .map(each -> Objects.requireNonNull(each.party).line())
         .distinct()
         .sorted()
         .forEach(line -> lines.add(() -> "line " + line));
-    lines.note(report::note, what);
+    lines.report(report::addNote, what);
   }
 }

@@ -9,8 +9,8 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.admin.imports.GuestBooker.Listed;
-import io.seatkeeper.server.api.admin.imports.ImportedOrders.Imported;
+import io.seatkeeper.server.api.admin.imports.GuestBooker.PartyOrder;
+import io.seatkeeper.server.api.admin.imports.ImportedOrders.ImportedOrder;
 import io.seatkeeper.server.api.admin.imports.ListImportBodies.BroughtGuests;
 import io.seatkeeper.server.api.admin.imports.ListImportBodies.ImportPreview;
 import io.seatkeeper.server.api.inventory.charts.ImportLimiter;
@@ -66,7 +66,7 @@ final class GuestListImportEndpoint {
   private static final String BARCODES = "barcodes";
 
   /** The number of orders in flight, so that the log can batch them into one entry. */
-  private static final int AT_ONCE = 256;
+  private static final int MAX_IN_FLIGHT = 256;
 
   private static final Duration CATCH_UP = Duration.ofSeconds(2);
 
@@ -75,7 +75,7 @@ final class GuestListImportEndpoint {
   private final EventDirectory events;
   private final ImportedBarcodeStore barcodes;
   private final GuestBooker booker;
-  private final NotificationService service;
+  private final NotificationService notifications;
   private final ImportLimiter importLimiter;
 
   GuestListImportEndpoint(
@@ -87,17 +87,18 @@ final class GuestListImportEndpoint {
       OrderService orders,
       OrderOperations operations,
       BuyerRetentionPolicy retention,
-      NotificationService service,
+      NotificationService notifications,
       ImportedBarcodeStore barcodes,
       ImportLimiter importLimiter) {
     this.catalogue = catalogue;
     this.personalData = personalData;
     this.events = events;
-    this.service = service;
+    this.notifications = notifications;
     this.barcodes = barcodes;
     this.importLimiter = importLimiter;
     this.booker =
-        new GuestBooker(personalData, dispatcher, time, orders, operations, retention, service);
+        new GuestBooker(
+            personalData, dispatcher, time, orders, operations, retention, notifications);
   }
 
   Route route(String path) {
@@ -110,38 +111,40 @@ final class GuestListImportEndpoint {
         .query(UploadedSpreadsheetRows.SHEET, UploadedSpreadsheetRows.ENCODING)
         .acceptingUpload(Content.binary("text/csv"), TableFile.MAX_BYTES)
         .returning(200, BroughtGuests.class)
-        .handle(this::take);
+        .handle(this::importList);
   }
 
-  private record Checked(
+  private record ValidatedList(
       GuestListDifference difference, Set<String> endedBarcodes, ImportPreview preview) {}
 
-  private ApiResponse take(Exchange exchange) throws InterruptedException, ExecutionException {
+  private ApiResponse importList(Exchange exchange)
+      throws InterruptedException, ExecutionException {
     EventMetadata event = events.find(exchange);
-    boolean checks = SeatListQuery.flag(exchange, UploadedSpreadsheetRows.CHECK, false);
-    boolean mails = SeatListQuery.flag(exchange, MAILS, false);
+    boolean checks = SeatListQuery.parseFlag(exchange, UploadedSpreadsheetRows.CHECK, false);
+    boolean mails = SeatListQuery.parseFlag(exchange, MAILS, false);
     if (mails) {
-      service.requireServer();
+      notifications.requireMailServer();
     }
     CommandDispatcher.catchUp(List.of(event.shard(), catalogue), CATCH_UP);
     personalData.catchUp(event.workspace());
     ListImportReport report = new ListImportReport();
-    EventSettings settings = read(event, EventView::settings);
-    Checked checked =
+    EventSettings settings = readEvent(event, EventView::settings);
+    ValidatedList checked =
         importLimiter.readTable(
-            exchange.body().bytes(), () -> check(exchange, event, settings, report));
+            exchange.body().uncompressedSize(),
+            () -> validateList(exchange, event, settings, report));
     GuestListDifference difference = checked.difference;
-    List<Imported> unsent =
-        difference.known().stream()
+    List<ImportedOrder> unsent =
+        difference.matchedOrders().stream()
             .filter(each -> mails && awaitsTickets(difference, each))
             .toList();
-    Map<Listed, Problem> failed = Collections.synchronizedMap(new IdentityHashMap<>());
+    Map<PartyOrder, Problem> failed = Collections.synchronizedMap(new IdentityHashMap<>());
     if (!checks) {
-      together(difference.reduced, each -> booker.reduce(event, each));
-      together(
+      runConcurrently(difference.reduced, each -> booker.removeUnlistedPlaces(event, each));
+      runConcurrently(
           List.copyOf(difference.renamed.entrySet()),
-          each -> booker.rename(event, each.getKey(), each.getValue()));
-      together(
+          each -> booker.updateBuyer(event, each.getKey(), each.getValue()));
+      runConcurrently(
           difference.missing,
           each -> {
             Problem refused = booker.book(event, each, mails, settings.maxHoldMillis());
@@ -150,9 +153,9 @@ final class GuestListImportEndpoint {
             }
           });
     }
-    List<Listed> booked =
+    List<PartyOrder> booked =
         difference.missing.stream().filter(each -> !failed.containsKey(each)).toList();
-    List<ImportedBarcodeStore.Wanted> wanted = new ArrayList<>(difference.barcodes);
+    List<ImportedBarcodeStore.BarcodeRequest> wanted = new ArrayList<>(difference.barcodes);
     booked.forEach(
         each ->
             each.party()
@@ -160,12 +163,12 @@ final class GuestListImportEndpoint {
                 .forEach(
                     place ->
                         wanted.addAll(
-                            GuestListDifference.wanted(each.naming().reference(), place))));
+                            GuestListDifference.barcodesOf(each.naming().reference(), place))));
     if (!checks) {
       barcodes.update(event, wanted, checked.endedBarcodes);
-      together(unsent, each -> booker.sendTickets(event, each));
+      runConcurrently(unsent, each -> booker.sendTickets(event, each));
     }
-    difference.tell(report);
+    difference.addNotes(report);
     ExampleCollector refused = new ExampleCollector();
     difference.missing.stream()
         .filter(failed::containsKey)
@@ -178,63 +181,64 @@ final class GuestListImportEndpoint {
                             + " ("
                             + Objects.requireNonNull(failed.get(each)).title()
                             + ")"));
-    refused.note(report::note, "These orders were not booked; import the list again to see why");
+    refused.report(
+        report::addNote, "These orders were not booked; import the list again to see why");
     long mailed = booked.stream().filter(each -> mails && !each.party().mail().isEmpty()).count();
     return ApiResponse.json(
         200,
         new BroughtGuests(
             booked.size(),
-            booked.stream().mapToInt(each -> each.party().people()).sum(),
-            difference.known().size(),
+            booked.stream().mapToInt(each -> each.party().quantity()).sum(),
+            difference.matchedOrders().size(),
             (int) mailed + unsent.size(),
             failed.size(),
             report.notes(),
-            difference.changed(),
-            difference.outdated(),
+            difference.changedCount(),
+            difference.outdatedCount(),
             wanted.size(),
             checked.preview));
   }
 
   /** Whether an order keeps tickets that have not been sent to its address. */
-  private boolean awaitsTickets(GuestListDifference difference, Imported order) {
+  private boolean awaitsTickets(GuestListDifference difference, ImportedOrder order) {
     Buyer renamed = difference.renamed.get(order);
     return order.isBooked()
         && order.buyer != null
         && !Objects.requireNonNull(order.party).places().isEmpty()
         && !(difference.reduced.contains(order) && order.isUnclaimed())
         && NotificationService.areTicketsHeldBack(
-            renamed == null ? order.buyer.buyer() : booker.renamed(order, renamed));
+            renamed == null ? order.buyer.buyer() : booker.updatedBuyer(order, renamed));
   }
 
-  private Checked check(
+  private ValidatedList validateList(
       Exchange exchange, EventMetadata event, EventSettings settings, ListImportReport report) {
-    boolean keepsBarcodes = SeatListQuery.flag(exchange, BARCODES, false);
+    boolean keepsBarcodes = SeatListQuery.parseFlag(exchange, BARCODES, false);
     if (keepsBarcodes) {
-      CommandVersionGuard.require(catalogue, VersionedFeature.IMPORTED_BARCODES);
+      CommandVersionGuard.requireFeature(catalogue, VersionedFeature.IMPORTED_BARCODES);
     }
     UploadedSpreadsheetRows list =
         UploadedSpreadsheetRows.of(exchange, GuestListReader.FORM, report);
-    GuestListReader.Read read =
+    GuestListReader.Result read =
         new GuestListReader(
                 list,
                 event,
                 new GuestListReader.Options(
-                    SeatListQuery.given(exchange, GuestListReader.WHICH_SHOW),
-                    language(exchange),
-                    choice(exchange, GuestListReader.UNPAID, "book", "skip"),
+                    SeatListQuery.queryOrEmpty(exchange, GuestListReader.WHICH_SHOW),
+                    parseLanguage(exchange),
+                    parseChoice(exchange, GuestListReader.UNPAID, "book", "skip"),
                     keepsBarcodes),
                 report)
             .read();
-    int most = Math.min(Limits.OBJECTS_PER_COMMAND, settings.objectsPerToken());
+    int maxPerOrder = Math.min(Limits.OBJECTS_PER_COMMAND, settings.objectsPerToken());
     GuestListDifference difference =
         new GuestListDifference(
             event,
             booker,
             new ImportedOrders(event, personalData),
             new GuestListDifference.Options(
-                SeatListQuery.flag(exchange, UPDATE, false),
-                choice(exchange, GuestListDifference.SIMILAR, "same", "new"),
-                most));
+                SeatListQuery.parseFlag(exchange, UPDATE, false),
+                parseChoice(exchange, GuestListDifference.SIMILAR, "same", "new"),
+                maxPerOrder));
     difference.compare(read.parties(), list);
     Map<Integer, Integer> wanted = new HashMap<>();
     difference.reduced.forEach(
@@ -245,21 +249,21 @@ final class GuestListImportEndpoint {
         .filter(each -> each.state() == null)
         .flatMap(each -> each.party().places().stream())
         .forEach(place -> requireFree(event, place, wanted, report));
-    report.requireNoFault();
+    report.requireNoErrors();
     ExampleCollector large = new ExampleCollector();
     read.parties().stream()
-        .filter(party -> party.people() > most)
+        .filter(party -> party.quantity() > maxPerOrder)
         .forEach(party -> large.add(() -> "line " + party.line()));
-    large.note(
-        report::note,
+    large.report(
+        report::addNote,
         "An order for this event can have at most "
-            + most
+            + maxPerOrder
             + " people, so these are split into several orders");
-    return new Checked(difference, read.endedBarcodes(), list.preview(report));
+    return new ValidatedList(difference, read.endedBarcodes(), list.preview(report));
   }
 
-  private static String choice(Exchange exchange, String option, String one, String other) {
-    String given = SeatListQuery.given(exchange, option);
+  private static String parseChoice(Exchange exchange, String option, String one, String other) {
+    String given = SeatListQuery.queryOrEmpty(exchange, option);
     if (!List.of("", one, other).contains(given)) {
       throw Problems.invalidQuery(
           option, "Use %s=%s or %s=%s.".formatted(option, one, option, other));
@@ -267,10 +271,10 @@ final class GuestListImportEndpoint {
     return given;
   }
 
-  private static String language(Exchange exchange) {
-    String said = SeatListQuery.given(exchange, LANGUAGE);
-    String language = GuestListReader.languageIn(said);
-    if (language.isEmpty() && !said.isEmpty()) {
+  private static String parseLanguage(Exchange exchange) {
+    String given = SeatListQuery.queryOrEmpty(exchange, LANGUAGE);
+    String language = GuestListReader.parseLanguage(given);
+    if (language.isEmpty() && !given.isEmpty()) {
       throw Problems.invalidQuery(
           LANGUAGE, "The language must be one of " + String.join(", ", Languages.SUPPORTED) + ".");
     }
@@ -284,9 +288,12 @@ final class GuestListImportEndpoint {
       Map<Integer, Integer> wanted,
       ListImportReport report) {
     int people = wanted.merge(place.object(), place.quantity(), Integer::sum);
-    String fault = people <= 0 ? "" : read(event, seen -> faultOf(seen, place.object(), people));
+    String fault =
+        people <= 0
+            ? ""
+            : readEvent(event, seen -> unavailableReason(seen, place.object(), people));
     if (!fault.isEmpty()) {
-      report.fault(
+      report.addError(
           place.line(),
           event.venue().object(place.object()).label(),
           ImportError.Code.PLACE_TAKEN,
@@ -295,7 +302,7 @@ final class GuestListImportEndpoint {
   }
 
   /** Returns the reason that a quantity of an object is unavailable; empty if it is available. */
-  private static String faultOf(EventView event, int object, int people) {
+  private static String unavailableReason(EventView event, int object, int people) {
     if (!event.forSale(object) || !event.blockReason(object).isEmpty()) {
       return "This place is blocked or not for sale. Make it available first.";
     }
@@ -320,7 +327,7 @@ final class GuestListImportEndpoint {
     };
   }
 
-  private static <T> T read(EventMetadata event, Function<EventView, T> reading) {
+  private static <T> T readEvent(EventMetadata event, Function<EventView, T> reading) {
     T found =
         event
             .shard()
@@ -330,18 +337,18 @@ final class GuestListImportEndpoint {
                   return seen == null ? null : reading.apply(seen);
                 });
     if (found == null) {
-      throw Problems.eventUnknown(event.key()).thrown();
+      throw Problems.eventUnknown(event.key()).toException();
     }
     return found;
   }
 
   @FunctionalInterface
   private interface Step<T> {
-    void take(T item) throws InterruptedException;
+    void run(T item) throws InterruptedException;
   }
 
   /** Runs the steps under the caller's API key. The first failure stops the rest. */
-  private static <T> void together(Collection<T> all, Step<T> step)
+  private static <T> void runConcurrently(Collection<T> all, Step<T> step)
       throws InterruptedException, ExecutionException {
     String acting = CurrentApiKey.name();
     Queue<T> left = new ConcurrentLinkedQueue<>(all);
@@ -349,7 +356,7 @@ final class GuestListImportEndpoint {
         () -> {
           try {
             for (T next = left.poll(); next != null; next = left.poll()) {
-              step.take(next);
+              step.run(next);
             }
             return true;
           } finally {
@@ -358,9 +365,9 @@ final class GuestListImportEndpoint {
         };
     List<FutureTask<Boolean>> tasks =
         Stream.generate(() -> new FutureTask<>(worker))
-            .limit(Math.min(AT_ONCE, all.size()))
+            .limit(Math.min(MAX_IN_FLIGHT, all.size()))
             .toList();
-    tasks.forEach(task -> Thread.startVirtualThread(() -> CurrentApiKey.run(acting, task)));
+    tasks.forEach(task -> Thread.startVirtualThread(() -> CurrentApiKey.runAs(acting, task)));
     for (FutureTask<Boolean> task : tasks) {
       task.get();
     }

@@ -74,8 +74,8 @@ final class GuestListReader {
               BARCODE),
           List.of(SEAT, SECTION, COUNT, MAIL, NAME, FIRST_NAME, LAST_NAME));
 
-  private static final int LONGEST_NAME = 200;
-  private static final int LONGEST_MAIL = 254;
+  private static final int MAX_NAME_LENGTH = 200;
+  private static final int MAX_MAIL_LENGTH = 254;
   private static final int MAX_SHOWS = 1000;
 
   private final UploadedSpreadsheetRows list;
@@ -85,14 +85,14 @@ final class GuestListReader {
   private final GuestPlaceReader places;
   private final Map<String, GuestParty> parties = new LinkedHashMap<>();
 
-  private final ExampleCollector gone = new ExampleCollector();
-  private final ExampleCollector unsure = new ExampleCollector();
+  private final ExampleCollector cancelledRows = new ExampleCollector();
+  private final ExampleCollector unpaidRows = new ExampleCollector();
   private final ExampleCollector skipped = new ExampleCollector();
   private final ExampleCollector empty = new ExampleCollector();
   private final ExampleCollector inherited = new ExampleCollector();
-  private final ExampleCollector others = new ExampleCollector();
+  private final ExampleCollector ignoredContacts = new ExampleCollector();
   private final Set<String> endedBarcodes = new HashSet<>();
-  private @Nullable GuestParty above;
+  private @Nullable GuestParty previousParty;
 
   /**
    * The caller's choices.
@@ -110,7 +110,7 @@ final class GuestListReader {
    * @param parties a party without places has only cancelled rows
    * @param endedBarcodes the barcodes of cancelled rows
    */
-  record Read(List<GuestParty> parties, Set<String> endedBarcodes) {}
+  record Result(List<GuestParty> parties, Set<String> endedBarcodes) {}
 
   GuestListReader(
       UploadedSpreadsheetRows list, EventMetadata event, Options options, ListImportReport report) {
@@ -120,42 +120,42 @@ final class GuestListReader {
     this.places = new GuestPlaceReader(list, event, options.keepsBarcodes, report);
   }
 
-  Read read() {
-    if (Stream.of(NAME, FIRST_NAME, LAST_NAME, MAIL, ORDER).noneMatch(list::has)) {
-      throw ListImportReport.refusal(
+  Result read() {
+    if (Stream.of(NAME, FIRST_NAME, LAST_NAME, MAIL, ORDER).noneMatch(list::hasColumn)) {
+      throw ListImportReport.rejection(
           "",
           ImportError.Code.MISSING_FIELD,
           "No header row identifies the columns for people and seats. Add headers such as Name,"
               + " Mail, Section, Row and Seat.",
-          list.aboutColumns(SeatListImportQuestion.Code.NO_HEADERS, List.of()));
+          list.columnsQuestion(SeatListImportQuestion.Code.NO_HEADERS, List.of()));
     }
     if (list.lines().isEmpty()) {
-      throw ListImportReport.refusal(
+      throw ListImportReport.rejection(
           "", ImportError.Code.MISSING_FIELD, "The list has no rows below its headers.", null);
     }
-    List<SheetRow> rows = ofShow(withoutTotals());
+    List<SheetRow> rows = rowsOfChosenShow(rowsWithoutTotals());
     requireClearStatuses(rows);
-    rows.forEach(this::take);
-    gone.note(report::note, "Skipped because they were cancelled");
-    skipped.note(report::note, "Skipped because their status is not paid");
-    empty.note(report::note, "Skipped because they have neither a person nor a seat");
-    unsure.note(report::note, "Booked although their status is not paid");
-    inherited.note(report::note, "These rows have no name and were added to the row above");
-    others.note(
-        report::note,
+    rows.forEach(this::readRow);
+    cancelledRows.report(report::addNote, "Skipped because they were cancelled");
+    skipped.report(report::addNote, "Skipped because their status is not paid");
+    empty.report(report::addNote, "Skipped because they have neither a person nor a seat");
+    unpaidRows.report(report::addNote, "Booked although their status is not paid");
+    inherited.report(report::addNote, "These rows have no name and were added to the row above");
+    ignoredContacts.report(
+        report::addNote,
         "Each order uses the name and address in its first row, so these were ignored");
-    places.tell();
-    list.tellUnread(report, options.keepsBarcodes ? Set.of() : Set.of(BARCODE));
-    return new Read(List.copyOf(parties.values()), endedBarcodes);
+    places.noteUnknownTypes();
+    list.noteUnreadColumns(report, options.keepsBarcodes ? Set.of() : Set.of(BARCODE));
+    return new Result(List.copyOf(parties.values()), endedBarcodes);
   }
 
-  private List<SheetRow> withoutTotals() {
+  private List<SheetRow> rowsWithoutTotals() {
     List<SheetRow> rows = new ArrayList<>();
     long people = 0;
     for (SheetRow row : list.lines()) {
       if (isTotal(row, people)) {
         empty.add(() -> "line " + row.number());
-        report.leaveOut(row, "", "A row of totals");
+        report.addSkippedRow(row, "", "A row of totals");
       } else {
         String count = list.cell(row, COUNT);
         people +=
@@ -168,14 +168,14 @@ final class GuestListReader {
 
   /** Suma and Sum are also names. A guest has an address, a second name or a place. */
   private boolean isTotal(SheetRow row, long peopleAbove) {
-    String name = RowStatus.word(list.name(row));
+    String name = RowStatus.normalise(list.personName(row));
     if (!row.isTotal()
         || !list.cell(row, MAIL).isEmpty()
         || !(name.isEmpty() || new SheetRow(0, List.of(name)).isTotal())) {
       return false;
     }
-    if (places.isNamed(row)) {
-      return !places.isFound(row);
+    if (places.namesPlace(row)) {
+      return !places.namesKnownPlace(row);
     }
     return !List.of("sum", "suma").contains(name)
         || (peopleAbove > 1
@@ -183,7 +183,7 @@ final class GuestListReader {
             && row.equals(list.lines().getLast()));
   }
 
-  private List<SheetRow> ofShow(List<SheetRow> rows) {
+  private List<SheetRow> rowsOfChosenShow(List<SheetRow> rows) {
     Map<String, List<SheetRow>> shows = new LinkedHashMap<>();
     String last = "";
     for (SheetRow row : rows) {
@@ -209,11 +209,11 @@ final class GuestListReader {
                     .filter(name -> (" " + name + " ").contains(" " + show + " "))
                     .toList();
     if (meant.size() != 1) {
-      throw list.question(
+      throw list.choiceRequired(
           SeatListImportQuestion.Code.SHOW,
           WHICH_SHOW,
           "Specify which show to import, as in show=%s. The list has %d."
-              .formatted(ExampleCollector.cut(shows.keySet().iterator().next()), shows.size()),
+              .formatted(ExampleCollector.truncate(shows.keySet().iterator().next()), shows.size()),
           shows.keySet().stream()
               .limit(MAX_SHOWS)
               .map(name -> new SeatListImportQuestion.Choice(name, ""))
@@ -224,16 +224,18 @@ final class GuestListReader {
         (name, theirs) ->
             theirs.forEach(
                 row ->
-                    report.leaveOut(
-                        row, list.name(row), "Another event: " + ExampleCollector.cut(name))));
-    report.note("Only the rows for " + ExampleCollector.cut(show) + " were read.");
+                    report.addSkippedRow(
+                        row,
+                        list.personName(row),
+                        "Another event: " + ExampleCollector.truncate(name))));
+    report.addNote("Only the rows for " + ExampleCollector.truncate(show) + " were read.");
     return its;
   }
 
   /** A row's first status that is not valid; empty for none. */
   private String doubtfulStatus(SheetRow row) {
     return list.cells(row, STATUS).stream()
-        .filter(cell -> list.status(cell) != RowStatus.VALID)
+        .filter(cell -> list.parseStatus(cell) != RowStatus.VALID)
         .findFirst()
         .orElse("");
   }
@@ -247,15 +249,19 @@ final class GuestListReader {
         !options.unpaid.isEmpty()
             ? List.of()
             : rows.stream()
-                .filter(row -> list.ended(row).isEmpty())
+                .filter(row -> list.cancellationReason(row).isEmpty())
                 .flatMap(row -> list.cells(row, STATUS).stream())
                 .distinct()
-                .filter(cell -> list.status(cell) != RowStatus.VALID)
+                .filter(cell -> list.parseStatus(cell) != RowStatus.VALID)
                 .toList();
-    if (statuses.stream().anyMatch(cell -> list.asks || list.status(cell) == RowStatus.UNKNOWN)) {
+    if (statuses.stream()
+        .anyMatch(cell -> list.asksAboutDefaults || list.parseStatus(cell) == RowStatus.UNKNOWN)) {
       String examples =
-          statuses.stream().limit(10).map(ExampleCollector::cut).collect(Collectors.joining(", "));
-      throw list.question(
+          statuses.stream()
+              .limit(10)
+              .map(ExampleCollector::truncate)
+              .collect(Collectors.joining(", "));
+      throw list.choiceRequired(
           SeatListImportQuestion.Code.STATUS,
           UNPAID,
           "Some rows are neither paid nor cancelled ("
@@ -267,34 +273,34 @@ final class GuestListReader {
     }
   }
 
-  private void take(SheetRow row) {
-    String name = list.name(row);
+  private void readRow(SheetRow row) {
+    String name = list.personName(row);
     boolean namesPerson = !(name + list.cell(row, MAIL) + list.cell(row, ORDER)).isEmpty();
-    String ended = list.ended(row);
+    String ended = list.cancellationReason(row);
     String status = doubtfulStatus(row);
     if (!ended.isEmpty() || (!status.isEmpty() && options.unpaid.equals("skip"))) {
-      (ended.isEmpty() ? skipped : gone).add(() -> "line " + row.number());
-      report.leaveOut(
-          row, name, ended.isEmpty() ? "Not paid: " + ExampleCollector.cut(status) : ended);
+      (ended.isEmpty() ? skipped : cancelledRows).add(() -> "line " + row.number());
+      report.addSkippedRow(
+          row, name, ended.isEmpty() ? "Not paid: " + ExampleCollector.truncate(status) : ended);
       if (namesPerson && !ended.isEmpty()) {
-        GuestParty cancelled = described(row, name);
+        GuestParty cancelled = parseParty(row, name);
         parties.putIfAbsent(cancelled.key(), cancelled);
-        endedBarcodes.addAll(GuestPlaceReader.barcodesIn(list.cell(row, BARCODE)));
+        endedBarcodes.addAll(GuestPlaceReader.splitBarcodes(list.cell(row, BARCODE)));
       }
-      above = null;
+      previousParty = null;
       return;
     }
-    if (!places.isNamed(row) && !namesPerson) {
+    if (!places.namesPlace(row) && !namesPerson) {
       empty.add(() -> "line " + row.number());
-      report.leaveOut(row, "", "Neither a person nor a seat");
+      report.addSkippedRow(row, "", "Neither a person nor a seat");
       return;
     }
     if (!status.isEmpty()) {
-      unsure.add(() -> "line " + row.number() + " (" + ExampleCollector.cut(status) + ")");
+      unpaidRows.add(() -> "line " + row.number() + " (" + ExampleCollector.truncate(status) + ")");
     }
-    GuestParty party = namesPerson ? party(row, name) : above;
+    GuestParty party = namesPerson ? findOrAddParty(row, name) : previousParty;
     if (party == null) {
-      fault(
+      addError(
           row,
           "",
           ImportError.Code.MISSING_FIELD,
@@ -304,56 +310,56 @@ final class GuestListReader {
     if (!namesPerson) {
       inherited.add(() -> "line " + row.number());
     }
-    above = party;
-    places.add(row, party);
+    previousParty = party;
+    places.addPlaces(row, party);
   }
 
-  private GuestParty described(SheetRow row, String name) {
+  private GuestParty parseParty(SheetRow row, String name) {
     String mail =
-        MailAddress.typed(list.cell(row, MAIL).replaceFirst("^(?i:mailto:)|^.*<(.*)>$", "$1"));
+        MailAddress.normalise(list.cell(row, MAIL).replaceFirst("^(?i:mailto:)|^.*<(.*)>$", "$1"));
     return new GuestParty(
         row.number(),
         name,
         mail,
         language(row),
-        DateCorruptedRange.shown(list.cell(row, ORDER)),
+        DateCorruptedRange.displayText(list.cell(row, ORDER)),
         new ArrayList<>());
   }
 
-  private GuestParty party(SheetRow row, String name) {
-    GuestParty own = described(row, name);
+  private GuestParty findOrAddParty(SheetRow row, String name) {
+    GuestParty own = parseParty(row, name);
     String mail = own.mail();
     String reference = own.reference();
-    if (!mail.isEmpty() && (mail.length() > LONGEST_MAIL || !MailAddress.isOne(mail))) {
-      fault(
+    if (!mail.isEmpty() && (mail.length() > MAX_MAIL_LENGTH || !MailAddress.isValid(mail))) {
+      addError(
           row,
           mail,
           ImportError.Code.BAD_VALUE,
           "Enter a single email address, such as name@example.org, or leave it empty.");
     }
-    if (name.length() > LONGEST_NAME || reference.length() > Limits.SHOP_REFERENCE_CHARACTERS) {
-      fault(
+    if (name.length() > MAX_NAME_LENGTH || reference.length() > Limits.SHOP_REFERENCE_CHARACTERS) {
+      addError(
           row,
           name,
           ImportError.Code.BAD_VALUE,
           "A name can have at most %d characters, and an order number at most %d."
-              .formatted(LONGEST_NAME, Limits.SHOP_REFERENCE_CHARACTERS));
+              .formatted(MAX_NAME_LENGTH, Limits.SHOP_REFERENCE_CHARACTERS));
     }
-    String spoiled = CorruptedCellDetector.told(name, "name", false);
+    String spoiled = CorruptedCellDetector.describeCorruption(name, "name", false);
     if (spoiled != null) {
-      fault(row, name, ImportError.Code.BAD_VALUE, spoiled);
+      addError(row, name, ImportError.Code.BAD_VALUE, spoiled);
     }
     GuestParty party =
         parties.merge(own.key(), own, (first, _) -> first.places().isEmpty() ? own : first);
     if (!(name.isEmpty() || name.equalsIgnoreCase(party.name()))
         || !(mail.isEmpty() || mail.equalsIgnoreCase(party.mail()))) {
-      others.add(() -> "line " + row.number());
+      ignoredContacts.add(() -> "line " + row.number());
     }
     return party;
   }
 
   private String language(SheetRow row) {
-    String its = languageIn(list.cell(row, LANGUAGE));
+    String its = parseLanguage(list.cell(row, LANGUAGE));
     return its.isEmpty() ? options.language : its;
   }
 
@@ -361,7 +367,7 @@ final class GuestListReader {
    * Accepts forms such as {@code de}, {@code de-CH}, Deutsch and German. Returns empty for an
    * unsupported language.
    */
-  static String languageIn(String text) {
+  static String parseLanguage(String text) {
     return text.isEmpty()
         ? ""
         : Languages.SUPPORTED.stream()
@@ -378,7 +384,7 @@ final class GuestListReader {
             .orElse("");
   }
 
-  private void fault(SheetRow row, String label, ImportError.Code code, String message) {
-    report.fault(row.number(), label, code, message);
+  private void addError(SheetRow row, String label, ImportError.Code code, String message) {
+    report.addError(row.number(), label, code, message);
   }
 }

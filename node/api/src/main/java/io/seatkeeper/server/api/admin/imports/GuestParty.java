@@ -39,16 +39,16 @@ record GuestParty(
     return reference.isEmpty() ? NormalizedText.fold(name + "\n" + mail) : "\n\n" + reference;
   }
 
-  GuestParty with(List<Place> others) {
+  GuestParty withPlaces(List<Place> others) {
     return new GuestParty(line, name, mail, language, reference, others);
   }
 
-  int people() {
+  int quantity() {
     return places.stream().mapToInt(Place::quantity).sum();
   }
 
   /** Splits the party so that no part exceeds the maximum size of an order. */
-  List<GuestParty> inParts(int most) {
+  List<GuestParty> split(int maxSize) {
     List<GuestParty> parts = new ArrayList<>();
     int room = 0;
     for (Place place : places) {
@@ -57,7 +57,7 @@ record GuestParty(
         if (room == 0) {
           parts.add(
               new GuestParty(place.line(), name, mail, language, reference, new ArrayList<>()));
-          room = most;
+          room = maxSize;
         }
         int some = Math.min(left, room);
         parts
@@ -72,7 +72,7 @@ record GuestParty(
   }
 
   /** Rows with the same area and ticket type become one item. */
-  List<OrderItem> items(int event) {
+  List<OrderItem> orderItems(int event) {
     Map<Map.Entry<Integer, String>, Integer> counts = new LinkedHashMap<>();
     places.forEach(
         place ->
@@ -84,7 +84,7 @@ record GuestParty(
     return items;
   }
 
-  SortedMap<Integer, Integer> peopleByObject() {
+  SortedMap<Integer, Integer> quantityByObject() {
     SortedMap<Integer, Integer> people = new TreeMap<>();
     places.forEach(place -> people.merge(place.object(), place.quantity(), Integer::sum));
     return people;

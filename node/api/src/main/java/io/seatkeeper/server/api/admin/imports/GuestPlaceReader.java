@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the seats, standing places and old barcodes in the rows of a guest list. */
 final class GuestPlaceReader {
   private static final Pattern BETWEEN_BARCODES = Pattern.compile(" *[,;|\\n] *");
-  private static final int SHORTEST_BARCODE = 4;
+  private static final int MIN_BARCODE_LENGTH = 4;
 
   private final UploadedSpreadsheetRows list;
   private final ListImportReport report;
@@ -47,7 +47,7 @@ final class GuestPlaceReader {
   private final SeatNameResolver resolver;
   private final Map<Integer, Integer> firstLines = new HashMap<>();
   private final Map<String, GuestParty> barcodeOwners = new HashMap<>();
-  private final Set<String> strangeTypes = new LinkedHashSet<>();
+  private final Set<String> unknownTypes = new LinkedHashSet<>();
   private final long maxPeople;
   private long people;
 
@@ -61,21 +61,21 @@ final class GuestPlaceReader {
     this.report = report;
     this.venue = event.venue();
     this.prices = PromoCodeStore.pricesOf(event);
-    this.maxPeople = Math.min(2 * venue.peopleCount() + 10_000, Limits.ORDERS);
+    this.maxPeople = Math.min(2 * venue.totalCapacity() + 10_000, Limits.ORDERS);
     this.resolver =
         new SeatNameResolver(event, 4L * (venue.objectCount() + list.lines().size()) + 10_000);
   }
 
-  boolean isNamed(SheetRow row) {
+  boolean namesPlace(SheetRow row) {
     return Stream.of(SECTION, ROW, SEAT, FIRST_SEAT)
         .anyMatch(column -> !list.cell(row, column).isEmpty());
   }
 
-  boolean isFound(SheetRow row) {
-    return !find(row).isEmpty();
+  boolean namesKnownPlace(SheetRow row) {
+    return !findObjects(row).isEmpty();
   }
 
-  private String seats(SheetRow row) {
+  private String seatText(SheetRow row) {
     String first = list.cell(row, FIRST_SEAT);
     String last = list.cell(row, LAST_SEAT);
     if (first.isEmpty() || !list.cell(row, SEAT).isEmpty()) {
@@ -90,40 +90,40 @@ final class GuestPlaceReader {
     return last.isEmpty() || last.equals(first) ? first : first + "-" + last;
   }
 
-  private List<Integer> find(SheetRow row) {
+  private List<Integer> findObjects(SheetRow row) {
     return resolver.find(
         String.join(" ", list.cells(row, SECTION).stream().distinct().toList()),
         list.cell(row, ROW),
-        seats(row),
+        seatText(row),
         row);
   }
 
   /** Adds a row's places to its party, or reports why it has none. */
-  void add(SheetRow row, GuestParty party) {
-    String seats = seats(row);
+  void addPlaces(SheetRow row, GuestParty party) {
+    String seats = seatText(row);
     String named =
         ((list.cell(row, SECTION) + " " + list.cell(row, ROW)).strip() + " " + seats).strip();
-    String spoiled = CorruptedCellDetector.told(seats, "seat", true);
-    List<Integer> objects = spoiled != null ? List.of() : find(row);
+    String spoiled = CorruptedCellDetector.describeCorruption(seats, "seat", true);
+    List<Integer> objects = spoiled != null ? List.of() : findObjects(row);
     if (objects.isEmpty()) {
       String unknown =
           named.isEmpty()
               ? "This row has no seat. Enter a seat or a standing area."
               : "This matches no seat in the venue, or more than one. Enter section, row and seat"
                   + " as in the seating chart, such as "
-                  + venue.drawn(0).label()
+                  + venue.objectAtSpot(0).label()
                   + ".";
-      fault(row, named, ImportError.Code.PLACE_UNKNOWN, spoiled == null ? unknown : spoiled);
+      addError(row, named, ImportError.Code.PLACE_UNKNOWN, spoiled == null ? unknown : spoiled);
       return;
     }
-    Integer count = count(row);
+    Integer count = readQuantity(row);
     boolean isArea = objects.size() == 1 && venue.areaOf(objects.getFirst()) >= 0;
     boolean areSeats =
         objects.stream().allMatch(object -> venue.object(object).kind() == ObjectKind.SEAT);
     if (areSeats
         && count != null
-        && (count > objects.size() || (count < objects.size() && list.has(LAST_SEAT)))) {
-      fault(
+        && (count > objects.size() || (count < objects.size() && list.hasColumn(LAST_SEAT)))) {
+      addError(
           row,
           named,
           ImportError.Code.UNCLEAR,
@@ -133,9 +133,9 @@ final class GuestPlaceReader {
     int each = isArea && count != null ? count : 1;
     people += (long) each * objects.size();
     if (people > maxPeople) {
-      throw SeatNameResolver.tooMany(row);
+      throw SeatNameResolver.tooManySeats(row);
     }
-    Iterator<String> barcodes = barcodes(row, party, each * objects.size()).iterator();
+    Iterator<String> barcodes = readBarcodes(row, party, each * objects.size()).iterator();
     for (int object : objects) {
       List<String> its =
           Stream.generate(barcodes::next).limit(barcodes.hasNext() ? each : 0).toList();
@@ -146,7 +146,7 @@ final class GuestPlaceReader {
             .places()
             .add(new GuestParty.Place(row.number(), object, each, ticketType(row, object), its));
       } else {
-        fault(
+        addError(
             row,
             venue.object(object).label(),
             ImportError.Code.DUPLICATE_LABEL,
@@ -156,8 +156,8 @@ final class GuestPlaceReader {
   }
 
   /** The number of people, with companions; null if the row does not say. */
-  private @Nullable Integer count(SheetRow row) {
-    Integer count = list.count(row, COUNT, Limits.OBJECTS_PER_TOKEN, report);
+  private @Nullable Integer readQuantity(SheetRow row) {
+    Integer count = list.parseCount(row, COUNT, Limits.OBJECTS_PER_TOKEN, report);
     String cell = list.cell(row, COMPANIONS);
     if (cell.isEmpty() || RowStatus.isNo(cell)) {
       return count;
@@ -165,35 +165,35 @@ final class GuestPlaceReader {
     Integer more =
         RowStatus.isYes(cell)
             ? Integer.valueOf(1)
-            : list.count(row, COMPANIONS, Limits.OBJECTS_PER_TOKEN, report);
+            : list.parseCount(row, COMPANIONS, Limits.OBJECTS_PER_TOKEN, report);
     return Objects.requireNonNullElse(count, 1) + Objects.requireNonNullElse(more, 0);
   }
 
-  static List<String> barcodesIn(String cell) {
+  static List<String> splitBarcodes(String cell) {
     return BETWEEN_BARCODES.splitAsStream(cell).filter(code -> !code.isEmpty()).toList();
   }
 
   /** One barcode for each of a row's people, or none. A single one admits them all. */
-  private List<String> barcodes(SheetRow row, GuestParty party, int tickets) {
-    List<String> codes = keepsBarcodes ? barcodesIn(list.cell(row, BARCODE)) : List.of();
+  private List<String> readBarcodes(SheetRow row, GuestParty party, int tickets) {
+    List<String> codes = keepsBarcodes ? splitBarcodes(list.cell(row, BARCODE)) : List.of();
     String fault =
         codes.size() > 1 && codes.size() != tickets
             ? "This row has %d barcodes for %d people.".formatted(codes.size(), tickets)
             : null;
     for (String code : codes) {
       GuestParty owner = barcodeOwners.computeIfAbsent(ImportedBarcodeStore.hash(code), _ -> party);
-      if (MemberCodeReader.isShortened(list.cell(row, BARCODE))) {
+      if (MemberCodeReader.isScientificNotation(list.cell(row, BARCODE))) {
         fault =
             "The spreadsheet has shortened this number. Import the export without saving it in a"
                 + " spreadsheet.";
-      } else if (code.length() < SHORTEST_BARCODE) {
-        fault = "A barcode must have at least " + SHORTEST_BARCODE + " characters.";
+      } else if (code.length() < MIN_BARCODE_LENGTH) {
+        fault = "A barcode must have at least " + MIN_BARCODE_LENGTH + " characters.";
       } else if (!owner.key().equals(party.key())) {
         fault = "The order in line " + owner.line() + " has the same barcode.";
       }
     }
     if (fault != null) {
-      fault(row, list.cell(row, BARCODE), ImportError.Code.BAD_VALUE, fault);
+      addError(row, list.cell(row, BARCODE), ImportError.Code.BAD_VALUE, fault);
       return List.of();
     }
     return codes.size() == 1 ? Collections.nCopies(tickets, codes.getFirst()) : codes;
@@ -205,34 +205,34 @@ final class GuestPlaceReader {
         prices.ticketTypes().stream()
             .filter(type -> prices.price(category, type.key()) != null)
             .toList();
-    String said = list.cell(row, TYPE);
+    String given = list.cell(row, TYPE);
     for (Prices.TicketType type : offered) {
-      if (type.key().equalsIgnoreCase(said) || type.name().equalsIgnoreCase(said)) {
+      if (type.key().equalsIgnoreCase(given) || type.name().equalsIgnoreCase(given)) {
         return type.key();
       }
     }
     if (offered.isEmpty() && !prices.isFree()) {
-      fault(
+      addError(
           row,
           venue.object(object).label(),
           ImportError.Code.NO_PRICE,
           "This seat's category has no price yet. Set one first; it will not be charged.");
-    } else if (!said.isEmpty() && !prices.isFree()) {
-      strangeTypes.add(said);
+    } else if (!given.isEmpty() && !prices.isFree()) {
+      unknownTypes.add(given);
     }
     return offered.isEmpty() ? "" : offered.getFirst().key();
   }
 
-  void tell() {
+  void noteUnknownTypes() {
     ExampleCollector types = new ExampleCollector();
-    strangeTypes.forEach(type -> types.add(() -> ExampleCollector.cut(type)));
-    types.note(
-        report::note,
+    unknownTypes.forEach(type -> types.add(() -> ExampleCollector.truncate(type)));
+    types.report(
+        report::addNote,
         "The event does not offer these ticket types for those seats, so the first one offered was"
             + " used");
   }
 
-  private void fault(SheetRow row, String label, ImportError.Code code, String message) {
-    report.fault(row.number(), label, code, message);
+  private void addError(SheetRow row, String label, ImportError.Code code, String message) {
+    report.addError(row.number(), label, code, message);
   }
 }

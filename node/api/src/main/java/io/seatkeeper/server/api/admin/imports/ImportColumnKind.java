@@ -116,16 +116,16 @@ enum ImportColumnKind {
   }
 
   /** Its name in the query parameter {@code columns}. */
-  String word() {
+  String parameterName() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  boolean isOfPerson() {
+  boolean isNameOrEmail() {
     return this == FIRST_NAME || this == LAST_NAME || this == NAME || this == MAIL;
   }
 
   /** Whether all columns of this kind count, rather than the first that has a value. */
-  boolean addsUp() {
+  boolean usesAllColumns() {
     return this == STATUS
         || this == CANCELLED
         || this == ACTIVE
@@ -134,8 +134,8 @@ enum ImportColumnKind {
   }
 
   /** Among columns of one kind, the lowest rank counts: the attendee comes before the buyer. */
-  static int rank(String header) {
-    String joined = ColumnHeaderNormalizer.joined(header);
+  static int headerRank(String header) {
+    String joined = ColumnHeaderNormalizer.normaliseAllWords(header);
     if (VAGUE.contains(joined)) {
       return PLAIN + 1;
     }
@@ -147,7 +147,7 @@ enum ImportColumnKind {
 
   /** The first of some kinds that a header names; null for none. */
   static @Nullable ImportColumnKind of(String header, List<ImportColumnKind> kinds) {
-    String joined = ColumnHeaderNormalizer.joined(header);
+    String joined = ColumnHeaderNormalizer.normaliseAllWords(header);
     Matcher person = PERSON.matcher(joined);
     if (person.matches() && !joined.equals("ticketname")) {
       List<ImportColumnKind> parts = List.of(FIRST_NAME, LAST_NAME, NAME, MAIL);
@@ -160,10 +160,10 @@ enum ImportColumnKind {
     if (header.matches("\\+ ?1s?") && kinds.contains(COMPANIONS)) {
       return COMPANIONS;
     }
-    return kinds.stream().filter(kind -> kind.isCalled(header)).findFirst().orElse(null);
+    return kinds.stream().filter(kind -> kind.matchesHeader(header)).findFirst().orElse(null);
   }
 
-  private boolean isCalled(String header) {
+  private boolean matchesHeader(String header) {
     SeatListColumnMapping.Column ofSeats =
         switch (this) {
           case SECTION -> SeatListColumnMapping.Column.SECTION;
@@ -177,13 +177,13 @@ enum ImportColumnKind {
     // "Member" is a name, and "Member no." is not: here no word of a header may be dropped.
     String word =
         this == MEMBER
-            ? ColumnHeaderNormalizer.joined(header)
-            : ColumnHeaderNormalizer.plain(header);
+            ? ColumnHeaderNormalizer.normaliseAllWords(header)
+            : ColumnHeaderNormalizer.normalise(header);
     if ((this == NAME || this == TYPE)
-        && NUMBERED.matcher(ColumnHeaderNormalizer.joined(header)).matches()) {
+        && NUMBERED.matcher(ColumnHeaderNormalizer.normaliseAllWords(header)).matches()) {
       return false;
     }
     return words.contains(" " + word + " ")
-        || (ofSeats != null && SeatListColumnMapping.called(header) == ofSeats);
+        || (ofSeats != null && SeatListColumnMapping.meaningOf(header) == ofSeats);
   }
 }

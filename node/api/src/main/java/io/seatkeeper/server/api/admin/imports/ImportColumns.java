@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The meaning of each column of a list of guests or codes. */
 final class ImportColumns {
-  private static final Set<String> NOTHING_THERE = Set.of("nan", "n/a", "null", "none", "-");
+  private static final Set<String> PLACEHOLDERS = Set.of("nan", "n/a", "null", "none", "-");
 
   private final SheetRow headers;
   private final Map<ImportColumnKind, List<Integer>> columns =
@@ -33,19 +33,21 @@ final class ImportColumns {
   }
 
   /** A cell's text; empty for placeholders such as "n/a". */
-  static String value(SheetRow row, int column) {
+  static String cellText(SheetRow row, int column) {
     String cell = row.cell(column);
-    return cell.length() < 5 && NOTHING_THERE.contains(cell.toLowerCase(Locale.ROOT)) ? "" : cell;
+    return cell.length() < 5 && PLACEHOLDERS.contains(cell.toLowerCase(Locale.ROOT)) ? "" : cell;
   }
 
   /** Gives a column a meaning; null takes it away. */
-  void set(int column, @Nullable ImportColumnKind kind) {
+  void setKind(int column, @Nullable ImportColumnKind kind) {
     columns.values().forEach(some -> some.remove(Integer.valueOf(column)));
     columns.values().removeIf(List::isEmpty);
     if (kind != null) {
       ranks.put(
           column,
-          kind.addsUp() ? ImportColumnKind.PLAIN : ImportColumnKind.rank(headers.cell(column)));
+          kind.usesAllColumns()
+              ? ImportColumnKind.PLAIN
+              : ImportColumnKind.headerRank(headers.cell(column)));
       List<Integer> its = columns.computeIfAbsent(kind, _ -> new ArrayList<>());
       its.add(column);
       its.sort(Comparator.comparingInt(this::rank).thenComparing(Comparator.naturalOrder()));
@@ -57,7 +59,7 @@ final class ImportColumns {
   }
 
   /** The columns of a kind, in order of precedence. */
-  List<Integer> of(ImportColumnKind kind) {
+  List<Integer> indexesOf(ImportColumnKind kind) {
     return List.copyOf(columns.getOrDefault(kind, List.of()));
   }
 
@@ -84,7 +86,7 @@ final class ImportColumns {
 
   private String cell(SheetRow row, ImportColumnKind kind, IntPredicate ranked) {
     for (int column : columns.getOrDefault(kind, List.of())) {
-      String cell = value(row, column);
+      String cell = cellText(row, column);
       if (!cell.isEmpty() && ranked.test(rank(column))) {
         return cell;
       }
@@ -95,16 +97,18 @@ final class ImportColumns {
   /** All values that a row has in the columns of a kind. */
   List<String> cells(SheetRow row, ImportColumnKind kind) {
     return columns.getOrDefault(kind, List.of()).stream()
-        .map(column -> DateCorruptedRange.shown(value(row, column)))
+        .map(column -> DateCorruptedRange.displayText(cellText(row, column)))
         .filter(cell -> !cell.isEmpty())
         .toList();
   }
 
   /** The attendee's name, or else the buyer's. */
-  String name(SheetRow row) {
+  String personName(SheetRow row) {
     for (int rank = ImportColumnKind.PLAIN - 1; rank <= ImportColumnKind.PLAIN + 1; rank++) {
       int wanted = rank;
-      String name = name(kind -> DateCorruptedRange.shown(cell(row, kind, each -> each == wanted)));
+      String name =
+          personName(
+              kind -> DateCorruptedRange.displayText(cell(row, kind, each -> each == wanted)));
       if (!name.isEmpty()) {
         return name;
       }
@@ -113,27 +117,27 @@ final class ImportColumns {
   }
 
   /** Beside a first name, "Name" is the last one; beside a last name it is the first. */
-  private String name(Function<ImportColumnKind, String> cell) {
+  private String personName(Function<ImportColumnKind, String> cell) {
     String first = cell.apply(ImportColumnKind.FIRST_NAME);
     String last = cell.apply(ImportColumnKind.LAST_NAME);
     boolean isWhole =
         has(ImportColumnKind.FIRST_NAME)
             && has(ImportColumnKind.LAST_NAME)
             && !(first + last).isEmpty();
-    return NormalizedText.clean(
+    return NormalizedText.stripInvisible(
         Stream.of(first, isWhole ? "" : cell.apply(ImportColumnKind.NAME), last)
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining(" ")));
   }
 
   /** The kinds of the first columns, as named in the query parameter {@code columns}. */
-  List<String> words(int width) {
+  List<String> kindNames(int width) {
     List<String> words = new ArrayList<>(Collections.nCopies(width, ""));
     columns.forEach(
         (kind, its) ->
             its.stream()
                 .filter(column -> column < width)
-                .forEach(column -> words.set(column, kind.word())));
+                .forEach(column -> words.set(column, kind.parameterName())));
     return words;
   }
 }

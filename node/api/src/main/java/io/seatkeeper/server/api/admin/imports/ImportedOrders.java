@@ -23,17 +23,17 @@ final class ImportedOrders {
   /** Bounds the work where many guests share a name, such as "Press", or an address. */
   private static final int MAX_NAMESAKES = 200;
 
-  private final Map<String, Imported> byOrder = new LinkedHashMap<>();
-  private final Map<String, List<Imported>> byReference = new HashMap<>();
-  private final Map<String, List<Imported>> byName = new HashMap<>();
-  private final Map<String, List<Imported>> byMail = new HashMap<>();
+  private final Map<String, ImportedOrder> byOrder = new LinkedHashMap<>();
+  private final Map<String, List<ImportedOrder>> byReference = new HashMap<>();
+  private final Map<String, List<ImportedOrder>> byName = new HashMap<>();
+  private final Map<String, List<ImportedOrder>> byMail = new HashMap<>();
 
   /** An order, with the places that no row has claimed yet. */
-  static final class Imported {
+  static final class ImportedOrder {
     final OrderView order;
 
     /** Null once the buyer was erased. */
-    final PersonalDataStore.@Nullable Kept buyer;
+    final PersonalDataStore.@Nullable StoredBuyer buyer;
 
     final Map<Integer, Integer> unclaimed = new HashMap<>();
 
@@ -48,16 +48,18 @@ final class ImportedOrders {
     private final String name;
     private final String mail;
 
-    private Imported(OrderView order, int event, PersonalDataStore.@Nullable Kept buyer) {
+    private ImportedOrder(
+        OrderView order, int event, PersonalDataStore.@Nullable StoredBuyer buyer) {
       this.order = order;
       this.buyer = buyer;
       this.name = buyer == null ? "" : NormalizedText.fold(buyer.buyer().name());
       this.mail = buyer == null ? "" : NormalizedText.fold(buyer.buyer().mail());
-      count(order.lines(), event, unclaimed);
-      count(order.corrections().returned(), event, returned);
+      sumByObject(order.lines(), event, unclaimed);
+      sumByObject(order.corrections().returned(), event, returned);
     }
 
-    private static void count(List<OrderLine> lines, int event, Map<Integer, Integer> people) {
+    private static void sumByObject(
+        List<OrderLine> lines, int event, Map<Integer, Integer> people) {
       lines.stream()
           .filter(line -> line.event() == event)
           .forEach(line -> people.merge(line.object(), line.quantity(), Integer::sum));
@@ -74,7 +76,7 @@ final class ImportedOrders {
     }
 
     /** Claims up to a quantity of an object, and returns the quantity claimed. */
-    int claim(int object, int people, boolean ofReturned) {
+    int claimPlaces(int object, int people, boolean ofReturned) {
       Map<Integer, Integer> left = ofReturned ? returned : unclaimed;
       int some = Math.min(people, left.getOrDefault(object, 0));
       left.computeIfPresent(object, (_, had) -> had == some ? null : Integer.valueOf(had - some));
@@ -82,8 +84,8 @@ final class ImportedOrders {
       return some;
     }
 
-    private String reference() {
-      return order.marks().note().reference();
+    private String shopReference() {
+      return order.annotations().note().reference();
     }
   }
 
@@ -102,48 +104,50 @@ final class ImportedOrders {
                                     && each.state() != OrderState.OPEN
                                     && each.state() != OrderState.EXPIRED)
                         .toList())) {
-      Imported imported =
-          new Imported(
+      ImportedOrder imported =
+          new ImportedOrder(
               order,
               event.number(),
               people.buyer(event.workspace(), event.group(), order.reference()));
       byOrder.put(order.reference(), imported);
-      index(byReference, imported.reference(), imported);
-      index(byName, imported.name, imported);
-      index(byMail, imported.mail, imported);
+      addToIndex(byReference, imported.shopReference(), imported);
+      addToIndex(byName, imported.name, imported);
+      addToIndex(byMail, imported.mail, imported);
     }
   }
 
-  private static void index(Map<String, List<Imported>> index, String key, Imported imported) {
+  private static void addToIndex(
+      Map<String, List<ImportedOrder>> index, String key, ImportedOrder imported) {
     if (!key.isEmpty()) {
       index.computeIfAbsent(key, _ -> new ArrayList<>()).add(imported);
     }
   }
 
-  Collection<Imported> all() {
+  Collection<ImportedOrder> all() {
     return byOrder.values();
   }
 
-  @Nullable Imported of(String order) {
+  @Nullable ImportedOrder find(String order) {
     return byOrder.get(order);
   }
 
   /** The orders with a party's order number, or else with its very name and address. */
-  List<Imported> same(GuestParty party) {
-    List<Imported> numbered = byReference.get(party.reference());
+  List<ImportedOrder> exactMatches(GuestParty party) {
+    List<ImportedOrder> numbered = byReference.get(party.reference());
     return numbered != null
         ? numbered
-        : named(party, (name, mail) -> name == Match.SAME && mail == Match.SAME);
+        : matchByNameAndMail(party, (name, mail) -> name == Match.SAME && mail == Match.SAME);
   }
 
   /** The orders with a party's name or address, where one side lacks the other. */
-  List<Imported> incomplete(GuestParty party) {
-    return named(party, (name, mail) -> name == Match.MISSING || mail == Match.MISSING);
+  List<ImportedOrder> partialMatches(GuestParty party) {
+    return matchByNameAndMail(
+        party, (name, mail) -> name == Match.MISSING || mail == Match.MISSING);
   }
 
   /** The orders that share only the name, or only the address. */
-  List<Imported> similar(GuestParty party) {
-    return named(party, (name, mail) -> name == Match.OTHER || mail == Match.OTHER);
+  List<ImportedOrder> similarMatches(GuestParty party) {
+    return matchByNameAndMail(party, (name, mail) -> name == Match.OTHER || mail == Match.OTHER);
   }
 
   private enum Match {
@@ -156,14 +160,15 @@ final class ImportedOrders {
     }
   }
 
-  private List<Imported> named(GuestParty party, BiPredicate<Match, Match> wanted) {
+  private List<ImportedOrder> matchByNameAndMail(
+      GuestParty party, BiPredicate<Match, Match> wanted) {
     String name = NormalizedText.fold(party.name());
     String mail = NormalizedText.fold(party.mail());
     return Stream.of(byName.get(name), byMail.get(mail))
         .filter(Objects::nonNull)
         .flatMap(some -> some.stream().limit(MAX_NAMESAKES))
         .distinct()
-        .filter(each -> party.reference().isEmpty() || each.reference().isEmpty())
+        .filter(each -> party.reference().isEmpty() || each.shopReference().isEmpty())
         .filter(each -> wanted.test(Match.of(name, each.name), Match.of(mail, each.mail)))
         .toList();
   }

@@ -23,7 +23,7 @@ public final class ListImportBodies {
       @ApiDoc("Codes that the list did not have before.") int added,
       @ApiDoc("Codes whose uses or dates have changed.") int changed,
       @ApiDoc("Codes that the list no longer has.") int removed,
-      @ApiDoc(value = NOTES, each = NOTE) List<String> notes,
+      @ApiDoc(value = NOTES, itemDescription = NOTE) List<String> notes,
       ImportPreview preview) {}
 
   /** The buyers and guests of a list. */
@@ -38,7 +38,7 @@ public final class ListImportBodies {
           int mails,
       @ApiDoc("Orders that could not be booked because their places were taken in the meantime.")
           int failed,
-      @ApiDoc(value = NOTES, each = NOTE) List<String> notes,
+      @ApiDoc(value = NOTES, itemDescription = NOTE) List<String> notes,
       @ApiDoc("Existing orders whose places or buyer this request changes or cancels.") int changed,
       @ApiDoc("Existing orders that differ from the list, and that `update=true` would change.")
           int outdated,
@@ -52,7 +52,9 @@ public final class ListImportBodies {
       @ApiDoc("The system whose export this is; absent if it was not recognised.")
           @Nullable String system,
       ListSample list,
-      @ApiDoc(value = "The meanings that `columns` can give a column.", each = "A meaning.")
+      @ApiDoc(
+              value = "The meanings that `columns` can give a column.",
+              itemDescription = "A meaning.")
           List<String> choices,
       @ApiDoc("The number of rows that were left out.") int leftOutRows,
       @ApiDoc("The first 200 of those rows.") List<LeftOutRow> leftOut) {}

@@ -23,20 +23,20 @@ final class ListImportReport {
   private final List<String> notes = new ArrayList<>();
   private final List<LeftOutRow> leftOut = new ArrayList<>();
   private int leftOutRows;
-  private int count;
+  private int errorCount;
   private @Nullable SeatListImportQuestion offered;
 
   /** Records an error. The label names the offending value, and may be empty. */
-  void fault(int line, String label, ImportError.Code code, String message) {
-    if (count++ < MAX_FAULTS) {
+  void addError(int line, String label, ImportError.Code code, String message) {
+    if (errorCount++ < MAX_FAULTS) {
       faults.add(
-          new DrawingFault("line " + line, ExampleCollector.cut(label), message, code.name()));
+          new DrawingFault("line " + line, ExampleCollector.truncate(label), message, code.name()));
     }
   }
 
-  void leaveOut(SheetRow row, String label, String reason) {
+  void addSkippedRow(SheetRow row, String label, String reason) {
     if (leftOutRows++ < MAX_FAULTS) {
-      leftOut.add(new LeftOutRow(row.number(), ExampleCollector.cut(label), reason));
+      leftOut.add(new LeftOutRow(row.number(), ExampleCollector.truncate(label), reason));
     }
   }
 
@@ -49,11 +49,11 @@ final class ListImportReport {
   }
 
   /** Sends a question along with any errors, because another answer may resolve them. */
-  void offer(SeatListImportQuestion question) {
+  void attachQuestion(SeatListImportQuestion question) {
     offered = question;
   }
 
-  void note(String sentence) {
+  void addNote(String sentence) {
     notes.add(sentence);
   }
 
@@ -62,19 +62,21 @@ final class ListImportReport {
   }
 
   /** Rejects the whole list if any row has an error. */
-  void requireNoFault() {
-    if (count > 0) {
+  void requireNoErrors() {
+    if (errorCount > 0) {
       throw Problem.of(
               ProblemCode.LIST_FAULTY,
               "Nothing was imported. The errors (%d%s) are listed by line. Correct them and send the list again."
-                  .formatted(count, count > MAX_FAULTS ? ", first " + MAX_FAULTS + " shown" : ""))
-          .with(faults)
-          .asking(offered)
-          .thrown();
+                  .formatted(
+                      errorCount,
+                      errorCount > MAX_FAULTS ? ", first " + MAX_FAULTS + " shown" : ""))
+          .withFaults(faults)
+          .withQuestion(offered)
+          .toException();
     }
   }
 
-  static RuntimeException refusal(
+  static RuntimeException rejection(
       String place,
       ImportError.Code code,
       String message,
@@ -84,29 +86,29 @@ final class ListImportReport {
                 ? ProblemCode.BODY_TOO_LARGE
                 : ProblemCode.LIST_FAULTY,
             message)
-        .with(List.of(new DrawingFault(place, "", message, code.name())))
-        .asking(question)
-        .thrown();
+        .withFaults(List.of(new DrawingFault(place, "", message, code.name())))
+        .withQuestion(question)
+        .toException();
   }
 
   /** The rejection that asks the caller to choose one of several names with a query parameter. */
-  static RuntimeException whichOne(
+  static RuntimeException choiceRequired(
       SeatListImportQuestion.Code code,
       String option,
       Collection<String> names,
       List<SheetRow> lines) {
     List<String> offered = names.stream().limit(MAX_FAULTS * 5L).toList();
-    return refusal(
+    return rejection(
         "",
         ImportError.Code.UNCLEAR,
         "Specify which %s to import, as in %s=%s. The list has %d."
-            .formatted(option, option, ExampleCollector.cut(offered.getFirst()), names.size()),
+            .formatted(option, option, ExampleCollector.truncate(offered.getFirst()), names.size()),
         new SeatListImportQuestion(
             code,
             option,
             offered.getFirst(),
             List.of(),
             offered.stream().map(name -> new SeatListImportQuestion.Choice(name, "")).toList(),
-            SeatListSampler.sample(lines, 0, SeatListColumnMapping.chosen(List.of()))));
+            SeatListSampler.sample(lines, 0, SeatListColumnMapping.fromOption(List.of()))));
   }
 }

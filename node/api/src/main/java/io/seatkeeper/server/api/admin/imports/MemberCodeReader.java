@@ -77,15 +77,15 @@ final class MemberCodeReader {
   private final UploadedSpreadsheetRows list;
   private final ListImportReport report;
   private final ZoneId zone;
-  private final int usualUses;
-  private final Map<String, String> used;
+  private final int defaultUses;
+  private final Map<String, String> usedSpellings;
   private final ListDateParser parser;
   private final SortedMap<String, OwnCode> codes = new TreeMap<>();
   private final Map<String, Integer> firstLines = new HashMap<>();
   private final Map<String, String> names = new LinkedHashMap<>();
   private final ExampleCollector repeated = new ExampleCollector();
-  private final ExampleCollector without = new ExampleCollector();
-  private final ExampleCollector over = new ExampleCollector();
+  private final ExampleCollector rowsWithoutCode = new ExampleCollector();
+  private final ExampleCollector expired = new ExampleCollector();
   private final ExampleCollector spent = new ExampleCollector();
 
   /**
@@ -93,24 +93,25 @@ final class MemberCodeReader {
    *
    * @param names the holders' names, by code
    */
-  record Read(ImportedCodes codes, Map<String, String> names) {}
+  record Result(ImportedCodes codes, Map<String, String> names) {}
 
   /**
    * @param zone the time zone of the list's dates
-   * @param usualUses the limit for a row that has none
-   * @param used the codes' spellings in existing orders, under which their uses are counted
+   * @param defaultUses the limit for a row that has none
+   * @param usedSpellings the codes' spellings in existing orders, under which their uses are
+   *     counted
    */
   MemberCodeReader(
       UploadedSpreadsheetRows list,
       ZoneId zone,
-      int usualUses,
-      Map<String, String> used,
+      int defaultUses,
+      Map<String, String> usedSpellings,
       ListImportReport report,
       TimeSource time) {
     this.list = list;
     this.zone = zone;
-    this.usualUses = usualUses;
-    this.used = used;
+    this.defaultUses = defaultUses;
+    this.usedSpellings = usedSpellings;
     this.report = report;
     this.time = time;
     this.parser =
@@ -125,45 +126,45 @@ final class MemberCodeReader {
    *
    * @param elsewhere describes where else the event has a code; null for nowhere
    */
-  Read read(Function<String, @Nullable String> elsewhere) {
-    List<SheetRow> lines = list.hasColumns() ? list.lines() : bare();
-    if (!list.has(CODE) && list.has(MEMBER)) {
-      report.note("The column \"" + list.header(MEMBER) + "\" was used for the codes.");
+  Result read(Function<String, @Nullable String> elsewhere) {
+    List<SheetRow> lines = list.hasColumns() ? list.lines() : headerlessRows();
+    if (!list.hasColumn(CODE) && list.hasColumn(MEMBER)) {
+      report.addNote("The column \"" + list.header(MEMBER) + "\" was used for the codes.");
     }
     for (SheetRow row : lines) {
       String code =
           !list.hasColumns()
               ? row.cell(row.width() - 1)
-              : list.cell(row, list.has(CODE) ? CODE : MEMBER);
-      String fault = code.isEmpty() ? null : faultOf(code, elsewhere);
-      String ended = code.isEmpty() ? "" : ended(row);
+              : list.cell(row, list.hasColumn(CODE) ? CODE : MEMBER);
+      String fault = code.isEmpty() ? null : validateCode(code, elsewhere);
+      String ended = code.isEmpty() ? "" : unusableReason(row);
       if (code.isEmpty()
           || (row.isTotal()
               && (fault != null
                   || new SheetRow(0, List.of(code)).isTotal()
                   || (SeatRangeCell.isNumber(code) && Long.toString(codes.size()).equals(code))))) {
-        without.add(() -> "line " + row.number());
-        report.leaveOut(row, "", "No code");
+        rowsWithoutCode.add(() -> "line " + row.number());
+        report.addSkippedRow(row, "", "No code");
       } else if (!ended.isEmpty()) {
         spent.add(() -> "line " + row.number());
-        report.leaveOut(row, code, ended);
+        report.addSkippedRow(row, code, ended);
       } else if (fault != null) {
-        report.fault(row.number(), code, ImportError.Code.BAD_VALUE, fault);
+        report.addError(row.number(), code, ImportError.Code.BAD_VALUE, fault);
       } else {
-        take(row, code);
+        addCode(row, code);
       }
     }
-    report.requireNoFault();
+    report.requireNoErrors();
     if (codes.isEmpty()) {
-      throw ListImportReport.refusal(
+      throw ListImportReport.rejection(
           "",
           ImportError.Code.MISSING_FIELD,
           "No row in the list has a code that can still be used.",
           null);
     }
-    tell();
-    used.forEach(this::spellAsOrdersDo);
-    return new Read(ImportedCodes.of(codes), names);
+    addNotes();
+    usedSpellings.forEach(this::spellAsOrdersDo);
+    return new Result(ImportedCodes.of(codes), names);
   }
 
   private void spellAsOrdersDo(String plain, String spelling) {
@@ -178,27 +179,27 @@ final class MemberCodeReader {
   }
 
   /** A single column needs no header. Words above codes with digits are a header or a title. */
-  private List<SheetRow> bare() {
+  private List<SheetRow> headerlessRows() {
     List<SheetRow> lines = list.lines();
-    if (lines.stream().anyMatch(row -> row.filled() > 1)) {
-      throw ListImportReport.refusal(
+    if (lines.stream().anyMatch(row -> row.filledCellCount() > 1)) {
+      throw ListImportReport.rejection(
           "line " + lines.getFirst().number(),
           ImportError.Code.MISSING_FIELD,
           "No header row identifies the column with the codes. Add headers such as Code, Name, Uses"
               + " and Until.",
-          list.aboutColumns(SeatListImportQuestion.Code.NO_HEADERS, List.of()));
+          list.columnsQuestion(SeatListImportQuestion.Code.NO_HEADERS, List.of()));
     }
     boolean haveDigits =
         lines.stream().skip(2).allMatch(MemberCodeReader::hasDigit) && hasDigit(lines.getLast());
     List<SheetRow> below = lines.stream().dropWhile(row -> haveDigits && !hasDigit(row)).toList();
     SheetRow first = below.getFirst();
-    report.note(
+    report.addNote(
         "The list has no Code header, so each row was read as a code, starting at line %d (%s)."
-            .formatted(first.number(), ExampleCollector.cut(first.cell(first.width() - 1))));
+            .formatted(first.number(), ExampleCollector.truncate(first.cell(first.width() - 1))));
     return below;
   }
 
-  static boolean isShortened(String number) {
+  static boolean isScientificNotation(String number) {
     return SHORTENED.matcher(number).matches();
   }
 
@@ -206,50 +207,50 @@ final class MemberCodeReader {
     return row.cell(row.width() - 1).chars().anyMatch(Character::isDigit);
   }
 
-  private static @Nullable String faultOf(
+  private static @Nullable String validateCode(
       String code, Function<String, @Nullable String> elsewhere) {
-    String spoiled = CorruptedCellDetector.told(code, "code", false);
+    String spoiled = CorruptedCellDetector.describeCorruption(code, "code", false);
     if (spoiled != null) {
       return spoiled;
     }
-    if (isShortened(code)) {
+    if (isScientificNotation(code)) {
       return "The spreadsheet has shortened this number. Format the column as text and enter it"
           + " again.";
     }
-    if (code.length() > SaleRequests.CODE
-        || EventPromoCodes.plain(code).length() < SaleRequests.LEAST_CODE) {
+    if (code.length() > SaleRequests.MAX_CODE
+        || EventPromoCodes.normalise(code).length() < SaleRequests.MIN_CODE) {
       return "A code must have %d to %d characters, not counting spaces and hyphens."
-          .formatted(SaleRequests.LEAST_CODE, SaleRequests.CODE);
+          .formatted(SaleRequests.MIN_CODE, SaleRequests.MAX_CODE);
     }
     String where = elsewhere.apply(code);
     return where == null ? null : "The event already has this code, " + where + ".";
   }
 
-  private void take(SheetRow row, String code) {
-    OwnCode own = new OwnCode(code, limit(row));
-    String plain = EventPromoCodes.plain(code);
+  private void addCode(SheetRow row, String code) {
+    OwnCode own = new OwnCode(code, readLimits(row));
+    String plain = EventPromoCodes.normalise(code);
     OwnCode before = codes.putIfAbsent(plain, own);
     firstLines.putIfAbsent(plain, row.number());
     if (codes.size() > MAX_CODES) {
-      throw ListImportReport.refusal(
+      throw ListImportReport.rejection(
           "",
           ImportError.Code.TOO_LARGE,
           "A list can have at most " + MAX_CODES + " codes. Split it into two lists.",
           null);
     }
-    String name = list.name(row);
-    if (name.length() > PromoCodeHolderStore.LONGEST_NAME) {
-      report.fault(
+    String name = list.personName(row);
+    if (name.length() > PromoCodeHolderStore.MAX_NAME_LENGTH) {
+      report.addError(
           row.number(),
           name,
           ImportError.Code.BAD_VALUE,
-          "A name can have at most " + PromoCodeHolderStore.LONGEST_NAME + " characters.");
+          "A name can have at most " + PromoCodeHolderStore.MAX_NAME_LENGTH + " characters.");
     } else if (before == null && !name.isEmpty()) {
       names.put(code, name);
     } else if (own.equals(before)) {
       repeated.add(() -> code + " (line " + row.number() + ")");
     } else if (before != null) {
-      report.fault(
+      report.addError(
           row.number(),
           code,
           ImportError.Code.DUPLICATE_LABEL,
@@ -262,12 +263,12 @@ final class MemberCodeReader {
   }
 
   /** Returns the reason that a code is no longer usable; empty if it is usable. */
-  private String ended(SheetRow row) {
+  private String unusableReason(SheetRow row) {
     String used = list.cell(row, USED);
     boolean isCounted = used.isEmpty() || SeatRangeCell.isNumber(used) || RowStatus.isNo(used);
     // "Yes" or a date does not say how often, so only a code for one order is certainly used up.
-    if (!isCounted && !list.has(REMAINING) && allowed(row) > 1) {
-      report.fault(
+    if (!isCounted && !list.hasColumn(REMAINING) && allowedUses(row) > 1) {
+      report.addError(
           row.number(),
           used,
           ImportError.Code.UNCLEAR,
@@ -275,85 +276,88 @@ final class MemberCodeReader {
               .formatted(list.header(USED)));
     }
     boolean isSpent =
-        list.cells(row, STATUS).stream().anyMatch(ColumnDetector::isSpent) || remaining(row) <= 0;
-    return isSpent ? "Used up" : list.ended(row);
+        list.cells(row, STATUS).stream().anyMatch(ColumnDetector::isUsedUpStatus)
+            || remainingUses(row) <= 0;
+    return isSpent ? "Used up" : list.cancellationReason(row);
   }
 
-  private int allowed(SheetRow row) {
+  private int allowedUses(SheetRow row) {
     String cell = list.cell(row, USES);
-    return ANY_NUMBER.contains(RowStatus.word(cell)) ? Limits.ORDERS : number(cell, usualUses);
+    return ANY_NUMBER.contains(RowStatus.normalise(cell))
+        ? Limits.ORDERS
+        : parseIntOr(cell, defaultUses);
   }
 
-  private static int number(String cell, int otherwise) {
+  private static int parseIntOr(String cell, int otherwise) {
     return SeatRangeCell.isNumber(cell) && cell.length() < 10 ? Integer.parseInt(cell) : otherwise;
   }
 
-  private int used(SheetRow row) {
+  private int usedCount(SheetRow row) {
     String cell = list.cell(row, USED);
-    return number(cell, cell.isEmpty() || RowStatus.isNo(cell) ? 0 : 1);
+    return parseIntOr(cell, cell.isEmpty() || RowStatus.isNo(cell) ? 0 : 1);
   }
 
   /** At least 1 for a row that says nothing of earlier uses. */
-  private int remaining(SheetRow row) {
-    return number(
+  private int remainingUses(SheetRow row) {
+    return parseIntOr(
         list.cell(row, REMAINING),
-        used(row) == 0 ? Math.max(1, allowed(row)) : allowed(row) - used(row));
+        usedCount(row) == 0 ? Math.max(1, allowedUses(row)) : allowedUses(row) - usedCount(row));
   }
 
-  private @Nullable Integer uses(SheetRow row) {
+  private @Nullable Integer readUseLimit(SheetRow row) {
     if (!list.cell(row, REMAINING).isEmpty()
-        && !ANY_NUMBER.contains(RowStatus.word(list.cell(row, REMAINING)))) {
-      return list.count(row, REMAINING, Limits.ORDERS, report);
+        && !ANY_NUMBER.contains(RowStatus.normalise(list.cell(row, REMAINING)))) {
+      return list.parseCount(row, REMAINING, Limits.ORDERS, report);
     }
-    if (ANY_NUMBER.contains(RowStatus.word(list.cell(row, USES)))) {
+    if (ANY_NUMBER.contains(RowStatus.normalise(list.cell(row, USES)))) {
       return Limits.ORDERS;
     }
-    Integer uses = list.count(row, USES, Limits.ORDERS, report);
-    return used(row) == 0 ? uses : Integer.valueOf(remaining(row));
+    Integer uses = list.parseCount(row, USES, Limits.ORDERS, report);
+    return usedCount(row) == 0 ? uses : Integer.valueOf(remainingUses(row));
   }
 
-  private OwnLimit limit(SheetRow row) {
-    Instant from = time(row, FROM);
-    Instant until = time(row, UNTIL);
+  private OwnLimit readLimits(SheetRow row) {
+    Instant from = readTime(row, FROM);
+    Instant until = readTime(row, UNTIL);
     if (from != null && until != null && !until.isAfter(from)) {
-      report.fault(
+      report.addError(
           row.number(),
           "",
           ImportError.Code.BAD_VALUE,
           "The code's end time must be after its start time.");
     } else if (until != null && until.isBefore(time.instant())) {
-      over.add(() -> "line " + row.number());
+      expired.add(() -> "line " + row.number());
     }
     return new OwnLimit(
-        uses(row),
-        list.count(row, COUNT, Limits.OBJECTS_PER_TOKEN, report),
+        readUseLimit(row),
+        list.parseCount(row, COUNT, Limits.OBJECTS_PER_TOKEN, report),
         from == null ? null : from.toString(),
         until == null ? null : until.toString());
   }
 
-  private @Nullable Instant time(SheetRow row, ImportColumnKind column) {
+  private @Nullable Instant readTime(SheetRow row, ImportColumnKind column) {
     String cell = list.cell(row, column);
     try {
       return cell.isEmpty() ? null : parser.read(cell, zone, column == UNTIL);
     } catch (ListDateParser.NoDateException e) {
-      report.fault(row.number(), "", ImportError.Code.BAD_VALUE, String.valueOf(e.getMessage()));
+      report.addError(row.number(), "", ImportError.Code.BAD_VALUE, String.valueOf(e.getMessage()));
       return null;
     }
   }
 
-  private void tell() {
-    without.note(report::note, "Skipped because they have no code");
-    spent.note(report::note, "Skipped because they are used up or cancelled");
-    repeated.note(report::note, "These codes are duplicates and count only once");
-    over.note(report::note, "These codes have already expired");
-    if (list.has(FROM) || list.has(UNTIL)) {
-      report.note(
+  private void addNotes() {
+    rowsWithoutCode.report(report::addNote, "Skipped because they have no code");
+    spent.report(report::addNote, "Skipped because they are used up or cancelled");
+    repeated.report(report::addNote, "These codes are duplicates and count only once");
+    expired.report(report::addNote, "These codes have already expired");
+    if (list.hasColumn(FROM) || list.hasColumn(UNTIL)) {
+      report.addNote(
           "Dates and times are in the time zone "
               + zone.getId()
               + ". A code is still valid on its last day.");
     }
     if (list.hasColumns()) {
-      list.tellUnread(report, Set.of());
+      list.noteUnreadColumns(report, Set.of());
     }
   }
 }

@@ -40,14 +40,14 @@ import org.jspecify.annotations.Nullable;
 /** Imports the codes of a promo code list from a spreadsheet, replacing its existing codes. */
 final class PromoCodeImportEndpoint {
   /** Fits into one log entry with the default settings. */
-  private static final int MAX_KEPT_BYTES = 1_000_000;
+  private static final int MAX_STORED_BYTES = 1_000_000;
 
   private final TimeSource time;
   private final EventDirectory events;
   private final PromoCodeStore store;
   private final PromoCodeHolderStore codeHolderStore;
-  private final EventDetailsStore shows;
-  private final BuyerRetentionPolicy policy;
+  private final EventDetailsStore eventDetails;
+  private final BuyerRetentionPolicy retention;
   private final ImportLimiter importLimiter;
 
   PromoCodeImportEndpoint(
@@ -55,14 +55,14 @@ final class PromoCodeImportEndpoint {
       EventDirectory events,
       TimeSource time,
       PromoCodeStore store,
-      EventDetailsStore shows,
-      BuyerRetentionPolicy policy,
+      EventDetailsStore eventDetails,
+      BuyerRetentionPolicy retention,
       ImportLimiter importLimiter) {
     this.events = events;
     this.time = time;
     this.store = store;
-    this.shows = shows;
-    this.policy = policy;
+    this.eventDetails = eventDetails;
+    this.retention = retention;
     this.importLimiter = importLimiter;
     this.codeHolderStore = new PromoCodeHolderStore(personalData);
   }
@@ -76,75 +76,79 @@ final class PromoCodeImportEndpoint {
         .query(UploadedSpreadsheetRows.SHEET, UploadedSpreadsheetRows.ENCODING)
         .acceptingUpload(Content.binary("text/csv"), TableFile.MAX_BYTES)
         .returning(200, BroughtCodes.class)
-        .handle(this::set);
+        .handle(this::importCodes);
   }
 
-  private ApiResponse set(Exchange exchange) throws InterruptedException, ExecutionException {
+  private ApiResponse importCodes(Exchange exchange)
+      throws InterruptedException, ExecutionException {
     EventMetadata metadata = events.find(exchange);
     // A list can be checked before it is made.
     KeptList list =
-        SeatListQuery.flag(exchange, UploadedSpreadsheetRows.CHECK, false)
+        SeatListQuery.parseFlag(exchange, UploadedSpreadsheetRows.CHECK, false)
             ? null
-            : ownList(metadata, exchange);
+            : requireImportableList(metadata, exchange);
     ListImportReport report = new ListImportReport();
-    Checked checked =
-        importLimiter.readTable(exchange.body().bytes(), () -> check(exchange, metadata, report));
-    MemberCodeReader.Read read = checked.read;
+    ValidatedList checked =
+        importLimiter.readTable(
+            exchange.body().uncompressedSize(), () -> validateList(exchange, metadata, report));
+    MemberCodeReader.Result read = checked.read;
     ApiResponse response = ApiResponse.json(200, checked.result);
     if (list == null) {
       return response;
     }
-    Reply reply = store.setOwn(metadata, list, read.codes());
-    codeHolderStore.keep(
+    Reply reply = store.storeImported(metadata, list, read.codes());
+    codeHolderStore.replaceNames(
         metadata.workspace(),
         list.key(),
         read.names(),
-        policy.endWallMillis(metadata.workspace(), metadata.key(), true));
-    return CommandDispatcher.stamped(response, reply);
+        retention.endWallMillis(metadata.workspace(), metadata.key(), true));
+    return CommandDispatcher.withCausalToken(response, reply);
   }
 
-  private KeptList ownList(EventMetadata metadata, Exchange exchange) {
-    KeptList list = PromoCodeExport.list(store.of(metadata), exchange);
-    if (!list.isOwn()) {
+  private KeptList requireImportableList(EventMetadata metadata, Exchange exchange) {
+    KeptList list = PromoCodeExport.requireList(store.get(metadata), exchange);
+    if (!list.isImported()) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
               "The codes of this list were generated and cannot be replaced. To import your own,"
                   + " create a list with 0 codes.")
-          .about("list")
-          .thrown();
+          .withField("list")
+          .toException();
     }
     return list;
   }
 
-  private record Checked(MemberCodeReader.Read read, BroughtCodes result) {}
+  private record ValidatedList(MemberCodeReader.Result read, BroughtCodes result) {}
 
-  private Checked check(Exchange exchange, EventMetadata metadata, ListImportReport report) {
+  private ValidatedList validateList(
+      Exchange exchange, EventMetadata metadata, ListImportReport report) {
     UploadedSpreadsheetRows lines =
         UploadedSpreadsheetRows.of(exchange, MemberCodeReader.FORM, report);
-    Map<String, String> others = others(metadata, exchange.param("list"));
-    KeptList before = store.of(metadata).named(exchange.param("list"));
-    MemberCodeReader.Read read =
+    Map<String, String> others = codesOutsideList(metadata, exchange.param("list"));
+    KeptList before = store.get(metadata).findList(exchange.param("list"));
+    MemberCodeReader.Result read =
         new MemberCodeReader(
                 lines,
-                zone(metadata),
-                before == null ? 1 : before.mostOrders(),
+                eventTimeZone(metadata),
+                before == null ? 1 : before.maxOrders(),
                 PromoCodeExport.usedSpellings(metadata),
                 report,
                 time)
-            .read(code -> others.get(EventPromoCodes.plain(code)));
-    if (Json.type(ImportedCodes.class).toJsonBytes(read.codes()).length > MAX_KEPT_BYTES) {
-      throw ListImportReport.refusal(
+            .read(code -> others.get(EventPromoCodes.normalise(code)));
+    if (Json.type(ImportedCodes.class).toJsonBytes(read.codes()).length > MAX_STORED_BYTES) {
+      throw ListImportReport.rejection(
           "",
           ImportError.Code.TOO_LARGE,
           "The codes and their dates exceed 1 MB in total. Split them into two lists.",
           null);
     }
     Map<String, OwnLimit> old =
-        limits(before == null || !before.isOwn() ? null : store.own(metadata, before));
-    Map<String, OwnLimit> now = limits(read.codes());
+        limitsByCode(
+            before == null || !before.isImported() ? null : store.importedCodes(metadata, before));
+    Map<String, OwnLimit> now = limitsByCode(read.codes());
     long kept = now.keySet().stream().filter(old::containsKey).count();
     long same = now.entrySet().stream().filter(old.entrySet()::contains).count();
-    return new Checked(
+    return new ValidatedList(
         read,
         new BroughtCodes(
             now.size(),
@@ -157,33 +161,33 @@ final class PromoCodeImportEndpoint {
   }
 
   /** Keyed by normalised code. */
-  private static Map<String, OwnLimit> limits(@Nullable ImportedCodes codes) {
+  private static Map<String, OwnLimit> limitsByCode(@Nullable ImportedCodes codes) {
     Map<String, OwnLimit> limits = new HashMap<>();
     for (int at = 0; codes != null && at < codes.codes().size(); at++) {
-      limits.put(EventPromoCodes.plain(codes.codes().get(at)), codes.at(at).limit());
+      limits.put(EventPromoCodes.normalise(codes.codes().get(at)), codes.codeAt(at).limit());
     }
     return limits;
   }
 
   /** Maps the event's normalised codes outside this list to a description of their location. */
-  private Map<String, String> others(EventMetadata metadata, String key) {
-    EventPromoCodes kept = store.of(metadata);
+  private Map<String, String> codesOutsideList(EventMetadata metadata, String key) {
+    EventPromoCodes kept = store.get(metadata);
     Map<String, String> others = new HashMap<>();
     for (KeptList list : kept.lists()) {
-      if (list.isOwn() && !list.ended() && !list.list().equals(key)) {
+      if (list.isImported() && !list.ended() && !list.list().equals(key)) {
         String where = "in the list " + list.name();
         store
-            .own(metadata, list)
+            .importedCodes(metadata, list)
             .codes()
-            .forEach(code -> others.put(EventPromoCodes.plain(code), where));
+            .forEach(code -> others.put(EventPromoCodes.normalise(code), where));
       }
     }
     kept.codes().forEach(code -> others.put(code.plain(), "as " + code.code()));
     return others;
   }
 
-  private ZoneId zone(EventMetadata metadata) {
-    String zone = shows.of(metadata.workspace(), metadata.key()).record().timeZone();
+  private ZoneId eventTimeZone(EventMetadata metadata) {
+    String zone = eventDetails.get(metadata.workspace(), metadata.key()).record().timeZone();
     return ZoneId.of(zone == null ? "UTC" : zone);
   }
 }

@@ -17,16 +17,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Resolves the seats named in a row's cells, in whichever format another system wrote them. */
 final class SeatNameResolver {
-  private static final Pattern BETWEEN = Pattern.compile(" ?[,;/+&] ?| (?:and|und|et|y|e) ");
+  private static final Pattern SEPARATOR = Pattern.compile(" ?[,;/+&] ?| (?:and|und|et|y|e) ");
   private static final int NONE = -1;
   private static final int SEVERAL = -2;
-  private static final int LONGEST_CELL = 4_000;
+  private static final int MAX_CELL_LENGTH = 4_000;
 
   private final Venue venue;
   private final LabelResolver resolver;
 
   /** Objects by the last words of their labels; built when a row first omits its section. */
-  private @Nullable Map<String, Integer> endings;
+  private @Nullable Map<String, Integer> bySuffix;
 
   private long namesLeft;
 
@@ -39,8 +39,8 @@ final class SeatNameResolver {
     this.resolver = metadata.labels();
   }
 
-  static RuntimeException tooMany(SheetRow row) {
-    return ListImportReport.refusal(
+  static RuntimeException tooManySeats(SheetRow row) {
+    return ListImportReport.rejection(
         "line " + row.number(),
         ImportError.Code.TOO_LARGE,
         "Up to line "
@@ -52,19 +52,19 @@ final class SeatNameResolver {
 
   /** Returns the named objects; empty if any name is unknown or ambiguous. */
   List<Integer> find(String section, String row, String seats, SheetRow sheetRow) {
-    if (seats.length() > LONGEST_CELL) {
+    if (seats.length() > MAX_CELL_LENGTH) {
       return List.of();
     }
     if ((section + row + seats).isEmpty()) {
       return venue.spotCount() == 1 ? List.of(venue.objectAt(0)) : List.of();
     }
-    List<Integer> found = inOnePiece(section, row, seats, sheetRow);
+    List<Integer> found = resolveRange(section, row, seats, sheetRow);
     if (!found.isEmpty()) {
       return found;
     }
     List<Integer> all = new ArrayList<>();
-    for (String piece : BETWEEN.splitAsStream(seats).toList()) {
-      List<Integer> some = inOnePiece(section, row, piece, sheetRow);
+    for (String piece : SEPARATOR.splitAsStream(seats).toList()) {
+      List<Integer> some = resolveRange(section, row, piece, sheetRow);
       if (some.isEmpty()) {
         return List.of();
       }
@@ -73,14 +73,14 @@ final class SeatNameResolver {
     return all;
   }
 
-  private List<Integer> inOnePiece(String section, String row, String seats, SheetRow sheetRow) {
+  private List<Integer> resolveRange(String section, String row, String seats, SheetRow sheetRow) {
     // 1-2 is two seats in a row, and never row 1, seat 2 of a hall that has such a label.
     SeatRangeCell cell = SeatRangeCell.of(seats, row.isEmpty(), sheetRow);
     namesLeft -= Math.max(1, cell.names().size());
     if (namesLeft < 0) {
-      throw tooMany(sheetRow);
+      throw tooManySeats(sheetRow);
     }
-    int whole = row.isEmpty() || cell.names().size() < 2 ? one(section, row, seats) : NONE;
+    int whole = row.isEmpty() || cell.names().size() < 2 ? resolveSeat(section, row, seats) : NONE;
     if (whole >= 0) {
       return List.of(whole);
     }
@@ -88,39 +88,39 @@ final class SeatNameResolver {
     String itsRow = cell.row().isEmpty() ? row : cell.row();
     List<Integer> all =
         cell.names().stream()
-            .map(name -> one(itsSection, itsRow, name))
+            .map(name -> resolveSeat(itsSection, itsRow, name))
             .takeWhile(object -> object != NONE)
             .toList();
     return all.size() < cell.names().size() ? List.of() : all;
   }
 
-  private int one(String section, String row, String seat) {
+  private int resolveSeat(String section, String row, String seat) {
     String label =
         Stream.of(section, row, seat)
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining("-"));
     int found = resolver.indexOfPasted(label);
     if (found < 0 && section.isEmpty()) {
-      found = endings().getOrDefault(LabelResolver.words(label), NONE);
+      found = suffixIndex().getOrDefault(LabelResolver.normaliseWords(label), NONE);
     } else if (found < 0 && venue.sections().isEmpty() && !(row + seat).isEmpty()) {
       // The venue has no sections, so ignore the one in the row.
-      found = one("", row, seat);
+      found = resolveSeat("", row, seat);
     }
     return Math.max(NONE, found);
   }
 
-  private Map<String, Integer> endings() {
-    Map<String, Integer> known = endings;
+  private Map<String, Integer> suffixIndex() {
+    Map<String, Integer> known = bySuffix;
     if (known == null) {
       known = new HashMap<>();
       for (int spot = 0; spot < venue.spotCount(); spot++) {
         int object = venue.objectAt(spot);
-        String words = LabelResolver.words(venue.object(object).label());
+        String words = LabelResolver.normaliseWords(venue.object(object).label());
         for (int at = words.indexOf(' '); at >= 0; at = words.indexOf(' ', at + 1)) {
           known.merge(words.substring(at + 1), object, (_, _) -> SEVERAL);
         }
       }
-      endings = known;
+      bySuffix = known;
     }
     return known;
   }

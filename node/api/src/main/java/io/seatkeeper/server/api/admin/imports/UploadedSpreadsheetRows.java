@@ -52,27 +52,27 @@ final class UploadedSpreadsheetRows {
   private final SheetRow headers;
   private final List<SheetRow> lines;
   private final int width;
-  private final boolean isChosen;
+  private final boolean hasExplicitColumns;
   private final ExportFormat format;
   private final ImportColumns columns;
 
   /** Whether choices that have a documented default also raise a question. */
-  final boolean asks;
+  final boolean asksAboutDefaults;
 
   /**
    * The columns of a kind of list.
    *
-   * @param read the supported columns; an ambiguous header gets the first that matches
+   * @param supported the supported columns; an ambiguous header gets the first that matches
    * @param needed the header row must have at least one of these
    */
-  record Form(List<ImportColumnKind> read, List<ImportColumnKind> needed) {}
+  record Form(List<ImportColumnKind> supported, List<ImportColumnKind> needed) {}
 
   private UploadedSpreadsheetRows(Exchange exchange, List<SheetRow> sheet, Form form) {
     this.form = form;
-    asks = SeatListQuery.flag(exchange, ASK, false);
-    isChosen = exchange.query(COLUMNS) != null;
-    int named = header(sheet, form);
-    int header = named < 0 && isChosen && isHeader(sheet.getFirst()) ? 0 : named;
+    asksAboutDefaults = SeatListQuery.parseFlag(exchange, ASK, false);
+    hasExplicitColumns = exchange.query(COLUMNS) != null;
+    int named = findHeaderRow(sheet, form);
+    int header = named < 0 && hasExplicitColumns && isHeader(sheet.getFirst()) ? 0 : named;
     headers = header < 0 ? new SheetRow(0, List.of()) : sheet.get(header);
     lines =
         sheet.stream()
@@ -81,16 +81,16 @@ final class UploadedSpreadsheetRows {
             .toList();
     width = Math.max(headers.width(), lines.stream().mapToInt(SheetRow::width).max().orElse(0));
     format = ExportFormat.of(headers);
-    if (isChosen) {
-      columns = chosen(SeatListQuery.given(exchange, COLUMNS));
+    if (hasExplicitColumns) {
+      columns = parseColumnMapping(SeatListQuery.queryOrEmpty(exchange, COLUMNS));
       return;
     }
-    ColumnDetector detector = new ColumnDetector(headers, lines, form.read(), format);
+    ColumnDetector detector = new ColumnDetector(headers, lines, form.supported(), format);
     columns = detector.columns;
-    ColumnDetector.Doubt doubt = header < 0 ? null : detector.doubt(width);
+    ColumnDetector.Ambiguity doubt = header < 0 ? null : detector.findAmbiguity(width);
     if (doubt != null) {
-      SeatListImportQuestion question = aboutColumns(doubt.code(), doubt.about());
-      throw ListImportReport.refusal(
+      SeatListImportQuestion question = columnsQuestion(doubt.code(), doubt.about());
+      throw ListImportReport.rejection(
           "line " + headers.number(),
           ImportError.Code.UNCLEAR,
           doubt.message()
@@ -108,25 +108,25 @@ final class UploadedSpreadsheetRows {
             cell -> cell.chars().anyMatch(letter -> letter == '@' || Character.isDigit(letter)));
   }
 
-  private ImportColumns chosen(String words) {
+  private ImportColumns parseColumnMapping(String words) {
     ImportColumns chosen = new ImportColumns(headers);
     String[] each = words.toLowerCase(Locale.ROOT).split(",", MAX_COLUMNS);
     for (int column = 0; column < each.length; column++) {
-      int kind = choices().indexOf(each[column].strip());
+      int kind = columnChoices().indexOf(each[column].strip());
       if (kind < 0 && !each[column].isBlank()) {
         throw Problems.invalidQuery(
             COLUMNS,
             "List the columns from left to right, and leave unused ones empty. Valid names are "
-                + String.join(", ", choices())
+                + String.join(", ", columnChoices())
                 + ".");
       }
-      chosen.set(column, kind < 0 ? null : form.read().get(kind));
+      chosen.setKind(column, kind < 0 ? null : form.supported().get(kind));
     }
     return chosen;
   }
 
-  private List<String> choices() {
-    return form.read().stream().map(ImportColumnKind::word).toList();
+  private List<String> columnChoices() {
+    return form.supported().stream().map(ImportColumnKind::parameterName).toList();
   }
 
   /** The first rows, with the meaning of each column. */
@@ -135,14 +135,14 @@ final class UploadedSpreadsheetRows {
         Stream.concat(Stream.of(headers), lines.stream().limit(HEADERS_WITHIN)).toList(),
         0,
         MAX_COLUMNS,
-        _ -> columns.words(Math.min(width, MAX_COLUMNS)));
+        _ -> columns.kindNames(Math.min(width, MAX_COLUMNS)));
   }
 
   ImportPreview preview(ListImportReport report) {
     return new ImportPreview(
         format.system.isEmpty() ? null : format.system,
         sample(),
-        choices(),
+        columnChoices(),
         report.leftOutRows(),
         report.leftOut());
   }
@@ -150,26 +150,26 @@ final class UploadedSpreadsheetRows {
   /**
    * @param about the columns that are unclear, counted from 0
    */
-  SeatListImportQuestion aboutColumns(SeatListImportQuestion.Code code, List<Integer> about) {
+  SeatListImportQuestion columnsQuestion(SeatListImportQuestion.Code code, List<Integer> about) {
     ListSample sample = sample();
     return new SeatListImportQuestion(
         code,
         COLUMNS,
         String.join(",", sample.columns()),
         about.stream().map(column -> column + 1).toList(),
-        Stream.concat(choices().stream(), Stream.of(""))
+        Stream.concat(columnChoices().stream(), Stream.of(""))
             .map(word -> new SeatListImportQuestion.Choice(word, ""))
             .toList(),
         sample);
   }
 
   /** The rejection that asks the caller to choose a value for an option. */
-  RuntimeException question(
+  RuntimeException choiceRequired(
       SeatListImportQuestion.Code code,
       String option,
       String message,
       List<SeatListImportQuestion.Choice> choices) {
-    return ListImportReport.refusal(
+    return ListImportReport.rejection(
         "",
         ImportError.Code.UNCLEAR,
         message,
@@ -183,60 +183,61 @@ final class UploadedSpreadsheetRows {
    * @throws io.seatkeeper.server.problem.ProblemException when it is no table
    */
   static UploadedSpreadsheetRows of(Exchange exchange, Form form, ListImportReport report) {
-    TableFile file = file(exchange);
+    TableFile file = readFile(exchange);
     String note = file.encodingNote();
     if (note != null) {
-      report.note(note);
+      report.addNote(note);
     }
-    List<SheetRow> sheet = sheet(file, SeatListQuery.given(exchange, SHEET), form, report);
+    List<SheetRow> sheet =
+        selectSheet(file, SeatListQuery.queryOrEmpty(exchange, SHEET), form, report);
     UploadedSpreadsheetRows list = new UploadedSpreadsheetRows(exchange, sheet, form);
-    if (list.asks) {
-      report.offer(list.aboutColumns(SeatListImportQuestion.Code.COLUMNS, List.of()));
+    if (list.asksAboutDefaults) {
+      report.attachQuestion(list.columnsQuestion(SeatListImportQuestion.Code.COLUMNS, List.of()));
     }
     return list;
   }
 
-  private static TableFile file(Exchange exchange) {
-    if (!exchange.hasTable()) {
+  private static TableFile readFile(Exchange exchange) {
+    if (!exchange.hasSpreadsheetBody()) {
       throw Problem.of(
               ProblemCode.CONTENT_TYPE_UNSUPPORTED,
               "Send the list as .xlsx, .ods or CSV, with the header Content-Type: text/csv.")
-          .about("Content-Type")
-          .thrown();
+          .withField("Content-Type")
+          .toException();
     }
     if (exchange.body().isEmpty()) {
-      throw Problem.of(ProblemCode.BODY_EMPTY, "The file is empty. Send the list.").thrown();
+      throw Problem.of(ProblemCode.BODY_EMPTY, "The file is empty. Send the list.").toException();
     }
     try {
-      byte[] bytes = TableFile.bytes(exchange.body().open());
-      if (WrongFileDetector.toldOfTable(bytes) != null) {
-        throw ListImportReport.refusal(
+      byte[] bytes = TableFile.readBytes(exchange.body().open());
+      if (WrongFileDetector.describeIfNotTable(bytes) != null) {
+        throw ListImportReport.rejection(
             "",
             ImportError.Code.UNKNOWN_FORMAT,
             "This file is a document, a picture or JSON, not a table. Send the list as .xlsx, .ods"
                 + " or CSV.",
             null);
       }
-      return TableFile.read(bytes, SeatListQuery.encoding(exchange), _ -> RowInspector.NONE);
+      return TableFile.read(bytes, SeatListQuery.parseEncoding(exchange), _ -> RowInspector.NONE);
     } catch (TableFile.UnreadableException e) {
-      throw ListImportReport.refusal(
-          e.place(), ImportError.Code.UNKNOWN_FORMAT, String.valueOf(e.getMessage()), null);
+      throw ListImportReport.rejection(
+          e.location(), ImportError.Code.UNKNOWN_FORMAT, String.valueOf(e.getMessage()), null);
     } catch (RowCollector.TooMuchException e) {
-      throw ListImportReport.refusal(
+      throw ListImportReport.rejection(
           "", ImportError.Code.TOO_LARGE, String.valueOf(e.getMessage()), null);
     } catch (IOException _) {
-      throw ListImportReport.refusal(
+      throw ListImportReport.rejection(
           "", ImportError.Code.UNKNOWN_FORMAT, "This file is damaged. Send it again.", null);
     }
   }
 
-  private static List<SheetRow> sheet(
+  private static List<SheetRow> selectSheet(
       TableFile file, String wanted, Form form, ListImportReport report) {
     List<NamedSheet> headed =
-        file.sheets().stream().filter(sheet -> header(sheet.lines(), form) >= 0).toList();
+        file.sheets().stream().filter(sheet -> findHeaderRow(sheet.lines(), form) >= 0).toList();
     List<NamedSheet> likely = headed.isEmpty() ? file.sheets() : headed;
     if (likely.isEmpty() || likely.getFirst().lines().isEmpty()) {
-      throw ListImportReport.refusal(
+      throw ListImportReport.rejection(
           "", ImportError.Code.MISSING_FIELD, "The list is empty.", null);
     }
     List<NamedSheet> meant =
@@ -244,28 +245,29 @@ final class UploadedSpreadsheetRows {
             ? likely
             : file.sheets().stream().filter(sheet -> sheet.name().equals(wanted)).toList();
     if (meant.size() != 1) {
-      throw ListImportReport.whichOne(
+      throw ListImportReport.choiceRequired(
           SeatListImportQuestion.Code.SHEET,
           SHEET,
           likely.stream().map(NamedSheet::name).toList(),
           likely.getFirst().lines());
     }
     if (file.sheets().size() > 1) {
-      report.note("Only the sheet " + ExampleCollector.cut(meant.getFirst().name()) + " was read.");
+      report.addNote(
+          "Only the sheet " + ExampleCollector.truncate(meant.getFirst().name()) + " was read.");
     }
-    meant.getFirst().noteHidden(report::note);
+    meant.getFirst().reportHiddenRows(report::addNote);
     return meant.getFirst().lines();
   }
 
   /** The line that names the most columns; -1 for none. A title may name one, too. */
-  private static int header(List<SheetRow> sheet, Form form) {
+  private static int findHeaderRow(List<SheetRow> sheet, Form form) {
     int header = -1;
-    int most = 0;
+    int max = 0;
     for (int at = 0; at < Math.min(HEADERS_WITHIN, sheet.size()); at++) {
       Set<ImportColumnKind> named = kindsOf(sheet.get(at), form);
-      if (named.size() > most && form.needed().stream().anyMatch(named::contains)) {
+      if (named.size() > max && form.needed().stream().anyMatch(named::contains)) {
         header = at;
-        most = named.size();
+        max = named.size();
       }
     }
     return header;
@@ -273,27 +275,27 @@ final class UploadedSpreadsheetRows {
 
   private static Set<ImportColumnKind> kindsOf(SheetRow row, Form form) {
     return row.cells().stream()
-        .flatMap(cell -> Stream.ofNullable(ImportColumnKind.of(cell, form.read())))
+        .flatMap(cell -> Stream.ofNullable(ImportColumnKind.of(cell, form.supported())))
         .collect(Collectors.toSet());
   }
 
   /** Whether headers or the request say what the columns are. */
   boolean hasColumns() {
-    return headers.number() > 0 || isChosen;
+    return headers.number() > 0 || hasExplicitColumns;
   }
 
-  boolean has(ImportColumnKind column) {
+  boolean hasColumn(ImportColumnKind column) {
     return columns.has(column);
   }
 
   String header(ImportColumnKind column) {
-    return header(columns.of(column).getFirst());
+    return header(columns.indexesOf(column).getFirst());
   }
 
   private String header(int column) {
     return headers.cell(column).isEmpty()
         ? "column " + (column + 1)
-        : ExampleCollector.cut(headers.cell(column));
+        : ExampleCollector.truncate(headers.cell(column));
   }
 
   List<SheetRow> lines() {
@@ -310,20 +312,20 @@ final class UploadedSpreadsheetRows {
     return columns.cells(row, column);
   }
 
-  String name(SheetRow row) {
-    return columns.name(row);
+  String personName(SheetRow row) {
+    return columns.personName(row);
   }
 
-  RowStatus status(String cell) {
-    return format.status(cell);
+  RowStatus parseStatus(String cell) {
+    return format.parseStatus(cell);
   }
 
   /** The header and the value that mark a row as cancelled; empty if none does. */
-  String ended(SheetRow row) {
+  String cancellationReason(SheetRow row) {
     for (ImportColumnKind kind :
         List.of(ImportColumnKind.STATUS, ImportColumnKind.CANCELLED, ImportColumnKind.ACTIVE)) {
-      for (int column : columns.of(kind)) {
-        String cell = ImportColumns.value(row, column);
+      for (int column : columns.indexesOf(kind)) {
+        String cell = ImportColumns.cellText(row, column);
         boolean ends =
             !cell.isEmpty()
                 && switch (kind) {
@@ -331,10 +333,12 @@ final class UploadedSpreadsheetRows {
                       !RowStatus.isNo(cell)
                           && (RowStatus.isYes(cell) || RowStatus.of(cell) != RowStatus.VALID);
                   case ACTIVE -> RowStatus.isNo(cell);
-                  default -> status(cell) == RowStatus.ENDED;
+                  default -> parseStatus(cell) == RowStatus.ENDED;
                 };
         if (ends) {
-          return header(column) + ": " + ExampleCollector.cut(DateCorruptedRange.shown(cell));
+          return header(column)
+              + ": "
+              + ExampleCollector.truncate(DateCorruptedRange.displayText(cell));
         }
       }
     }
@@ -344,34 +348,34 @@ final class UploadedSpreadsheetRows {
   /**
    * Parses a positive integer. Returns null for an empty cell, or after reporting an invalid one.
    */
-  @Nullable Integer count(
-      SheetRow row, ImportColumnKind column, int most, ListImportReport report) {
+  @Nullable Integer parseCount(
+      SheetRow row, ImportColumnKind column, int max, ListImportReport report) {
     String cell = cell(row, column);
     int count = SeatRangeCell.isNumber(cell) && cell.length() < 10 ? Integer.parseInt(cell) : 0;
-    if (count >= 1 && count <= most) {
+    if (count >= 1 && count <= max) {
       return count;
     }
     if (!cell.isEmpty()) {
-      report.fault(
+      report.addError(
           row.number(),
           cell,
           ImportError.Code.BAD_VALUE,
           "In column %s, enter a whole number from 1 to %d, or leave it empty."
-              .formatted(header(column), most));
+              .formatted(header(column), max));
     }
     return null;
   }
 
-  void tellUnread(ListImportReport report, Set<ImportColumnKind> unused) {
+  void noteUnreadColumns(ListImportReport report, Set<ImportColumnKind> unused) {
     BitSet unread = new BitSet();
     for (SheetRow row : lines) {
       IntStream.range(0, row.width()).filter(at -> !row.cell(at).isEmpty()).forEach(unread::set);
     }
     columns.kinds().stream()
         .filter(kind -> !unused.contains(kind))
-        .forEach(kind -> columns.of(kind).forEach(unread::clear));
+        .forEach(kind -> columns.indexesOf(kind).forEach(unread::clear));
     if (!unread.isEmpty()) {
-      report.note(
+      report.addNote(
           unread.stream()
               .limit(MAX_UNREAD)
               .mapToObj(this::header)

@@ -34,7 +34,7 @@ public final class OpenApiDocument {
     JsonObject document = readFile("openapi.json");
     Map<String, Route> undescribed = new TreeMap<>();
     routes.stream()
-        .filter(route -> !SeatsioWire.has(route.template()))
+        .filter(route -> !SeatsioWire.isSeatsioPath(route.template()))
         .forEach(route -> undescribed.put(route.name(), route));
     OperationGenerator generator = new OperationGenerator(readFile("openapi/parameters.json"));
     JsonObject paths = document.getJsonObject("paths");

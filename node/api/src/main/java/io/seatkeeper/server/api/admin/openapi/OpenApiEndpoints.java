@@ -29,7 +29,7 @@ public final class OpenApiEndpoints {
   public List<Route> allRoutes() {
     ApiResponse page =
         ApiResponse.of(200, "text/html; charset=utf-8", ClasspathFile.read("docs.html"))
-            .with("content-security-policy", POLICY);
+            .withHeader("content-security-policy", POLICY);
     ApiResponse script =
         ApiResponse.of(200, "text/javascript; charset=utf-8", ClasspathFile.read("docs.js"));
     Stream<Route> own =
@@ -39,10 +39,10 @@ public final class OpenApiEndpoints {
                 .handle(_ -> document()),
             Route.get("/docs", NODE, OPEN)
                 .returning(200, Content.text("text/html"))
-                .handleOnLoop(exchange -> exchange.answer(page)),
+                .handleOnLoop(exchange -> exchange.respond(page)),
             Route.get("/docs.js", NODE, OPEN)
                 .returning(200, Content.text("text/javascript"))
-                .handleOnLoop(exchange -> exchange.answer(script)));
+                .handleOnLoop(exchange -> exchange.respond(script)));
     return Stream.concat(others.stream(), own).toList();
   }
 

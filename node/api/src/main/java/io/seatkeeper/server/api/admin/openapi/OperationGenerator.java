@@ -62,7 +62,7 @@ final class OperationGenerator {
         .put("security", security(route.access()))
         .put("x-key", route.access().name().toLowerCase(Locale.ROOT))
         .put("x-callers", callers(route));
-    if (route.bodyBytes() > 0) {
+    if (route.maxBodyBytes() > 0) {
       JsonObject body = JsonObject.of("required", true);
       putIfPresent(body, "description", texts.getValue("requestDescription"));
       operation.put(
@@ -92,7 +92,7 @@ final class OperationGenerator {
     }
     ROLES.stream()
         .filter(role -> anonymous || route.allows(role))
-        .map(KeyRoleNames::word)
+        .map(KeyRoleNames::nameOf)
         .forEach(callers::add);
     return callers;
   }
@@ -175,7 +175,7 @@ final class OperationGenerator {
       case Content.Inline inline -> new JsonObject(new TreeMap<>(inline.schema()));
       case Content.OfRecord record -> {
         usedTypes.add(record.type());
-        yield reference("schemas/" + BodySchemas.name(record.type()));
+        yield reference("schemas/" + BodySchemas.schemaName(record.type()));
       }
       case Content.OfSchema schema -> {
         usedTypes.addAll(schema.parts());

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The events of a backup at one time by number, whichever shard has them; also purged ones. */
 final class BackupEvents {
-  private final Map<Integer, Located> events = new TreeMap<>();
+  private final Map<Integer, LocatedEvent> events = new TreeMap<>();
 
   /**
    * An event and its location.
@@ -26,9 +26,10 @@ final class BackupEvents {
    * @param shard the state that has it; for a purged event, one with only some of its orders
    * @param log the name of its shard; empty for a purged event
    */
-  record Located(EventView event, ShardView shard, String log, Supplier<List<OrderView>> orders) {
+  record LocatedEvent(
+      EventView event, ShardView shard, String log, Supplier<List<OrderView>> orders) {
     /** Whether the same event at another time is unchanged. Equal archives are not opened. */
-    boolean isSameAs(Located other) {
+    boolean isSameAs(LocatedEvent other) {
       String name = ArchiveCommand.nameOfGroup(event.group());
       Archive archive = shard.indexes().archive(name);
       return (archive != null && archive.equals(other.shard.indexes().archive(name)))
@@ -38,34 +39,34 @@ final class BackupEvents {
 
   BackupEvents(BackupContents contents) {
     for (DeletedEvent purged : contents.purged()) {
-      ShardView alone = SeatEngine.fromImage(purged.part(0)).view();
+      ShardView alone = SeatEngine.fromSnapshot(purged.partSnapshot(0)).view();
       EventView event = Objects.requireNonNull(alone.event(purged.number()));
-      events.put(purged.number(), new Located(event, alone, "", purged::orders));
+      events.put(purged.number(), new LocatedEvent(event, alone, "", purged::orders));
     }
-    contents.logs().forEach(this::add);
+    contents.logs().forEach(this::addShard);
   }
 
-  private void add(String log, ShardView shard) {
+  private void addShard(String log, ShardView shard) {
     for (List<EventView> some : List.of(shard.events(), shard.deletedEvents())) {
       for (EventView event : some) {
         // During a move two shards have it.
         events.merge(
             event.event(),
-            new Located(event, shard, log, () -> shard.orders(event.event())),
+            new LocatedEvent(event, shard, log, () -> shard.orders(event.event())),
             (one, other) -> one.event.version() > other.event.version() ? one : other);
       }
     }
   }
 
-  @Nullable Located find(int number) {
+  @Nullable LocatedEvent find(int number) {
     return events.get(number);
   }
 
-  Located get(int number) {
+  LocatedEvent get(int number) {
     return Objects.requireNonNull(events.get(number));
   }
 
-  Collection<Located> all() {
+  Collection<LocatedEvent> all() {
     return events.values();
   }
 }

@@ -77,7 +77,7 @@ public final class ClusterRestore {
 
   private void finish(DataDirectory directory) throws IOException {
     try (RestoredLogs logs = RestoredLogs.open(directory)) {
-      report = amend(logs, directory.identity());
+      report = amendLogs(logs, directory.identity());
       logs.save();
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -85,7 +85,7 @@ public final class ClusterRestore {
     }
   }
 
-  private Report amend(RestoredLogs logs, NodeIdentity identity)
+  private Report amendLogs(RestoredLogs logs, NodeIdentity identity)
       throws IOException, InterruptedException {
     OfflineCluster cluster = new OfflineCluster(logs);
     // Random, so that two restores of one backup get different series.
@@ -99,7 +99,7 @@ public final class ClusterRestore {
     ShardView latestCatalogue = cluster.catalogue();
     boolean complete = !(source instanceof RestorePoint) || source.condition().losses().isEmpty();
     try {
-      end = source.atEnd();
+      end = source.contentsAtEnd();
       if (end != null) {
         latestCatalogue = end.catalogue();
         reconcile(cluster, end, series);
@@ -134,18 +134,22 @@ public final class ClusterRestore {
       Revocations revocations = new Revocations(cluster, latestCatalogue);
       revocations.endSessions(time.millis());
       if (source instanceof RestorePoint) {
-        revocations.staff(point);
+        revocations.revokeStaffAccess(point);
       }
-      cluster.apply(DataDirectory.MAIN, record.store(ApiKeyCache.leading(workspaces).workspace()));
+      cluster.apply(
+          DataDirectory.MAIN,
+          record.storeCommand(ApiKeyCache.primaryWorkspace(workspaces).workspace()));
     }
-    LaterSales sales = new LaterSales(cluster.catalogue()::papers);
+    LaterSales sales = new LaterSales(cluster.catalogue()::documents);
     Collection<ShardView> shards = cluster.contents.logs().values();
     return new Report(
         identity.cluster(),
         record,
         shards.stream().mapToInt(shard -> shard.events().size()).sum(),
-        shards.stream().mapToLong(shard -> shard.orderCount() + shard.archived().orders()).sum(),
-        workspaces.stream().flatMap(each -> sales.pending(each.workspace())).count(),
+        shards.stream()
+            .mapToLong(shard -> shard.orderCount() + shard.archiveTotals().orders())
+            .sum(),
+        workspaces.stream().flatMap(each -> sales.listPending(each.workspace())).count(),
         List.copyOf(cluster.notices),
         complete);
   }
@@ -155,13 +159,13 @@ public final class ClusterRestore {
     BackupEvents restored = new BackupEvents(cluster.contents);
     BackupEvents later = new BackupEvents(end);
     List<SaleDifference> differences = SaleDifference.between(restored, later);
-    new Revocations(cluster, end.catalogue()).repeat();
-    new LaterAnnouncements(cluster, end.catalogue()).list(restored, later);
+    new Revocations(cluster, end.catalogue()).reapply();
+    new LaterAnnouncements(cluster, end.catalogue()).addNotices(restored, later);
     LaterSalePlan.closeOpenOrders(cluster, restored, later);
     LaterEvents events = new LaterEvents(cluster, restored, later, end.catalogue());
     for (SaleDifference difference : differences) {
       for (int event : difference.events()) {
-        events.require(event);
+        events.recreateIfMissing(event);
       }
     }
     new LaterFacts(cluster, later, end.catalogue(), events).carryOver(differences);

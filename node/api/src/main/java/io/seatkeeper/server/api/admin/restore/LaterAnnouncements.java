@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.admin.restore;
 
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.server.api.admin.restore.BackupEvents.Located;
+import io.seatkeeper.server.api.admin.restore.BackupEvents.LocatedEvent;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
@@ -21,35 +21,35 @@ import java.util.stream.Stream;
  * @param later the catalogue at the end of the backup
  */
 record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
-  void list(BackupEvents restored, BackupEvents laterEvents) {
-    for (Located start : restored.all()) {
+  void addNotices(BackupEvents restored, BackupEvents laterEvents) {
+    for (LocatedEvent start : restored.all()) {
       EventView event = start.event();
-      Located end = laterEvents.find(event.event());
+      LocatedEvent end = laterEvents.find(event.event());
       if (event.deleted()) {
         continue;
       }
       if (end == null || end.log().isEmpty() || end.event().deleted()) {
-        tell(event, "was deleted after the restore point, and is back");
+        addNotice(event, "was deleted after the restore point, and is back");
       } else {
-        details(event);
-        cancellation(event);
-        messages(event);
+        noteChangedDetails(event);
+        noteCancellation(event);
+        noteSentMessages(event);
       }
     }
   }
 
-  private void details(EventView event) {
-    String before = whenAndWhere(cluster.catalogue(), event);
-    String after = whenAndWhere(later, event);
+  private void noteChangedDetails(EventView event) {
+    String before = describeTimeAndPlace(cluster.catalogue(), event);
+    String after = describeTimeAndPlace(later, event);
     if (!before.equals(after)) {
-      tell(
+      addNotice(
           event,
           "changed after the restore point (%s), and is back to what it was (%s). Repeat the change, or notify its buyers"
               .formatted(after, before));
     }
   }
 
-  private static String whenAndWhere(ShardView catalogue, EventView event) {
+  private static String describeTimeAndPlace(ShardView catalogue, EventView event) {
     Show show =
         DocumentStore.read(
             catalogue,
@@ -71,25 +71,25 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
     return facts.toString();
   }
 
-  private void cancellation(EventView event) {
+  private void noteCancellation(EventView event) {
     String name = EventCancellationStore.KIND.prefix() + event.key();
-    if (cluster.catalogue().paper(event.workspace(), name) == null
-        && later.paper(event.workspace(), name) != null) {
-      tell(
+    if (cluster.catalogue().document(event.workspace(), name) == null
+        && later.document(event.workspace(), name) != null) {
+      addNotice(
           event,
           "was cancelled after the restore point, and no longer is. Cancel it again, or notify its"
               + " buyers");
     }
   }
 
-  private void messages(EventView event) {
+  private void noteSentMessages(EventView event) {
     List<String> known =
         messagesIn(cluster.catalogue(), event).map(EventMessages.Message::id).toList();
     messagesIn(later, event)
         .filter(message -> !known.contains(message.id()))
         .forEach(
             message ->
-                tell(
+                addNotice(
                     event,
                     "had the message '%s' sent to its buyers after the restore point. Those who have not received it yet will not"
                         .formatted(message.subject())));
@@ -106,7 +106,7 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
   }
 
   /** An intruder may have written these texts, and they go to a terminal. */
-  private void tell(EventView event, String what) {
+  private void addNotice(EventView event, String what) {
     cluster.notices.add("The event %s %s.".formatted(event.key(), what.replaceAll("\\p{Cc}", " ")));
   }
 }

@@ -24,7 +24,7 @@ import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.server.api.admin.kinds.StoredData;
-import io.seatkeeper.server.api.admin.restore.BackupEvents.Located;
+import io.seatkeeper.server.api.admin.restore.BackupEvents.LocatedEvent;
 import io.seatkeeper.server.api.shop.receipts.ReceiptNumbers;
 import io.seatkeeper.server.rebalance.ShardProvisioner;
 import java.io.IOException;
@@ -59,19 +59,19 @@ final class LaterEvents {
   }
 
   /** The number that an event has in the restored cluster; 0 if it could not be recreated. */
-  int numberOf(int event) {
+  int restoredNumber(int event) {
     return numbers.getOrDefault(event, event);
   }
 
-  boolean has(int event) {
+  boolean isRestored(int event) {
     return restored.find(event) != null || numbers.getOrDefault(event, 0) != 0;
   }
 
   /** Recreates an event, unless the restore point has it or it was purged before that. */
-  void require(int event) throws IOException {
-    Located end = later.find(event);
+  void recreateIfMissing(int event) throws IOException {
+    LocatedEvent end = later.find(event);
     if (end != null && restored.find(event) == null && !numbers.containsKey(event)) {
-      int number = create(end);
+      int number = recreate(end);
       numbers.put(event, number);
       cluster.notices.add(
           "The event %s was created after the restore point and has sales. "
@@ -82,19 +82,19 @@ final class LaterEvents {
     }
   }
 
-  private int create(Located end) throws IOException {
+  private int recreate(LocatedEvent end) throws IOException {
     EventView event = end.event();
-    WorkspaceView workspace = OfflineCluster.workspace(cluster.catalogue(), event.workspace());
+    WorkspaceView workspace = OfflineCluster.findWorkspace(cluster.catalogue(), event.workspace());
     ChartView chart = end.shard().chart(event.workspace(), event.chart(), event.chartVersion());
     boolean keyTaken =
         cluster.contents.logs().values().stream()
             .anyMatch(shard -> shard.eventByKey(event.key()) != null);
-    if (workspace == null || chart == null || keyTaken || !provide(DataDirectory.MAIN, chart)) {
+    if (workspace == null || chart == null || keyTaken || !ensureChart(DataDirectory.MAIN, chart)) {
       return 0;
     }
-    String log = place(end);
-    if (OfflineCluster.workspace(cluster.shard(log), event.workspace()) == null) {
-      cluster.apply(log, ShardProvisioner.copyOf(workspace));
+    String log = placeGroup(end);
+    if (OfflineCluster.findWorkspace(cluster.shard(log), event.workspace()) == null) {
+      cluster.apply(log, ShardProvisioner.workspaceCopyCommand(workspace));
     }
     CreateEvent create =
         new CreateEvent(
@@ -104,7 +104,7 @@ final class LaterEvents {
             event.chart(),
             event.chartVersion(),
             event.settings());
-    if (!provide(log, chart) || cluster.attempt(log, create) instanceof Refused) {
+    if (!ensureChart(log, chart) || cluster.tryApply(log, create) instanceof Refused) {
       return 0;
     }
     int number = Objects.requireNonNull(cluster.shard(log).eventByKey(event.key())).event();
@@ -115,7 +115,7 @@ final class LaterEvents {
   }
 
   /** The shard for an event's group. */
-  private String place(Located end) throws IOException {
+  private String placeGroup(LocatedEvent end) throws IOException {
     Set<String> logs = cluster.contents.logs().keySet();
 
     ShardPlacementView placed = cluster.catalogue().placement(end.event().group());
@@ -128,10 +128,10 @@ final class LaterEvents {
   }
 
   /** Copies a chart version to a log if it is missing. Returns whether the log's copy matches. */
-  private boolean provide(String log, ChartView chart) throws IOException {
+  private boolean ensureChart(String log, ChartView chart) throws IOException {
     if (cluster.shard(log).chart(chart.workspace(), chart.chart(), chart.version()) == null) {
-      for (CopyChartChunk chunk : ShardProvisioner.chunksOf(chart.workspace(), chart)) {
-        var _ = cluster.attempt(log, chunk);
+      for (CopyChartChunk chunk : ShardProvisioner.chartCopyCommands(chart.workspace(), chart)) {
+        var _ = cluster.tryApply(log, chunk);
       }
     }
     ChartView there = cluster.shard(log).chart(chart.workspace(), chart.chart(), chart.version());
@@ -141,36 +141,37 @@ final class LaterEvents {
 
   private void copyDocuments(EventView event, int number) throws IOException {
     StoredDocument series =
-        laterCatalogue.paper(event.workspace(), ReceiptNumbers.SERIES.prefix() + event.event());
+        laterCatalogue.document(event.workspace(), ReceiptNumbers.SERIES.prefix() + event.event());
     if (series != null) {
-      cluster.copy(series, ReceiptNumbers.SERIES.prefix() + number);
+      cluster.copyDocument(series, ReceiptNumbers.SERIES.prefix() + number);
     }
-    for (StoredDocument document : candidates(event)) {
+    for (StoredDocument document : candidateDocuments(event)) {
       if (!event.deleted() && StoredData.KINDS.belongsToEvent(document.name(), event.key())) {
-        cluster.copy(document, document.name());
+        cluster.copyDocument(document, document.name());
       }
     }
   }
 
   /** The documents in memory and those of the event's archive; no other archive is opened. */
-  private List<StoredDocument> candidates(EventView event) {
+  private List<StoredDocument> candidateDocuments(EventView event) {
     ShardView.Indexes indexes = laterCatalogue.indexes();
     List<StoredDocument> all = new ArrayList<>(indexes.residentDocuments(event.workspace(), ""));
     String name = ArchiveCommand.nameOfDocuments(event.workspace(), event.key());
     if (indexes.archive(name) instanceof ArchivedDocuments archive) {
-      for (ArchivedDocuments.Folder folder : archive.folders()) {
-        all.addAll(laterCatalogue.withParts(event.workspace(), folder.name() + event.key()));
+      for (ArchivedDocuments.Prefix folder : archive.prefixes()) {
+        all.addAll(
+            laterCatalogue.documentWithParts(event.workspace(), folder.name() + event.key()));
       }
     }
     return all;
   }
 
   /** An order with the numbers that its events have in the restored cluster. */
-  OrderView renumbered(OrderView order) {
+  OrderView renumberEvents(OrderView order) {
     if (order.events().stream().noneMatch(numbers::containsKey)) {
       return order;
     }
-    OrderAnnotations marks = order.marks();
+    OrderAnnotations marks = order.annotations();
     return new OrderView(
         order.workspace(),
         order.group(),
@@ -179,7 +180,7 @@ final class LaterEvents {
         order.buyer(),
         order.state(),
         order.currency(),
-        renumbered(order.lines()),
+        renumberEvents(order.lines()),
         order.orderFee(),
         order.total(),
         order.payByLogMillis(),
@@ -188,11 +189,13 @@ final class LaterEvents {
         order.idempotencyId(),
         order.payment(),
         order.refund(),
-        order.isCorrected() ? order.ledger().with(renumbered(order.corrections())) : order.ledger(),
+        order.isCorrected()
+            ? order.ledger().with(renumberEvents(order.corrections()))
+            : order.ledger(),
         new OrderAnnotations(
             marks.code(),
-            numberOf(marks.codeEvent()),
-            marks.saved(),
+            restoredNumber(marks.codeEvent()),
+            marks.discount(),
             marks.prolonged(),
             marks.receipt(),
             marks.receiptSeries(),
@@ -201,29 +204,29 @@ final class LaterEvents {
             marks.extendedUntilWallMillis(),
             new TicketHistory(
                 marks.tickets().changes().stream()
-                    .map(change -> change.in(numberOf(change.event())))
+                    .map(change -> change.withEvent(restoredNumber(change.event())))
                     .toList())));
   }
 
-  private OrderCorrectionHistory renumbered(OrderCorrectionHistory corrections) {
+  private OrderCorrectionHistory renumberEvents(OrderCorrectionHistory corrections) {
     return new OrderCorrectionHistory(
         corrections.count(),
-        numberOf(corrections.firstEvent()),
+        restoredNumber(corrections.firstEvent()),
         corrections.charged(),
-        renumbered(corrections.returned()),
+        renumberEvents(corrections.returned()),
         corrections.adjustments().stream()
-            .map(each -> new Adjustment(numberOf(each.event()), each.amount()))
+            .map(each -> new Adjustment(restoredNumber(each.event()), each.amount()))
             .toList(),
-        corrections.keptAtEnd(),
+        corrections.retainedAtEnd(),
         corrections.payments());
   }
 
-  private List<OrderLine> renumbered(List<OrderLine> lines) {
+  private List<OrderLine> renumberEvents(List<OrderLine> lines) {
     return lines.stream()
         .map(
             line ->
                 new OrderLine(
-                    numberOf(line.event()),
+                    restoredNumber(line.event()),
                     line.object(),
                     line.quantity(),
                     line.ticketType(),

@@ -8,7 +8,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.server.api.admin.kinds.StoredData;
-import io.seatkeeper.server.api.admin.restore.BackupEvents.Located;
+import io.seatkeeper.server.api.admin.restore.BackupEvents.LocatedEvent;
 import io.seatkeeper.server.api.shop.receipts.LaterReceipts;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
@@ -40,40 +40,43 @@ record LaterFacts(
 
   void carryOver(List<SaleDifference> differences) throws IOException {
     for (WorkspaceView workspace : cluster.catalogue().workspaces()) {
-      for (String folder : OF_WORKSPACE) {
-        for (StoredDocument document : later.papers(workspace.workspace(), folder)) {
-          cluster.copy(document, document.name());
+      for (String prefix : OF_WORKSPACE) {
+        for (StoredDocument document : later.documents(workspace.workspace(), prefix)) {
+          cluster.copyDocument(document, document.name());
         }
       }
     }
-    for (Located end : laterEvents.all()) {
+    for (LocatedEvent end : laterEvents.all()) {
       EventView event = end.event();
-      if (events.has(event.event()) && !event.deleted()) {
-        ofEvent(event);
+      if (events.isRestored(event.event()) && !event.deleted()) {
+        copyEventDocuments(event);
       }
     }
-    receipts(differences);
+    copyReceiptDocuments(differences);
   }
 
-  private void ofEvent(EventView event) throws IOException {
+  private void copyEventDocuments(EventView event) throws IOException {
     String name = ArchiveCommand.nameOfDocuments(event.workspace(), event.key());
     Archive archive = later.indexes().archive(name);
     if (archive != null && archive.equals(cluster.catalogue().indexes().archive(name))) {
       return;
     }
-    for (String folder : OF_EVENT) {
-      for (StoredDocument document : later.withParts(event.workspace(), folder + event.key())) {
-        cluster.copy(document, document.name());
+    for (String prefix : OF_EVENT) {
+      for (StoredDocument document :
+          later.documentWithParts(event.workspace(), prefix + event.key())) {
+        cluster.copyDocument(document, document.name());
       }
     }
   }
 
-  private void receipts(List<SaleDifference> differences) throws IOException {
+  private void copyReceiptDocuments(List<SaleDifference> differences) throws IOException {
     Map<Integer, Long> lastIssued = new TreeMap<>();
     Map<String, Long> lastOfWorkspace = new TreeMap<>();
     for (SaleDifference difference : differences) {
       for (int event : difference.events()) {
-        if (difference.after() != null && events.has(event) && laterEvents.find(event) != null) {
+        if (difference.after() != null
+            && events.isRestored(event)
+            && laterEvents.find(event) != null) {
           lastIssued.merge(event, difference.changedMillis(), Math::max);
           lastOfWorkspace.merge(
               difference.event().workspace(), difference.changedMillis(), Math::max);
@@ -84,12 +87,12 @@ record LaterFacts(
     for (Map.Entry<Integer, Long> last : lastIssued.entrySet()) {
       EventView event = laterEvents.get(last.getKey()).event();
       for (StorePaper document :
-          receipts.ofEvent(event, events.numberOf(event.event()), last.getValue())) {
-        cluster.store(document);
+          receipts.eventDocuments(event, events.restoredNumber(event.event()), last.getValue())) {
+        cluster.storeDocument(document);
       }
     }
     for (Map.Entry<String, Long> last : lastOfWorkspace.entrySet()) {
-      cluster.store(receipts.ofSeller(last.getKey(), last.getValue()));
+      cluster.storeDocument(receipts.sellerDocument(last.getKey(), last.getValue()));
     }
   }
 }

@@ -7,7 +7,7 @@ import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.server.api.admin.restore.BackupEvents.Located;
+import io.seatkeeper.server.api.admin.restore.BackupEvents.LocatedEvent;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterPlace;
 import java.io.IOException;
 import java.util.HashSet;
@@ -34,24 +34,24 @@ final class LaterReturns {
   }
 
   /** Notes an order's later resales, and repeats its later withdrawals. */
-  void follow(SaleDifference difference) throws IOException {
+  void replayReturns(SaleDifference difference) throws IOException {
     OrderView before = difference.before();
     OrderView after = difference.after();
     if (before == null || after == null) {
       return;
     }
-    TicketHistory later = after.marks().tickets();
+    TicketHistory later = after.annotations().tickets();
     later
-        .of(TicketAction.RESELL)
+        .changesOf(TicketAction.RESELL)
         .forEach(ticket -> resold.add(new Ticket(after.reference(), ticket)));
-    for (TicketChange ticket : before.marks().tickets().offered()) {
-      Located home = restored.find(ticket.event());
+    for (TicketChange ticket : before.annotations().tickets().offeredTickets()) {
+      LocatedEvent home = restored.find(ticket.event());
       if (home != null
           && home.event().venue().areaOf(ticket.object()) >= 0
           && !resold.contains(new Ticket(after.reference(), ticket))
           && later.offerOf(ticket.event(), ticket.object(), ticket.ordinal()) == null) {
         var _ =
-            cluster.attempt(
+            cluster.tryApply(
                 home.log(),
                 new OrderCommand.ChangeTicket(
                     ticket.event(),
@@ -67,14 +67,14 @@ final class LaterReturns {
   }
 
   /** The free quantity that can be withheld. The engine resells the oldest offers first. */
-  int withholdable(ShardView shard, LaterPlace place) {
+  int withholdableQuantity(ShardView shard, LaterPlace place) {
     EventView event = WithheldSeats.eventOf(shard, place);
     long kept =
         event == null || !WithheldSeats.isArea(shard, place)
             ? 0
-            : event.returns(place.object(), false).stream()
+            : event.returnOffers(place.object(), false).stream()
                 .dropWhile(offer -> resold.contains(new Ticket(offer.order(), offer.ticket())))
                 .count();
-    return WithheldSeats.free(shard, place) - (int) kept;
+    return WithheldSeats.freeQuantity(shard, place) - (int) kept;
   }
 }

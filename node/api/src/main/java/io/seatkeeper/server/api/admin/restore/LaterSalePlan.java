@@ -18,7 +18,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.backup.BackupContents;
-import io.seatkeeper.server.api.admin.restore.BackupEvents.Located;
+import io.seatkeeper.server.api.admin.restore.BackupEvents.LocatedEvent;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterOrder;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterPlace;
@@ -61,9 +61,9 @@ final class LaterSalePlan {
     this.events = events;
     this.returns = new LaterReturns(cluster, restored);
     this.series = series;
-    this.abandoned = new LaterSales(end.catalogue()::papers);
+    this.abandoned = new LaterSales(end.catalogue()::documents);
     for (AuditRecord record : end.changes()) {
-      Located event = later.find(record.change().event());
+      LocatedEvent event = later.find(record.change().event());
       String reference =
           switch (record.change()) {
             case OrderChanged order -> order.order();
@@ -84,8 +84,8 @@ final class LaterSalePlan {
    */
   static void closeOpenOrders(OfflineCluster cluster, BackupEvents restored, BackupEvents later)
       throws IOException {
-    for (Located end : later.all()) {
-      Located start = restored.find(end.event().event());
+    for (LocatedEvent end : later.all()) {
+      LocatedEvent start = restored.find(end.event().event());
       if (start == null || start.event().archived()) {
         continue;
       }
@@ -94,8 +94,9 @@ final class LaterSalePlan {
         if (open != null && open.state() == OrderState.OPEN && after.state() != OrderState.OPEN) {
           String payment = after.payment().isEmpty() ? LaterSale.BY_RESTORE : after.payment();
           var _ =
-              cluster.attempt(
-                  start.log(), OrderOperations.closing(end.event().event(), open, after, payment));
+              cluster.tryApply(
+                  start.log(),
+                  OrderOperations.closingCommand(end.event().event(), open, after, payment));
         }
       }
     }
@@ -119,41 +120,41 @@ final class LaterSalePlan {
     for (LaterSale sale : sales) {
       String document = LaterSales.documentOf(sale.reference());
       if (!documents.containsKey(document)) {
-        documents.put(document, keptOfEarlierRestores(workspace, document, keys));
+        documents.put(document, retainEarlierSales(workspace, document, keys));
       }
     }
     for (SaleDifference difference : differences) {
-      returns.follow(difference);
+      returns.replayReturns(difference);
     }
     for (LaterSale sale : sales) {
-      withhold(sale);
+      withholdPlaces(sale);
     }
     for (int at = 0; at < sales.size(); at++) {
       // A returned standing place may have been withdrawn or resold above.
       OrderView before = differences.get(at).before();
-      boolean seller = before != null && !before.marks().tickets().offered().isEmpty();
+      boolean seller = before != null && !before.annotations().tickets().offeredTickets().isEmpty();
       LaterSale sale = seller ? saleOf(differences.get(at)) : sales.get(at);
       Objects.requireNonNull(documents.get(LaterSales.documentOf(sale.reference()))).add(sale);
     }
     for (Map.Entry<String, List<LaterSale>> document : documents.entrySet()) {
-      cluster.store(
-          LaterSales.store(
+      cluster.storeDocument(
+          LaterSales.storeCommand(
               workspace, document.getKey(), PaperCommand.ANY_REVISION, document.getValue()));
     }
   }
 
   /** A sale replaces the one that an earlier restore has left pending for the same order. */
-  private List<LaterSale> keptOfEarlierRestores(
+  private List<LaterSale> retainEarlierSales(
       String workspace, String document, Set<String> replaced) throws IOException {
     List<LaterSale> kept = new ArrayList<>();
     for (LaterSale earlier :
-        new LaterSales(cluster.catalogue()::papers).read(workspace, document).sales()) {
-      Located home = restored.find(earlier.event());
+        new LaterSales(cluster.catalogue()::documents).read(workspace, document).sales()) {
+      LocatedEvent home = restored.find(earlier.event());
       if (!earlier.pending() || !replaced.contains(earlier.key())) {
         kept.add(earlier);
       } else if (home != null) {
-        book(home, WithheldSeats.release(home.shard(), earlier));
-        send(home, WithheldSeats.unblock(home.shard(), List.of(earlier)));
+        applyBookings(home, WithheldSeats.release(home.shard(), earlier));
+        applyCommands(home, WithheldSeats.unblock(home.shard(), List.of(earlier)));
       }
     }
     return kept;
@@ -161,65 +162,65 @@ final class LaterSalePlan {
 
   private LaterSale saleOf(SaleDifference difference) {
     EventView event = difference.event();
-    boolean lost = difference.events().stream().anyMatch(each -> events.numberOf(each) == 0);
+    boolean lost = difference.events().stream().anyMatch(each -> events.restoredNumber(each) == 0);
     OrderView after = difference.after();
-    OrderView order = after == null ? null : events.renumbered(after);
+    OrderView order = after == null ? null : events.renumberEvents(after);
     return new LaterSale(
         series,
         event.group(),
         difference.reference(),
-        events.numberOf(event.event()),
+        events.restoredNumber(event.event()),
         event.key(),
-        difference.change(),
-        order == null ? null : LaterOrder.of(order, SaleDifference.find(restored, order)),
+        difference.changeKind(),
+        order == null ? null : LaterOrder.of(order, SaleDifference.findOrder(restored, order)),
         difference.places().stream()
             .map(
                 place ->
                     new LaterPlace(
-                        events.numberOf(place.event()),
+                        events.restoredNumber(place.event()),
                         place.object(),
                         place.label(),
                         place.before(),
                         place.after()))
             .toList(),
-        after == null ? List.of() : history(after),
+        after == null ? List.of() : orderHistory(after),
         true,
         lost ? "Its event was created after the restore point, and could not be recreated." : "");
   }
 
-  private List<LaterStep> history(OrderView order) {
+  private List<LaterStep> orderHistory(OrderView order) {
     List<AuditRecord> records =
         changes.getOrDefault(order.group() + "/" + order.reference(), List.of()).stream()
             .sorted(Comparator.comparingLong(AuditRecord::wallMillis))
             .toList();
     return abandoned.withHistory(order, records).stream()
-        .map(record -> LaterStep.of(record, events.numberOf(record.change().event())))
+        .map(record -> LaterStep.of(record, events.restoredNumber(record.change().event())))
         .filter(Objects::nonNull)
         .toList();
   }
 
   /** Standing places for which there is no room are withheld when another sale frees them. */
-  private void withhold(LaterSale sale) throws IOException {
-    Located home = restored.find(sale.event());
+  private void withholdPlaces(LaterSale sale) throws IOException {
+    LocatedEvent home = restored.find(sale.event());
     if (home == null) {
       return;
     }
     ShardView shard = home.shard();
     for (LaterPlace place : sale.places()) {
-      int missing = WithheldSeats.missing(shard, sale, place);
-      if (missing > returns.withholdable(shard, place)) {
+      int missing = WithheldSeats.missingQuantity(shard, sale, place);
+      if (missing > returns.withholdableQuantity(shard, place)) {
         releaseHolds(home, place);
       }
-      int more = Math.min(missing, returns.withholdable(shard, place));
+      int more = Math.min(missing, returns.withholdableQuantity(shard, place));
       if (more > 0 && WithheldSeats.isArea(shard, place)) {
-        book(home, List.of(WithheldSeats.withhold(shard, sale, place, more)));
+        applyBookings(home, List.of(WithheldSeats.withhold(shard, sale, place, more)));
       }
     }
-    send(home, WithheldSeats.block(shard, sale));
+    applyCommands(home, WithheldSeats.block(shard, sale));
   }
 
   /** The engine refuses to release what an order that is still open needs. */
-  private void releaseHolds(Located home, LaterPlace place) throws IOException {
+  private void releaseHolds(LocatedEvent home, LaterPlace place) throws IOException {
     EventView event = WithheldSeats.eventOf(home.shard(), place);
     int object = place.object();
     if (event == null || (event.venue().areaOf(object) >= 0 && event.areaHeld(object) == 0)) {
@@ -234,18 +235,19 @@ final class LaterSalePlan {
         Selection held =
             Selection.withQuantities(
                 place.event(), new int[] {object}, new int[] {hold.quantity()});
-        var _ = cluster.attempt(home.log(), new ReleaseObjects(hold.token(), "", List.of(held)));
+        var _ = cluster.tryApply(home.log(), new ReleaseObjects(hold.token(), "", List.of(held)));
       }
     }
   }
 
-  private void book(Located home, List<RestoredBooking> bookings) throws IOException {
-    send(home, List.of(new RestoreBookings(home.event().event(), List.of(), bookings)));
+  private void applyBookings(LocatedEvent home, List<RestoredBooking> bookings) throws IOException {
+    applyCommands(home, List.of(new RestoreBookings(home.event().event(), List.of(), bookings)));
   }
 
-  private void send(Located home, List<? extends Command> commands) throws IOException {
+  private void applyCommands(LocatedEvent home, List<? extends Command> commands)
+      throws IOException {
     for (Command command : commands) {
-      if (cluster.attempt(home.log(), command) instanceof Refused refused) {
+      if (cluster.tryApply(home.log(), command) instanceof Refused refused) {
         cluster.notices.add(
             "Seats of %s could not be withheld: %s"
                 .formatted(home.event().key(), Problem.of(refused).detail()));

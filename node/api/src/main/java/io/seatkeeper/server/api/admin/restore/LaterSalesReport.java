@@ -9,7 +9,7 @@ import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.backup.BackupContents;
 import io.seatkeeper.replication.backup.BackupSource;
 import io.seatkeeper.replication.personaldata.PersonalDataView;
-import io.seatkeeper.server.api.admin.restore.BackupEvents.Located;
+import io.seatkeeper.server.api.admin.restore.BackupEvents.LocatedEvent;
 import io.seatkeeper.server.api.admin.setup.RestoredConnections;
 import io.seatkeeper.server.api.inventory.export.CsvTable;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterPlace;
@@ -62,16 +62,16 @@ public final class LaterSalesReport {
   private final BackupContents end;
   private final BackupEvents restored;
   private final BackupEvents later;
-  private final @Nullable PersonalDataView people;
+  private final @Nullable PersonalDataView personalData;
   private final Map<String, BackupBuyerReader> buyers = new HashMap<>();
 
   /** Reads the backup. */
   public LaterSalesReport(BackupSource source) throws IOException, InterruptedException {
-    this.start = source.atRestorePoint();
-    this.end = Objects.requireNonNullElse(source.atEnd(), start);
+    this.start = source.contentsAtRestorePoint();
+    this.end = Objects.requireNonNullElse(source.contentsAtEnd(), start);
     this.restored = new BackupEvents(start);
     this.later = new BackupEvents(end);
-    this.people = source.people();
+    this.personalData = source.personalData();
   }
 
   public Instant restorePoint() {
@@ -89,7 +89,7 @@ public final class LaterSalesReport {
     if (workspaces.isEmpty()) {
       return null;
     }
-    String workspace = ApiKeyCache.leading(workspaces).workspace();
+    String workspace = ApiKeyCache.primaryWorkspace(workspaces).workspace();
     StripeKeys latest = RestoredConnections.stripeKeys(end.catalogue(), workspace);
     return latest == null ? RestoredConnections.stripeKeys(start.catalogue(), workspace) : latest;
   }
@@ -101,58 +101,58 @@ public final class LaterSalesReport {
    *     does not know get a row
    */
   public void write(List<ProviderPayment> payments, OutputStream to) throws IOException {
-    CsvTable table = new CsvTable().head(HEAD);
+    CsvTable table = new CsvTable().headerRow(HEAD);
     for (SaleDifference difference : SaleDifference.between(restored, later)) {
-      add(table, difference);
-      to.write(table.take());
+      addRow(table, difference);
+      to.write(table.drainBytes());
     }
-    Map<String, List<Located>> events =
+    Map<String, List<LocatedEvent>> events =
         later.all().stream().collect(Collectors.groupingBy(each -> each.event().key()));
     for (ProviderPayment payment : payments) {
-      add(table, payment, events.getOrDefault(payment.order().event(), List.of()));
-      to.write(table.take());
+      addRow(table, payment, events.getOrDefault(payment.order().event(), List.of()));
+      to.write(table.drainBytes());
     }
     to.write(table.finish());
     to.flush();
   }
 
-  private void add(CsvTable table, SaleDifference difference) {
+  private void addRow(CsvTable table, SaleDifference difference) {
     OrderView order = difference.after();
     EventView event = difference.event();
     table
         .cell(event.key())
         .cell(difference.reference())
-        .cell(labels(difference, place -> place.after() - place.before()));
+        .cell(placeLabels(difference, place -> place.after() - place.before()));
     if (order == null) {
       table.cell("").cell("").cell("").cell("");
     } else {
       table
-          .amount(order.total(), PriceBodies.digits(order.currency()))
+          .amountCell(order.total(), PriceBodies.currencyDecimals(order.currency()))
           .cell(order.currency())
           .cell(order.payment())
-          .time(order.openedWallMillis());
+          .timeCell(order.openedWallMillis());
     }
     addBuyer(table, event, difference.reference());
     table
-        .cell(difference.change())
+        .cell(difference.changeKind())
         .cell("backup")
-        .cell(state(order))
-        .cell(state(difference.before()))
-        .cell(labels(difference, place -> place.before() - place.after()));
+        .cell(stateName(order))
+        .cell(stateName(difference.before()))
+        .cell(placeLabels(difference, place -> place.before() - place.after()));
     if (order == null) {
-      table.cell("").cell("").end();
+      table.cell("").cell("").endRow();
     } else {
-      int digits = PriceBodies.digits(order.currency());
-      table.amount(order.paid(), digits).amount(order.refunded(), digits).end();
+      int digits = PriceBodies.currencyDecimals(order.currency());
+      table.amountCell(order.totalPaid(), digits).amountCell(order.refunded(), digits).endRow();
     }
   }
 
   /**
    * @param events those that have or had the key which the payment names
    */
-  private void add(CsvTable table, ProviderPayment payment, List<Located> events) {
+  private void addRow(CsvTable table, ProviderPayment payment, List<LocatedEvent> events) {
     String reference = payment.order().reference();
-    Located home =
+    LocatedEvent home =
         events.stream()
             .filter(each -> each.shard().order(each.event().event(), reference) != null)
             .findFirst()
@@ -160,8 +160,8 @@ public final class LaterSalesReport {
     OrderView order = home == null ? null : home.shard().order(home.event().event(), reference);
     boolean recorded =
         order != null
-            && ((order.isTaken() && order.payment().equals(payment.payment()))
-                || order.taken(payment.payment()) > 0);
+            && ((order.wasCaptured() && order.payment().equals(payment.payment()))
+                || order.extraPaymentAmount(payment.payment()) > 0);
     long refunded =
         order == null
             ? 0
@@ -172,28 +172,28 @@ public final class LaterSalesReport {
     if (recorded && refunded >= payment.refunded()) {
       return;
     }
-    int digits = PriceBodies.digits(payment.currency());
+    int digits = PriceBodies.currencyDecimals(payment.currency());
     table
         .cell(payment.order().event())
         .cell(reference)
-        .cell(order != null && order.state() == OrderState.OPEN ? heldBy(order) : "")
-        .amount(order == null ? payment.amount() : order.total(), digits)
+        .cell(order != null && order.state() == OrderState.OPEN ? heldLabels(order) : "")
+        .amountCell(order == null ? payment.amount() : order.total(), digits)
         .cell(payment.currency())
         .cell(payment.payment())
-        .time(order == null ? payment.created().toEpochMilli() : order.openedWallMillis());
+        .timeCell(order == null ? payment.created().toEpochMilli() : order.openedWallMillis());
     addBuyer(table, home == null ? null : home.event(), reference);
     table
         .cell(payment.refunded() > refunded ? "refunded" : "paid")
         .cell("provider")
-        .cell(state(order))
-        .cell(state(order == null ? null : SaleDifference.find(restored, order)))
+        .cell(stateName(order))
+        .cell(stateName(order == null ? null : SaleDifference.findOrder(restored, order)))
         .cell("")
-        .amount(payment.amount(), digits)
-        .amount(payment.refunded(), digits)
-        .end();
+        .amountCell(payment.amount(), digits)
+        .amountCell(payment.refunded(), digits)
+        .endRow();
   }
 
-  private String heldBy(OrderView order) {
+  private String heldLabels(OrderView order) {
     List<LaterPlace> places = new ArrayList<>();
     for (OrderLine line : order.lines()) {
       String label = later.get(line.event()).event().venue().object(line.object()).label();
@@ -204,23 +204,23 @@ public final class LaterSalesReport {
 
   private void addBuyer(CsvTable table, @Nullable EventView event, String reference) {
     Buyer buyer =
-        event == null || people == null
+        event == null || personalData == null
             ? null
             : buyers
                 .computeIfAbsent(
                     event.workspace(),
                     workspace ->
                         new BackupBuyerReader(
-                            people.records(workspace, PersonalDataStore.ORDER.name(), "")))
-                .of(event.group(), reference);
+                            personalData.records(workspace, PersonalDataStore.ORDER.name(), "")))
+                .find(event.group(), reference);
     table.cell(buyer == null ? "" : buyer.name()).cell(buyer == null ? "" : buyer.mail());
   }
 
-  private static String labels(SaleDifference difference, ToIntFunction<LaterPlace> quantity) {
+  private static String placeLabels(SaleDifference difference, ToIntFunction<LaterPlace> quantity) {
     return String.join("; ", LaterPlace.labels(difference.places(), quantity));
   }
 
-  private static String state(@Nullable OrderView order) {
+  private static String stateName(@Nullable OrderView order) {
     return order == null ? "" : order.state().name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -12,7 +12,7 @@ import io.seatkeeper.core.state.TokenView;
 import io.seatkeeper.core.waitinglist.WaitingListEntry;
 import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
 import io.seatkeeper.core.waitinglist.WaitingListView;
-import io.seatkeeper.server.api.admin.restore.BackupEvents.Located;
+import io.seatkeeper.server.api.admin.restore.BackupEvents.LocatedEvent;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,7 @@ final class LaterWaitingList {
   private final List<WaitingListEntry> laterEntries;
   private final Set<Integer> held = new TreeSet<>();
 
-  private LaterWaitingList(OfflineCluster cluster, Located start, @Nullable Located end) {
+  private LaterWaitingList(OfflineCluster cluster, LocatedEvent start, @Nullable LocatedEvent end) {
     this.cluster = cluster;
     this.log = start.log();
     this.number = start.event().event();
@@ -48,7 +48,7 @@ final class LaterWaitingList {
   static List<LaterWaitingList> closeAll(
       OfflineCluster cluster, BackupEvents restored, BackupEvents later) throws IOException {
     List<LaterWaitingList> lists = new ArrayList<>();
-    for (Located start : restored.all()) {
+    for (LocatedEvent start : restored.all()) {
       EventView event = start.event();
       if (!event.archived()
           && !event.deleted()
@@ -63,12 +63,12 @@ final class LaterWaitingList {
 
   private void close() throws IOException {
     WaitingListView list = event().waitingList();
-    noteHeldBy(list.header().holdToken());
-    list.offers().forEach(entry -> noteHeldBy(entry.token()));
-    send(new SetWaitingList(number, Mode.CLOSED));
+    collectHeldObjects(list.header().holdToken());
+    list.offers().forEach(entry -> collectHeldObjects(entry.token()));
+    tryApply(new SetWaitingList(number, Mode.CLOSED));
   }
 
-  private void noteHeldBy(long token) {
+  private void collectHeldObjects(long token) {
     TokenView holds = cluster.shard(log).token(token);
     for (Selection selection : holds == null ? List.<Selection>of() : holds.selections()) {
       for (int at = 0; selection.event() == number && at < selection.size(); at++) {
@@ -84,35 +84,35 @@ final class LaterWaitingList {
   void reopen() throws IOException {
     List<Integer> places =
         held.stream().filter(object -> event().blockReason(object).isEmpty()).toList();
-    block(places, BLOCK_REASON);
-    send(new SetWaitingList(number, Mode.PAUSED));
+    setBlockReason(places, BLOCK_REASON);
+    tryApply(new SetWaitingList(number, Mode.PAUSED));
     for (WaitingListEntry later :
         laterEntries.stream().sorted(WaitingListEntry::compareTurns).toList()) {
-      carryOver(later);
+      carryOverEntry(later);
     }
-    block(places, "");
-    send(new SetWaitingList(number, mode));
+    setBlockReason(places, "");
+    tryApply(new SetWaitingList(number, mode));
   }
 
   /**
    * A fan whose offer expired later keeps the position: that may be the damage that the restore
    * undoes.
    */
-  private void carryOver(WaitingListEntry later) throws IOException {
+  private void carryOverEntry(WaitingListEntry later) throws IOException {
     WaitingListEntry restored = event().waitingList().entry(later.id());
     boolean joinedLater = restored == null || restored.sequence() != later.sequence();
     if (restored != null
         && (joinedLater || !(later.status().isActive() || later.status() == Status.EXPIRED))) {
-      send(new LeaveWaitingList(number, later.id()));
+      tryApply(new LeaveWaitingList(number, later.id()));
     }
     if (joinedLater && later.status().isActive()) {
-      send(new JoinWaitingList(number, later.id(), later.demand()));
+      tryApply(new JoinWaitingList(number, later.id(), later.demand()));
     }
   }
 
-  private void block(List<Integer> objects, String reason) throws IOException {
-    for (UpdateObjects command : WithheldSeats.blocking(number, objects, reason)) {
-      send(command);
+  private void setBlockReason(List<Integer> objects, String reason) throws IOException {
+    for (UpdateObjects command : WithheldSeats.blockCommands(number, objects, reason)) {
+      tryApply(command);
     }
   }
 
@@ -120,8 +120,8 @@ final class LaterWaitingList {
    * Ignores rejections: a fan whose entry is rejected because tickets are on sale can confirm
    * again.
    */
-  private void send(Command command) throws IOException {
-    var _ = cluster.attempt(log, command);
+  private void tryApply(Command command) throws IOException {
+    var _ = cluster.tryApply(log, command);
   }
 
   private EventView event() {

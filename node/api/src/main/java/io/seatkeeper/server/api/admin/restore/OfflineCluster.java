@@ -43,13 +43,13 @@ final class OfflineCluster {
   }
 
   List<PersonalDataRecord> personalData() {
-    PersonalDataView people = logs.people();
+    PersonalDataView people = logs.personalData();
     return people == null ? List.of() : people.all();
   }
 
   /** Applies a command that may be rejected. */
-  Outcome attempt(String log, Command command) throws IOException {
-    return logs.apply(log, Request.unkeyed(command).by(LaterSale.BY_RESTORE));
+  Outcome tryApply(String log, Command command) throws IOException {
+    return logs.apply(log, Request.unkeyed(command).withCaller(LaterSale.BY_RESTORE));
   }
 
   /**
@@ -58,15 +58,15 @@ final class OfflineCluster {
    * @throws IOException if it is rejected
    */
   void apply(String log, Command command) throws IOException {
-    if (attempt(log, command) instanceof Refused refused) {
+    if (tryApply(log, command) instanceof Refused refused) {
       throw new IOException(
           command.getClass().getSimpleName() + " was refused: " + Problem.of(refused).detail());
     }
   }
 
   /** Stores or removes a document. A full catalogue does not stop the restore. */
-  void store(PaperCommand command) throws IOException {
-    if (attempt(DataDirectory.MAIN, command) instanceof Refused refused) {
+  void storeDocument(PaperCommand command) throws IOException {
+    if (tryApply(DataDirectory.MAIN, command) instanceof Refused refused) {
       notices.add(
           "The document %s could not be stored: %s"
               .formatted(command.name(), Problem.of(refused).detail()));
@@ -74,15 +74,15 @@ final class OfflineCluster {
   }
 
   /** Stores a document of the abandoned history under a name, unless it is there already. */
-  void copy(StoredDocument document, String name) throws IOException {
-    StoredDocument there = catalogue().paper(document.workspace(), name);
+  void copyDocument(StoredDocument document, String name) throws IOException {
+    StoredDocument there = catalogue().document(document.workspace(), name);
     if (there == null || !there.bytes().equals(document.bytes())) {
-      store(
+      storeDocument(
           new StorePaper(document.workspace(), name, PaperCommand.ANY_REVISION, document.bytes()));
     }
   }
 
-  static @Nullable WorkspaceView workspace(ShardView shard, String name) {
+  static @Nullable WorkspaceView findWorkspace(ShardView shard, String name) {
     return shard.workspaces().stream()
         .filter(each -> each.workspace().equals(name))
         .findFirst()

@@ -63,19 +63,19 @@ final class PendingSales {
     this.store = restores.laterSales();
   }
 
-  ReconciliationResult decide(String workspace, ReconciliationRequest request)
+  ReconciliationResult applyOrDiscard(String workspace, ReconciliationRequest request)
       throws InterruptedException {
     if (restores.latest() != null) {
       CommandDispatcher.catchUp(shards.shards(), CATCH_UP);
     }
     String event = request.event();
     if (event != null
-        && store.pending(workspace).noneMatch(sale -> sale.eventKey().equals(event))) {
+        && store.listPending(workspace).noneMatch(sale -> sale.eventKey().equals(event))) {
       // A mistyped key is refused, so that nobody takes it for an event without later sales.
-      var _ = events.findKept(WorkspaceScope.of(workspace), event);
+      var _ = events.findIncludingDeleted(WorkspaceScope.of(workspace), event);
     }
     boolean apply = request.decision().equals("apply");
-    Set<String> references = request.orders() == null ? null : references(request.orders());
+    Set<String> references = request.orders() == null ? null : referenceSpellings(request.orders());
     Predicate<LaterSale> wanted =
         sale ->
             (event == null || event.equals(sale.eventKey()))
@@ -83,12 +83,12 @@ final class PendingSales {
     List<LaterSale> decided = new ArrayList<>();
     List<SaleConflict> conflicts = new ArrayList<>();
     for (List<LaterSale> group :
-        store.pending(workspace).collect(Collectors.groupingBy(LaterSale::group)).values()) {
+        store.listPending(workspace).collect(Collectors.groupingBy(LaterSale::group)).values()) {
       List<LaterSale> chosen = group.stream().filter(wanted).toList();
       Map<String, String> reasons =
           chosen.isEmpty()
               ? Map.of()
-              : new Reconciliation(shards, dispatcher, apply, group).decide(chosen);
+              : new Reconciliation(shards, dispatcher, apply, group).applyOrDiscard(chosen);
       for (LaterSale sale : chosen) {
         String reason = reasons.get(sale.key());
         if (reason == null) {
@@ -98,18 +98,19 @@ final class PendingSales {
         }
       }
     }
-    record(workspace, decided, apply);
-    return new ReconciliationResult(decided.size(), store.pending(workspace).count(), conflicts);
+    recordDecisions(workspace, decided, apply);
+    return new ReconciliationResult(
+        decided.size(), store.listPending(workspace).count(), conflicts);
   }
 
   /** Returns the references both as typed and normalised. */
-  private static Set<String> references(List<String> typed) {
+  private static Set<String> referenceSpellings(List<String> typed) {
     Set<String> references = new HashSet<>(typed);
-    typed.forEach(each -> references.add(OrderKeys.reference(each)));
+    typed.forEach(each -> references.add(OrderKeys.normaliseReference(each)));
     return references;
   }
 
-  private void record(String workspace, List<LaterSale> decided, boolean apply)
+  private void recordDecisions(String workspace, List<LaterSale> decided, boolean apply)
       throws InterruptedException {
     for (Map.Entry<String, List<LaterSale>> document :
         decided.stream()
@@ -117,39 +118,40 @@ final class PendingSales {
             .entrySet()) {
       List<LaterSale> discarded = apply ? List.of() : document.getValue();
       for (LaterSale sale : discarded) {
-        abandonedMails.forget(workspace, sale);
+        abandonedMails.discardMailHistory(workspace, sale);
       }
-      rewrite(workspace, document.getKey(), document.getValue(), apply);
+      rewriteDocument(workspace, document.getKey(), document.getValue(), apply);
       for (LaterSale sale : discarded) {
         notifyBuyer(workspace, sale);
       }
     }
   }
 
-  private void rewrite(String workspace, String document, List<LaterSale> decided, boolean apply)
+  private void rewriteDocument(
+      String workspace, String document, List<LaterSale> decided, boolean apply)
       throws InterruptedException {
     Set<String> keys = decided.stream().map(LaterSale::key).collect(Collectors.toSet());
     while (true) {
-      LaterSales.Parsed stored = store.read(workspace, document);
+      LaterSales.VersionedSales stored = store.read(workspace, document);
       List<LaterSale> kept = new ArrayList<>();
       for (LaterSale sale : stored.sales()) {
         if (!sale.pending() || !keys.contains(sale.key())) {
           kept.add(sale);
         } else if (apply && sale.order() != null) {
-          kept.add(sale.applied());
+          kept.add(sale.asApplied());
         }
       }
       if (kept.equals(stored.sales())) {
         return;
       }
       Request request =
-          Request.unkeyed(LaterSales.store(workspace, document, stored.revision(), kept));
+          Request.unkeyed(LaterSales.storeCommand(workspace, document, stored.revision(), kept));
       if (!(allowRejection(() -> dispatcher.submit(shards.catalogue(), request)).outcome()
           instanceof Refused refused)) {
         return;
       }
       if (refused.rejection() != Rejection.PAPER_CHANGED) {
-        throw Problem.of(refused).thrown();
+        throw Problem.of(refused).toException();
       }
     }
   }
@@ -159,7 +161,7 @@ final class PendingSales {
     LaterOrder order = sale.order();
     try {
       if (order != null && order.replacesMillis() != 0) {
-        notifications.look(
+        notifications.queueDueMails(
             orders.find(WorkspaceScope.of(workspace), sale.eventKey(), sale.reference()));
       }
     } catch (ProblemException e) {

@@ -55,15 +55,15 @@ public final class Quarantine implements AutoCloseable {
   }
 
   /** The same routes, which reject changes during a quarantine. */
-  public List<Route> around(List<Route> routes) {
-    return routes.stream().map(route -> isAllowed(route) ? route : guarded(route)).toList();
+  public List<Route> guardRoutes(List<Route> routes) {
+    return routes.stream().map(route -> isAllowed(route) ? route : guardRoute(route)).toList();
   }
 
   private static boolean isAllowed(Route route) {
     return route.method().equals(HttpMethod.GET) || route.has(RouteTrait.ALLOWED_IN_QUARANTINE);
   }
 
-  private Route guarded(Route route) {
+  private Route guardRoute(Route route) {
     return route.withEndpoint(
         exchange -> {
           if (restores.isQuarantined()) {
@@ -72,7 +72,7 @@ public final class Quarantine implements AutoCloseable {
                     "This cluster was restored from a backup, and is read-only until an operator"
                         + " promotes it. Nothing was changed.")
                 .retryAfter(30)
-                .thrown();
+                .toException();
           }
           route.endpoint().handle(exchange);
         });

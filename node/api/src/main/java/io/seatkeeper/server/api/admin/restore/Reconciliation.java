@@ -64,31 +64,31 @@ final class Reconciliation {
       List<LaterSale> pending) {
     this.dispatcher = dispatcher;
     this.apply = apply;
-    this.shard = home(shardRouter, pending);
+    this.shard = findShard(shardRouter, pending);
     for (LaterSale sale : pending) {
       for (LaterPlace place : sale.places()) {
         if (shard.read(
             view ->
                 WithheldSeats.isArea(view, place)
-                    && WithheldSeats.missing(view, sale, place) > 0)) {
+                    && WithheldSeats.missingQuantity(view, sale, place) > 0)) {
           waiting.computeIfAbsent(PlaceKey.of(place), _ -> new ArrayList<>()).add(sale);
         }
       }
     }
   }
 
-  private static Shard home(ShardRouter shards, List<LaterSale> sales) {
+  private static Shard findShard(ShardRouter shards, List<LaterSale> sales) {
     return sales.stream()
-        .flatMap(sale -> Stream.ofNullable(shards.having(sale.event())))
+        .flatMap(sale -> Stream.ofNullable(shards.shardWithEvent(sale.event())))
         .findFirst()
-        .orElse(shards.ofEvents().getFirst());
+        .orElse(shards.eventShards().getFirst());
   }
 
   /** Decides the sales, and returns the reasons for those that stay pending, by their keys. */
-  Map<String, String> decide(List<LaterSale> chosen) throws InterruptedException {
+  Map<String, String> applyOrDiscard(List<LaterSale> chosen) throws InterruptedException {
     List<LaterSale> left = new ArrayList<>();
     for (LaterSale sale : chosen) {
-      String conflict = apply ? shard.read(view -> conflict(view, sale)) : "";
+      String conflict = apply ? shard.read(view -> findConflict(view, sale)) : "";
       if (!conflict.isEmpty()) {
         conflicts.put(sale.key(), conflict);
       } else if (shard.read(view -> view.event(sale.event()) != null)) {
@@ -100,23 +100,23 @@ final class Reconciliation {
     left.sort(
         Comparator.comparing(
             sale -> sale.places().stream().anyMatch(place -> place.after() > place.before())));
-    left.sort(Comparator.comparing(sale -> !needs(sale).isEmpty()));
+    left.sort(Comparator.comparing(sale -> !unavailablePlaces(sale).isEmpty()));
     for (int before = 0; !left.isEmpty() && left.size() != before; ) {
       before = left.size();
       for (List<LaterSale> batch : left.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
-        sendOrSplit(batch);
+        submitOrSplit(batch);
       }
       left.removeIf(sale -> decided.contains(sale.key()));
     }
-    List<LaterSale> swaps = swaps(left);
+    List<LaterSale> swaps = findSeatSwaps(left);
     if (swaps.size() > 1) {
-      var _ = send(swaps);
+      var _ = submitBatch(swaps);
     }
     conflicts.keySet().removeAll(decided);
     return conflicts;
   }
 
-  private static String conflict(ShardView view, LaterSale sale) {
+  private static String findConflict(ShardView view, LaterSale sale) {
     if (!sale.conflict().isEmpty()) {
       return sale.conflict();
     }
@@ -131,20 +131,21 @@ final class Reconciliation {
         .orElse("");
   }
 
-  private List<LaterPlace> needs(LaterSale sale) {
+  private List<LaterPlace> unavailablePlaces(LaterSale sale) {
     return shard.read(
         view ->
             sale.places().stream()
                 .filter(
                     place ->
-                        WithheldSeats.missing(view, sale, place) > WithheldSeats.free(view, place))
+                        WithheldSeats.missingQuantity(view, sale, place)
+                            > WithheldSeats.freeQuantity(view, place))
                 .toList());
   }
 
   /** The sales that wait only for each other's seats, and so must be applied together. */
-  private List<LaterSale> swaps(List<LaterSale> left) {
+  private List<LaterSale> findSeatSwaps(List<LaterSale> left) {
     List<LaterSale> swaps = new ArrayList<>(left);
-    swaps.removeIf(sale -> needs(sale).isEmpty());
+    swaps.removeIf(sale -> unavailablePlaces(sale).isEmpty());
     boolean pruned = true;
     while (pruned) {
       Set<PlaceKey> released =
@@ -155,16 +156,17 @@ final class Reconciliation {
               .collect(Collectors.toSet());
       pruned =
           swaps.removeIf(
-              sale -> !needs(sale).stream().map(PlaceKey::of).allMatch(released::contains));
+              sale ->
+                  !unavailablePlaces(sale).stream().map(PlaceKey::of).allMatch(released::contains));
     }
     return swaps;
   }
 
-  private void sendOrSplit(List<LaterSale> batch) throws InterruptedException {
-    Refused refused = send(batch);
+  private void submitOrSplit(List<LaterSale> batch) throws InterruptedException {
+    Refused refused = submitBatch(batch);
     if (refused != null && batch.size() > 1) {
-      sendOrSplit(batch.subList(0, batch.size() / 2));
-      sendOrSplit(batch.subList(batch.size() / 2, batch.size()));
+      submitOrSplit(batch.subList(0, batch.size() / 2));
+      submitOrSplit(batch.subList(batch.size() / 2, batch.size()));
     } else if (refused != null) {
       conflicts.put(
           batch.getFirst().key(),
@@ -175,17 +177,17 @@ final class Reconciliation {
   }
 
   /** Null if it succeeded. The seats are unblocked last, so they are never on sale in between. */
-  private @Nullable Refused send(List<LaterSale> batch) throws InterruptedException {
+  private @Nullable Refused submitBatch(List<LaterSale> batch) throws InterruptedException {
     int series = batch.getFirst().series();
     if (batch.stream().anyMatch(sale -> sale.series() != series)) {
       // An audit record names the restore whose history belongs to it.
       return new Refused(Rejection.MALFORMED_COMMAND, "sales of different restores");
     }
     List<Command> commands = new ArrayList<>();
-    commands.add(shard.read(view -> command(view, batch)));
+    commands.add(shard.read(view -> buildCommand(view, batch)));
     commands.addAll(shard.read(view -> WithheldSeats.unblock(view, batch)));
     for (Command command : commands) {
-      Request request = Request.unkeyed(command).by(LaterSale.BY_RESTORE + series);
+      Request request = Request.unkeyed(command).withCaller(LaterSale.BY_RESTORE + series);
       if (allowRejection(() -> dispatcher.submit(shard, request)).outcome()
           instanceof Refused refused) {
         return refused;
@@ -195,7 +197,7 @@ final class Reconciliation {
     return null;
   }
 
-  private RestoreBookings command(ShardView view, List<LaterSale> batch) {
+  private RestoreBookings buildCommand(ShardView view, List<LaterSale> batch) {
     List<RestoredOrder> orders = new ArrayList<>();
     List<RestoredBooking> bookings = new ArrayList<>();
     Map<PlaceKey, Integer> freed = new HashMap<>();
@@ -212,18 +214,18 @@ final class Reconciliation {
         }
         int free =
             apply
-                ? -WithheldSeats.missing(view, sale, place)
-                : WithheldSeats.booked(view, place, sale.withheldAs());
+                ? -WithheldSeats.missingQuantity(view, sale, place)
+                : WithheldSeats.bookedQuantity(view, place, sale.withheldReference());
         freed.merge(PlaceKey.of(place), free, Integer::sum);
       }
     }
     Set<String> keys = batch.stream().map(LaterSale::key).collect(Collectors.toSet());
-    freed.forEach((place, quantity) -> handOver(view, place, quantity, keys, bookings));
+    freed.forEach((place, quantity) -> withholdFreedPlaces(view, place, quantity, keys, bookings));
     return new RestoreBookings(batch.getFirst().event(), orders, bookings);
   }
 
   /** Withholds freed standing places in the same command for the sales that wait for them. */
-  private void handOver(
+  private void withholdFreedPlaces(
       ShardView view, PlaceKey key, int freed, Set<String> batch, List<RestoredBooking> bookings) {
     int left = freed;
     for (LaterSale sale : left > 0 ? waiting.getOrDefault(key, List.of()) : List.<LaterSale>of()) {
@@ -233,7 +235,7 @@ final class Reconciliation {
                 && PlaceKey.of(place).equals(key)
                 && !batch.contains(sale.key())
                 && !decided.contains(sale.key());
-        int more = waits ? Math.min(left, WithheldSeats.missing(view, sale, place)) : 0;
+        int more = waits ? Math.min(left, WithheldSeats.missingQuantity(view, sale, place)) : 0;
         if (more > 0) {
           bookings.add(WithheldSeats.withhold(view, sale, place, more));
           left -= more;

@@ -51,13 +51,13 @@ public final class RestoreBodies {
       @ApiDoc(
               "apply: give the orders their state at the end of the backup. discard: keep the"
                   + " restored state, and release the withheld seats. Neither moves money.")
-          @FieldLimits(words = {"apply", "discard"})
+          @FieldLimits(allowed = {"apply", "discard"})
           String decision,
       @ApiDoc("Only the sales of the event with this key. Defaults to all events.")
-          @FieldLimits(least = 1, most = 129)
+          @FieldLimits(min = 1, max = 129)
           @Nullable String event,
       @ApiDoc("Only the sales with these references. Defaults to all.")
-          @FieldLimits(least = 1, most = 1000, each = 64)
+          @FieldLimits(min = 1, max = 1000, maxItemLength = 64)
           @Nullable List<String> orders) {}
 
   @Json

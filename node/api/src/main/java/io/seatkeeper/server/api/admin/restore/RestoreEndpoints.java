@@ -62,7 +62,7 @@ final class RestoreEndpoints {
             .query("after")
             .integerQuery("limit")
             .returning(200, PendingSalePage.class)
-            .handle(this::list),
+            .handle(this::listPendingSales),
         Route.post(PATH + "/reconciliations", WORKSPACE, SECRET)
             .with(ALLOWED_IN_QUARANTINE)
             .accepting(ReconciliationRequest.class)
@@ -76,32 +76,32 @@ final class RestoreEndpoints {
   }
 
   private ApiResponse status(Exchange exchange) {
-    Restores.Stored latest = restores.latest();
+    Restores.StoredRestore latest = restores.latest();
     RestoreStatus status =
         latest == null
             ? new RestoreStatus(false, 0, null, null)
             : new RestoreStatus(
                 latest.restore().quarantined(),
-                restores.laterSales().pending(exchange.credential().workspace()).count(),
+                restores.laterSales().listPending(exchange.credential().workspace()).count(),
                 Instant.ofEpochMilli(latest.restore().restorePointMillis()).toString(),
                 Instant.ofEpochMilli(latest.restore().backupEndMillis()).toString());
     return ApiResponse.json(200, status);
   }
 
-  private ApiResponse list(Exchange exchange) {
+  private ApiResponse listPendingSales(Exchange exchange) {
     String after = Objects.requireNonNullElse(exchange.query("after"), "");
     int limit = (int) exchange.query("limit", 1, 1000, 100);
     List<LaterSale> sales =
         restores
             .laterSales()
-            .pending(exchange.credential().workspace())
+            .listPending(exchange.credential().workspace())
             .filter(sale -> cursor(sale).compareTo(after) > 0)
             .sorted(Comparator.comparing(RestoreEndpoints::cursor))
             .limit(limit + 1L)
             .toList();
     PendingSalePage page =
         new PendingSalePage(
-            sales.stream().limit(limit).map(RestoreEndpoints::shown).toList(),
+            sales.stream().limit(limit).map(RestoreEndpoints::toPendingSale).toList(),
             sales.size() > limit ? cursor(sales.get(limit - 1)) : null);
     return ApiResponse.json(200, page);
   }
@@ -110,7 +110,7 @@ final class RestoreEndpoints {
     return sale.eventKey() + "," + sale.reference();
   }
 
-  private static PendingSale shown(LaterSale sale) {
+  private static PendingSale toPendingSale(LaterSale sale) {
     LaterOrder later = sale.order();
     OrderView order = later == null ? null : OrderCodec.decode(later.bytes());
     return new PendingSale(
@@ -121,21 +121,22 @@ final class RestoreEndpoints {
         LaterPlace.labels(sale.places(), place -> place.before() - place.after()),
         order == null ? null : order.total(),
         order == null ? null : order.currency(),
-        order == null ? null : PriceBodies.digits(order.currency()));
+        order == null ? null : PriceBodies.currencyDecimals(order.currency()));
   }
 
   private ApiResponse reconcile(Exchange exchange) throws InterruptedException {
     ReconciliationResult result =
-        pending.decide(
+        pending.applyOrDiscard(
             exchange.credential().workspace(), exchange.body(ReconciliationRequest.class));
     return ApiResponse.json(200, result);
   }
 
   private ApiResponse promote(Exchange exchange) throws InterruptedException {
     var _ = exchange.body(Promotion.class);
-    Restores.Stored latest = restores.latest();
+    Restores.StoredRestore latest = restores.latest();
     if (latest != null && latest.restore().quarantined()) {
-      Request promotion = Request.unkeyed(latest.restore().promoted().store(latest.workspace()));
+      Request promotion =
+          Request.unkeyed(latest.restore().asPromoted().storeCommand(latest.workspace()));
       dispatcher.submit(catalogue, promotion);
       LOG.info("The cluster was promoted: it sells and contacts outside services from now on");
     }

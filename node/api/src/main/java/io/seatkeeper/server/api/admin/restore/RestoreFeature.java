@@ -43,7 +43,7 @@ public final class RestoreFeature extends ApiFeature {
             "Sales after the restore point that are neither applied nor discarded",
             () ->
                 context.catalogue().read(ShardView::workspaces).stream()
-                    .mapToLong(each -> restores.laterSales().pending(each.workspace()).count())
+                    .mapToLong(each -> restores.laterSales().listPending(each.workspace()).count())
                     .sum());
   }
 }

@@ -30,16 +30,16 @@ import java.util.UUID;
  * @param later the catalogue at the end of the backup
  */
 record Revocations(OfflineCluster cluster, ShardView later) {
-  void repeat() throws IOException {
+  void reapply() throws IOException {
     for (WorkspaceView end : later.workspaces()) {
-      WorkspaceView restored = OfflineCluster.workspace(cluster.catalogue(), end.workspace());
+      WorkspaceView restored = OfflineCluster.findWorkspace(cluster.catalogue(), end.workspace());
       if (restored == null) {
         cluster.notices.add(
             "The workspace %s was created after the restore point. Neither it nor its sales are restored."
                 .formatted(end.workspace()));
       } else {
-        keys(restored, end);
-        connections(end.workspace());
+        revokeKeys(restored, end);
+        revokeIntegrationSecrets(end.workspace());
       }
     }
   }
@@ -49,31 +49,32 @@ record Revocations(OfflineCluster cluster, ShardView later) {
     for (WorkspaceView workspace : cluster.catalogue().workspaces()) {
       String name = workspace.workspace();
       Bytes ended =
-          RevokedSessions.of(cluster.catalogue().paper(name, RevokedSessions.PAPER))
+          RevokedSessions.of(cluster.catalogue().document(name, RevokedSessions.DOCUMENT))
               .withAllBefore(nowMillis);
-      cluster.store(new StorePaper(name, RevokedSessions.PAPER, PaperCommand.ANY_REVISION, ended));
+      cluster.storeDocument(
+          new StorePaper(name, RevokedSessions.DOCUMENT, PaperCommand.ANY_REVISION, ended));
     }
   }
 
-  void staff(long pointMillis) throws IOException {
+  void revokeStaffAccess(long pointMillis) throws IOException {
     RestoredStaff.Changes changes =
         new RestoredStaff(cluster.catalogue(), later, pointMillis, cluster.notices::add)
-            .changes(cluster.personalData());
-    for (PersonalDataChange change : changes.people()) {
-      cluster.apply(NodeIdentity.PEOPLE, change.command());
+            .planChanges(cluster.personalData());
+    for (PersonalDataChange change : changes.personalData()) {
+      cluster.apply(NodeIdentity.PEOPLE, change.toCommand());
     }
     for (PaperCommand document : changes.documents()) {
-      cluster.store(document);
+      cluster.storeDocument(document);
     }
   }
 
-  private void keys(WorkspaceView restored, WorkspaceView end) throws IOException {
-    List<WorkspaceKey> revoked = without(restored.keys(), end.keys());
+  private void revokeKeys(WorkspaceView restored, WorkspaceView end) throws IOException {
+    List<WorkspaceKey> revoked = keysNotIn(restored.keys(), end.keys());
     boolean lockedOut =
-        without(restored.keys(), revoked).stream().noneMatch(WorkspaceKey::isOwners);
+        keysNotIn(restored.keys(), revoked).stream().noneMatch(WorkspaceKey::isOwnerKey);
     for (WorkspaceKey key : revoked) {
       RevokeKey revoke = new RevokeKey(restored.workspace(), key.name());
-      if (cluster.attempt(DataDirectory.MAIN, revoke) instanceof Refused) {
+      if (cluster.tryApply(DataDirectory.MAIN, revoke) instanceof Refused) {
         // A workspace must have an owner's key, so it gets one that nobody has.
         String hash = WorkspaceKeys.hash(UUID.randomUUID().toString());
         String name = "unusable-" + hash.substring(0, 8);
@@ -82,7 +83,7 @@ record Revocations(OfflineCluster cluster, ShardView later) {
       }
       cluster.notices.add("The key %s stays revoked.".formatted(key.name()));
     }
-    for (WorkspaceKey key : without(end.keys(), restored.keys())) {
+    for (WorkspaceKey key : keysNotIn(end.keys(), restored.keys())) {
       cluster.notices.add(
           "The key %s was created after the restore point, and is not restored."
               .formatted(key.name()));
@@ -93,24 +94,26 @@ record Revocations(OfflineCluster cluster, ShardView later) {
     }
   }
 
-  private static List<WorkspaceKey> without(List<WorkspaceKey> keys, List<WorkspaceKey> others) {
+  private static List<WorkspaceKey> keysNotIn(List<WorkspaceKey> keys, List<WorkspaceKey> others) {
     return keys.stream()
         .filter(key -> others.stream().noneMatch(other -> other.hash().equals(key.hash())))
         .toList();
   }
 
-  private void connections(String workspace) throws IOException {
+  private void revokeIntegrationSecrets(String workspace) throws IOException {
     for (Map.Entry<String, String> withdrawn :
-        RestoredConnections.withdrawn(cluster.catalogue(), later, workspace).entrySet()) {
-      cluster.store(new RemovePaper(workspace, withdrawn.getKey(), PaperCommand.ANY_REVISION));
+        RestoredConnections.withdrawnSecrets(cluster.catalogue(), later, workspace).entrySet()) {
+      cluster.storeDocument(
+          new RemovePaper(workspace, withdrawn.getKey(), PaperCommand.ANY_REVISION));
       cluster.notices.add(
           ("The secret for the %s was removed or replaced after the restore point. Set up the %1$s"
                   + " in the box office again.")
               .formatted(withdrawn.getValue()));
     }
     for (StorePaper update :
-        new RestoredWebhooks(cluster.catalogue(), later).updates(workspace, cluster.notices::add)) {
-      cluster.store(update);
+        new RestoredWebhooks(cluster.catalogue(), later)
+            .documentUpdates(workspace, cluster.notices::add)) {
+      cluster.storeDocument(update);
     }
   }
 }

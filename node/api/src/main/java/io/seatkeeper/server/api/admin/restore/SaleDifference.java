@@ -5,7 +5,7 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.server.api.admin.restore.BackupEvents.Located;
+import io.seatkeeper.server.api.admin.restore.BackupEvents.LocatedEvent;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterPlace;
 import java.util.ArrayList;
@@ -39,8 +39,8 @@ record SaleDifference(
   /** All differences, by event and reference. Abandoned checkouts are not among them. */
   static List<SaleDifference> between(BackupEvents restored, BackupEvents later) {
     Map<String, SaleDifference> found = new LinkedHashMap<>();
-    for (Located end : later.all()) {
-      Located start = restored.find(end.event().event());
+    for (LocatedEvent end : later.all()) {
+      LocatedEvent start = restored.find(end.event().event());
       if (start == null || !start.isSameAs(end)) {
         end.orders().get().forEach(order -> addOrder(found, restored, later, order));
         addBookings(found, start, end);
@@ -54,18 +54,18 @@ record SaleDifference(
   }
 
   /** Whether an order got no further than the checkout: nobody has tickets or has paid. */
-  static boolean isCheckout(OrderView order) {
+  static boolean isUnfinishedCheckout(OrderView order) {
     return !order.state().isPastCheckout()
         || (order.state() == OrderState.CANCELLED && order.payment().isEmpty() && !order.isFree());
   }
 
   /** The same order in a backup at another time; null if that does not have it. */
-  static @Nullable OrderView find(BackupEvents events, OrderView order) {
-    Located home = firstEvent(events, order);
+  static @Nullable OrderView findOrder(BackupEvents events, OrderView order) {
+    LocatedEvent home = firstEvent(events, order);
     return home == null ? null : home.shard().order(home.event().event(), order.reference());
   }
 
-  static @Nullable Located firstEvent(BackupEvents events, OrderView order) {
+  static @Nullable LocatedEvent firstEvent(BackupEvents events, OrderView order) {
     return order.events().stream()
         .map(events::find)
         .filter(Objects::nonNull)
@@ -78,24 +78,24 @@ record SaleDifference(
       BackupEvents restored,
       BackupEvents later,
       OrderView after) {
-    OrderView before = find(restored, after);
+    OrderView before = findOrder(restored, after);
     // A move between shards shifts the deadline.
-    if (isCheckout(after)
-        || (before != null && before.payableUntil(0).equals(after.payableUntil(0)))) {
+    if (isUnfinishedCheckout(after)
+        || (before != null && before.withDeadline(0).equals(after.withDeadline(0)))) {
       return;
     }
     Set<LaterPlace> places = new LinkedHashSet<>();
     for (OrderView state : before == null ? List.of(after) : List.of(before, after)) {
       for (OrderLine line : state.lines()) {
-        Located event = later.find(line.event());
+        LocatedEvent event = later.find(line.event());
         if (event != null) {
           places.add(
               new LaterPlace(
                   line.event(),
                   line.object(),
                   event.event().venue().object(line.object()).label(),
-                  booked(before, line),
-                  booked(after, line)));
+                  bookedQuantity(before, line),
+                  bookedQuantity(after, line)));
         }
       }
     }
@@ -106,21 +106,22 @@ record SaleDifference(
         (one, other) -> one.changedMillis() > other.changedMillis() ? one : other);
   }
 
-  private static int booked(@Nullable OrderView order, OrderLine line) {
+  private static int bookedQuantity(@Nullable OrderView order, OrderLine line) {
     return order != null && order.state().isBooked()
         ? order.quantityOf(line.event(), line.object())
-            - order.marks().tickets().offeredOf(line.event(), line.object())
+            - order.annotations().tickets().offeredCount(line.event(), line.object())
         : 0;
   }
 
   private static void addBookings(
-      Map<String, SaleDifference> found, @Nullable Located start, Located end) {
+      Map<String, SaleDifference> found, @Nullable LocatedEvent start, LocatedEvent end) {
     EventView event = end.event();
     Set<String> orders = new HashSet<>();
     end.orders().get().forEach(order -> orders.add(order.reference()));
     for (int object = 0; object < event.venue().objectCount(); object++) {
-      Map<String, Integer> before = start == null ? Map.of() : owners(start.event(), object);
-      Map<String, Integer> after = owners(event, object);
+      Map<String, Integer> before =
+          start == null ? Map.of() : quantityByOrder(start.event(), object);
+      Map<String, Integer> after = quantityByOrder(event, object);
       Set<String> references = new TreeSet<>(before.keySet());
       references.addAll(after.keySet());
       for (String reference : references) {
@@ -139,7 +140,7 @@ record SaleDifference(
     }
   }
 
-  private static Map<String, Integer> owners(EventView event, int object) {
+  private static Map<String, Integer> quantityByOrder(EventView event, int object) {
     if (object >= event.venue().objectCount()) {
       return Map.of();
     }
@@ -166,7 +167,7 @@ record SaleDifference(
   }
 
   /** The main change, as {@link LaterSale#change} words it. */
-  String change() {
+  String changeKind() {
     boolean gains = places.stream().anyMatch(place -> place.after() > place.before());
     boolean loses = places.stream().anyMatch(place -> place.after() < place.before());
     if (after == null) {
@@ -185,6 +186,6 @@ record SaleDifference(
     if (!after.state().isBooked() && (before == null || was || before.state() == OrderState.OPEN)) {
       return "cancelled";
     }
-    return after.paid() > (before == null ? 0 : before.paid()) ? "paid" : "changed";
+    return after.totalPaid() > (before == null ? 0 : before.totalPaid()) ? "paid" : "changed";
   }
 }

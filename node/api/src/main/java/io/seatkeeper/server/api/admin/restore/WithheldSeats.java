@@ -30,22 +30,22 @@ final class WithheldSeats {
       return null;
     }
     VenueObject object = event.venue().object(place.object());
-    return !object.isGone() && object.label().equals(place.label()) ? event : null;
+    return !object.isRemoved() && object.label().equals(place.label()) ? event : null;
   }
 
-  static int booked(ShardView shard, LaterPlace place, String reference) {
+  static int bookedQuantity(ShardView shard, LaterPlace place, String reference) {
     EventView event = eventOf(shard, place);
     return event == null ? 0 : event.bookedBy(place.object(), reference);
   }
 
   /** The quantity that a sale needs and has neither booked nor withheld. */
-  static int missing(ShardView shard, LaterSale sale, LaterPlace place) {
+  static int missingQuantity(ShardView shard, LaterSale sale, LaterPlace place) {
     return place.after()
-        - booked(shard, place, sale.reference())
-        - booked(shard, place, sale.withheldAs());
+        - bookedQuantity(shard, place, sale.reference())
+        - bookedQuantity(shard, place, sale.withheldReference());
   }
 
-  static int free(ShardView shard, LaterPlace place) {
+  static int freeQuantity(ShardView shard, LaterPlace place) {
     EventView event = eventOf(shard, place);
     int object = place.object();
     if (event == null) {
@@ -69,17 +69,17 @@ final class WithheldSeats {
    * area whose last places are returned ones, which a booking would resell.
    */
   static List<UpdateObjects> block(ShardView shard, LaterSale sale) {
-    return updates(
+    return blockCommandsByEvent(
         sale.places().stream()
-            .filter(place -> missing(shard, sale, place) > 0)
-            .filter(place -> !isArea(shard, place) || free(shard, place) > 0)
+            .filter(place -> missingQuantity(shard, sale, place) > 0)
+            .filter(place -> !isArea(shard, place) || freeQuantity(shard, place) > 0)
             .filter(place -> isBlockedFor(shard, place, "")),
         sale.blockReason());
   }
 
   /** Ends the blocks that were made for these sales. */
   static List<UpdateObjects> unblock(ShardView shard, List<LaterSale> sales) {
-    return updates(
+    return blockCommandsByEvent(
         sales.stream()
             .flatMap(
                 sale ->
@@ -93,18 +93,19 @@ final class WithheldSeats {
     return event != null && !event.deleted() && event.blockReason(place.object()).equals(reason);
   }
 
-  private static List<UpdateObjects> updates(Stream<LaterPlace> places, String blockReason) {
+  private static List<UpdateObjects> blockCommandsByEvent(
+      Stream<LaterPlace> places, String blockReason) {
     List<UpdateObjects> commands = new ArrayList<>();
     places
         .collect(
             Collectors.groupingBy(
                 LaterPlace::event, Collectors.mapping(LaterPlace::object, Collectors.toList())))
-        .forEach((event, objects) -> commands.addAll(blocking(event, objects, blockReason)));
+        .forEach((event, objects) -> commands.addAll(blockCommands(event, objects, blockReason)));
     return commands;
   }
 
   /** The commands that block objects; with an empty reason, that unblock them. */
-  static List<UpdateObjects> blocking(int event, List<Integer> objects, String reason) {
+  static List<UpdateObjects> blockCommands(int event, List<Integer> objects, String reason) {
     return objects.stream()
         .map(object -> new ObjectUpdate(object, null, reason, null, null, null))
         .gather(Gatherers.windowFixed(Limits.OBJECTS_PER_COMMAND))
@@ -114,15 +115,17 @@ final class WithheldSeats {
 
   /** Withholds more standing places for a sale. */
   static RestoredBooking withhold(ShardView shard, LaterSale sale, LaterPlace place, int more) {
-    int quantity = booked(shard, place, sale.withheldAs()) + more;
-    return new RestoredBooking(place.event(), place.object(), sale.withheldAs(), quantity);
+    int quantity = bookedQuantity(shard, place, sale.withheldReference()) + more;
+    return new RestoredBooking(place.event(), place.object(), sale.withheldReference(), quantity);
   }
 
   /** Releases the standing places that are withheld for a sale. */
   static List<RestoredBooking> release(ShardView shard, LaterSale sale) {
     return sale.places().stream()
-        .filter(place -> booked(shard, place, sale.withheldAs()) > 0)
-        .map(place -> new RestoredBooking(place.event(), place.object(), sale.withheldAs(), 0))
+        .filter(place -> bookedQuantity(shard, place, sale.withheldReference()) > 0)
+        .map(
+            place ->
+                new RestoredBooking(place.event(), place.object(), sale.withheldReference(), 0))
         .toList();
   }
 }

@@ -33,17 +33,17 @@ record SeatsioBestAvailable(
   static SeatsioBestAvailable of(SeatsioRequest request, SeatsioChartObjects chart) {
     Venue venue = chart.venue;
     if (!chart.config.objectCategories().isEmpty()) {
-      request.refuse(
+      request.rejectUnsupported(
           "Best available searches the chart's categories, and this event overrides them.",
           "categories");
     }
     int number = request.number("number", 0);
     int accessible = request.number("accessibleSeats", 0);
     if (number < 1) {
-      throw SeatsioRequest.refusal("Set number to the number of places wanted.");
+      throw SeatsioRequest.rejection("Set number to the number of places wanted.");
     }
     if (accessible != 0 && accessible != number) {
-      throw SeatsioRequest.refusal(
+      throw SeatsioRequest.rejection(
           "Seatkeeper cannot mix accessible and other seats in one best available request. Send a"
               + " separate request for each.");
     }
@@ -60,7 +60,7 @@ record SeatsioBestAvailable(
             .map(Category::key)
             .toList();
     if (number > Limits.BEST_AVAILABLE_COUNT || (keys.isEmpty() && !named.isEmpty())) {
-      throw Problem.of(Rejection.NO_BEST_AVAILABLE, "").thrown();
+      throw Problem.of(Rejection.NO_BEST_AVAILABLE, "").toException();
     }
     List<JsonObject> extraData =
         request.objects("extraData").stream().map(SeatsioRequest::json).toList();
@@ -75,7 +75,7 @@ record SeatsioBestAvailable(
   }
 
   /** The places that were found, one for each person. */
-  List<Target> targets(EventMetadata metadata, Selection found, SeatsioStatusChange change) {
+  List<Target> toTargets(EventMetadata metadata, Selection found, SeatsioStatusChange change) {
     List<Target> targets = new ArrayList<>();
     for (int position = 0; position < found.size(); position++) {
       for (int person = 0; person < found.quantity(position); person++) {

@@ -36,13 +36,13 @@ final class SeatsioChannels {
   }
 
   @FunctionalInterface
-  private interface Call {
-    Edit of(Exchange exchange) throws IOException;
+  private interface EditParser {
+    Edit parse(Exchange exchange) throws IOException;
   }
 
   List<Route> routes() {
     return List.of(
-        route(HttpMethod.POST, "", exchange -> add(listed(SeatsioRequest.body(exchange)))),
+        route(HttpMethod.POST, "", exchange -> add(parseOneOrMany(SeatsioRequest.body(exchange)))),
         route(
             HttpMethod.POST,
             "/replace",
@@ -55,24 +55,26 @@ final class SeatsioChannels {
         route(
             HttpMethod.POST,
             "/{channel}/objects",
-            exchange -> move(exchange.param("channel"), SeatsioRequest.of(exchange), true)),
+            exchange ->
+                moveObjectsEdit(exchange.param("channel"), SeatsioRequest.of(exchange), true)),
         route(
             HttpMethod.DELETE,
             "/{channel}/objects",
-            exchange -> move(exchange.param("channel"), SeatsioRequest.of(exchange), false)));
+            exchange ->
+                moveObjectsEdit(exchange.param("channel"), SeatsioRequest.of(exchange), false)));
   }
 
-  private Route route(HttpMethod method, String path, Call call) {
+  private Route route(HttpMethod method, String path, EditParser call) {
     return SeatsioRequest.route(
         method,
         PATH + path,
         exchange -> {
-          var _ = configs.edit(events.latestWithConfig(exchange), call.of(exchange));
+          var _ = configs.edit(events.findFreshWithConfig(exchange), call.parse(exchange));
           return ApiResponse.empty(204);
         });
   }
 
-  private static List<SeatsioRequest> listed(Object body) {
+  private static List<SeatsioRequest> parseOneOrMany(Object body) {
     return (body instanceof JsonArray many ? many.stream() : Stream.of(body))
         .map(each -> SeatsioRequest.of("Each channel", each))
         .toList();
@@ -87,7 +89,7 @@ final class SeatsioChannels {
     return all;
   }
 
-  static List<JsonObject> documents(SeatsioEventConfig config, SeatsioInventory inventory) {
+  static List<JsonObject> toJson(SeatsioEventConfig config, SeatsioInventory inventory) {
     Map<String, List<String>> objects = inventory.objectsByChannel();
     Map<String, Map<String, Integer>> places = inventory.placesByChannel();
     List<JsonObject> documents = new ArrayList<>();
@@ -104,7 +106,7 @@ final class SeatsioChannels {
                   channel.color())
               .put("objects", objects.getOrDefault(channel.key(), List.of()))
               .put("areaPlaces", places.getOrDefault(channel.key(), Map.of()));
-      SeatsioRequest.put(document, "index", channel.index());
+      SeatsioRequest.putIfPresent(document, "index", channel.index());
       documents.add(document);
     }
     return documents;
@@ -115,7 +117,7 @@ final class SeatsioChannels {
       Set<String> assigned = inventory.channels();
       for (int object = 0; object < inventory.venue.objectCount(); object++) {
         for (String key : inventory.isArea(object) ? assigned : Set.of(inventory.channel(object))) {
-          inventory.unassign(object, key);
+          inventory.removeFromChannel(object, key);
         }
       }
       return add(wanted).apply(config.withChannels(List.of()), inventory);
@@ -126,25 +128,26 @@ final class SeatsioChannels {
     return (config, inventory) -> {
       List<NamedChannel> channels = all(config, inventory);
       if (channels.size() + wanted.size() > MAX_CHANNELS) {
-        throw SeatsioRequest.refusal("An event can have at most " + MAX_CHANNELS + " channels.");
+        throw SeatsioRequest.rejection("An event can have at most " + MAX_CHANNELS + " channels.");
       }
       for (SeatsioRequest request : wanted) {
         String key = request.text("key");
         if (!KEY.matcher(key).matches()
             || List.of(NO_CHANNEL, SeatsioInventory.NOT_FOR_SALE).contains(key)) {
-          throw SeatsioRequest.refusal(
+          throw SeatsioRequest.rejection(
               "A channel's key must be up to 64 letters, digits, _ and -, other than NO_CHANNEL and"
                   + " not-for-sale.");
         }
         channels.add(
-            described(new NamedChannel("ch_" + key, key, key, DEFAULT_COLOR, null), request));
+            withRequestedFields(
+                new NamedChannel("ch_" + key, key, key, DEFAULT_COLOR, null), request));
         moveObjects(key, request, inventory, true);
       }
-      return config.withChannels(distinct(channels));
+      return config.withChannels(requireDistinct(channels));
     };
   }
 
-  private static NamedChannel described(NamedChannel channel, SeatsioRequest request) {
+  private static NamedChannel withRequestedFields(NamedChannel channel, SeatsioRequest request) {
     return new NamedChannel(
         channel.id(),
         channel.key(),
@@ -153,10 +156,10 @@ final class SeatsioChannels {
         request.has("index") ? Integer.valueOf(request.number("index", 0)) : channel.index());
   }
 
-  private static List<NamedChannel> distinct(List<NamedChannel> channels) {
+  private static List<NamedChannel> requireDistinct(List<NamedChannel> channels) {
     if (channels.stream().map(NamedChannel::key).distinct().count() < channels.size()
         || channels.stream().map(NamedChannel::name).distinct().count() < channels.size()) {
-      throw SeatsioRequest.refusal("The event already has a channel with this key or name.");
+      throw SeatsioRequest.rejection("The event already has a channel with this key or name.");
     }
     return channels;
   }
@@ -165,10 +168,10 @@ final class SeatsioChannels {
     return (config, inventory) -> {
       List<NamedChannel> channels = all(config, inventory);
       int at = indexOf(channels, key);
-      channels.set(at, described(channels.get(at), request));
-      clear(key, inventory, request.has("objects"), request.has("areaPlaces"));
+      channels.set(at, withRequestedFields(channels.get(at), request));
+      unassignAll(key, inventory, request.has("objects"), request.has("areaPlaces"));
       moveObjects(key, request, inventory, true);
-      return config.withChannels(distinct(channels));
+      return config.withChannels(requireDistinct(channels));
     };
   }
 
@@ -176,12 +179,12 @@ final class SeatsioChannels {
     return (config, inventory) -> {
       List<NamedChannel> channels = all(config, inventory);
       channels.remove(indexOf(channels, key));
-      clear(key, inventory, true, true);
+      unassignAll(key, inventory, true, true);
       return config.withChannels(channels);
     };
   }
 
-  private static Edit move(String key, SeatsioRequest request, boolean into) {
+  private static Edit moveObjectsEdit(String key, SeatsioRequest request, boolean into) {
     return (config, inventory) -> {
       List<NamedChannel> channels = all(config, inventory);
       var _ = indexOf(channels, key);
@@ -193,16 +196,17 @@ final class SeatsioChannels {
   private static int indexOf(List<NamedChannel> channels, String key) {
     int at = channels.stream().map(NamedChannel::key).toList().indexOf(key);
     if (at < 0) {
-      throw Problem.of(ProblemCode.PATH_UNKNOWN, "The event has no channel " + key + ".").thrown();
+      throw Problem.of(ProblemCode.PATH_UNKNOWN, "The event has no channel " + key + ".")
+          .toException();
     }
     return at;
   }
 
-  private static void clear(
+  private static void unassignAll(
       String key, SeatsioInventory inventory, boolean objects, boolean areas) {
     for (int object = 0; object < inventory.venue.objectCount(); object++) {
       if (inventory.isArea(object) ? areas : objects) {
-        inventory.unassign(object, key);
+        inventory.removeFromChannel(object, key);
       }
     }
   }
@@ -212,9 +216,9 @@ final class SeatsioChannels {
     for (String label : request.texts("objects")) {
       int object = SeatsioInventory.indexOf(inventory.venue, label);
       if (into) {
-        inventory.assign(object, key);
+        inventory.assignToChannel(object, key);
       } else {
-        inventory.unassign(object, key);
+        inventory.removeFromChannel(object, key);
       }
     }
     request
@@ -223,9 +227,11 @@ final class SeatsioChannels {
             (label, places) -> {
               int area = SeatsioInventory.indexOf(inventory.venue, label);
               if (!inventory.isArea(area) || places > inventory.venue.object(area).capacity()) {
-                throw SeatsioRequest.refusal(label + " is not an area with " + places + " places.");
+                throw SeatsioRequest.rejection(
+                    label + " is not an area with " + places + " places.");
               }
-              inventory.allot(area, key, inventory.places(area, key) + (into ? places : -places));
+              inventory.setAllotment(
+                  area, key, inventory.allottedPlaces(area, key) + (into ? places : -places));
             });
   }
 }

@@ -71,12 +71,12 @@ final class SeatsioChartObjects {
   }
 
   /** The limits of an area that one party takes; null for other objects. */
-  @Nullable Box box(VenueObject drawn) {
+  @Nullable Box occupancyLimits(VenueObject drawn) {
     return drawn.kind() == ObjectKind.TABLE ? details.boxes.get(drawn.label()) : null;
   }
 
-  String type(VenueObject drawn) {
-    return drawn.kind() == ObjectKind.AREA || box(drawn) != null
+  String objectType(VenueObject drawn) {
+    return drawn.kind() == ObjectKind.AREA || occupancyLimits(drawn) != null
         ? "generalAdmission"
         : drawn.kind().name().toLowerCase(Locale.ROOT);
   }
@@ -101,7 +101,7 @@ final class SeatsioChartObjects {
     Set<String> seen = new HashSet<>();
     List<VenueObject> all = new ArrayList<>();
     for (int spot = 0; spot < venue.spotCount(); spot++) {
-      VenueObject drawn = venue.drawn(spot);
+      VenueObject drawn = venue.objectAtSpot(spot);
       DrawnTable table =
           drawn.kind() == ObjectKind.TABLE
               ? tables.get(drawn.label())
@@ -114,11 +114,13 @@ final class SeatsioChartObjects {
               .chairs()
               .forEach(
                   chair ->
-                      all.add(part(drawn, chair.label(), chair.category(), ObjectKind.SEAT, 1)));
+                      all.add(
+                          tableOrChair(
+                              drawn, chair.label(), chair.category(), ObjectKind.SEAT, 1)));
         }
         if (!wholeTables.equals("false")) {
           all.add(
-              part(
+              tableOrChair(
                   drawn, table.label(), table.category(), ObjectKind.TABLE, table.chairs().size()));
         }
       }
@@ -127,7 +129,7 @@ final class SeatsioChartObjects {
   }
 
   /** A table or a chair. If it is not sold itself, it takes the position of the object that is. */
-  private VenueObject part(
+  private VenueObject tableOrChair(
       VenueObject sold, String label, String category, ObjectKind kind, int capacity) {
     int object = venue.indexOf(label);
     int own = venue.categoryIndexOf(category);
@@ -145,39 +147,40 @@ final class SeatsioChartObjects {
             capacity);
   }
 
-  JsonObject of(VenueObject drawn) {
+  JsonObject toJson(VenueObject drawn) {
     int object = venue.indexOf(drawn.label());
     Category category = category(drawn);
     Section section = section(drawn);
     JsonObject info =
-        names(drawn, object, section)
+        labelsAndIds(drawn, object, section)
             .put("label", drawn.label())
-            .put("objectType", type(drawn))
+            .put("objectType", objectType(drawn))
             .put("categoryKey", category.key())
             .put("categoryLabel", category.label())
             .put("distanceToFocalPoint", drawn.distance() / 10.0);
-    SeatsioRequest.put(info, "section", section.label());
-    SeatsioRequest.put(info, "entrance", section.entrance());
-    SeatsioRequest.put(info, "zone", section.zone());
+    SeatsioRequest.putIfPresent(info, "section", section.label());
+    SeatsioRequest.putIfPresent(info, "entrance", section.entrance());
+    SeatsioRequest.putIfPresent(info, "zone", section.zone());
     Storey floor =
         details.objectFloors.getOrDefault(
             drawn.label(), details.sectionFloors.get(section.label()));
     if (floor != null) {
       info.put("floor", JsonObject.of("name", floor.name(), "displayName", floor.displayName()));
     }
-    Box box = box(drawn);
+    Box box = occupancyLimits(drawn);
     if (box != null) {
-      return area(info, drawn, true, box.minOccupancy()).put("maxOccupancy", box.maxOccupancy());
+      return addAreaFields(info, drawn, true, box.minOccupancy())
+          .put("maxOccupancy", box.maxOccupancy());
     }
     return switch (drawn.kind()) {
-      case SEAT -> seat(info, drawn, object);
-      case AREA -> area(info, drawn, false, 1);
+      case SEAT -> addSeatFields(info, drawn, object);
+      case AREA -> addAreaFields(info, drawn, false, 1);
       case TABLE -> info.put("numSeats", drawn.capacity()).put("bookAsAWhole", object >= 0);
       case BOOTH -> info;
     };
   }
 
-  private static JsonObject area(
+  private static JsonObject addAreaFields(
       JsonObject info, VenueObject drawn, boolean variable, int minOccupancy) {
     return info.put("capacity", drawn.capacity())
         .put("bookAsAWhole", variable)
@@ -188,17 +191,21 @@ final class SeatsioChartObjects {
   /**
    * @param object -1 for a table or a chair that is not for sale
    */
-  private JsonObject names(VenueObject drawn, int object, Section section) {
-    String own = without(SeatLabelRowSplitter.label(drawn), SeatLabelRowSplitter.label(section));
-    String ownId = without(drawn.label(), section.label());
+  private JsonObject labelsAndIds(VenueObject drawn, int object, Section section) {
+    String own =
+        stripPrefix(
+            SeatLabelRowSplitter.displayedLabel(drawn),
+            SeatLabelRowSplitter.displayedLabel(section));
+    String ownId = stripPrefix(drawn.label(), section.label());
     DrawnTable table =
         drawn.kind() == ObjectKind.SEAT ? details.tablesOfChairs.get(drawn.label()) : null;
     String row =
         object >= 0
             ? rows.rowOf(object)
-            : table == null ? "" : without(table.label(), section.label());
+            : table == null ? "" : stripPrefix(table.label(), section.label());
     JsonObject labels =
-        JsonObject.of("own", JsonObject.of("label", without(own, row), "type", type(drawn)));
+        JsonObject.of(
+            "own", JsonObject.of("label", stripPrefix(own, row), "type", objectType(drawn)));
     int dash =
         row.isEmpty() ? -1 : ownId.startsWith(row + "-") ? row.length() : ownId.lastIndexOf('-');
     JsonObject ids = JsonObject.of("own", ownId.substring(dash + 1));
@@ -206,25 +213,25 @@ final class SeatsioChartObjects {
       labels.put("parent", JsonObject.of("label", row, "type", table == null ? "row" : "table"));
       ids.put("parent", ownId.substring(0, dash));
     }
-    SeatsioRequest.put(labels, "section", SeatLabelRowSplitter.label(section));
-    SeatsioRequest.put(ids, "section", section.label());
+    SeatsioRequest.putIfPresent(labels, "section", SeatLabelRowSplitter.displayedLabel(section));
+    SeatsioRequest.putIfPresent(ids, "section", section.label());
     return JsonObject.of("labels", labels, "ids", ids);
   }
 
-  private static String without(String label, String beginning) {
+  private static String stripPrefix(String label, String beginning) {
     return !beginning.isEmpty() && label.startsWith(beginning + "-")
         ? label.substring(beginning.length() + 1)
         : label;
   }
 
-  private JsonObject seat(JsonObject info, VenueObject drawn, int object) {
+  private JsonObject addSeatFields(JsonObject info, VenueObject drawn, int object) {
     int spot = object < 0 ? -1 : venue.spotOf(object);
     int run = spot < 0 ? -1 : venue.runAt(spot);
     if (run >= 0 && spot > venue.runStart(run)) {
-      info.put("leftNeighbour", venue.drawn(spot - 1).label());
+      info.put("leftNeighbour", venue.objectAtSpot(spot - 1).label());
     }
     if (run >= 0 && spot + 1 < venue.runEnd(run)) {
-      info.put("rightNeighbour", venue.drawn(spot + 1).label());
+      info.put("rightNeighbour", venue.objectAtSpot(spot + 1).label());
     }
     MARKS.forEach(
         (field, mark) ->

@@ -7,7 +7,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.admin.seatsio.SeatsioEvents.Listed;
+import io.seatkeeper.server.api.admin.seatsio.SeatsioEvents.EventSummary;
 import io.seatkeeper.server.api.inventory.charts.ChartDetailsStore;
 import io.seatkeeper.server.api.inventory.charts.ChartEndpoints;
 import io.seatkeeper.server.api.inventory.charts.DraftDrawingStore;
@@ -68,11 +68,12 @@ final class SeatsioCharts {
             HttpMethod.GET,
             "charts/{chart}/categories",
             exchange ->
-                SeatsioRequest.answer(
+                SeatsioRequest.jsonResponse(
                     JsonObject.of(
                         "categories",
-                        SeatsioEvents.categories(find(exchange).venue().categories())))),
-        SeatsioRequest.route(HttpMethod.GET, "charts/{chart}/version/published", this::published),
+                        SeatsioEvents.categoriesToJson(find(exchange).venue().categories())))),
+        SeatsioRequest.route(
+            HttpMethod.GET, "charts/{chart}/version/published", this::readPublishedVersion),
         SeatsioRequest.route(
             HttpMethod.POST, "charts/{chart}/version/draft/actions/publish", this::publish));
   }
@@ -82,36 +83,39 @@ final class SeatsioCharts {
     String key = exchange.param("chart");
     ChartView chart = catalogue.read(view -> view.chart(exchange.credential().workspace(), key));
     if (chart == null) {
-      throw Problem.of(Rejection.CHART_UNKNOWN, key).thrown();
+      throw Problem.of(Rejection.CHART_UNKNOWN, key).toException();
     }
     return chart;
   }
 
   private ApiResponse list(Exchange exchange) {
     String workspace = exchange.credential().workspace();
-    List<Listed> all = events.all(workspace);
+    List<EventSummary> all = events.all(workspace);
     String filter =
-        String.join("", SeatsioRequest.query(exchange, "filter")).toLowerCase(Locale.ROOT);
+        String.join("", SeatsioRequest.queryValues(exchange, "filter")).toLowerCase(Locale.ROOT);
     // No chart has a tag here.
-    boolean tagged = !SeatsioRequest.query(exchange, "tag").isEmpty();
+    boolean tagged = !SeatsioRequest.queryValues(exchange, "tag").isEmpty();
     List<ChartView> charts =
         catalogue.read(view -> view.charts(workspace)).stream()
             .filter(
-                chart -> !tagged && chart.facts().name().toLowerCase(Locale.ROOT).contains(filter))
+                chart ->
+                    !tagged && chart.summary().name().toLowerCase(Locale.ROOT).contains(filter))
             .sorted(Comparator.comparingLong(this::id).reversed())
             .toList();
-    return SeatsioPagination.of(
+    return SeatsioPagination.pageById(
         exchange,
         charts,
         this::id,
         chart ->
-            expanded(
-                document(exchange, chart, all), chart, SeatsioRequest.query(exchange, "expand")));
+            addExpandedFields(
+                toJson(exchange, chart, all),
+                chart,
+                SeatsioRequest.queryValues(exchange, "expand")));
   }
 
   /** A chart that an earlier release stored has no id: a constant one follows from its key. */
   private long id(ChartView chart) {
-    long stored = chartDetails.of(chart.workspace(), chart.chart()).record().id();
+    long stored = chartDetails.get(chart.workspace(), chart.chart()).record().id();
     if (stored != 0) {
       return stored;
     }
@@ -121,9 +125,9 @@ final class SeatsioCharts {
 
   private ApiResponse read(Exchange exchange) {
     ChartView chart = find(exchange);
-    JsonObject document = document(exchange, chart, events.all(chart.workspace()));
-    return SeatsioRequest.answer(
-        expanded(
+    JsonObject document = toJson(exchange, chart, events.all(chart.workspace()));
+    return SeatsioRequest.jsonResponse(
+        addExpandedFields(
             document,
             chart,
             chart.venue().zones().isEmpty()
@@ -131,7 +135,8 @@ final class SeatsioCharts {
                 : List.of("venueType", "validation", "zones")));
   }
 
-  private static JsonObject expanded(JsonObject document, ChartView chart, List<String> fields) {
+  private static JsonObject addExpandedFields(
+      JsonObject document, ChartView chart, List<String> fields) {
     if (fields.contains("venueType")) {
       document.put("venueType", venueType(chart.venue()));
     }
@@ -149,8 +154,9 @@ final class SeatsioCharts {
     return document;
   }
 
-  private JsonObject document(Exchange exchange, ChartView chart, List<Listed> all) {
-    List<Listed> its = all.stream().filter(event -> event.chart().equals(chart.chart())).toList();
+  private JsonObject toJson(Exchange exchange, ChartView chart, List<EventSummary> all) {
+    List<EventSummary> its =
+        all.stream().filter(event -> event.chart().equals(chart.chart())).toList();
     JsonObject document =
         JsonObject.of(
             "id",
@@ -158,20 +164,20 @@ final class SeatsioCharts {
             "key",
             chart.chart(),
             "name",
-            chart.facts().name(),
+            chart.summary().name(),
             "status",
             its.isEmpty() ? "NOT_USED" : "PUBLISHED",
             "tags",
             JsonArray.of(),
             "archived",
             false);
-    if (SeatsioRequest.query(exchange, "expand").contains("events")) {
+    if (SeatsioRequest.queryValues(exchange, "expand").contains("events")) {
       document.put(
           "events",
           its.stream()
-              .limit(SeatsioPagination.number(exchange, "eventsLimit", Long.MAX_VALUE))
+              .limit(SeatsioPagination.queryNumber(exchange, "eventsLimit", Long.MAX_VALUE))
               .map(events::find)
-              .map(events::document)
+              .map(events::toJson)
               .toList());
     }
     return document;
@@ -186,31 +192,31 @@ final class SeatsioCharts {
         : "WITH_SECTIONS_AND_FLOORS";
   }
 
-  private ApiResponse published(Exchange exchange) {
+  private ApiResponse readPublishedVersion(Exchange exchange) {
     Venue venue = find(exchange).venue();
-    return SeatsioRequest.answer(
+    return SeatsioRequest.jsonResponse(
         JsonObject.of(
             "name",
             venue.name(),
             "venueType",
             venueType(venue),
             "categories",
-            JsonObject.of("list", SeatsioEvents.categories(venue.categories()))));
+            JsonObject.of("list", SeatsioEvents.categoriesToJson(venue.categories()))));
   }
 
   /** In Seats.io, events follow the published version of their chart. */
   private ApiResponse publish(Exchange exchange) throws InterruptedException, ExecutionException {
     ChartView chart = find(exchange);
-    if (!chartEndpoints.publish(exchange, chart.chart(), drawings)) {
-      throw SeatsioRequest.refusal(
+    if (!chartEndpoints.publishDraft(exchange, chart.chart(), drawings)) {
+      throw SeatsioRequest.rejection(
           "The chart has no draft. Draw one in the box office, or save one with PUT"
               + " /v1/charts/{chart}/drawing.");
     }
-    for (Listed event : events.all(chart.workspace())) {
+    for (EventSummary event : events.all(chart.workspace())) {
       // Archived events are over, and keep the chart that they were sold with.
       if (event.chart().equals(chart.chart()) && !event.archived()) {
         EventMetadata metadata = events.find(event);
-        eventChartUpdater.change(
+        eventChartUpdater.switchVersion(
             exchange.keys().requestKey(metadata.group(), null, metadata.number()), metadata, 0);
         var _ = configs.edit(events.find(event), SeatsioForSale::reapply);
       }

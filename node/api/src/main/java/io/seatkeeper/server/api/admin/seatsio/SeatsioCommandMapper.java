@@ -46,7 +46,7 @@ import java.util.stream.Gatherers;
  * Maps Seats.io status changes to engine commands: one per request, so that the request is atomic.
  */
 final class SeatsioCommandMapper {
-  private static final Pattern MADE_UP = Pattern.compile("o-[0-9a-f]{32}");
+  private static final Pattern GENERATED_REFERENCE = Pattern.compile("o-[0-9a-f]{32}");
 
   /** The duration of the temporary hold between finding the best places and booking them. */
   private static final long BRIDGE_MILLIS = 60_000;
@@ -62,20 +62,20 @@ final class SeatsioCommandMapper {
   }
 
   /** A note's text, and the object that is to have it. */
-  record Noted(EventMetadata event, int object, String text) {}
+  record NoteUpdate(EventMetadata event, int object, String text) {}
 
-  static boolean isMadeUp(String order) {
-    return MADE_UP.matcher(order).matches();
+  static boolean isGeneratedReference(String order) {
+    return GENERATED_REFERENCE.matcher(order).matches();
   }
 
   /** Applies the changes in order. Returns whether the request was an idempotent replay. */
-  boolean change(Exchange exchange, List<Target> targets) throws InterruptedException {
+  boolean changeStatus(Exchange exchange, List<Target> targets) throws InterruptedException {
     if (targets.isEmpty()) {
-      throw Problem.of(Rejection.NOTHING_SELECTED, "").thrown();
+      throw Problem.of(Rejection.NOTHING_SELECTED, "").toException();
     }
     EventMetadata first = targets.getFirst().event();
     SeatsioEvents.catchUp(first.shard());
-    if (targets.stream().anyMatch(target -> target.change().holds())) {
+    if (targets.stream().anyMatch(target -> target.change().isHold())) {
       return hold(exchange, targets);
     }
     RequestKey key = exchange.keys().requestKey(first.group(), null);
@@ -87,9 +87,9 @@ final class SeatsioCommandMapper {
                 target,
                 key,
                 access.computeIfAbsent(
-                    target.change(), change -> change.accessTo(eventsOf(targets))),
+                    target.change(), change -> change.channelAccessFor(eventsOf(targets))),
                 steps));
-    return send(first, key, _ -> new ChangePlaces(steps)).repeated();
+    return submit(first, key, _ -> new ChangePlaces(steps)).repeated();
   }
 
   private static List<EventMetadata> eventsOf(List<Target> targets) {
@@ -103,10 +103,10 @@ final class SeatsioCommandMapper {
     SeatsioStatusChange change = target.change();
     boolean frees = change.status().equals("free");
     if (target.isArea()) {
-      change.requirePrevious(
+      change.requirePreviousStatus(
           change.token() != null ? "held" : frees ? "booked" : "free", target.label());
-    } else if (frees && change.token() == null && !change.opens(now.channel())) {
-      throw Problem.of(Rejection.CHANNEL_NOT_ALLOWED, target.label()).thrown();
+    } else if (frees && change.token() == null && !change.allowsChannel(now.channel())) {
+      throw Problem.of(Rejection.CHANNEL_NOT_ALLOWED, target.label()).toException();
     }
   }
 
@@ -126,7 +126,7 @@ final class SeatsioCommandMapper {
     // An area counts its places, and knows no other status than booked.
     String status = target.isArea() && !change.status().equals("free") ? "booked" : change.status();
     String note =
-        note(
+        encodeNote(
             target,
             now,
             status,
@@ -134,7 +134,7 @@ final class SeatsioCommandMapper {
             fits && status.equals("booked") && !target.isArea() ? "" : change.orderId());
     Map<String, Integer> owners =
         target.isArea() && status.equals("free") && change.token() == null
-            ? owners(target, now, order, steps)
+            ? releasesByOrder(target, now, order, steps)
             : Map.of(order, target.quantity());
     owners.forEach(
         (owner, quantity) ->
@@ -156,18 +156,18 @@ final class SeatsioCommandMapper {
    * In Seats.io an area's places have no owners, so the order's are released first, then any
    * others.
    */
-  private static Map<String, Integer> owners(
+  private static Map<String, Integer> releasesByOrder(
       Target target, SeatsioObjectState area, String order, List<ObjectStatusStep> before) {
     Map<String, Integer> booked = new LinkedHashMap<>(Map.of(order, 0));
     area.shares().stream()
-        .filter(share -> target.change().opens(share.channel()))
+        .filter(share -> target.change().allowsChannel(share.channel()))
         .forEach(share -> booked.merge(share.order(), share.quantity(), Integer::sum));
     before.stream()
         .filter(
             step ->
                 step.event() == target.event().number()
                     && step.object() == target.object()
-                    && step.frees()
+                    && step.isRelease()
                     && step.token() == 0)
         .forEach(step -> booked.merge(step.order(), -step.quantity(), Integer::sum));
     Map<String, Integer> owners = new LinkedHashMap<>();
@@ -180,8 +180,9 @@ final class SeatsioCommandMapper {
       }
     }
     if (left > 0
-        && area.shares().stream().anyMatch(share -> !target.change().opens(share.channel()))) {
-      throw Problem.of(Rejection.CHANNEL_NOT_ALLOWED, target.label()).thrown();
+        && area.shares().stream()
+            .anyMatch(share -> !target.change().allowsChannel(share.channel()))) {
+      throw Problem.of(Rejection.CHANNEL_NOT_ALLOWED, target.label()).toException();
     }
     if (left > 0) {
       // The engine refuses this, unless it remembers the request.
@@ -190,17 +191,19 @@ final class SeatsioCommandMapper {
     return owners;
   }
 
-  private static String note(
+  private static String encodeNote(
       Target target, SeatsioObjectState now, String status, String order, String orderId) {
     SeatsioStatusChange change = target.change();
     JsonObject extraData =
         target.extraData() == null && change.keepsExtraData()
             ? now.note(target.event().venue()).extraData()
             : target.extraData();
-    HoldToken token = change.holds() && !target.isArea() ? change.token() : null;
+    HoldToken token = change.isHold() && !target.isArea() ? change.token() : null;
     String text =
         new SeatsioObjectNote(
-                target.isArea() ? "" : SeatsioObjectNote.about(status, change.tokenNumber(), order),
+                target.isArea()
+                    ? ""
+                    : SeatsioObjectNote.stateKey(status, change.tokenNumber(), order),
                 orderId,
                 target.ticketType(),
                 extraData,
@@ -208,9 +211,9 @@ final class SeatsioCommandMapper {
                     ? List.of()
                     : List.of(token.lease().deadlineLogMillis(), token.holdMillis()),
                 target.party())
-            .text();
+            .encode();
     if (text.getBytes(UTF_8).length > Limits.EXTRA_DATA_BYTES) {
-      throw Problem.of(Rejection.EXTRA_DATA_TOO_LONG, target.label()).thrown();
+      throw Problem.of(Rejection.EXTRA_DATA_TOO_LONG, target.label()).toException();
     }
     return text;
   }
@@ -221,19 +224,19 @@ final class SeatsioCommandMapper {
     RequestKey key = exchange.keys().requestKey(first.group(), null);
     boolean repeated = first.shard().read(view -> view.outcomeOf(key)) != null;
     Map<Integer, Map<Integer, Integer>> wanted = new LinkedHashMap<>();
-    List<Noted> notes = new ArrayList<>();
+    List<NoteUpdate> notes = new ArrayList<>();
     for (Target target : targets) {
       SeatsioStatusChange its = target.change();
-      if (!its.holds()
+      if (!its.isHold()
           || its.tokenNumber() != change.tokenNumber()
           || !its.access().equals(change.access())) {
-        throw SeatsioRequest.refusal(
+        throw SeatsioRequest.rejection(
             "A batch that holds objects must contain only holds, with one token and the same"
                 + " channels. Send the rest in another request.");
       }
       SeatsioObjectState now = SeatsioObjectState.of(target.event(), target.object());
       if (!repeated) {
-        its.requirePrevious(target.isArea() ? "free" : now.status(), target.label());
+        its.requirePreviousStatus(target.isArea() ? "free" : now.status(), target.label());
       }
       notes.add(heldNote(target, now));
       if (now.token() != change.tokenNumber()) {
@@ -246,18 +249,20 @@ final class SeatsioCommandMapper {
         wanted.entrySet().stream().map(each -> selection(each.getKey(), each.getValue())).toList();
     HoldToken token = Objects.requireNonNull(change.token());
     if (!selections.isEmpty()) {
-      ChannelAccess access = change.accessTo(eventsOf(targets));
+      ChannelAccess access = change.channelAccessFor(eventsOf(targets));
       repeated =
-          send(first, key, at -> new HoldObjects(lease(at.shard(), token), selections, access))
+          submit(first, key, at -> new HoldObjects(leaseOn(at.shard(), token), selections, access))
               .repeated();
     }
-    keepOnHeld(exchange, notes);
+    storeNotesAfterHold(exchange, notes);
     return repeated;
   }
 
-  private static Noted heldNote(Target target, SeatsioObjectState now) {
-    return new Noted(
-        target.event(), target.object(), note(target, now, "held", "", target.change().orderId()));
+  private static NoteUpdate heldNote(Target target, SeatsioObjectState now) {
+    return new NoteUpdate(
+        target.event(),
+        target.object(),
+        encodeNote(target, now, "held", "", target.change().orderId()));
   }
 
   private static Selection selection(int event, Map<Integer, Integer> quantities) {
@@ -268,7 +273,7 @@ final class SeatsioCommandMapper {
   }
 
   /** Writes notes on objects, with one command for each 100 of an event. */
-  void keep(Exchange exchange, List<Noted> notes) throws InterruptedException {
+  void storeNotes(Exchange exchange, List<NoteUpdate> notes) throws InterruptedException {
     Map<EventMetadata, Map<Integer, ObjectUpdate>> updates = new LinkedHashMap<>();
     notes.forEach(
         note ->
@@ -282,7 +287,7 @@ final class SeatsioCommandMapper {
           each.getValue().values().stream()
               .gather(Gatherers.windowFixed(Limits.OBJECTS_PER_COMMAND))
               .toList()) {
-        send(
+        submit(
             each.getKey(),
             exchange.keys().requestKey(each.getKey().group(), null, part++),
             at -> new UpdateObjects(at.number(), some));
@@ -291,16 +296,17 @@ final class SeatsioCommandMapper {
   }
 
   /** The places are already held, so a failure must not make the client retry and hold twice. */
-  private void keepOnHeld(Exchange exchange, List<Noted> notes) throws InterruptedException {
+  private void storeNotesAfterHold(Exchange exchange, List<NoteUpdate> notes)
+      throws InterruptedException {
     try {
-      keep(exchange, notes);
+      storeNotes(exchange, notes);
     } catch (ProblemException refused) {
       throw refused.problem().status() == 503
           ? Problem.of(
                   ProblemCode.OUTCOME_UNKNOWN,
                   "The objects are held, but their extra data may not have been saved. Read them"
                       + " again.")
-              .thrown()
+              .toException()
           : refused;
     }
   }
@@ -308,32 +314,32 @@ final class SeatsioCommandMapper {
   /**
    * Gives the best places a status. They are held first, so that nobody else takes them meanwhile.
    */
-  List<Target> changeBest(
+  List<Target> changeBestAvailable(
       Exchange exchange,
       EventMetadata event,
       SeatsioStatusChange change,
       SeatsioBestAvailable available)
       throws InterruptedException {
-    change.requirePrevious("free", "the best available objects");
+    change.requirePreviousStatus("free", "the best available objects");
     RequestKey key = exchange.keys().requestKey(event.group(), null, 1);
     HoldToken token =
-        change.holds()
+        change.isHold()
             ? Objects.requireNonNull(change.token())
             : exchange
                 .credential()
                 .tokens()
-                .again(key.identityLow() | 1, tokenLeaseConverter.nowMillis(), BRIDGE_MILLIS, "");
-    Selection found = holdBest(exchange, event, token, change, available);
-    List<Target> targets = available.targets(event, found, change.heldBy(token));
+                .reissue(key.identityLow() | 1, tokenLeaseConverter.nowMillis(), BRIDGE_MILLIS, "");
+    Selection found = holdBestAvailable(exchange, event, token, change, available);
+    List<Target> targets = available.toTargets(event, found, change.withHoldToken(token));
     try {
-      if (change.holds()) {
-        keepOnHeld(
+      if (change.isHold()) {
+        storeNotesAfterHold(
             exchange,
             targets.stream()
                 .map(target -> heldNote(target, SeatsioObjectState.of(event, target.object())))
                 .toList());
       } else {
-        change(exchange, targets);
+        changeStatus(exchange, targets);
       }
       return targets;
     } catch (ProblemException refused) {
@@ -352,7 +358,7 @@ final class SeatsioCommandMapper {
     }
   }
 
-  private Selection holdBest(
+  private Selection holdBestAvailable(
       Exchange exchange,
       EventMetadata event,
       HoldToken token,
@@ -364,12 +370,12 @@ final class SeatsioCommandMapper {
     for (String section : sections) {
       try {
         Reply reply =
-            send(
+            submit(
                 event,
                 key,
                 at ->
                     new HoldBestAvailable(
-                        lease(at.shard(), token),
+                        leaseOn(at.shard(), token),
                         at.number(),
                         available.number(),
                         available.categories(),
@@ -379,7 +385,7 @@ final class SeatsioCommandMapper {
                         true,
                         true,
                         true,
-                        change.accessTo(List.of(event))));
+                        change.channelAccessFor(List.of(event))));
         return ((ObjectsHeld) reply.outcome()).selections().getFirst();
       } catch (ProblemException refused) {
         if (!refused.problem().is(Rejection.NO_BEST_AVAILABLE)) {
@@ -387,19 +393,20 @@ final class SeatsioCommandMapper {
         }
       }
     }
-    throw Problem.of(Rejection.NO_BEST_AVAILABLE, "").thrown();
+    throw Problem.of(Rejection.NO_BEST_AVAILABLE, "").toException();
   }
 
   /** A token that another shard has registered may not have arrived at this node yet. */
-  private TokenLease lease(Shard shard, HoldToken token) {
+  private TokenLease leaseOn(Shard shard, HoldToken token) {
     if (token.lease().deadlineLogMillis() == 0
         && shard.read(view -> view.token(token.lease().token())) == null) {
-      tokenLeaseConverter.shards().ofEvents().forEach(SeatsioEvents::catchUp);
+      tokenLeaseConverter.shards().eventShards().forEach(SeatsioEvents::catchUp);
     }
-    return tokenLeaseConverter.in(shard, token);
+    return tokenLeaseConverter.toLease(shard, token);
   }
 
-  private Reply send(EventMetadata event, RequestKey key, Function<EventMetadata, Command> command)
+  private Reply submit(
+      EventMetadata event, RequestKey key, Function<EventMetadata, Command> command)
       throws InterruptedException {
     return dispatcher.submit(event, at -> new Request(command.apply(at), key));
   }

@@ -55,14 +55,14 @@ public final class SeatsioConfigStore {
     this.documents = stores.of(KIND);
   }
 
-  SeatsioEventConfig of(EventMetadata event) {
-    return documents.of(event.workspace(), event.key()).record();
+  SeatsioEventConfig get(EventMetadata event) {
+    return documents.get(event.workspace(), event.key()).record();
   }
 
   /** Rejects an edit that cannot be applied, and changes nothing. */
-  static void check(Edit edit, SeatsioEventConfig config, SeatsioInventory inventory) {
+  static void validateEdit(Edit edit, SeatsioEventConfig config, SeatsioInventory inventory) {
     var _ = edit.apply(config, inventory);
-    var _ = inventory.updates();
+    var _ = inventory.pendingUpdates();
   }
 
   /** The engine changes 100 objects per command, so a larger edit is not atomic. */
@@ -71,11 +71,12 @@ public final class SeatsioConfigStore {
     lock.lockInterruptibly();
     boolean begun = false;
     try {
-      DocumentStore.Kept<SeatsioEventConfig> kept = documents.of(event.workspace(), event.key());
+      DocumentStore.Versioned<SeatsioEventConfig> kept =
+          documents.get(event.workspace(), event.key());
       SeatsioInventory inventory = SeatsioInventory.of(event);
       SeatsioEventConfig next = edit.apply(kept.record(), inventory);
       for (List<ObjectUpdate> some :
-          inventory.updates().stream()
+          inventory.pendingUpdates().stream()
               .gather(Gatherers.windowFixed(Limits.OBJECTS_PER_COMMAND))
               .toList()) {
         dispatcher.submit(event, Request.unkeyed(new UpdateObjects(event.number(), some)));
@@ -92,7 +93,7 @@ public final class SeatsioConfigStore {
                   ProblemCode.OUTCOME_UNKNOWN,
                   "The change was applied only in part. Retrieve the event, and send what is"
                       + " missing.")
-              .thrown()
+              .toException()
           : refused;
     } finally {
       lock.unlock();

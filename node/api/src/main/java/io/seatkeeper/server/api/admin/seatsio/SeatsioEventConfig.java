@@ -108,19 +108,19 @@ record SeatsioEventConfig(
 
   private void checkCategories(Venue venue) {
     if (categories.size() > Limits.CHART_CATEGORIES) {
-      throw SeatsioRequest.refusal(
+      throw SeatsioRequest.rejection(
           "An event can have at most " + Limits.CHART_CATEGORIES + " categories.");
     }
     Set<String> keys = new HashSet<>();
     for (Category category : allCategories(venue)) {
       if (category.key().isEmpty() || !keys.add(category.key())) {
-        throw SeatsioRequest.refusal(
+        throw SeatsioRequest.rejection(
             "Each category needs a key that neither the chart nor the event has yet.");
       }
     }
     for (String key : objectCategories.values()) {
       if (!keys.contains(key)) {
-        throw SeatsioRequest.refusal(
+        throw SeatsioRequest.rejection(
             "objectCategories uses the category " + key + ", which the event does not have.");
       }
     }

@@ -49,7 +49,7 @@ final class SeatsioEventEndpoints {
           Limits.OBJECTS_PER_TOKEN,
           EventSettings.DEFAULT.maxHoldMillis(),
           Limits.EXTENSIONS,
-          SeatsioHoldTokens.LONGEST.toMillis());
+          SeatsioHoldTokens.MAX_LIFETIME.toMillis());
 
   private final ShardRouter shards;
   private final SetupListener setups;
@@ -87,22 +87,23 @@ final class SeatsioEventEndpoints {
             HttpMethod.GET,
             "events",
             exchange ->
-                SeatsioPagination.of(
+                SeatsioPagination.pageById(
                     exchange,
                     events.all(exchange.credential().workspace()),
-                    SeatsioEvents.Listed::number,
-                    event -> events.document(events.find(event)))),
+                    SeatsioEvents.EventSummary::number,
+                    event -> events.toJson(events.find(event)))),
         SeatsioRequest.route(
             HttpMethod.GET,
             "events/{event}",
-            exchange -> SeatsioRequest.answer(events.document(events.latestWithConfig(exchange)))),
+            exchange ->
+                SeatsioRequest.jsonResponse(events.toJson(events.findFreshWithConfig(exchange)))),
         SeatsioRequest.route(HttpMethod.POST, "events/{event}", this::update),
         SeatsioRequest.route(HttpMethod.DELETE, "events/{event}", this::delete));
   }
 
   private ApiResponse createOne(Exchange exchange) throws IOException, InterruptedException {
     SeatsioRequest request = SeatsioRequest.of(exchange);
-    return SeatsioRequest.answer(
+    return SeatsioRequest.jsonResponse(
         create(exchange, request.text("chartKey"), List.of(request)).getJsonObject(0));
   }
 
@@ -110,9 +111,9 @@ final class SeatsioEventEndpoints {
     SeatsioRequest request = SeatsioRequest.of(exchange);
     List<SeatsioRequest> wanted = request.objects("events");
     if (wanted.isEmpty() || wanted.size() > MAX_AT_ONCE) {
-      throw SeatsioRequest.refusal("Provide 1 to " + MAX_AT_ONCE + " events.");
+      throw SeatsioRequest.rejection("Provide 1 to " + MAX_AT_ONCE + " events.");
     }
-    return SeatsioRequest.answer(
+    return SeatsioRequest.jsonResponse(
         JsonObject.of("events", create(exchange, request.text("chartKey"), wanted)));
   }
 
@@ -123,7 +124,7 @@ final class SeatsioEventEndpoints {
     events.catchUpAll();
     ChartView drawn = shards.catalogue().read(view -> view.chart(workspace, chart));
     if (drawn == null) {
-      throw Problem.of(Rejection.CHART_UNKNOWN, chart).thrown();
+      throw Problem.of(Rejection.CHART_UNKNOWN, chart).toException();
     }
     List<Outer> outers = new ArrayList<>();
     for (SeatsioRequest request : wanted) {
@@ -132,19 +133,19 @@ final class SeatsioEventEndpoints {
       Outer outer =
           new Outer(
               given.isEmpty() ? new UUID(key.identityHigh(), key.identityLow()).toString() : given,
-              date(request),
+              parseDate(request),
               request.text("name").isEmpty());
-      EventMetadata there = events.known(workspace, outer.key());
+      EventMetadata there = events.findOrNull(workspace, outer.key());
       if (there != null && there.shard().read(view -> view.outcomeOf(key)) == null) {
-        throw Problem.of(Rejection.EVENT_EXISTS, outer.key()).thrown();
+        throw Problem.of(Rejection.EVENT_EXISTS, outer.key()).toException();
       }
       if (outers.stream().anyMatch(other -> other.key().equals(outer.key()))) {
-        throw SeatsioRequest.refusal("Duplicate event keys are not allowed");
+        throw SeatsioRequest.rejection("Duplicate event keys are not allowed");
       }
       requireSupported(request);
-      if (isConfigured(request)) {
-        SeatsioConfigStore.check(
-            configured(request),
+      if (hasConfigFields(request)) {
+        SeatsioConfigStore.validateEdit(
+            configEdit(request),
             SeatsioEventConfig.NONE,
             new SeatsioInventory(drawn.venue(), null));
       }
@@ -156,11 +157,11 @@ final class SeatsioEventEndpoints {
       String name = request.text("name");
       RequestKey key = exchange.keys().requestKey(workspace, null, made.size());
       EventMetadata event =
-          dispatcher.whileMoving(() -> create(workspace, chart, outer, name, key));
-      if (isConfigured(request)) {
-        var _ = configs.edit(event, configured(request));
+          dispatcher.retryWhileMoving(() -> create(workspace, chart, outer, name, key));
+      if (hasConfigFields(request)) {
+        var _ = configs.edit(event, configEdit(request));
       }
-      made.add(events.document(event));
+      made.add(events.toJson(event));
     }
     return made;
   }
@@ -168,9 +169,10 @@ final class SeatsioEventEndpoints {
   private EventMetadata create(
       String workspace, String chart, Outer outer, String name, RequestKey key)
       throws InterruptedException {
-    String inner = SeatsioEvents.inner(workspace, outer.key());
-    EventShardAssigner.Place place = assigner.prepare(workspace, inner, chart, 0);
-    events.keep(workspace, inner, outer);
+    String inner = SeatsioEvents.nativeKey(workspace, outer.key());
+    EventShardAssigner.EventPlacement place =
+        assigner.assignAndProvision(workspace, inner, chart, 0);
+    events.storeAttributes(workspace, inner, outer);
     CreateEvent command =
         new CreateEvent(
             workspace,
@@ -180,26 +182,26 @@ final class SeatsioEventEndpoints {
             place.chartVersion(),
             SETTINGS);
     Reply reply = dispatcher.submit(place.shard(), new Request(command, key));
-    setups.carriedOut(command);
+    setups.onApplied(command);
     EventMetadata metadata = eventDirectory.find(WorkspaceScope.of(workspace), inner);
     if (!reply.repeated()) {
-      documents.makeWay(metadata);
+      documents.clearReusedKey(metadata);
     }
     return metadata;
   }
 
-  private static boolean isConfigured(SeatsioRequest request) {
+  private static boolean hasConfigFields(SeatsioRequest request) {
     return Stream.of("channels", "forSaleConfig", "categories", "objectCategories")
         .anyMatch(request.json()::containsKey);
   }
 
-  private static SeatsioConfigStore.Edit configured(SeatsioRequest request) {
+  private static SeatsioConfigStore.Edit configEdit(SeatsioRequest request) {
     return (before, inventory) -> {
       SeatsioEventConfig config = before.withCategories(request, inventory.venue);
       JsonObject forSale = request.object("forSaleConfig");
       if (forSale != null) {
         SeatsioRequest listed = new SeatsioRequest(forSale);
-        config = config.withForSale(SeatsioForSale.read(listed, listed.flag("forSale")));
+        config = config.withForSale(SeatsioForSale.parseConfig(listed, listed.flag("forSale")));
       }
       config = SeatsioForSale.reapply(config, inventory);
       return request.has("channels")
@@ -209,71 +211,72 @@ final class SeatsioEventEndpoints {
   }
 
   private static void requireSupported(SeatsioRequest request) {
-    request.refuse("It has no seasons.", "isInThePast", "forSalePropagated");
+    request.rejectUnsupported("It has no seasons.", "isInThePast", "forSalePropagated");
     JsonObject tables = request.object("tableBookingConfig");
     if (tables != null && !"INHERIT".equals(tables.getValue("mode"))) {
-      request.refuse(
+      request.rejectUnsupported(
           "The chart defines how tables are sold: import another one for this event.",
           "tableBookingConfig");
     }
     if (Math.max(request.text("eventKey").length(), request.text("name").length())
         > KEY_CHARACTERS) {
-      throw SeatsioRequest.refusal(
+      throw SeatsioRequest.rejection(
           "An event's key and name can have at most " + KEY_CHARACTERS + " characters.");
     }
   }
 
-  private static String date(SeatsioRequest request) {
+  private static String parseDate(SeatsioRequest request) {
     try {
       return request.has("date") ? LocalDate.parse(request.text("date")).toString() : "";
     } catch (DateTimeException _) {
-      throw SeatsioRequest.refusal("The date must be in the format 2027-03-05.");
+      throw SeatsioRequest.rejection("The date must be in the format 2027-03-05.");
     }
   }
 
   private ApiResponse update(Exchange exchange) throws IOException, InterruptedException {
     SeatsioRequest request = SeatsioRequest.of(exchange);
-    EventMetadata metadata = events.latestWithConfig(exchange);
-    Outer outer = events.outer(metadata);
+    EventMetadata metadata = events.findFreshWithConfig(exchange);
+    Outer outer = events.attributesOf(metadata);
     requireSupported(request);
     if (request.has("eventKey") && !request.text("eventKey").equals(outer.key())) {
-      throw SeatsioRequest.refusal(
+      throw SeatsioRequest.rejection(
           "An event's key cannot be changed, because tickets and links contain it. Change its name"
               + " instead.");
     }
     Outer next =
         new Outer(
             outer.key(),
-            request.has("date") ? date(request) : outer.date(),
+            request.has("date") ? parseDate(request) : outer.date(),
             outer.unnamed() && !request.has("name"));
     if (!PromoCodeStore.pricesOf(metadata).isFree()) {
-      request.refuse(
+      request.rejectUnsupported(
           "The event has prices, which follow the chart's categories: change those in the chart"
               + " editor.",
           "objectCategories");
     }
-    if (isConfigured(request)) {
-      var _ = configs.edit(metadata, configured(request));
+    if (hasConfigFields(request)) {
+      var _ = configs.edit(metadata, configEdit(request));
     }
     if (!next.equals(outer)) {
-      events.keep(metadata.workspace(), metadata.key(), next);
+      events.storeAttributes(metadata.workspace(), metadata.key(), next);
     }
     if (request.has("name")) {
-      send(metadata, new UpdateEvent(metadata.number(), request.text("name"), SettingsChange.NONE));
+      submit(
+          metadata, new UpdateEvent(metadata.number(), request.text("name"), SettingsChange.NONE));
     }
     return ApiResponse.empty(204);
   }
 
   /** Seats.io deletes an event despite its bookings. Here it can be restored for a month. */
   private ApiResponse delete(Exchange exchange) throws InterruptedException {
-    EventMetadata metadata = events.latest(exchange);
-    documents.requireDone(metadata);
+    EventMetadata metadata = events.findFresh(exchange);
+    documents.requireDeletable(metadata);
     new EventDeleter(dispatcher).delete(metadata, false);
-    documents.leave(metadata);
+    documents.releaseKey(metadata);
     return ApiResponse.empty(204);
   }
 
-  private void send(EventMetadata metadata, Command command) throws InterruptedException {
+  private void submit(EventMetadata metadata, Command command) throws InterruptedException {
     dispatcher.submit(metadata, Request.unkeyed(command));
   }
 }

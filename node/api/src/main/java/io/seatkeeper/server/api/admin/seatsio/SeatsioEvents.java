@@ -77,7 +77,7 @@ public final class SeatsioEvents {
   private final DocumentStore<Outer> documents;
   private final SeatsioConfigStore configs;
   private final ChartDetailsStore details;
-  private final Map<String, Indexed> indexed = new ConcurrentHashMap<>();
+  private final Map<String, CachedDetails> detailsCache = new ConcurrentHashMap<>();
 
   /**
    * The event attributes that only Seats.io's clients use.
@@ -88,7 +88,7 @@ public final class SeatsioEvents {
   @Json
   record Outer(String key, String date, boolean unnamed) {}
 
-  private record Indexed(long revision, SeatsioChartObjects.Details details) {}
+  private record CachedDetails(long revision, SeatsioChartObjects.Details details) {}
 
   SeatsioEvents(
       ShardRouter shards,
@@ -103,7 +103,7 @@ public final class SeatsioEvents {
     this.documents = stores.of(KIND);
   }
 
-  static String inner(String workspace, String outer) {
+  static String nativeKey(String workspace, String outer) {
     if (PLAIN.matcher(outer).matches()) {
       return workspace + "." + outer;
     }
@@ -131,27 +131,27 @@ public final class SeatsioEvents {
    */
   EventMetadata find(Exchange exchange, String outer) {
     String workspace = exchange.credential().workspace();
-    EventMetadata found = known(workspace, outer);
+    EventMetadata found = findOrNull(workspace, outer);
     if (found == null) {
       catchUpAll();
-      found = known(workspace, outer);
+      found = findOrNull(workspace, outer);
     }
     if (found == null) {
-      throw Problem.of(Rejection.EVENT_UNKNOWN, outer).thrown();
+      throw Problem.of(Rejection.EVENT_UNKNOWN, outer).toException();
     }
     return found;
   }
 
   /** Finds the path's event, and catches up with its shard's leader. */
-  EventMetadata latest(Exchange exchange) {
+  EventMetadata findFresh(Exchange exchange) {
     EventMetadata metadata = find(exchange, exchange.param("event"));
     catchUp(metadata.shard());
     return metadata;
   }
 
-  /** Like {@link #latest}, and also catches up with the event's configuration. */
-  EventMetadata latestWithConfig(Exchange exchange) {
-    EventMetadata event = latest(exchange);
+  /** Like {@link #findFresh}, and also catches up with the event's configuration. */
+  EventMetadata findFreshWithConfig(Exchange exchange) {
+    EventMetadata event = findFresh(exchange);
     if (!event.shard().equals(shards.catalogue())) {
       catchUp(shards.catalogue());
     }
@@ -162,54 +162,58 @@ public final class SeatsioEvents {
     shards.shards().forEach(SeatsioEvents::catchUp);
   }
 
-  SeatsioChartObjects.Details details(String workspace, String chart) {
-    DocumentStore.Kept<ChartDetails> kept = details.of(workspace, chart);
-    if (indexed.size() > MAX_INDEXED) {
-      indexed.clear();
+  SeatsioChartObjects.Details chartDetails(String workspace, String chart) {
+    DocumentStore.Versioned<ChartDetails> kept = details.get(workspace, chart);
+    if (detailsCache.size() > MAX_INDEXED) {
+      detailsCache.clear();
     }
-    return indexed.compute(
+    return detailsCache.compute(
             workspace + "/" + chart,
             (_, known) ->
                 known != null && known.revision == kept.revision()
                     ? known
-                    : new Indexed(kept.revision(), new SeatsioChartObjects.Details(kept.record())))
+                    : new CachedDetails(
+                        kept.revision(), new SeatsioChartObjects.Details(kept.record())))
         .details;
   }
 
-  SeatsioChartObjects objects(EventMetadata event) {
+  SeatsioChartObjects chartObjects(EventMetadata event) {
     return new SeatsioChartObjects(
-        event.venue(), details(event.workspace(), event.chart()), configs.of(event));
+        event.venue(), chartDetails(event.workspace(), event.chart()), configs.get(event));
   }
 
   /**
-   * @param asking the token of the request; null for none
+   * @param requestToken the token of the request; null for none
    */
-  SeatsioObjectMapper mapper(Exchange exchange, EventMetadata event, @Nullable HoldToken asking) {
-    return new SeatsioObjectMapper(objects(event), exchange.credential().tokens(), asking);
+  SeatsioObjectMapper objectMapper(
+      Exchange exchange, EventMetadata event, @Nullable HoldToken requestToken) {
+    return new SeatsioObjectMapper(
+        chartObjects(event), exchange.credential().tokens(), requestToken);
   }
 
-  @Nullable EventMetadata known(String workspace, String outer) {
+  @Nullable EventMetadata findOrNull(String workspace, String outer) {
     EventMetadata found =
-        first(
+        findFirstByKeys(
             workspace,
-            Stream.of(inner(workspace, outer), outer, inner(workspace, decodedOnceMore(outer))));
+            Stream.of(
+                nativeKey(workspace, outer), outer, nativeKey(workspace, decodedOnceMore(outer))));
     if (found != null) {
       return found;
     }
     // Events from the test workspace keep its name in their keys.
-    return first(
+    return findFirstByKeys(
         workspace,
         shards.catalogue().read(ShardView::workspaces).stream()
-            .map(other -> inner(other.workspace(), outer))
-            .filter(key -> documents.of(workspace, key).record().key.equals(outer)));
+            .map(other -> nativeKey(other.workspace(), outer))
+            .filter(key -> documents.get(workspace, key).record().key.equals(outer)));
   }
 
-  private @Nullable EventMetadata first(String workspace, Stream<String> keys) {
+  private @Nullable EventMetadata findFirstByKeys(String workspace, Stream<String> keys) {
     WorkspaceScope scope = WorkspaceScope.of(workspace);
     return keys.filter(
             key ->
-                shards.ofEvents().stream()
-                    .anyMatch(shard -> shard.read(view -> scope.event(view, key) != null)))
+                shards.eventShards().stream()
+                    .anyMatch(shard -> shard.read(view -> scope.findEvent(view, key) != null)))
         .map(key -> events.find(scope, key))
         .findFirst()
         .orElse(null);
@@ -225,40 +229,40 @@ public final class SeatsioEvents {
   }
 
   /** An event in a list. Listing opens no archive. */
-  record Listed(int number, String workspace, String key, String chart, boolean archived) {
-    static Listed of(EventView event) {
-      return new Listed(
+  record EventSummary(int number, String workspace, String key, String chart, boolean archived) {
+    static EventSummary of(EventView event) {
+      return new EventSummary(
           event.event(), event.workspace(), event.key(), event.chart(), event.archived());
     }
   }
 
   /** The events of a workspace, the newest first. */
-  List<Listed> all(String workspace) {
+  List<EventSummary> all(String workspace) {
     catchUpAll();
     // A moving event is on two shards for a moment.
-    SortedMap<Integer, Listed> all = new TreeMap<>(Comparator.reverseOrder());
-    for (Shard shard : shards.ofEvents()) {
+    SortedMap<Integer, EventSummary> all = new TreeMap<>(Comparator.reverseOrder());
+    for (Shard shard : shards.eventShards()) {
       shard
-          .read(view -> view.events(workspace).stream().map(Listed::of).toList())
+          .read(view -> view.events(workspace).stream().map(EventSummary::of).toList())
           .forEach(event -> all.put(event.number, event));
     }
     return List.copyOf(all.values());
   }
 
-  EventMetadata find(Listed event) {
+  EventMetadata find(EventSummary event) {
     return events.find(WorkspaceScope.of(event.workspace), event.key);
   }
 
-  Outer outer(EventMetadata metadata) {
-    Outer kept = documents.of(metadata.workspace(), metadata.key()).record();
+  Outer attributesOf(EventMetadata metadata) {
+    Outer kept = documents.get(metadata.workspace(), metadata.key()).record();
     return kept.key.isEmpty() ? new Outer(metadata.key(), "", false) : kept;
   }
 
-  void keep(String workspace, String inner, Outer outer) throws InterruptedException {
+  void storeAttributes(String workspace, String inner, Outer outer) throws InterruptedException {
     documents.store(workspace, inner, PaperCommand.ANY_REVISION, outer);
   }
 
-  static <T> T read(EventMetadata metadata, BiFunction<ShardView, EventView, T> reader) {
+  static <T> T readState(EventMetadata metadata, BiFunction<ShardView, EventView, T> reader) {
     Optional<T> read =
         metadata
             .shard()
@@ -266,14 +270,15 @@ public final class SeatsioEvents {
                 view ->
                     Optional.ofNullable(view.event(metadata.number()))
                         .map(seen -> reader.apply(view, seen)));
-    return read.orElseThrow(() -> Problem.of(Rejection.GROUP_MOVED, metadata.group()).thrown());
+    return read.orElseThrow(
+        () -> Problem.of(Rejection.GROUP_MOVED, metadata.group()).toException());
   }
 
   /** An event in the Seats.io format, plus the native key that the seat map needs. */
-  JsonObject document(EventMetadata metadata) {
-    Outer outer = outer(metadata);
+  JsonObject toJson(EventMetadata metadata) {
+    Outer outer = attributesOf(metadata);
     JsonObject document =
-        read(
+        readState(
             metadata,
             (_, seen) ->
                 JsonObject.of(
@@ -281,13 +286,13 @@ public final class SeatsioEvents {
                     seen.name(),
                     "createdOn",
                     Instant.ofEpochMilli(seen.createdWallMillis()).toString()));
-    SeatsioRequest.put(document, "date", outer.date);
+    SeatsioRequest.putIfPresent(document, "date", outer.date);
     if (outer.unnamed && outer.key.equals(document.getString("name"))) {
       document.remove("name");
     }
-    SeatsioEventConfig config = configs.of(metadata);
+    SeatsioEventConfig config = configs.get(metadata);
     if (config.forSale() != null) {
-      document.put("forSaleConfig", SeatsioForSale.document(config.forSale()));
+      document.put("forSaleConfig", SeatsioForSale.toJson(config.forSale()));
     }
     if (!config.objectCategories().isEmpty()) {
       JsonObject byLabel = new JsonObject();
@@ -306,8 +311,8 @@ public final class SeatsioEvents {
         .put("chartKey", metadata.chart())
         .put("supportsBestAvailable", true)
         .put("tableBookingConfig", JsonObject.of("mode", "INHERIT"))
-        .put("categories", categories(config.allCategories(metadata.venue())))
-        .put("channels", SeatsioChannels.documents(config, SeatsioInventory.of(metadata)));
+        .put("categories", categoriesToJson(config.allCategories(metadata.venue())))
+        .put("channels", SeatsioChannels.toJson(config, SeatsioInventory.of(metadata)));
   }
 
   /** A key that is a number was one in the drawing. */
@@ -315,7 +320,7 @@ public final class SeatsioEvents {
     return key.matches("0|[1-9][0-9]{0,14}") ? Long.valueOf(key) : key;
   }
 
-  static JsonArray categories(List<Category> categories) {
+  static JsonArray categoriesToJson(List<Category> categories) {
     JsonArray list = new JsonArray();
     for (Category category : categories) {
       list.add(

@@ -24,7 +24,7 @@ public final class SeatsioFeature extends ApiFeature {
     SeatsioCharts charts =
         new SeatsioCharts(
             context.shards(),
-            context.setups(),
+            context.setupListener(),
             context.dispatcher(),
             events,
             configs,
@@ -34,7 +34,7 @@ public final class SeatsioFeature extends ApiFeature {
     addRoutes(
         new SeatsioEventEndpoints(
                 context.shards(),
-                context.setups(),
+                context.setupListener(),
                 context.events(),
                 context.dispatcher(),
                 events,

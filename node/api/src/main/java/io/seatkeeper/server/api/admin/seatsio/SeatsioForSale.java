@@ -47,35 +47,38 @@ final class SeatsioForSale {
   List<Route> routes() {
     return List.of(
         SeatsioRequest.route(
-            HttpMethod.POST, ACTIONS + "mark-as-for-sale", exchange -> mark(exchange, true)),
+            HttpMethod.POST, ACTIONS + "mark-as-for-sale", exchange -> markObjects(exchange, true)),
         SeatsioRequest.route(
-            HttpMethod.POST, ACTIONS + "mark-as-not-for-sale", exchange -> mark(exchange, false)),
+            HttpMethod.POST,
+            ACTIONS + "mark-as-not-for-sale",
+            exchange -> markObjects(exchange, false)),
         SeatsioRequest.route(
             HttpMethod.POST,
             ACTIONS + "mark-everything-as-for-sale",
             exchange -> {
-              var _ = configs.edit(events.latestWithConfig(exchange), replace(null));
+              var _ = configs.edit(events.findFreshWithConfig(exchange), replaceConfig(null));
               return ApiResponse.empty(204);
             }),
         SeatsioRequest.route(
             HttpMethod.POST,
             ACTIONS + EDIT,
             exchange ->
-                SeatsioRequest.answer(
-                    edited(events.latestWithConfig(exchange), SeatsioRequest.of(exchange)))),
+                SeatsioRequest.jsonResponse(
+                    applyEdit(events.findFreshWithConfig(exchange), SeatsioRequest.of(exchange)))),
         SeatsioRequest.route(HttpMethod.POST, "events/actions/" + EDIT, this::editSeveral));
   }
 
-  private ApiResponse mark(Exchange exchange, boolean forSale)
+  private ApiResponse markObjects(Exchange exchange, boolean forSale)
       throws IOException, InterruptedException {
     var _ =
         configs.edit(
-            events.latestWithConfig(exchange), replace(read(SeatsioRequest.of(exchange), forSale)));
-    return SeatsioRequest.answer(rateLimit());
+            events.findFreshWithConfig(exchange),
+            replaceConfig(parseConfig(SeatsioRequest.of(exchange), forSale)));
+    return SeatsioRequest.jsonResponse(rateLimitInfo());
   }
 
   /** These calls are not limited here, but clients require both fields. */
-  private JsonObject rateLimit() {
+  private JsonObject rateLimitInfo() {
     return JsonObject.of(
         "rateLimitRemainingCalls",
         9,
@@ -89,26 +92,27 @@ final class SeatsioForSale {
     events.catchUpAll();
     for (String key : byEvent.fieldNames()) {
       EventMetadata event = events.find(exchange, key);
-      SeatsioConfigStore.check(
-          edit(SeatsioRequest.of(key, byEvent.getValue(key))),
-          configs.of(event),
+      SeatsioConfigStore.validateEdit(
+          parseEdit(SeatsioRequest.of(key, byEvent.getValue(key))),
+          configs.get(event),
           SeatsioInventory.of(event));
     }
     JsonObject results = new JsonObject();
     for (String key : byEvent.fieldNames()) {
       results.put(
-          key, edited(events.find(exchange, key), SeatsioRequest.of(key, byEvent.getValue(key))));
+          key,
+          applyEdit(events.find(exchange, key), SeatsioRequest.of(key, byEvent.getValue(key))));
     }
-    return SeatsioRequest.answer(results);
+    return SeatsioRequest.jsonResponse(results);
   }
 
-  private JsonObject edited(EventMetadata event, SeatsioRequest request)
+  private JsonObject applyEdit(EventMetadata event, SeatsioRequest request)
       throws InterruptedException {
-    ForSale now = Objects.requireNonNull(configs.edit(event, edit(request)).forSale());
-    return JsonObject.of("forSaleConfig", document(now), "rateLimitInfo", rateLimit());
+    ForSale now = Objects.requireNonNull(configs.edit(event, parseEdit(request)).forSale());
+    return JsonObject.of("forSaleConfig", toJson(now), "rateLimitInfo", rateLimitInfo());
   }
 
-  static ForSale read(SeatsioRequest request, boolean forSale) {
+  static ForSale parseConfig(SeatsioRequest request, boolean forSale) {
     return new ForSale(
         forSale,
         request.texts("objects"),
@@ -116,7 +120,7 @@ final class SeatsioForSale {
         request.texts("categories"));
   }
 
-  static JsonObject document(ForSale config) {
+  static JsonObject toJson(ForSale config) {
     return JsonObject.of(
         "forSale",
         config.forSale(),
@@ -131,7 +135,7 @@ final class SeatsioForSale {
   /**
    * @param wanted null to put everything on sale
    */
-  static Edit replace(@Nullable ForSale wanted) {
+  static Edit replaceConfig(@Nullable ForSale wanted) {
     return (config, inventory) -> {
       Rule rule = new Rule(config.withForSale(wanted), inventory);
       for (int spot = 0; spot < inventory.venue.spotCount(); spot++) {
@@ -143,10 +147,12 @@ final class SeatsioForSale {
 
   /** Applies the configuration again, after the chart or the categories have changed. */
   static SeatsioEventConfig reapply(SeatsioEventConfig config, SeatsioInventory inventory) {
-    return config.forSale() == null ? config : replace(config.forSale()).apply(config, inventory);
+    return config.forSale() == null
+        ? config
+        : replaceConfig(config.forSale()).apply(config, inventory);
   }
 
-  private static Edit edit(SeatsioRequest request) {
+  private static Edit parseEdit(SeatsioRequest request) {
     return (config, inventory) -> {
       ForSale before = Objects.requireNonNullElse(config.forSale(), ForSale.EVERYTHING);
       Set<String> objects = new LinkedHashSet<>(before.objects());
@@ -180,7 +186,7 @@ final class SeatsioForSale {
       for (int object : named) {
         boolean forSale = rule.applyTo(object);
         if (wanted.getOrDefault(object, forSale) != forSale) {
-          throw SeatsioRequest.refusal(
+          throw SeatsioRequest.rejection(
               "The configuration lists the section or category of "
                   + inventory.venue.object(object).label()
                   + ". Replace the configuration instead.");
@@ -223,7 +229,7 @@ final class SeatsioForSale {
       int closed = listed.forSale() ? all - count : count;
       inventory.setForSale(object, closed < all);
       if (inventory.isArea(object)) {
-        inventory.allot(object, SeatsioInventory.NOT_FOR_SALE, closed < all ? closed : 0);
+        inventory.setAllotment(object, SeatsioInventory.NOT_FOR_SALE, closed < all ? closed : 0);
       }
       return closed < all;
     }

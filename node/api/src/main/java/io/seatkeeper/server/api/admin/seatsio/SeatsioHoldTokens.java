@@ -34,8 +34,8 @@ import java.util.List;
  * server can share one.
  */
 final class SeatsioHoldTokens {
-  static final Duration LONGEST = Duration.ofHours(2);
-  private static final int USUAL_MINUTES = 15;
+  static final Duration MAX_LIFETIME = Duration.ofHours(2);
+  private static final int DEFAULT_MINUTES = 15;
 
   private final ShardRouter shards;
   private final CommandDispatcher dispatcher;
@@ -51,38 +51,38 @@ final class SeatsioHoldTokens {
 
   List<Route> routes() {
     return List.of(
-        SeatsioRequest.route(HttpMethod.POST, "hold-tokens", this::make),
+        SeatsioRequest.route(HttpMethod.POST, "hold-tokens", this::create),
         SeatsioRequest.route(HttpMethod.GET, "hold-tokens/{token}", this::read),
-        SeatsioRequest.route(HttpMethod.POST, "hold-tokens/{token}", this::expire));
+        SeatsioRequest.route(HttpMethod.POST, "hold-tokens/{token}", this::setExpiry));
   }
 
   /**
    * The text of a token whose deadline only the shards know. It depends on nothing that changes, so
    * it can be written again from the token's number.
    */
-  static HoldToken registered(HoldTokenSigner signer, long number, String buyer) {
-    long usual = Duration.ofMinutes(USUAL_MINUTES).toMillis();
-    return signer.again(number, -usual, usual, buyer);
+  static HoldToken registeredToken(HoldTokenSigner signer, long number, String buyer) {
+    long usual = Duration.ofMinutes(DEFAULT_MINUTES).toMillis();
+    return signer.reissue(number, -usual, usual, buyer);
   }
 
-  private ApiResponse make(Exchange exchange) throws IOException, InterruptedException {
-    long millis = millis(SeatsioRequest.of(exchange), 1);
+  private ApiResponse create(Exchange exchange) throws IOException, InterruptedException {
+    long millis = parseLifetimeMillis(SeatsioRequest.of(exchange), 1);
     HoldTokenSigner signer = exchange.credential().tokens();
-    HoldToken token = signer.make(random, tokenLeaseConverter.nowMillis(), millis, "");
-    Shard home = home(exchange);
-    if (!registers(home)) {
-      return document(exchange, token.text(), millis);
+    HoldToken token = signer.issue(random, tokenLeaseConverter.nowMillis(), millis, "");
+    Shard home = homeShard(exchange);
+    if (!supportsTokenDeadlines(home)) {
+      return tokenResponse(exchange, token.text(), millis);
     }
     long end = wallMillis() + millis;
     setDeadline(home, token, millis);
-    return document(
-        exchange, registered(signer, token.lease().token(), "").text(), end - wallMillis());
+    return tokenResponse(
+        exchange, registeredToken(signer, token.lease().token(), "").text(), end - wallMillis());
   }
 
   /** The shard of the workspace's Seats.io events. Others learn a token from it. */
-  private Shard home(Exchange exchange) {
+  private Shard homeShard(Exchange exchange) {
     String group = exchange.credential().workspace();
-    List<Shard> all = shards.ofEvents();
+    List<Shard> all = shards.eventShards();
     return all.size() == 1
         ? all.getFirst()
         : all.stream()
@@ -97,8 +97,8 @@ final class SeatsioHoldTokens {
             .orElse(all.getFirst());
   }
 
-  private static boolean registers(Shard shard) {
-    return VersionedFeature.TOKEN_DEADLINES.isIn(shard.read(ShardView::behaviourVersion));
+  private static boolean supportsTokenDeadlines(Shard shard) {
+    return VersionedFeature.TOKEN_DEADLINES.isEnabledAt(shard.read(ShardView::behaviourVersion));
   }
 
   private void setDeadline(Shard shard, HoldToken token, long millis) throws InterruptedException {
@@ -112,11 +112,11 @@ final class SeatsioHoldTokens {
   }
 
   /** A malformed token is reported as not found. */
-  private static HoldToken named(Exchange exchange) {
+  private static HoldToken tokenInPath(Exchange exchange) {
     try {
-      return exchange.holdToken(exchange.param("token"));
+      return exchange.verifyHoldToken(exchange.param("token"));
     } catch (ProblemException _) {
-      throw Problem.of(ProblemCode.PATH_UNKNOWN, "There is no such hold token.").thrown();
+      throw Problem.of(ProblemCode.PATH_UNKNOWN, "There is no such hold token.").toException();
     }
   }
 
@@ -124,11 +124,12 @@ final class SeatsioHoldTokens {
    * The token's lifetime. It ends in the middle of a second, so that recomputing its expiry always
    * gives the same second.
    */
-  private long millis(SeatsioRequest request, int leastMinutes) {
-    int minutes = request.number("expiresInMinutes", USUAL_MINUTES);
-    if (minutes < leastMinutes || minutes > LONGEST.toMinutes()) {
-      throw SeatsioRequest.refusal(
-          "expiresInMinutes must be from %d to %d.".formatted(leastMinutes, LONGEST.toMinutes()));
+  private long parseLifetimeMillis(SeatsioRequest request, int minMinutes) {
+    int minutes = request.number("expiresInMinutes", DEFAULT_MINUTES);
+    if (minutes < minMinutes || minutes > MAX_LIFETIME.toMinutes()) {
+      throw SeatsioRequest.rejection(
+          "expiresInMinutes must be from %d to %d."
+              .formatted(minMinutes, MAX_LIFETIME.toMinutes()));
     }
     return minutes == 0
         ? 0
@@ -140,69 +141,69 @@ final class SeatsioHoldTokens {
   }
 
   private ApiResponse read(Exchange exchange) {
-    HoldToken token = named(exchange);
-    return document(exchange, token.text(), remainingMillis(token, lives(token)));
+    HoldToken token = tokenInPath(exchange);
+    return tokenResponse(exchange, token.text(), remainingMillis(token, statesOnShards(token)));
   }
 
-  private List<HoldTokenState> lives(HoldToken token) {
-    shards.ofEvents().forEach(SeatsioEvents::catchUp);
-    return HoldTokenState.of(shards, token.lease().token(), null);
+  private List<HoldTokenState> statesOnShards(HoldToken token) {
+    shards.eventShards().forEach(SeatsioEvents::catchUp);
+    return HoldTokenState.readAll(shards, token.lease().token(), null);
   }
 
-  private long remainingMillis(HoldToken token, List<HoldTokenState> lives) {
+  private long remainingMillis(HoldToken token, List<HoldTokenState> states) {
     long remaining =
-        HoldTokenState.deciding(lives).stream()
+        HoldTokenState.governingStates(states).stream()
             .mapToLong(HoldTokenState::remainingMillis)
             .min()
             .orElseGet(() -> token.lease().deadlineLogMillis() - tokenLeaseConverter.nowMillis());
-    if (remaining <= 0 || lives.stream().anyMatch(HoldTokenState::ended)) {
+    if (remaining <= 0 || states.stream().anyMatch(HoldTokenState::ended)) {
       throw Problem.of(ProblemCode.PATH_UNKNOWN, "The hold token has expired. Create a new one.")
-          .thrown();
+          .toException();
     }
     return remaining;
   }
 
-  private ApiResponse expire(Exchange exchange) throws IOException, InterruptedException {
+  private ApiResponse setExpiry(Exchange exchange) throws IOException, InterruptedException {
     SeatsioRequest request = SeatsioRequest.of(exchange);
-    HoldToken token = named(exchange);
-    List<HoldTokenState> lives = lives(token);
-    long remaining = remainingMillis(token, lives);
-    long wanted = millis(request, 0);
+    HoldToken token = tokenInPath(exchange);
+    List<HoldTokenState> states = statesOnShards(token);
+    long remaining = remainingMillis(token, states);
+    long wanted = parseLifetimeMillis(request, 0);
     long number = token.lease().token();
     if (wanted == 0) {
-      for (Shard shard : shards.ofEvents()) {
+      for (Shard shard : shards.eventShards()) {
         dispatcher.submit(
-            shard, Request.unkeyed(new EndToken(tokenLeaseConverter.in(shard, token))));
+            shard, Request.unkeyed(new EndToken(tokenLeaseConverter.toLease(shard, token))));
       }
-      return document(exchange, token.text(), 0);
+      return tokenResponse(exchange, token.text(), 0);
     }
-    if (lives.isEmpty() && !registers(home(exchange))) {
+    if (states.isEmpty() && !supportsTokenDeadlines(homeShard(exchange))) {
       // Before behaviour version 21, the deadline of a token that has held nothing is in its text.
 
       HoldToken other =
           exchange
               .credential()
               .tokens()
-              .again(number, tokenLeaseConverter.nowMillis(), wanted, token.lease().buyer());
-      return document(exchange, other.text(), wanted);
+              .reissue(number, tokenLeaseConverter.nowMillis(), wanted, token.lease().buyer());
+      return tokenResponse(exchange, other.text(), wanted);
     }
     long end = wallMillis() + wanted;
     for (Shard shard :
-        lives.isEmpty()
-            ? List.of(home(exchange))
-            : lives.stream().map(HoldTokenState::shard).toList()) {
-      if (wanted > remaining && !registers(shard)) {
+        states.isEmpty()
+            ? List.of(homeShard(exchange))
+            : states.stream().map(HoldTokenState::shard).toList()) {
+      if (wanted > remaining && !supportsTokenDeadlines(shard)) {
         dispatcher.submit(
             shard, Request.unkeyed(new ExtendToken(number, shard.logMillis() + wanted)));
       } else {
         setDeadline(shard, token, wanted);
       }
     }
-    return document(exchange, token.text(), end - wallMillis());
+    return tokenResponse(exchange, token.text(), end - wallMillis());
   }
 
-  private ApiResponse document(Exchange exchange, String token, long remainingMillis) {
-    return SeatsioRequest.answer(
+  private ApiResponse tokenResponse(Exchange exchange, String token, long remainingMillis) {
+    return SeatsioRequest.jsonResponse(
         JsonObject.of(
             "holdToken",
             token,

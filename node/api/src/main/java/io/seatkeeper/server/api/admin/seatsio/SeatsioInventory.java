@@ -40,7 +40,7 @@ final class SeatsioInventory {
       return new Flags(channels.clone(), (BitSet) notForSale.clone(), areas);
     }
 
-    Map<String, Integer> of(int area) {
+    Map<String, Integer> allotmentsOf(int area) {
       return Objects.requireNonNull(allotments.get(area));
     }
   }
@@ -69,13 +69,13 @@ final class SeatsioInventory {
   }
 
   static SeatsioInventory of(EventMetadata event) {
-    return SeatsioEvents.read(event, (_, seen) -> new SeatsioInventory(seen.venue(), seen));
+    return SeatsioEvents.readState(event, (_, seen) -> new SeatsioInventory(seen.venue(), seen));
   }
 
   static int indexOf(Venue venue, String label) {
     int object = venue.indexOf(label);
     if (object < 0) {
-      throw SeatsioRequest.refusal(Rejection.OBJECT_UNKNOWN.explain(label));
+      throw SeatsioRequest.rejection(Rejection.OBJECT_UNKNOWN.explain(label));
     }
     return object;
   }
@@ -89,32 +89,33 @@ final class SeatsioInventory {
   }
 
   /** An area goes to a channel with all its places. */
-  void assign(int object, String channel) {
+  void assignToChannel(int object, String channel) {
     if (isArea(object)) {
-      after.of(object).keySet().removeIf(other -> !other.equals(NOT_FOR_SALE));
-      allot(object, channel, venue.object(object).capacity() - places(object, NOT_FOR_SALE));
+      after.allotmentsOf(object).keySet().removeIf(other -> !other.equals(NOT_FOR_SALE));
+      setAllotment(
+          object, channel, venue.object(object).capacity() - allottedPlaces(object, NOT_FOR_SALE));
     } else {
       after.channels[object] = channel;
     }
   }
 
-  void unassign(int object, String channel) {
+  void removeFromChannel(int object, String channel) {
     if (isArea(object)) {
-      allot(object, channel, 0);
+      setAllotment(object, channel, 0);
     } else if (channel(object).equals(channel)) {
       after.channels[object] = "";
     }
   }
 
-  int places(int area, String channel) {
-    return after.of(area).getOrDefault(channel, 0);
+  int allottedPlaces(int area, String channel) {
+    return after.allotmentsOf(area).getOrDefault(channel, 0);
   }
 
-  void allot(int area, String channel, int places) {
+  void setAllotment(int area, String channel, int places) {
     if (places > 0) {
-      after.of(area).put(channel, places);
+      after.allotmentsOf(area).put(channel, places);
     } else {
-      after.of(area).remove(channel);
+      after.allotmentsOf(area).remove(channel);
     }
   }
 
@@ -128,7 +129,9 @@ final class SeatsioInventory {
     for (int spot = 0; spot < venue.spotCount(); spot++) {
       String channel = channel(venue.objectAt(spot));
       if (!channel.isEmpty()) {
-        labels.computeIfAbsent(channel, _ -> new ArrayList<>()).add(venue.drawn(spot).label());
+        labels
+            .computeIfAbsent(channel, _ -> new ArrayList<>())
+            .add(venue.objectAtSpot(spot).label());
       }
     }
     return labels;
@@ -159,7 +162,7 @@ final class SeatsioInventory {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when an area has too few places
    */
-  List<ObjectUpdate> updates() {
+  List<ObjectUpdate> pendingUpdates() {
     List<ObjectUpdate> updates = new ArrayList<>();
     for (int spot = 0; spot < venue.spotCount(); spot++) {
       int object = venue.objectAt(spot);
@@ -167,7 +170,9 @@ final class SeatsioInventory {
       Boolean forSale = closed == before.notForSale.get(object) ? null : Boolean.valueOf(!closed);
       String channel = channel(object).equals(before.channels[object]) ? null : channel(object);
       List<ChannelCapacity> places =
-          isArea(object) && !after.of(object).equals(before.of(object)) ? capacities(object) : null;
+          isArea(object) && !after.allotmentsOf(object).equals(before.allotmentsOf(object))
+              ? channelCapacities(object)
+              : null;
       if (forSale != null || channel != null || places != null) {
         updates.add(new ObjectUpdate(object, forSale, null, channel, places, null));
       }
@@ -178,14 +183,15 @@ final class SeatsioInventory {
     return updates;
   }
 
-  private List<ChannelCapacity> capacities(int area) {
+  private List<ChannelCapacity> channelCapacities(int area) {
     VenueObject drawn = venue.object(area);
-    if (after.of(area).values().stream().mapToLong(Integer::longValue).sum() > drawn.capacity()) {
-      throw SeatsioRequest.refusal(
+    if (after.allotmentsOf(area).values().stream().mapToLong(Integer::longValue).sum()
+        > drawn.capacity()) {
+      throw SeatsioRequest.rejection(
           "The area %s has only %d places for its channels and those not for sale."
               .formatted(drawn.label(), drawn.capacity()));
     }
-    return after.of(area).entrySet().stream()
+    return after.allotmentsOf(area).entrySet().stream()
         .map(each -> new ChannelCapacity(each.getKey(), each.getValue()))
         .toList();
   }

@@ -5,7 +5,7 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.state.EventView.AllotmentView;
 import io.seatkeeper.server.api.admin.seatsio.SeatsioObjectState.Holder;
-import io.seatkeeper.server.api.admin.seatsio.SeatsioReport.Lot;
+import io.seatkeeper.server.api.admin.seatsio.SeatsioReport.Item;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.vertx.core.json.JsonObject;
@@ -22,34 +22,34 @@ final class SeatsioObjectMapper {
   final SeatsioChartObjects chart;
   private final Venue venue;
   private final HoldTokenSigner signer;
-  private final @Nullable HoldToken asking;
+  private final @Nullable HoldToken requestToken;
 
   /**
-   * @param asking the token of the request; null for none
+   * @param requestToken the token of the request; null for none
    */
   SeatsioObjectMapper(
-      SeatsioChartObjects chart, HoldTokenSigner signer, @Nullable HoldToken asking) {
+      SeatsioChartObjects chart, HoldTokenSigner signer, @Nullable HoldToken requestToken) {
     this.chart = chart;
     this.venue = chart.venue;
     this.signer = signer;
-    this.asking = asking;
+    this.requestToken = requestToken;
   }
 
   /** An object as one item of a report. */
-  Lot whole(SeatsioObjectState state) {
-    return new Lot(
+  Item toReportItem(SeatsioObjectState state) {
+    return new Item(
         venue.object(state.object()),
         status(state),
         state.channel(),
         state.forSale(),
         orderId(state),
         1,
-        () -> of(state));
+        () -> toJson(state));
   }
 
   /** An object's places as a summary counts them: those of an area by channel and status. */
-  Stream<Lot> places(SeatsioObjectState state) {
-    Lot whole = whole(state);
+  Stream<Item> toSummaryItems(SeatsioObjectState state) {
+    Item whole = toReportItem(state);
     return venue.areaOf(state.object()) < 0
         ? Stream.of(whole)
         : state.allotments().stream()
@@ -57,13 +57,13 @@ final class SeatsioObjectMapper {
                 part -> {
                   boolean closed = part.channel().equals(SeatsioInventory.NOT_FOR_SALE);
                   return Stream.of(
-                          Map.entry("free", free(part)),
+                          Map.entry("free", freePlaces(part)),
                           Map.entry("booked", part.booked()),
                           Map.entry(HELD, part.held()))
                       .filter(each -> each.getValue() > 0)
                       .map(
                           each ->
-                              new Lot(
+                              new Item(
                                   whole.drawn(),
                                   each.getKey(),
                                   closed ? "" : part.channel(),
@@ -74,84 +74,91 @@ final class SeatsioObjectMapper {
                 });
   }
 
-  private static int free(AllotmentView part) {
+  private static int freePlaces(AllotmentView part) {
     return part.capacity() - part.booked() - part.held();
   }
 
-  private int free(SeatsioObjectState area) {
+  private int freePlaces(SeatsioObjectState area) {
     return venue.object(area.object()).capacity() - area.booked() - area.held();
   }
 
   /** An area is free until it is full. */
   private String status(SeatsioObjectState state) {
-    if (venue.areaOf(state.object()) >= 0 && free(state) == 0) {
+    if (venue.areaOf(state.object()) >= 0 && freePlaces(state) == 0) {
       return state.held() > 0 ? HELD : "booked";
     }
-    return outer(state.status());
+    return toSeatsioStatus(state.status());
   }
 
-  static String outer(String status) {
+  static String toSeatsioStatus(String status) {
     return status.equals("held") ? HELD : status;
   }
 
   /** Empty for none. References that the node generated are hidden from the shop. */
   String orderId(SeatsioObjectState state) {
     String noted = state.note(venue).orderId();
-    return !noted.isEmpty() || SeatsioCommandMapper.isMadeUp(state.order()) ? noted : state.order();
+    return !noted.isEmpty() || SeatsioCommandMapper.isGeneratedReference(state.order())
+        ? noted
+        : state.order();
   }
 
-  JsonObject of(SeatsioObjectState state) {
+  JsonObject toJson(SeatsioObjectState state) {
     VenueObject drawn = venue.object(state.object());
     SeatsioObjectNote note = state.note(venue);
-    Lot whole = whole(state);
+    Item whole = toReportItem(state);
     JsonObject info =
         chart
-            .of(drawn)
+            .toJson(drawn)
             .put("status", whole.status())
             .put("forSale", state.forSale())
             .put("isAvailable", whole.isAvailable())
-            .put("availabilityReason", whole.reason())
+            .put("availabilityReason", whole.availabilityReason())
             .put("seasonStatusOverriddenQuantity", 0);
-    SeatsioRequest.put(info, "orderId", whole.order());
-    SeatsioRequest.put(info, "ticketType", note.ticketType());
-    SeatsioRequest.put(info, "extraData", note.extraData());
-    SeatsioRequest.put(info, "channel", state.channel());
+    SeatsioRequest.putIfPresent(info, "orderId", whole.order());
+    SeatsioRequest.putIfPresent(info, "ticketType", note.ticketType());
+    SeatsioRequest.putIfPresent(info, "extraData", note.extraData());
+    SeatsioRequest.putIfPresent(info, "channel", state.channel());
     if (state.token() != 0) {
-      info.put("holdToken", text(state.holders().getFirst(), note));
+      info.put("holdToken", holdTokenText(state.holders().getFirst(), note));
     }
-    if (chart.box(drawn) != null) {
+    if (chart.occupancyLimits(drawn) != null) {
       int party = note.quantity() > 0 ? note.quantity() : drawn.capacity();
       boolean free = state.status().equals("free");
       boolean held = state.token() != 0;
-      return counters(
+      return addCounters(
           info,
           free || held ? 0 : party,
           held ? party : 0,
           free ? drawn.capacity() : 0,
           free && !state.forSale() ? drawn.capacity() : 0);
     }
-    return drawn.kind() == ObjectKind.AREA ? area(info, state) : info;
+    return drawn.kind() == ObjectKind.AREA ? addAreaFields(info, state) : info;
   }
 
-  private JsonObject area(JsonObject info, SeatsioObjectState state) {
+  private JsonObject addAreaFields(JsonObject info, SeatsioObjectState state) {
     Map<String, Integer> held = new LinkedHashMap<>();
     state
         .holders()
         .forEach(
             holder ->
-                held.merge(text(holder, SeatsioObjectNote.NONE), holder.quantity(), Integer::sum));
+                held.merge(
+                    holdTokenText(holder, SeatsioObjectNote.NONE),
+                    holder.quantity(),
+                    Integer::sum));
     JsonObject holds = new JsonObject();
     held.forEach((token, people) -> holds.put(token, JsonObject.of("NO_TICKET_TYPE", people)));
     int closed =
         state.allotments().stream()
             .filter(
                 part -> !state.forSale() || part.channel().equals(SeatsioInventory.NOT_FOR_SALE))
-            .mapToInt(SeatsioObjectMapper::free)
+            .mapToInt(SeatsioObjectMapper::freePlaces)
             .sum();
-    return counters(info, state.booked(), state.held(), free(state), closed).put("holds", holds);
+    return addCounters(info, state.booked(), state.held(), freePlaces(state), closed)
+        .put("holds", holds);
   }
 
-  private static JsonObject counters(JsonObject info, int booked, int held, int free, int closed) {
+  private static JsonObject addCounters(
+      JsonObject info, int booked, int held, int free, int closed) {
     return info.put("numBooked", booked)
         .put("numHeld", held)
         .put("numFree", free - closed)
@@ -161,16 +168,16 @@ final class SeatsioObjectMapper {
   /**
    * Rebuilds a token's text from its number. Tokens from the seat map also need the note's lease.
    */
-  String text(Holder holder, SeatsioObjectNote note) {
-    if (asking != null && asking.lease().token() == holder.token()) {
-      return asking.text();
+  String holdTokenText(Holder holder, SeatsioObjectNote note) {
+    if (requestToken != null && requestToken.lease().token() == holder.token()) {
+      return requestToken.text();
     }
     String buyer = holder.buyer().startsWith(HoldTokenSigner.TOKEN_BUYER) ? "" : holder.buyer();
     List<Long> lease = note.lease();
     return (lease.size() == 2
-            ? signer.again(
+            ? signer.reissue(
                 holder.token(), lease.getFirst() - lease.getLast(), lease.getLast(), buyer)
-            : SeatsioHoldTokens.registered(signer, holder.token(), buyer))
+            : SeatsioHoldTokens.registeredToken(signer, holder.token(), buyer))
         .text();
   }
 }

@@ -26,7 +26,7 @@ record SeatsioObjectNote(
 
   private static final String MARK = "seatsio";
 
-  static String about(String status, long token, String order) {
+  static String stateKey(String status, long token, String order) {
     return switch (status) {
       case "held" -> status + " " + Long.toHexString(token);
       case "booked" -> status + " " + order;
@@ -37,7 +37,7 @@ record SeatsioObjectNote(
   /**
    * Parses an object's extra data. Returns {@link #NONE} unless it is a note for the given state.
    */
-  static SeatsioObjectNote in(String text, String about) {
+  static SeatsioObjectNote parse(String text, String about) {
     if (!text.startsWith("{\"" + MARK + "\":")) {
       return NONE;
     }
@@ -62,18 +62,18 @@ record SeatsioObjectNote(
     }
   }
 
-  SeatsioObjectNote with(String state, @Nullable JsonObject data) {
+  SeatsioObjectNote withStateAndData(String state, @Nullable JsonObject data) {
     return new SeatsioObjectNote(state, orderId, ticketType, data, lease, quantity);
   }
 
   /** Empty if the note has no fields. */
-  String text() {
+  String encode() {
     JsonObject json = JsonObject.of(MARK, about);
-    SeatsioRequest.put(json, "orderId", orderId);
-    SeatsioRequest.put(json, "ticketType", ticketType);
-    SeatsioRequest.put(json, "extraData", extraData);
-    SeatsioRequest.put(json, "lease", lease.isEmpty() ? null : lease);
-    SeatsioRequest.put(json, "quantity", quantity == 0 ? null : Integer.valueOf(quantity));
+    SeatsioRequest.putIfPresent(json, "orderId", orderId);
+    SeatsioRequest.putIfPresent(json, "ticketType", ticketType);
+    SeatsioRequest.putIfPresent(json, "extraData", extraData);
+    SeatsioRequest.putIfPresent(json, "lease", lease.isEmpty() ? null : lease);
+    SeatsioRequest.putIfPresent(json, "quantity", quantity == 0 ? null : Integer.valueOf(quantity));
     return json.size() == 1 ? "" : json.encode();
   }
 }

@@ -25,7 +25,7 @@ record SeatsioObjectState(
     String order,
     boolean forSale,
     String channel,
-    String text,
+    String extraData,
     int held,
     int booked,
     List<Holder> holders,
@@ -63,7 +63,7 @@ record SeatsioObjectState(
   }
 
   static SeatsioObjectState of(EventMetadata event, int object) {
-    return SeatsioEvents.read(event, (view, seen) -> of(view, seen, object));
+    return SeatsioEvents.readState(event, (view, seen) -> of(view, seen, object));
   }
 
   private static Holder holder(ShardView view, long token, int quantity) {
@@ -71,15 +71,16 @@ record SeatsioObjectState(
     return new Holder(token, known == null ? "" : known.buyer(), quantity);
   }
 
-  String about(Venue venue) {
-    return venue.areaOf(object) >= 0 ? "" : SeatsioObjectNote.about(status, token, order);
+  String stateKey(Venue venue) {
+    return venue.areaOf(object) >= 0 ? "" : SeatsioObjectNote.stateKey(status, token, order);
   }
 
   /** A hold by the map, or a search for the best seats, leaves a free seat's extra data on it. */
   SeatsioObjectNote note(Venue venue) {
-    SeatsioObjectNote own = SeatsioObjectNote.in(text, about(venue));
+    SeatsioObjectNote own = SeatsioObjectNote.parse(extraData, stateKey(venue));
     return token == 0 || !own.equals(SeatsioObjectNote.NONE)
         ? own
-        : SeatsioObjectNote.NONE.with(about(venue), SeatsioObjectNote.in(text, "free").extraData());
+        : SeatsioObjectNote.NONE.withStateAndData(
+            stateKey(venue), SeatsioObjectNote.parse(extraData, "free").extraData());
   }
 }

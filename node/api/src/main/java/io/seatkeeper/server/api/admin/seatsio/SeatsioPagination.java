@@ -10,7 +10,7 @@ import java.util.function.ToLongFunction;
 
 /** Paginates lists as Seats.io clients expect: by descending id. */
 final class SeatsioPagination {
-  private static final int LARGEST = 1000;
+  private static final int MAX_PAGE_SIZE = 1000;
 
   private SeatsioPagination() {}
 
@@ -23,68 +23,68 @@ final class SeatsioPagination {
   record Cursor(int limit, long after, long before) {
     static Cursor of(Exchange exchange) {
       return new Cursor(
-          Math.clamp(number(exchange, "limit", LARGEST), 1, LARGEST),
-          number(exchange, "start_after_id", -1),
-          number(exchange, "end_before_id", -1));
+          Math.clamp(queryNumber(exchange, "limit", MAX_PAGE_SIZE), 1, MAX_PAGE_SIZE),
+          queryNumber(exchange, "start_after_id", -1),
+          queryNumber(exchange, "end_before_id", -1));
     }
   }
 
   /** A page of items sorted by descending id. The cursor need not be one of them. */
-  static <T> ApiResponse of(
-      Exchange exchange, List<T> all, ToLongFunction<T> id, Function<T, JsonObject> shown) {
+  static <T> ApiResponse pageById(
+      Exchange exchange, List<T> all, ToLongFunction<T> id, Function<T, JsonObject> toJson) {
     Cursor cursor = Cursor.of(exchange);
     long from =
         cursor.after < 0
             ? 0
             : all.stream().filter(item -> id.applyAsLong(item) >= cursor.after).count();
     long to = all.stream().filter(item -> id.applyAsLong(item) > cursor.before).count();
-    return between(cursor, all, (int) from, (int) to, id, shown);
+    return pageOfRange(cursor, all, (int) from, (int) to, id, toJson);
   }
 
   /** A page of items in any order. The cursor names an item's position. */
-  static <T> ApiResponse ofSorted(
-      Exchange exchange, List<T> all, ToLongFunction<T> id, Function<T, JsonObject> shown) {
+  static <T> ApiResponse pageByPosition(
+      Exchange exchange, List<T> all, ToLongFunction<T> id, Function<T, JsonObject> toJson) {
     Cursor cursor = Cursor.of(exchange);
     long anchor = Math.max(cursor.after, cursor.before);
     int at = all.stream().map(id::applyAsLong).toList().indexOf(anchor);
     if (anchor >= 0 && at < 0) {
-      throw SeatsioRequest.refusal("No item has the id " + anchor + ".");
+      throw SeatsioRequest.rejection("No item has the id " + anchor + ".");
     }
-    return between(cursor, all, at + 1, cursor.before < 0 ? all.size() : at, id, shown);
+    return pageOfRange(cursor, all, at + 1, cursor.before < 0 ? all.size() : at, id, toJson);
   }
 
-  private static <T> ApiResponse between(
+  private static <T> ApiResponse pageOfRange(
       Cursor cursor,
       List<T> all,
       int from,
       int to,
       ToLongFunction<T> id,
-      Function<T, JsonObject> shown) {
+      Function<T, JsonObject> toJson) {
     int first = cursor.before < 0 ? from : Math.max(0, to - cursor.limit);
     int end = Math.min(to, first + cursor.limit);
-    return page(all.subList(first, end), first > 0, end < all.size(), id, shown);
+    return pageResponse(all.subList(first, end), first > 0, end < all.size(), id, toJson);
   }
 
-  static <T> ApiResponse page(
+  static <T> ApiResponse pageResponse(
       List<T> items,
       boolean hasPrevious,
       boolean hasNext,
       ToLongFunction<T> id,
-      Function<T, JsonObject> shown) {
-    JsonObject page = JsonObject.of("items", new JsonArray(items.stream().map(shown).toList()));
+      Function<T, JsonObject> toJson) {
+    JsonObject page = JsonObject.of("items", new JsonArray(items.stream().map(toJson).toList()));
     if (!items.isEmpty() && hasNext) {
       page.put("next_page_starts_after", Long.toString(id.applyAsLong(items.getLast())));
     }
     if (!items.isEmpty() && hasPrevious) {
       page.put("previous_page_ends_before", Long.toString(id.applyAsLong(items.getFirst())));
     }
-    return SeatsioRequest.answer(page);
+    return SeatsioRequest.jsonResponse(page);
   }
 
-  static long number(Exchange exchange, String name, long otherwise) {
-    List<String> given = SeatsioRequest.query(exchange, name);
+  static long queryNumber(Exchange exchange, String name, long otherwise) {
+    List<String> given = SeatsioRequest.queryValues(exchange, name);
     if (!given.isEmpty() && !given.getFirst().matches("[0-9]{1,18}")) {
-      throw SeatsioRequest.refusal("The parameter " + name + " must be a number.");
+      throw SeatsioRequest.rejection("The parameter " + name + " must be a number.");
     }
     return given.isEmpty() ? otherwise : Long.parseLong(given.getFirst());
   }

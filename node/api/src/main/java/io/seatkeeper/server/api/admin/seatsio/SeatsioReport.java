@@ -30,7 +30,7 @@ final class SeatsioReport {
   /**
    * Places of one object that are alike. Those of a chart have only the object and their number.
    */
-  record Lot(
+  record Item(
       VenueObject drawn,
       String status,
       String channel,
@@ -38,7 +38,7 @@ final class SeatsioReport {
       String order,
       int count,
       Supplier<JsonObject> info) {
-    String reason() {
+    String availabilityReason() {
       return !status.equals("free") ? status : forSale ? "available" : "not_for_sale";
     }
 
@@ -50,7 +50,7 @@ final class SeatsioReport {
   /**
    * @param always the groups that are there even when they are empty
    */
-  private record Dimension(Function<Lot, String> group, List<String> always) {}
+  private record Dimension(Function<Item, String> group, List<String> always) {}
 
   /**
    * @param channels the keys of an event's channels; null for a chart
@@ -62,7 +62,7 @@ final class SeatsioReport {
       addEventDimensions(channels);
     }
     if (!dimensions.containsKey(type)) {
-      throw SeatsioRequest.refusal(
+      throw SeatsioRequest.rejection(
           "The report type must be one of " + String.join(", ", dimensions.keySet()) + ".");
     }
   }
@@ -71,48 +71,50 @@ final class SeatsioReport {
     List<Category> categories = chart.config.allCategories(chart.venue);
     dimensions.put(
         "byCategoryKey",
-        orNone(
-            lot -> chart.category(lot.drawn).key(),
+        dimensionWithDefault(
+            item -> chart.category(item.drawn).key(),
             "NO_CATEGORY",
             categories.stream().map(Category::key)));
     dimensions.put(
         "byCategoryLabel",
-        orNone(
-            lot -> chart.category(lot.drawn).label(),
+        dimensionWithDefault(
+            item -> chart.category(item.drawn).label(),
             "NO_CATEGORY",
             categories.stream().map(Category::label)));
     dimensions.put(
         "bySection",
-        orNone(
-            lot -> chart.section(lot.drawn).label(),
+        dimensionWithDefault(
+            item -> chart.section(item.drawn).label(),
             "NO_SECTION",
             chart.venue.sections().stream().map(Section::label)));
     dimensions.put(
         "byZone",
-        orNone(
-            lot -> chart.section(lot.drawn).zone(),
+        dimensionWithDefault(
+            item -> chart.section(item.drawn).zone(),
             "NO_ZONE",
             chart.venue.zones().stream().map(Zone::key)));
     dimensions.put(
         "byObjectType",
         new Dimension(
-            lot -> chart.type(lot.drawn), List.of("seat", "table", "booth", "generalAdmission")));
-    dimensions.put("byLabel", new Dimension(lot -> lot.drawn.label(), List.of()));
+            item -> chart.objectType(item.drawn),
+            List.of("seat", "table", "booth", "generalAdmission")));
+    dimensions.put("byLabel", new Dimension(item -> item.drawn.label(), List.of()));
   }
 
   private void addEventDimensions(List<String> channels) {
-    dimensions.put("byStatus", new Dimension(Lot::status, List.of()));
+    dimensions.put("byStatus", new Dimension(Item::status, List.of()));
     dimensions.put(
-        "byChannel", orNone(Lot::channel, SeatsioChannels.NO_CHANNEL, channels.stream()));
+        "byChannel",
+        dimensionWithDefault(Item::channel, SeatsioChannels.NO_CHANNEL, channels.stream()));
     dimensions.put(
         "byAvailability",
         new Dimension(
-            lot -> lot.isAvailable() ? "available" : "not_available",
+            item -> item.isAvailable() ? "available" : "not_available",
             List.of("available", "not_available")));
     dimensions.put(
         "byAvailabilityReason",
         new Dimension(
-            Lot::reason,
+            Item::availabilityReason,
             List.of(
                 "available",
                 "booked",
@@ -121,52 +123,54 @@ final class SeatsioReport {
                 "disabled_by_social_distancing")));
     dimensions.put(
         "bySelectability",
-        new Dimension(lot -> lot.isAvailable() ? "selectable" : "not_selectable", List.of()));
+        new Dimension(item -> item.isAvailable() ? "selectable" : "not_selectable", List.of()));
     dimensions.put(
         "byOrderId",
-        new Dimension(lot -> lot.order.isEmpty() ? "NO_ORDER_ID" : lot.order, List.of()));
+        new Dimension(item -> item.order.isEmpty() ? "NO_ORDER_ID" : item.order, List.of()));
   }
 
-  private static Dimension orNone(Function<Lot, String> group, String none, Stream<String> named) {
+  private static Dimension dimensionWithDefault(
+      Function<Item, String> group, String none, Stream<String> named) {
     return new Dimension(
         group.andThen(name -> name.isEmpty() ? none : name),
         Stream.concat(named.filter(name -> !name.isEmpty()), Stream.of(none)).toList());
   }
 
-  private Map<String, List<Lot>> grouped(List<Lot> lots, String by) {
+  private Map<String, List<Item>> groupBy(List<Item> items, String by) {
     Dimension dimension = Objects.requireNonNull(dimensions.get(by));
-    Map<String, List<Lot>> groups = new LinkedHashMap<>();
+    Map<String, List<Item>> groups = new LinkedHashMap<>();
     dimension.always.forEach(name -> groups.put(name, new ArrayList<>()));
-    lots.forEach(
-        lot -> groups.computeIfAbsent(dimension.group.apply(lot), _ -> new ArrayList<>()).add(lot));
+    items.forEach(
+        item ->
+            groups.computeIfAbsent(dimension.group.apply(item), _ -> new ArrayList<>()).add(item));
     return groups;
   }
 
   /**
    * @param only the one group that is wanted; null for all
    */
-  ApiResponse objects(List<Lot> lots, @Nullable String only) {
-    Map<String, List<Lot>> groups = grouped(lots, type);
+  ApiResponse groupedResponse(List<Item> items, @Nullable String only) {
+    Map<String, List<Item>> groups = groupBy(items, type);
     groups.keySet().removeIf(name -> only != null && !only.equals(name));
     Buffer json = Buffer.buffer("{");
     groups.forEach(
         (name, its) ->
-            append(
+            appendJsonArray(
                 json.appendString((json.length() == 1 ? "" : ",") + Json.encode(name) + ":"), its));
     return new ApiResponse(200, ApiResponse.JSON, json.appendString("}"), List.of());
   }
 
-  static ApiResponse list(List<Lot> lots) {
+  static ApiResponse listResponse(List<Item> items) {
     Buffer json = Buffer.buffer();
-    append(json, lots);
+    appendJsonArray(json, items);
     return new ApiResponse(200, ApiResponse.JSON, json, List.of());
   }
 
   /** Writes object by object: all of them at once as trees would take ten times the memory. */
-  private static void append(Buffer json, List<Lot> lots) {
+  private static void appendJsonArray(Buffer json, List<Item> items) {
     json.appendString("[");
-    for (int at = 0; at < lots.size(); at++) {
-      json.appendString(at == 0 ? "" : ",").appendBuffer(lots.get(at).info.get().toBuffer());
+    for (int at = 0; at < items.size(); at++) {
+      json.appendString(at == 0 ? "" : ",").appendBuffer(items.get(at).info.get().toBuffer());
     }
     json.appendString("]");
   }
@@ -174,29 +178,31 @@ final class SeatsioReport {
   /**
    * @param deep whether it has summaries in place of counts
    */
-  ApiResponse summary(List<Lot> lots, boolean deep) {
-    if (!isSummed(type)) {
-      throw SeatsioRequest.refusal("There is no summary report " + type + ".");
+  ApiResponse summaryResponse(List<Item> items, boolean deep) {
+    if (!hasSummary(type)) {
+      throw SeatsioRequest.rejection("There is no summary report " + type + ".");
     }
-    return SeatsioRequest.answer(summaries(lots, type, deep));
+    return SeatsioRequest.jsonResponse(summaries(items, type, deep));
   }
 
-  private static boolean isSummed(String type) {
+  private static boolean hasSummary(String type) {
     return !type.equals("byLabel") && !type.equals("byOrderId");
   }
 
   /**
    * A group leaves out the dimensions that it is grouped by; a category's key and label are one.
    */
-  private JsonObject summaries(List<Lot> lots, String by, boolean deep) {
+  private JsonObject summaries(List<Item> items, String by, boolean deep) {
     JsonObject all = new JsonObject();
-    grouped(lots, by)
+    groupBy(items, by)
         .forEach(
             (name, its) -> {
-              JsonObject summary = JsonObject.of("count", its.stream().mapToInt(Lot::count).sum());
+              JsonObject summary = JsonObject.of("count", its.stream().mapToInt(Item::count).sum());
               dimensions.forEach(
                   (other, dimension) -> {
-                    if (isSummed(other) && !isSame(other, by) && !isSame(other, type)) {
+                    if (hasSummary(other)
+                        && !isSameDimension(other, by)
+                        && !isSameDimension(other, type)) {
                       summary.put(
                           other,
                           deep
@@ -206,7 +212,7 @@ final class SeatsioReport {
                                       Collectors.groupingBy(
                                           dimension.group,
                                           TreeMap::new,
-                                          Collectors.summingInt(Lot::count))));
+                                          Collectors.summingInt(Item::count))));
                     }
                   });
               all.put(name, summary);
@@ -214,7 +220,7 @@ final class SeatsioReport {
     return all;
   }
 
-  private static boolean isSame(String one, String other) {
+  private static boolean isSameDimension(String one, String other) {
     return one.equals(other) || (BY_CATEGORY.contains(one) && BY_CATEGORY.contains(other));
   }
 }

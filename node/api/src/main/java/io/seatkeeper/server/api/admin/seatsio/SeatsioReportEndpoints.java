@@ -4,7 +4,7 @@ import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.server.api.admin.seatsio.SeatsioEventConfig.NamedChannel;
-import io.seatkeeper.server.api.admin.seatsio.SeatsioReport.Lot;
+import io.seatkeeper.server.api.admin.seatsio.SeatsioReport.Item;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
@@ -26,11 +26,11 @@ final class SeatsioReportEndpoints {
   private static final String CHART = "reports/charts/{chart}/{type}";
 
   /** The objects of a large venue are tens of megabytes. */
-  private static final int AT_ONCE = 2;
+  private static final int MAX_CONCURRENT = 2;
 
   private final SeatsioEvents events;
   private final SeatsioCharts charts;
-  private final Semaphore running = new Semaphore(AT_ONCE);
+  private final Semaphore running = new Semaphore(MAX_CONCURRENT);
 
   SeatsioReportEndpoints(SeatsioEvents events, SeatsioCharts charts) {
     this.events = events;
@@ -55,7 +55,7 @@ final class SeatsioReportEndpoints {
         path,
         exchange -> {
           if (!running.tryAcquire(2, TimeUnit.SECONDS)) {
-            throw Problems.overloaded(1).thrown();
+            throw Problems.overloaded(1).toException();
           }
           try {
             return report.apply(exchange);
@@ -67,32 +67,32 @@ final class SeatsioReportEndpoints {
 
   private ApiResponse allObjects(Exchange exchange) {
     if (exchange.param("event").endsWith(".csv")) {
-      throw SeatsioRequest.refusal("Seatkeeper has this report as JSON only. Omit .csv.");
+      throw SeatsioRequest.rejection("Seatkeeper has this report as JSON only. Omit .csv.");
     }
-    EventMetadata event = events.latestWithConfig(exchange);
-    SeatsioObjectMapper mapper = events.mapper(exchange, event, null);
-    return SeatsioReport.list(
-        states(event)
-            .map(mapper::whole)
+    EventMetadata event = events.findFreshWithConfig(exchange);
+    SeatsioObjectMapper mapper = events.objectMapper(exchange, event, null);
+    return SeatsioReport.listResponse(
+        objectStates(event)
+            .map(mapper::toReportItem)
             .sorted(Comparator.comparing(lot -> lot.drawn().label()))
             .toList());
   }
 
   private ApiResponse eventObjects(Exchange exchange, @Nullable String group) {
-    EventMetadata event = events.latestWithConfig(exchange);
-    SeatsioObjectMapper mapper = events.mapper(exchange, event, null);
-    return report(exchange, event, mapper)
-        .objects(states(event).map(mapper::whole).toList(), group);
+    EventMetadata event = events.findFreshWithConfig(exchange);
+    SeatsioObjectMapper mapper = events.objectMapper(exchange, event, null);
+    return eventReport(exchange, event, mapper)
+        .groupedResponse(objectStates(event).map(mapper::toReportItem).toList(), group);
   }
 
   private ApiResponse eventSummary(Exchange exchange, boolean deep) {
-    EventMetadata event = events.latestWithConfig(exchange);
-    SeatsioObjectMapper mapper = events.mapper(exchange, event, null);
-    return report(exchange, event, mapper)
-        .summary(states(event).flatMap(mapper::places).toList(), deep);
+    EventMetadata event = events.findFreshWithConfig(exchange);
+    SeatsioObjectMapper mapper = events.objectMapper(exchange, event, null);
+    return eventReport(exchange, event, mapper)
+        .summaryResponse(objectStates(event).flatMap(mapper::toSummaryItems).toList(), deep);
   }
 
-  private static SeatsioReport report(
+  private static SeatsioReport eventReport(
       Exchange exchange, EventMetadata event, SeatsioObjectMapper mapper) {
     List<String> channels =
         SeatsioChannels.all(mapper.chart.config, SeatsioInventory.of(event)).stream()
@@ -101,9 +101,9 @@ final class SeatsioReportEndpoints {
     return new SeatsioReport(mapper.chart, channels, exchange.param("type"));
   }
 
-  private static Stream<SeatsioObjectState> states(EventMetadata event) {
+  private static Stream<SeatsioObjectState> objectStates(EventMetadata event) {
     Venue venue = event.venue();
-    return SeatsioEvents.read(
+    return SeatsioEvents.readState(
         event,
         (view, seen) ->
             IntStream.range(0, venue.spotCount())
@@ -113,34 +113,34 @@ final class SeatsioReportEndpoints {
   }
 
   private ApiResponse chartReport(Exchange exchange, boolean summary) {
-    if (!List.of("", "published").contains(SeatsioRequest.parameter(exchange, "version"))) {
-      throw SeatsioRequest.refusal(
+    if (!List.of("", "published").contains(SeatsioRequest.queryValue(exchange, "version"))) {
+      throw SeatsioRequest.rejection(
           "Seatkeeper reports on the published version only. Publish the draft first.");
     }
-    String wholeTables = SeatsioRequest.parameter(exchange, "bookWholeTables");
+    String wholeTables = SeatsioRequest.queryValue(exchange, "bookWholeTables");
     if (!List.of("", "chart", "true", "false").contains(wholeTables)) {
-      throw SeatsioRequest.refusal("bookWholeTables must be chart, true or false.");
+      throw SeatsioRequest.rejection("bookWholeTables must be chart, true or false.");
     }
     ChartView found = charts.find(exchange);
     SeatsioChartObjects chart =
         new SeatsioChartObjects(
             found.venue(),
-            events.details(found.workspace(), found.chart()),
+            events.chartDetails(found.workspace(), found.chart()),
             SeatsioEventConfig.NONE);
-    List<Lot> lots =
+    List<Item> lots =
         chart.all(wholeTables).stream()
             .map(
                 drawn ->
-                    new Lot(
+                    new Item(
                         drawn,
                         "",
                         "",
                         true,
                         "",
                         drawn.kind() == ObjectKind.AREA ? drawn.capacity() : 1,
-                        () -> chart.of(drawn)))
+                        () -> chart.toJson(drawn)))
             .toList();
     SeatsioReport report = new SeatsioReport(chart, null, exchange.param("type"));
-    return summary ? report.summary(lots, false) : report.objects(lots, null);
+    return summary ? report.summaryResponse(lots, false) : report.groupedResponse(lots, null);
   }
 }

@@ -44,7 +44,7 @@ record SeatsioRequest(JsonObject json) {
         Endpoint.blocking(
             exchange -> {
               requireOwnWorkspace(exchange);
-              return endpoint.answer(exchange);
+              return endpoint.respond(exchange);
             });
     RouteScope scope = RouteScope.EVENT.fits(template) ? RouteScope.EVENT : RouteScope.WORKSPACE;
     RouteBuilder route =
@@ -60,7 +60,7 @@ record SeatsioRequest(JsonObject json) {
     String own = exchange.credential().workspace();
     for (String named : exchange.request().headers().getAll("X-Workspace-Key")) {
       if (!named.isEmpty() && !named.equals(own)) {
-        throw Problem.of(Rejection.WORKSPACE_UNKNOWN, named).thrown();
+        throw Problem.of(Rejection.WORKSPACE_UNKNOWN, named).toException();
       }
     }
   }
@@ -77,52 +77,53 @@ record SeatsioRequest(JsonObject json) {
               ? null
               : Buffer.buffer(JsonEncoding.toUtf8(body.readAllBytes())).toJsonValue();
       if (!UTF_8.newEncoder().canEncode(Json.encode(value))) {
-        throw refusal("A string in the body contains an unpaired surrogate. Send valid Unicode.");
+        throw rejection("A string in the body contains an unpaired surrogate. Send valid Unicode.");
       }
       return value == null ? new JsonObject() : value;
     } catch (DecodeException | InvalidJsonException _) {
-      throw refusal("The body is not valid JSON.");
+      throw rejection("The body is not valid JSON.");
     }
   }
 
   static SeatsioRequest of(String what, @Nullable Object value) {
-    return new SeatsioRequest(as(JsonObject.class, "an object", what, value));
+    return new SeatsioRequest(requireType(JsonObject.class, "an object", what, value));
   }
 
   /** All values of a query parameter. */
-  static List<String> query(Exchange exchange, String name) {
+  static List<String> queryValues(Exchange exchange, String name) {
     try {
       return new QueryStringDecoder(exchange.request().uri())
           .parameters()
           .getOrDefault(name, List.of());
     } catch (IllegalArgumentException _) {
-      throw refusal("The query cannot be decoded. Percent-encode it as UTF-8.");
+      throw rejection("The query cannot be decoded. Percent-encode it as UTF-8.");
     }
   }
 
   /** The first value of a query parameter; empty for none. */
-  static String parameter(Exchange exchange, String name) {
-    return query(exchange, name).stream().findFirst().orElse("");
+  static String queryValue(Exchange exchange, String name) {
+    return queryValues(exchange, name).stream().findFirst().orElse("");
   }
 
-  static ApiResponse answer(JsonObject document) {
+  static ApiResponse jsonResponse(JsonObject document) {
     return ApiResponse.json(200, document.toBuffer().getBytes());
   }
 
-  static RuntimeException refusal(String sentence) {
-    return Problem.of(ProblemCode.VALUE_INVALID, sentence).thrown();
+  static RuntimeException rejection(String sentence) {
+    return Problem.of(ProblemCode.VALUE_INVALID, sentence).toException();
   }
 
   /** Omits null and empty strings, because some clients fail on null. */
-  static void put(JsonObject document, String name, @Nullable Object value) {
+  static void putIfPresent(JsonObject document, String name, @Nullable Object value) {
     if (value != null && !"".equals(value)) {
       document.put(name, value);
     }
   }
 
-  private static <T> T as(Class<T> type, String kind, String what, @Nullable Object value) {
+  private static <T> T requireType(
+      Class<T> type, String kind, String what, @Nullable Object value) {
     if (!type.isInstance(value)) {
-      throw refusal(what + " must be " + kind + ".");
+      throw rejection(what + " must be " + kind + ".");
     }
     return type.cast(value);
   }
@@ -140,15 +141,17 @@ record SeatsioRequest(JsonObject json) {
   static String text(String what, @Nullable Object value) {
     return value instanceof Number number
         ? number.toString()
-        : as(String.class, "a string", what, value);
+        : requireType(String.class, "a string", what, value);
   }
 
   int number(String name, int otherwise) {
-    return has(name) ? as(Integer.class, "a whole number", name, json.getValue(name)) : otherwise;
+    return has(name)
+        ? requireType(Integer.class, "a whole number", name, json.getValue(name))
+        : otherwise;
   }
 
   boolean flag(String name) {
-    return has(name) && as(Boolean.class, "true or false", name, json.getValue(name));
+    return has(name) && requireType(Boolean.class, "true or false", name, json.getValue(name));
   }
 
   @Nullable JsonObject object(String name) {
@@ -158,7 +161,7 @@ record SeatsioRequest(JsonObject json) {
   /** Empty when it is not there. */
   List<Object> items(String name) {
     return has(name)
-        ? as(JsonArray.class, "a list", name, json.getValue(name)).stream().toList()
+        ? requireType(JsonArray.class, "a list", name, json.getValue(name)).stream().toList()
         : List.of();
   }
 
@@ -179,14 +182,14 @@ record SeatsioRequest(JsonObject json) {
     for (String label : given.json.fieldNames()) {
       quantities.put(label, given.number(label, 0));
       if (given.number(label, 0) < 0) {
-        throw refusal("The numbers in " + name + " must not be negative.");
+        throw rejection("The numbers in " + name + " must not be negative.");
       }
     }
     return quantities;
   }
 
   /** Rejects unsupported fields that would change the request's meaning if they were ignored. */
-  void refuse(String instead, String... names) {
+  void rejectUnsupported(String instead, String... names) {
     for (String name : names) {
       Object value = json.getValue(name);
       boolean empty =
@@ -195,7 +198,7 @@ record SeatsioRequest(JsonObject json) {
               || new JsonObject().equals(value)
               || Boolean.FALSE.equals(value);
       if (!empty) {
-        throw refusal("Seatkeeper does not support " + name + " here. " + instead);
+        throw rejection("Seatkeeper does not support " + name + " here. " + instead);
       }
     }
   }

@@ -59,25 +59,25 @@ record SeatsioStatusChange(
   static SeatsioStatusChange of(Exchange exchange, SeatsioRequest request, String fixed) {
     String type = request.text("type");
     if (!List.of("", "CHANGE_STATUS_TO", "RELEASE").contains(type)) {
-      throw SeatsioRequest.refusal(
+      throw SeatsioRequest.rejection(
           "Seatkeeper has no seasons: book the same objects in several events with one request.");
     }
-    request.refuse("It has no seasons and no resale.", "season", "resaleListingId");
+    request.rejectUnsupported("It has no seasons and no resale.", "season", "resaleListingId");
     String outer =
         !fixed.isEmpty() ? fixed : type.equals("RELEASE") ? "free" : request.text("status");
     if (outer.equals("held") || !STATUS.matcher(outer).matches()) {
-      throw SeatsioRequest.refusal(
+      throw SeatsioRequest.rejection(
           "A status must be up to 32 letters, digits, _ and -, and not held, which is reserved.");
     }
-    String status = inner(outer);
+    String status = toEngineStatus(outer);
     if (status.equals("resale")) {
-      throw SeatsioRequest.refusal(
+      throw SeatsioRequest.rejection(
           "Seatkeeper has no resale. Release the objects to sell them again.");
     }
     HoldToken token =
-        request.has("holdToken") ? exchange.holdToken(request.text("holdToken")) : null;
+        request.has("holdToken") ? exchange.verifyHoldToken(request.text("holdToken")) : null;
     if (status.equals("held") && token == null) {
-      throw SeatsioRequest.refusal("A holdToken is required to hold objects.");
+      throw SeatsioRequest.rejection("A holdToken is required to hold objects.");
     }
     List<String> channels = request.texts("channelKeys");
     boolean every = request.flag("ignoreChannels");
@@ -96,44 +96,44 @@ record SeatsioStatusChange(
                 .toList(),
             Caller.ORGANISER,
             !every && !channels.isEmpty() && !channels.contains(SeatsioChannels.NO_CHANNEL)),
-        inner(request.texts("allowedPreviousStatuses")),
-        inner(request.texts("rejectedPreviousStatuses")));
+        toEngineStatus(request.texts("allowedPreviousStatuses")),
+        toEngineStatus(request.texts("rejectedPreviousStatuses")));
   }
 
-  private static String inner(String status) {
+  private static String toEngineStatus(String status) {
     return status.equals(SeatsioObjectMapper.HELD) ? "held" : status;
   }
 
-  private static List<String> inner(List<String> statuses) {
-    return statuses.stream().map(SeatsioStatusChange::inner).toList();
+  private static List<String> toEngineStatus(List<String> statuses) {
+    return statuses.stream().map(SeatsioStatusChange::toEngineStatus).toList();
   }
 
-  boolean holds() {
+  boolean isHold() {
     return status.equals("held");
   }
 
   /** Rejects the change of an object that has a status, unless the previous statuses allow it. */
-  void requirePrevious(String previous, String label) {
+  void requirePreviousStatus(String previous, String label) {
     if ((!allowedPrevious.isEmpty() && !allowedPrevious.contains(previous))
         || rejectedPrevious.contains(previous)) {
-      throw Problem.of(Rejection.STATUS_NOT_ALLOWED, label).thrown();
+      throw Problem.of(Rejection.STATUS_NOT_ALLOWED, label).toException();
     }
   }
 
   /** Whether its channels include one; empty for the objects without a channel. */
-  boolean opens(String channel) {
+  boolean allowsChannel(String channel) {
     return channel.isEmpty()
         ? access.includesGeneral()
         : access.everyChannel() || access.channels().contains(channel);
   }
 
   /** Its channels at some events. Ignoring channels must not open places that are not for sale. */
-  ChannelAccess accessTo(List<EventMetadata> events) {
+  ChannelAccess channelAccessFor(List<EventMetadata> events) {
     if (!access.everyChannel()
         || events.stream()
             .noneMatch(
                 event ->
-                    SeatsioEvents.read(
+                    SeatsioEvents.readState(
                         event, (_, seen) -> seen.hasChannel(SeatsioInventory.NOT_FOR_SALE)))) {
       return access;
     }
@@ -149,14 +149,16 @@ record SeatsioStatusChange(
     return token == null ? 0 : token.lease().token();
   }
 
-  SeatsioStatusChange heldBy(HoldToken holder) {
+  SeatsioStatusChange withHoldToken(HoldToken holder) {
     return new SeatsioStatusChange(
         status, holder, orderId, keepsExtraData, access, List.of(), List.of());
   }
 
   /** The objects that a call names, in an event. */
-  List<Target> targets(EventMetadata event, SeatsioChartObjects chart, SeatsioRequest request) {
-    request.refuse("Send it to the route of one event, without objects.", "bestAvailable");
+  List<Target> parseTargets(
+      EventMetadata event, SeatsioChartObjects chart, SeatsioRequest request) {
+    request.rejectUnsupported(
+        "Send it to the route of one event, without objects.", "bestAvailable");
     List<Target> targets = new ArrayList<>();
     for (Object item : request.items("objects")) {
       SeatsioRequest named =
@@ -166,11 +168,11 @@ record SeatsioStatusChange(
       int object = SeatsioInventory.indexOf(event.venue(), named.text("objectId"));
       int quantity = named.number("quantity", 1);
       if (quantity < 1 || quantity > event.venue().object(object).capacity()) {
-        throw Problem.of(Rejection.QUANTITY_INVALID, named.text("objectId")).thrown();
+        throw Problem.of(Rejection.QUANTITY_INVALID, named.text("objectId")).toException();
       }
-      Box box = chart.box(event.venue().object(object));
+      Box box = chart.occupancyLimits(event.venue().object(object));
       if (box != null && !status.equals("free") && quantity < box.minOccupancy()) {
-        throw SeatsioRequest.refusal(
+        throw SeatsioRequest.rejection(
             "%s is for one party of %d to %d. Set quantity."
                 .formatted(box.label(), box.minOccupancy(), box.maxOccupancy()));
       }

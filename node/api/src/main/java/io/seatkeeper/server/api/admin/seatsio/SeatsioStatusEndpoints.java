@@ -47,13 +47,13 @@ final class SeatsioStatusEndpoints {
                   "events/groups/actions/" + action,
                   exchange -> {
                     SeatsioRequest request = SeatsioRequest.of(exchange);
-                    return changeAlike(exchange, request, request.texts("events"), status);
+                    return changeInEvents(exchange, request, request.texts("events"), status);
                   }));
           routes.add(
               SeatsioRequest.route(
                   HttpMethod.POST,
                   "events/{event}/actions/" + action,
-                  exchange -> changeOne(exchange, status)));
+                  exchange -> changeInEvent(exchange, status)));
         });
     routes.add(
         SeatsioRequest.route(
@@ -63,14 +63,16 @@ final class SeatsioStatusEndpoints {
             HttpMethod.GET,
             "events/{event}/objects",
             exchange ->
-                SeatsioRequest.answer(read(exchange, SeatsioRequest.query(exchange, "label")))));
+                SeatsioRequest.jsonResponse(
+                    readObjects(exchange, SeatsioRequest.queryValues(exchange, "label")))));
     routes.add(
         SeatsioRequest.route(
             HttpMethod.GET,
             "events/{event}/objects/{label}",
             exchange -> {
               String label = exchange.param("label");
-              return SeatsioRequest.answer(read(exchange, List.of(label)).getJsonObject(label));
+              return SeatsioRequest.jsonResponse(
+                  readObjects(exchange, List.of(label)).getJsonObject(label));
             }));
     routes.add(
         SeatsioRequest.route(
@@ -78,133 +80,140 @@ final class SeatsioStatusEndpoints {
             "events/{event}/objects/{label}/actions/update-extra-data",
             exchange ->
                 setExtraData(
-                    exchange, JsonObject.of(exchange.param("label"), extraData(exchange)))));
+                    exchange, JsonObject.of(exchange.param("label"), parseExtraData(exchange)))));
     routes.add(
         SeatsioRequest.route(
             HttpMethod.POST,
             "events/{event}/actions/update-extra-data",
-            exchange -> setExtraData(exchange, extraData(exchange))));
+            exchange -> setExtraData(exchange, parseExtraData(exchange))));
     return routes;
   }
 
-  private ApiResponse changeAlike(
+  private ApiResponse changeInEvents(
       Exchange exchange, SeatsioRequest request, List<String> keys, String status)
       throws InterruptedException {
     SeatsioStatusChange change = SeatsioStatusChange.of(exchange, request, status);
     List<Target> targets =
-        keys.stream().flatMap(key -> targets(exchange, change, key, request).stream()).toList();
-    boolean repeated = mapper.change(exchange, targets);
-    return changed(exchange, repeated, () -> JsonObject.of("objects", infos(exchange, targets)));
+        keys.stream()
+            .flatMap(key -> parseTargets(exchange, change, key, request).stream())
+            .toList();
+    boolean repeated = mapper.changeStatus(exchange, targets);
+    return changeResponse(
+        exchange, repeated, () -> JsonObject.of("objects", objectInfos(exchange, targets)));
   }
 
-  private List<Target> targets(
+  private List<Target> parseTargets(
       Exchange exchange, SeatsioStatusChange change, String key, SeatsioRequest request) {
     EventMetadata event = events.find(exchange, key);
-    return change.targets(event, events.objects(event), request);
+    return change.parseTargets(event, events.chartObjects(event), request);
   }
 
   private ApiResponse changeInBatch(Exchange exchange) throws IOException, InterruptedException {
     List<List<Target>> items = new ArrayList<>();
     for (SeatsioRequest request : SeatsioRequest.of(exchange).objects("statusChanges")) {
       items.add(
-          targets(
+          parseTargets(
               exchange,
               SeatsioStatusChange.of(exchange, request, ""),
               request.text("event"),
               request));
     }
-    boolean repeated = mapper.change(exchange, items.stream().flatMap(List::stream).toList());
-    return changed(
+    boolean repeated = mapper.changeStatus(exchange, items.stream().flatMap(List::stream).toList());
+    return changeResponse(
         exchange,
         repeated,
         () ->
             JsonObject.of(
                 "results",
                 items.stream()
-                    .map(targets -> JsonObject.of("objects", infos(exchange, targets)))
+                    .map(targets -> JsonObject.of("objects", objectInfos(exchange, targets)))
                     .toList()));
   }
 
-  private static ApiResponse changed(
+  private static ApiResponse changeResponse(
       Exchange exchange, boolean repeated, Supplier<JsonObject> expanded) {
     ApiResponse response =
-        SeatsioRequest.query(exchange, "expand").contains("objects")
-            ? SeatsioRequest.answer(expanded.get())
+        SeatsioRequest.queryValues(exchange, "expand").contains("objects")
+            ? SeatsioRequest.jsonResponse(expanded.get())
             : ApiResponse.empty(204);
     return exchange.header("idempotency-key") == null
         ? response
-        : response.with(SeatsioWire.KEY_STATUS, repeated ? "replayed" : "executed");
+        : response.withHeader(SeatsioWire.KEY_STATUS, repeated ? "replayed" : "executed");
   }
 
-  private ApiResponse changeOne(Exchange exchange, String status)
+  private ApiResponse changeInEvent(Exchange exchange, String status)
       throws IOException, InterruptedException {
     SeatsioRequest request = SeatsioRequest.of(exchange);
     JsonObject best = request.object("bestAvailable");
     if (best == null || !request.items("objects").isEmpty()) {
-      return changeAlike(exchange, request, List.of(exchange.param("event")), status);
+      return changeInEvents(exchange, request, List.of(exchange.param("event")), status);
     }
     EventMetadata metadata = events.find(exchange, exchange.param("event"));
     SeatsioStatusChange change = SeatsioStatusChange.of(exchange, request, status);
     List<Target> targets =
-        mapper.changeBest(
+        mapper.changeBestAvailable(
             exchange,
             metadata,
             change,
-            SeatsioBestAvailable.of(new SeatsioRequest(best), events.objects(metadata)));
+            SeatsioBestAvailable.of(new SeatsioRequest(best), events.chartObjects(metadata)));
     JsonObject found =
         JsonObject.of(
             "objects",
             targets.stream().map(Target::label).toList(),
             "objectDetails",
-            infos(exchange, targets));
-    return SeatsioRequest.answer(
+            objectInfos(exchange, targets));
+    return SeatsioRequest.jsonResponse(
         targets.getFirst().isArea()
             ? found
             : found.put("nextToEachOther", SeatsioBestAvailable.areNeighbours(targets)));
   }
 
   /** The objects as they are now, by their labels; of several events, as the last one has them. */
-  private JsonObject infos(Exchange exchange, List<Target> targets) {
+  private JsonObject objectInfos(Exchange exchange, List<Target> targets) {
     JsonObject infos = new JsonObject();
     Map<List<Long>, SeatsioObjectMapper> mappers = new HashMap<>();
     for (Target target : targets) {
-      SeatsioObjectMapper words =
+      SeatsioObjectMapper objectMapper =
           mappers.computeIfAbsent(
               List.of((long) target.event().number(), target.change().tokenNumber()),
-              _ -> events.mapper(exchange, target.event(), target.change().token()));
-      infos.put(target.label(), words.of(SeatsioObjectState.of(target.event(), target.object())));
+              _ -> events.objectMapper(exchange, target.event(), target.change().token()));
+      infos.put(
+          target.label(),
+          objectMapper.toJson(SeatsioObjectState.of(target.event(), target.object())));
     }
     return infos;
   }
 
-  private JsonObject read(Exchange exchange, List<String> labels) {
-    EventMetadata metadata = events.latest(exchange);
-    SeatsioObjectMapper words = events.mapper(exchange, metadata, null);
+  private JsonObject readObjects(Exchange exchange, List<String> labels) {
+    EventMetadata metadata = events.findFresh(exchange);
+    SeatsioObjectMapper objectMapper = events.objectMapper(exchange, metadata, null);
     JsonObject infos = new JsonObject();
     labels.forEach(
         label ->
-            infos.put(label, words.of(SeatsioObjectState.of(metadata, metadata.object(label)))));
+            infos.put(
+                label,
+                objectMapper.toJson(SeatsioObjectState.of(metadata, metadata.objectIndex(label)))));
     return infos;
   }
 
-  private static JsonObject extraData(Exchange exchange) throws IOException {
+  private static JsonObject parseExtraData(Exchange exchange) throws IOException {
     return SeatsioRequest.of("extraData", SeatsioRequest.of(exchange).json().getValue("extraData"))
         .json();
   }
 
   private ApiResponse setExtraData(Exchange exchange, JsonObject byLabel)
       throws InterruptedException {
-    EventMetadata metadata = events.latest(exchange);
-    List<SeatsioCommandMapper.Noted> notes = new ArrayList<>();
+    EventMetadata metadata = events.findFresh(exchange);
+    List<SeatsioCommandMapper.NoteUpdate> notes = new ArrayList<>();
     for (String label : byLabel.fieldNames()) {
-      SeatsioObjectState state = SeatsioObjectState.of(metadata, metadata.object(label));
+      SeatsioObjectState state = SeatsioObjectState.of(metadata, metadata.objectIndex(label));
       SeatsioObjectNote before = state.note(metadata.venue());
       JsonObject extraData =
           SeatsioRequest.of("The extraData of " + label, byLabel.getValue(label)).json();
-      SeatsioObjectNote note = before.with(state.about(metadata.venue()), extraData);
-      notes.add(new SeatsioCommandMapper.Noted(metadata, state.object(), note.text()));
+      SeatsioObjectNote note = before.withStateAndData(state.stateKey(metadata.venue()), extraData);
+      notes.add(new SeatsioCommandMapper.NoteUpdate(metadata, state.object(), note.encode()));
     }
-    mapper.keep(exchange, notes);
+    mapper.storeNotes(exchange, notes);
     return ApiResponse.empty(204);
   }
 }

@@ -50,7 +50,7 @@ final class SeatsioStatusLog {
     }
 
     /** Whether this only frees a seat for the booking that follows in the same command. */
-    boolean prepares(Entry next) {
+    boolean isReleaseBefore(Entry next) {
       return change.reason() == Reason.RELEASED
           && next.change.reason() == Reason.BOOKED
           && drawn.kind() != ObjectKind.AREA
@@ -71,32 +71,33 @@ final class SeatsioStatusLog {
         SeatsioRequest.route(
             HttpMethod.GET,
             "events/{event}/status-changes",
-            exchange -> page(exchange, events.latest(exchange), new About.Everything())),
+            exchange -> readPage(exchange, events.findFresh(exchange), new About.Everything())),
         SeatsioRequest.route(
             HttpMethod.GET,
             "events/{event}/objects/{label}/status-changes",
             exchange -> {
-              EventMetadata event = events.latest(exchange);
-              return page(
-                  exchange, event, new About.OneObject(event.object(exchange.param("label"))));
+              EventMetadata event = events.findFresh(exchange);
+              return readPage(
+                  exchange, event, new About.OneObject(event.objectIndex(exchange.param("label"))));
             }));
   }
 
-  private ApiResponse page(Exchange exchange, EventMetadata event, About about) {
-    String filter = SeatsioRequest.parameter(exchange, "filter").toLowerCase(Locale.ROOT);
+  private ApiResponse readPage(Exchange exchange, EventMetadata event, About about) {
+    String filter = SeatsioRequest.queryValue(exchange, "filter").toLowerCase(Locale.ROOT);
     Comparator<Entry> order =
-        order(SeatsioRequest.parameter(exchange, "sort").toLowerCase(Locale.ROOT));
-    SeatsioObjectMapper mapper = events.mapper(exchange, event, null);
-    Function<Entry, JsonObject> shown = entry -> document(event, mapper, entry);
+        parseSort(SeatsioRequest.queryValue(exchange, "sort").toLowerCase(Locale.ROOT));
+    SeatsioObjectMapper mapper = events.objectMapper(exchange, event, null);
+    Function<Entry, JsonObject> shown = entry -> toJson(event, mapper, entry);
     if (order != null) {
-      List<Entry> all = read(event, about, filter, Direction.NEWEST_FIRST, 0, MAX_SORTED + 1);
+      List<Entry> all =
+          readEntries(event, about, filter, Direction.NEWEST_FIRST, 0, MAX_SORTED + 1);
       if (all.size() > MAX_SORTED) {
-        throw SeatsioRequest.refusal(
+        throw SeatsioRequest.rejection(
             "More than "
                 + MAX_SORTED
                 + " status changes cannot be sorted. Add a filter, or omit sort.");
       }
-      return SeatsioPagination.ofSorted(
+      return SeatsioPagination.pageByPosition(
           exchange, all.stream().sorted(order).toList(), Entry::id, shown);
     }
     SeatsioPagination.Cursor cursor = SeatsioPagination.Cursor.of(exchange);
@@ -104,7 +105,7 @@ final class SeatsioStatusLog {
     List<Entry> found =
         cursor.after() == 0
             ? List.of()
-            : read(
+            : readEntries(
                 event,
                 about,
                 filter,
@@ -114,12 +115,12 @@ final class SeatsioStatusLog {
     boolean more = found.size() > cursor.limit();
     List<Entry> items = found.subList(0, Math.min(found.size(), cursor.limit()));
     return backwards
-        ? SeatsioPagination.page(items.reversed(), more, true, Entry::id, shown)
-        : SeatsioPagination.page(items, cursor.after() > 0, more, Entry::id, shown);
+        ? SeatsioPagination.pageResponse(items.reversed(), more, true, Entry::id, shown)
+        : SeatsioPagination.pageResponse(items, cursor.after() > 0, more, Entry::id, shown);
   }
 
   /** Null for the log's own order, the newest first. */
-  private static @Nullable Comparator<Entry> order(String sort) {
+  private static @Nullable Comparator<Entry> parseSort(String sort) {
     String[] parts = sort.split(":", 2);
     String direction =
         parts.length == 2
@@ -131,7 +132,7 @@ final class SeatsioStatusLog {
           case "objectlabel" -> Comparator.comparing(entry -> entry.drawn.label());
           case "status" -> Comparator.comparing(Entry::status);
           default ->
-              throw SeatsioRequest.refusal(
+              throw SeatsioRequest.rejection(
                   "sort must be date, objectLabel or status, with :asc or :desc.");
         };
     if (direction.equals("asc")) {
@@ -141,7 +142,7 @@ final class SeatsioStatusLog {
   }
 
   /** Reads one entry more than wanted, because an entry may be merged with its neighbour. */
-  private List<Entry> read(
+  private List<Entry> readEntries(
       EventMetadata event, About about, String filter, Direction direction, long from, int wanted) {
     List<Entry> entries = new ArrayList<>();
     AuditQuery query =
@@ -151,7 +152,7 @@ final class SeatsioStatusLog {
             from,
             0,
             about,
-            Math.clamp(wanted + 2L, 500, AuditQuery.LARGEST_LIMIT));
+            Math.clamp(wanted + 2L, 500, AuditQuery.MAX_LIMIT));
     while (entries.size() <= wanted) {
       AuditPage page = auditLog.read(query);
       for (AuditRecord record : page.records()) {
@@ -163,23 +164,23 @@ final class SeatsioStatusLog {
                   change,
                   event.venue().object(change.object()));
           if (entry.drawn.label().toLowerCase(Locale.ROOT).contains(filter)) {
-            add(entries, entry);
+            addOrMerge(entries, entry);
           }
         }
       }
       if (page.next() == 0) {
         break;
       }
-      query = query.next(page);
+      query = query.nextPage(page);
     }
     return entries.subList(0, Math.min(entries.size(), wanted));
   }
 
-  private static void add(List<Entry> entries, Entry entry) {
-    if (!entries.isEmpty() && entries.getLast().prepares(entry)) {
+  private static void addOrMerge(List<Entry> entries, Entry entry) {
+    if (!entries.isEmpty() && entries.getLast().isReleaseBefore(entry)) {
       entries.removeLast();
     }
-    if (entries.isEmpty() || !entry.prepares(entries.getLast())) {
+    if (entries.isEmpty() || !entry.isReleaseBefore(entries.getLast())) {
       entries.add(entry);
     }
   }
@@ -187,13 +188,14 @@ final class SeatsioStatusLog {
   /**
    * The audit log has no extra data: an entry shows the object's while it is still in that state.
    */
-  private static JsonObject document(EventMetadata event, SeatsioObjectMapper mapper, Entry entry) {
+  private static JsonObject toJson(EventMetadata event, SeatsioObjectMapper mapper, Entry entry) {
     ObjectChanged change = entry.change;
     SeatsioObjectState now = SeatsioObjectState.of(event, change.object());
     boolean current =
         entry.drawn.kind() != ObjectKind.AREA
-            && now.about(event.venue())
-                .equals(SeatsioObjectNote.about(change.status(), change.token(), change.order()));
+            && now.stateKey(event.venue())
+                .equals(
+                    SeatsioObjectNote.stateKey(change.status(), change.token(), change.order()));
     SeatsioObjectNote note = current ? now.note(event.venue()) : SeatsioObjectNote.NONE;
     JsonObject document =
         JsonObject.of(
@@ -207,20 +209,21 @@ final class SeatsioStatusLog {
                 change.quantity(),
                 "objectLabel",
                 entry.drawn.label())
-            .put("displayedLabel", SeatLabelRowSplitter.label(entry.drawn))
+            .put("displayedLabel", SeatLabelRowSplitter.displayedLabel(entry.drawn))
             .put("date", Instant.ofEpochMilli(entry.wallMillis).toString())
             .put("origin", JsonObject.of("type", origin(change)))
-            .put("isPresentOnChart", !entry.drawn.isGone());
-    SeatsioRequest.put(
-        document, "notPresentOnChartReason", entry.drawn.isGone() ? "RENAMED_OR_DELETED" : null);
+            .put("isPresentOnChart", !entry.drawn.isRemoved());
+    SeatsioRequest.putIfPresent(
+        document, "notPresentOnChartReason", entry.drawn.isRemoved() ? "RENAMED_OR_DELETED" : null);
     boolean booked =
-        change.reason() == Reason.BOOKED && !SeatsioCommandMapper.isMadeUp(change.order());
-    SeatsioRequest.put(document, "orderId", booked ? change.order() : note.orderId());
-    SeatsioRequest.put(document, "extraData", note.extraData());
+        change.reason() == Reason.BOOKED
+            && !SeatsioCommandMapper.isGeneratedReference(change.order());
+    SeatsioRequest.putIfPresent(document, "orderId", booked ? change.order() : note.orderId());
+    SeatsioRequest.putIfPresent(document, "extraData", note.extraData());
     if (change.token() != 0) {
       document.put(
           "holdToken",
-          mapper.text(
+          mapper.holdTokenText(
               now.holders().stream()
                   .filter(holder -> holder.token() == change.token())
                   .findFirst()

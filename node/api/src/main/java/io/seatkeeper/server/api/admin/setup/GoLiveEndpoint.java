@@ -23,7 +23,7 @@ import io.seatkeeper.server.api.admin.setup.SetupBodies.RealStart;
 import io.seatkeeper.server.api.admin.setup.SetupBodies.RealWorkspace;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.WorkspaceKeys;
@@ -67,7 +67,7 @@ public final class GoLiveEndpoint {
   private static final int TOKEN_SECRET_BYTES = 32;
 
   /** A fixed input to the key derivation, so that every retry returns the same keys. */
-  private static final RequestKey FOUNDING = new RequestKey(0, 0, 0, 0);
+  private static final RequestKey KEY_SEED = new RequestKey(0, 0, 0, 0);
 
   private final Shard catalogue;
   private final PersonalDataStore personalData;
@@ -79,7 +79,7 @@ public final class GoLiveEndpoint {
   private final DocumentStore<Progress> progress;
 
   /** One at a time on a node. */
-  private final Semaphore turn = new Semaphore(1);
+  private final Semaphore permit = new Semaphore(1);
 
   /**
    * The progress of going live.
@@ -96,7 +96,7 @@ public final class GoLiveEndpoint {
   /** Takes something to the live workspace that cannot be copied as it is. */
   @FunctionalInterface
   public interface CarryOver {
-    void carry(String trial, String live) throws InterruptedException;
+    void copyToLive(String test, String live) throws InterruptedException;
   }
 
   GoLiveEndpoint(
@@ -123,23 +123,23 @@ public final class GoLiveEndpoint {
         .replaying(Route.Replay.BY_ENDPOINT)
         .accepting(RealStart.class)
         .returning(201, RealWorkspace.class)
-        .handle(this::start);
+        .handle(this::goLive);
   }
 
   /** Whether a test workspace has gone live. Not for event loops. */
-  public static boolean isDone(Shard catalogue, String trial) {
+  public static boolean isDone(Shard catalogue, String test) {
     Progress done =
         catalogue.read(
-            view -> DocumentStore.read(view, trial, PROGRESS.prefix() + NAME, Progress.class));
+            view -> DocumentStore.read(view, test, PROGRESS.prefix() + NAME, Progress.class));
     return done != null && !done.asked().isEmpty();
   }
 
-  boolean isUnderWay(String trial) {
-    Kept<Progress> kept = progress.of(trial, NAME);
+  boolean isUnderWay(String test) {
+    Versioned<Progress> kept = progress.get(test, NAME);
     return kept.revision() != 0 && kept.record().asked().isEmpty();
   }
 
-  private ApiResponse start(Exchange exchange) throws InterruptedException {
+  private ApiResponse goLive(Exchange exchange) throws InterruptedException {
     if (!exchange.body(RealStart.class).endTrial()) {
       throw Problems.invalidValue(
           "/endTrial",
@@ -148,101 +148,103 @@ public final class GoLiveEndpoint {
     }
     RequestKey request = exchange.keys().privateRequestKey();
     String asked = request.identityHigh() + "/" + request.identityLow();
-    turn.acquire();
+    permit.acquire();
     try {
       mover.catchUp();
-      WorkspaceKeys real = move(exchange.credential().workspace(), asked);
+      WorkspaceKeys live = migrateWorkspace(exchange.credential().workspace(), asked);
       keys.refresh();
       RealWorkspace answer =
           new RealWorkspace(
-              real.workspace(), real.secretKey(), real.publicKey(), OnGoLive.skippedCategories());
-      return CommandDispatcher.stamped(ApiResponse.json(201, answer), catalogue.status().token())
-          .with("cache-control", "no-store");
+              live.workspace(), live.secretKey(), live.publicKey(), OnGoLive.skippedCategories());
+      return CommandDispatcher.withCausalToken(
+              ApiResponse.json(201, answer), catalogue.status().token())
+          .withHeader("cache-control", "no-store");
     } finally {
-      turn.release();
+      permit.release();
     }
   }
 
-  private WorkspaceKeys move(String trial, String asked) throws InterruptedException {
+  private WorkspaceKeys migrateWorkspace(String test, String asked) throws InterruptedException {
     List<WorkspaceView> all = catalogue.read(ShardView::workspaces);
-    WorkspaceKeys real =
-        keysAfter(
-            all.stream().filter(each -> each.workspace().equals(trial)).findFirst().orElseThrow());
-    boolean founded = all.stream().anyMatch(each -> each.mode() == Mode.LIVE);
-    Progress done = progress.of(trial, NAME).record();
+    WorkspaceKeys live =
+        deriveLiveKeys(
+            all.stream().filter(each -> each.workspace().equals(test)).findFirst().orElseThrow());
+    boolean liveExists = all.stream().anyMatch(each -> each.mode() == Mode.LIVE);
+    Progress done = progress.get(test, NAME).record();
     if (done.asked().equals(asked)) {
-      return real;
+      return live;
     }
-    if (founded && !isUnderWay(trial)) {
+    if (liveExists && !isUnderWay(test)) {
       throw Problem.of(
               ProblemCode.REAL_WORKSPACE_EXISTS,
               "Log in with the live workspace's key. If it is lost, create a new one with"
                   + " seatkeeper admin keys on a node's machine.")
-          .thrown();
+          .toException();
     }
     if (!done.copied()) {
-      keep(trial, Progress.NONE);
-      if (!founded) {
-        found(real);
+      storeProgress(test, Progress.NONE);
+      if (!liveExists) {
+        createLiveWorkspace(live);
       }
-      copy(trial, real.workspace());
-      done = keep(trial, new Progress("", true, mover.of(trial)));
+      copyData(test, live.workspace());
+      done = storeProgress(test, new Progress("", true, mover.eventNumbers(test)));
     }
     while (!done.left().isEmpty()) {
-      mover.move(trial, done.left().getFirst(), real.workspace());
-      done = keep(trial, new Progress("", true, done.left().subList(1, done.left().size())));
+      mover.move(test, done.left().getFirst(), live.workspace());
+      done =
+          storeProgress(test, new Progress("", true, done.left().subList(1, done.left().size())));
     }
-    keep(trial, new Progress(asked, true, List.of()));
-    return real;
+    storeProgress(test, new Progress(asked, true, List.of()));
+    return live;
   }
 
-  private Progress keep(String trial, Progress now) throws InterruptedException {
-    progress.store(trial, NAME, PaperCommand.ANY_REVISION, now);
+  private Progress storeProgress(String test, Progress now) throws InterruptedException {
+    progress.store(test, NAME, PaperCommand.ANY_REVISION, now);
     return now;
   }
 
-  private static WorkspaceKeys keysAfter(WorkspaceView trial) {
-    byte[] secret = trial.tokenSecret().toArray();
+  private static WorkspaceKeys deriveLiveKeys(WorkspaceView test) {
+    byte[] secret = test.tokenSecret().toArray();
     return new WorkspaceKeys(
-        trial.workspace().equals("real") ? "live" : "real",
+        test.workspace().equals("real") ? "live" : "real",
         Mode.LIVE,
-        WorkspaceKeys.derived(Mode.LIVE, true, secret, FOUNDING),
-        WorkspaceKeys.derived(Mode.LIVE, false, secret, new RequestKey(0, 0, 0, 1)));
+        WorkspaceKeys.deriveKey(Mode.LIVE, true, secret, KEY_SEED),
+        WorkspaceKeys.deriveKey(Mode.LIVE, false, secret, new RequestKey(0, 0, 0, 1)));
   }
 
-  private void found(WorkspaceKeys real) throws InterruptedException {
+  private void createLiveWorkspace(WorkspaceKeys live) throws InterruptedException {
     byte[] tokenSecret = new byte[TOKEN_SECRET_BYTES];
     new SecureRandom().nextBytes(tokenSecret);
-    ask(
+    submit(
         catalogue,
         new CreateWorkspace(
-            real.workspace(),
+            live.workspace(),
             Mode.LIVE,
-            WorkspaceKeys.hash(real.secretKey()),
-            WorkspaceKeys.hash(real.publicKey()),
+            WorkspaceKeys.hash(live.secretKey()),
+            WorkspaceKeys.hash(live.publicKey()),
             Bytes.copyOf(tokenSecret)));
   }
 
-  private void copy(String trial, String real) throws InterruptedException {
-    ShardProvisioner provisioner = new ShardProvisioner(this::ask);
-    for (ChartView newest : catalogue.read(view -> view.charts(trial))) {
-      for (ChartView version : catalogue.read(view -> view.chartVersions(trial, newest.chart()))) {
-        provisioner.chart(catalogue, real, version);
+  private void copyData(String test, String live) throws InterruptedException {
+    ShardProvisioner provisioner = new ShardProvisioner(this::submit);
+    for (ChartView newest : catalogue.read(view -> view.charts(test))) {
+      for (ChartView version : catalogue.read(view -> view.chartVersions(test, newest.chart()))) {
+        provisioner.copyChart(catalogue, live, version);
       }
     }
-    for (StoredDocument document : catalogue.read(view -> view.papers(trial, ""))) {
+    for (StoredDocument document : catalogue.read(view -> view.documents(test, ""))) {
       if (kinds.isCopiedOnGoLive(document)) {
-        ask(
+        submit(
             catalogue,
-            new StorePaper(real, document.name(), PaperCommand.ANY_REVISION, document.bytes()));
+            new StorePaper(live, document.name(), PaperCommand.ANY_REVISION, document.bytes()));
       }
     }
-    for (PersonalDataRecord record : personalData.all(trial)) {
+    for (PersonalDataRecord record : personalData.allRecords(test)) {
       if (kinds.isCopiedOnGoLive(record)) {
-        personalData.change(
+        personalData.apply(
             List.of(
                 new PersonalDataChange(
-                    real,
+                    live,
                     record.kind(),
                     record.key(),
                     PersonalDataChange.ANY_REVISION,
@@ -250,10 +252,10 @@ public final class GoLiveEndpoint {
                     record.bytes())));
       }
     }
-    webhooks.carry(trial, real);
+    webhooks.copyToLive(test, live);
   }
 
-  private Reply ask(Shard shard, Command command) throws InterruptedException {
+  private Reply submit(Shard shard, Command command) throws InterruptedException {
     return dispatcher.submit(shard, Request.unkeyed(command));
   }
 }

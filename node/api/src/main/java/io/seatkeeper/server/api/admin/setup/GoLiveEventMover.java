@@ -63,60 +63,60 @@ final class GoLiveEventMover {
     CommandDispatcher.catchUp(shards.shards(), CATCH_UP);
   }
 
-  List<Integer> of(String trial) {
-    return shards.ofEvents().stream()
+  List<Integer> eventNumbers(String test) {
+    return shards.eventShards().stream()
         .flatMap(
             shard ->
                 shard
-                    .read(view -> view.events(trial).stream().map(EventView::event).toList())
+                    .read(view -> view.events(test).stream().map(EventView::event).toList())
                     .stream())
         .distinct()
         .toList();
   }
 
   /** Idempotent: the deleted event retains everything that the draft is created from. */
-  void move(String trial, int number, String real) throws InterruptedException {
-    Shard shard = shards.having(number);
-    String key = archive.living(shard, number, EventView::key);
+  void move(String test, int number, String live) throws InterruptedException {
+    Shard shard = shards.shardWithEvent(number);
+    String key = archive.readUnpurged(shard, number, EventView::key);
     if (shard != null && key != null) {
-      if (numberOf(shard, trial, key) == number) {
-        end(eventDirectory.find(WorkspaceScope.of(trial), key));
+      if (numberOf(shard, test, key) == number) {
+        deleteTestEvent(eventDirectory.find(WorkspaceScope.of(test), key));
       }
-      int draft = copier.remake(shard, number, real, numberOf(shard, real, key));
-      taxes.hand(trial, number, real, draft);
+      int draft = copier.recreateAsDraft(shard, number, live, numberOf(shard, live, key));
+      taxes.copyTaxes(test, number, live, draft);
     }
   }
 
   /** Returns 0 if no event of the workspace has the key. */
   private static int numberOf(Shard shard, String workspace, String key) {
-    return shard.read(view -> WorkspaceScope.of(workspace).number(view, key));
+    return shard.read(view -> WorkspaceScope.of(workspace).eventNumber(view, key));
   }
 
   /** Test payments are not real, so refunds are only recorded before the event is deleted. */
-  private void end(EventMetadata event) throws InterruptedException {
-    new EventDeleter(dispatcher).pause(event);
-    for (OrderView order : unsettled(event)) {
+  private void deleteTestEvent(EventMetadata event) throws InterruptedException {
+    new EventDeleter(dispatcher).pauseSale(event);
+    for (OrderView order : unsettledOrders(event)) {
       if (order.state() == OrderState.OPEN || order.state().isBooked()) {
         operations.cancel(orders.find(event, order.reference()), null);
       }
     }
-    for (OrderView order : unsettled(event)) {
+    for (OrderView order : unsettledOrders(event)) {
       operations.refundAll(
           orders.find(event, order.reference()),
           payment -> "trial/" + WorkspaceKeys.hash(payment).substring(0, 16),
           _ -> null);
     }
-    send(event, new DeleteEvent(event.number(), true));
-    deletedDocuments.leave(event);
+    submit(event, new DeleteEvent(event.number(), true));
+    deletedDocuments.releaseKey(event);
   }
 
-  private static List<OrderView> unsettled(EventMetadata event) {
+  private static List<OrderView> unsettledOrders(EventMetadata event) {
     return event.shard().read(view -> view.orders(event.number())).stream()
         .filter(OrderView::isUnsettled)
         .toList();
   }
 
-  private void send(EventMetadata event, Command command) throws InterruptedException {
+  private void submit(EventMetadata event, Command command) throws InterruptedException {
     dispatcher.submit(event, Request.unkeyed(command));
   }
 }

@@ -55,7 +55,7 @@ final class IntegrationSettingsEndpoints {
   private final TimeSource time;
   private final IntegrationSettingsStore store;
   private final CertificateRenewer certificates;
-  private final GoLiveEndpoint endpoint;
+  private final GoLiveEndpoint goLive;
 
   IntegrationSettingsEndpoints(
       PaymentSettings paymentSettings,
@@ -64,14 +64,14 @@ final class IntegrationSettingsEndpoints {
       TimeSource time,
       IntegrationSettingsStore store,
       CertificateRenewer certificates,
-      GoLiveEndpoint endpoint) {
+      GoLiveEndpoint goLive) {
     this.paymentSettings = paymentSettings;
     this.mailServer = mailServer;
     this.pageSale = pageSale;
     this.time = time;
     this.store = store;
     this.certificates = certificates;
-    this.endpoint = endpoint;
+    this.goLive = goLive;
   }
 
   List<Route> routes() {
@@ -79,21 +79,21 @@ final class IntegrationSettingsEndpoints {
         Route.read(PATH, WORKSPACE, SECRET)
             .allowing(READER, BOX_OFFICE)
             .returning(200, Connections.class)
-            .handle(this::shown),
+            .handle(this::settingsResponse),
         Route.put(PATH + "/mail", CLUSTER, SECRET)
             .accepting(MailAccount.class)
             .returning(200, Connections.class)
             .handle(this::setMail),
         Route.delete(PATH + "/mail", CLUSTER, SECRET)
             .returning(200, Connections.class)
-            .handle(each -> keepMail(each, MailAccount.NONE)),
+            .handle(each -> storeMailAccount(each, MailAccount.NONE)),
         Route.put(PATH + "/cards", WORKSPACE, SECRET)
             .accepting(CardKeys.class)
             .returning(200, Connections.class)
             .handle(this::setCards),
         Route.delete(PATH + "/cards", WORKSPACE, SECRET)
             .returning(200, Connections.class)
-            .handle(each -> keepCards(each, CardKeys.NONE)),
+            .handle(each -> storeCardKeys(each, CardKeys.NONE)),
         Route.put(PATH + "/address", CLUSTER, SECRET)
             .accepting(WebAddress.class)
             .returning(200, Connections.class)
@@ -108,34 +108,35 @@ final class IntegrationSettingsEndpoints {
         "Enter only the server's host name, such as smtp.example.org.");
     String address = "Enter a single email address, such as tickets@example.org.";
     require(typed.from().matches(MailSettings.ADDRESS), "/from", address);
-    String replyTo = IntegrationSettingsStore.text(typed.replyTo());
+    String replyTo = IntegrationSettingsStore.orEmpty(typed.replyTo());
     require(replyTo.isEmpty() || replyTo.matches(MailSettings.ADDRESS), "/replyTo", address);
     require(
-        IntegrationSettingsStore.text(typed.fromName()).matches(MailSettings.NAME),
+        IntegrationSettingsStore.orEmpty(typed.fromName()).matches(MailSettings.NAME),
         "/fromName",
         "Enter the name on one line, without < > ( ) @ or quotes.");
-    MailAccount account = typed.password() == null ? typed.with(passwordFor(typed)) : typed;
+    MailAccount account =
+        typed.password() == null ? typed.withPassword(storedPasswordFor(typed)) : typed;
     require(
-        IntegrationSettingsStore.text(account.user()).isEmpty()
-            == IntegrationSettingsStore.text(account.password()).isEmpty(),
+        IntegrationSettingsStore.orEmpty(account.user()).isEmpty()
+            == IntegrationSettingsStore.orEmpty(account.password()).isEmpty(),
         "/password",
         "Enter both user and password, or neither. Changing the server or user requires the"
             + " password again.");
-    requireUnfixed(mailServer.isFixed(), "mail");
-    if (mailServer.pages().isEmpty()) {
+    requireNotInConfigFile(mailServer.isFixed(), "mail");
+    if (mailServer.pagesUrl().isEmpty()) {
       // Links in emails default to this request's origin.
-      keep(
+      storeSetting(
           exchange,
           store.address,
           IntegrationSettingsStore.ADDRESS,
           new WebAddress(exchange.buyersOrigin(), null));
     }
-    return keepMail(exchange, account);
+    return storeMailAccount(exchange, account);
   }
 
   /** Reuses the stored password only for the same server, user and encryption. */
-  private @Nullable String passwordFor(MailAccount wanted) {
-    MailAccount kept = store.shared(store.mail, IntegrationSettingsStore.MAIL).record();
+  private @Nullable String storedPasswordFor(MailAccount wanted) {
+    MailAccount kept = store.readClusterSetting(store.mail, IntegrationSettingsStore.MAIL).record();
     boolean same =
         kept.host().equals(wanted.host())
             && kept.port() == wanted.port()
@@ -144,9 +145,10 @@ final class IntegrationSettingsEndpoints {
     return same ? kept.password() : null;
   }
 
-  private ApiResponse keepMail(Exchange exchange, MailAccount account) throws InterruptedException {
-    requireUnfixed(mailServer.isFixed(), "mail");
-    return keep(exchange, store.mail, IntegrationSettingsStore.MAIL, account);
+  private ApiResponse storeMailAccount(Exchange exchange, MailAccount account)
+      throws InterruptedException {
+    requireNotInConfigFile(mailServer.isFixed(), "mail");
+    return storeSetting(exchange, store.mail, IntegrationSettingsStore.MAIL, account);
   }
 
   private ApiResponse setCards(Exchange exchange) throws InterruptedException {
@@ -164,12 +166,13 @@ final class IntegrationSettingsEndpoints {
             ? "These are live keys, but this workspace is in test mode. Add them after you go live."
             : "These are sandbox keys, which cannot take real payments. A live workspace needs live"
                 + " keys.");
-    return keepCards(exchange, typed);
+    return storeCardKeys(exchange, typed);
   }
 
-  private ApiResponse keepCards(Exchange exchange, CardKeys keys) throws InterruptedException {
-    requireUnfixed(paymentSettings.providers().isFixed(exchange.credential().mode()), "payments");
-    return keep(exchange, store.cards, IntegrationSettingsStore.CARDS, keys);
+  private ApiResponse storeCardKeys(Exchange exchange, CardKeys keys) throws InterruptedException {
+    requireNotInConfigFile(
+        paymentSettings.providers().isFixed(exchange.credential().mode()), "payments");
+    return storeSetting(exchange, store.cards, IntegrationSettingsStore.CARDS, keys);
   }
 
   private ApiResponse setAddress(Exchange exchange) throws InterruptedException {
@@ -178,18 +181,18 @@ final class IntegrationSettingsEndpoints {
     String text = typed.address().strip();
     String address =
         typed.wantsCertificate()
-            ? AcmeSettings.nameOf(text)
-            : UrlInput.origin(text.contains("://") ? text : "https://" + text);
+            ? AcmeSettings.parseHostName(text)
+            : UrlInput.parseOrigin(text.contains("://") ? text : "https://" + text);
     require(
         address != null,
         "/address",
         "Enter only the site's host name, such as tickets.example.org.");
     // Sending the configured name retries the certificate request.
     boolean again = typed.wantsCertificate() && acme.name().equals(address);
-    requireUnfixed(!again && !acme.name().isEmpty(), "https");
-    requireUnfixed(typed.wantsCertificate() && !acme.allowed(), "https' or 'http.tls");
-    requireUnfixed(!typed.wantsCertificate() && mailServer.isFixed(), "mail.pages");
-    return keep(
+    requireNotInConfigFile(!again && !acme.name().isEmpty(), "https");
+    requireNotInConfigFile(typed.wantsCertificate() && !acme.allowed(), "https' or 'http.tls");
+    requireNotInConfigFile(!typed.wantsCertificate() && mailServer.isFixed(), "mail.pages");
+    return storeSetting(
         exchange,
         store.address,
         IntegrationSettingsStore.ADDRESS,
@@ -197,13 +200,13 @@ final class IntegrationSettingsEndpoints {
   }
 
   /** This node applies the setting before it responds; the others do within a second. */
-  private <T extends Record> ApiResponse keep(
-      Exchange exchange, DocumentStore<T> folder, String name, T record)
+  private <T extends Record> ApiResponse storeSetting(
+      Exchange exchange, DocumentStore<T> documents, String name, T record)
       throws InterruptedException {
     Reply reply =
-        folder.store(exchange.credential().workspace(), name, PaperCommand.ANY_REVISION, record);
+        documents.store(exchange.credential().workspace(), name, PaperCommand.ANY_REVISION, record);
     store.refresh();
-    return CommandDispatcher.stamped(shown(exchange), reply);
+    return CommandDispatcher.withCausalToken(settingsResponse(exchange), reply);
   }
 
   private static void require(boolean right, String place, String sentence) {
@@ -212,38 +215,38 @@ final class IntegrationSettingsEndpoints {
     }
   }
 
-  private static void requireUnfixed(boolean fixed, String section) {
+  private static void requireNotInConfigFile(boolean fixed, String section) {
     if (fixed) {
       throw Problem.of(
               ProblemCode.SET_IN_CONFIGURATION,
               "The configuration file sets '"
                   + section
                   + "', which takes precedence. Change or remove it there.")
-          .thrown();
+          .toException();
     }
   }
 
-  private ApiResponse shown(Exchange exchange) {
-    Credential asking = exchange.credential();
+  private ApiResponse settingsResponse(Exchange exchange) {
+    Credential caller = exchange.credential();
     boolean real = store.workspaces().stream().anyMatch(workspace -> workspace.mode() == Mode.LIVE);
     return ApiResponse.json(
         200,
         new Connections(
-            mail(asking.workspace()),
-            cards(asking.mode()),
-            address(),
+            mailState(caller.workspace()),
+            cardState(caller.mode()),
+            addressState(),
             real,
-            endpoint.isUnderWay(asking.workspace())));
+            goLive.isUnderWay(caller.workspace())));
   }
 
-  private static String setBy(boolean fixed, boolean set) {
+  private static String settingSource(boolean fixed, boolean set) {
     return fixed ? "configuration" : set ? "owner" : "nobody";
   }
 
-  private MailState mail(String workspace) {
-    MailSettings now = mailServer.serves(workspace) ? mailServer.settings() : null;
+  private MailState mailState(String workspace) {
+    MailSettings now = mailServer.isAllowedFor(workspace) ? mailServer.settings() : null;
     return new MailState(
-        setBy(mailServer.isFixed(), now != null),
+        settingSource(mailServer.isFixed(), now != null),
         now == null
             ? null
             : new MailAccount(
@@ -257,25 +260,26 @@ final class IntegrationSettingsEndpoints {
                 now.replyTo()));
   }
 
-  private CardState cards(Mode mode) {
+  private CardState cardState(Mode mode) {
     CardForm form = pageSale.cardForm(mode);
     return new CardState(
-        setBy(paymentSettings.providers().isFixed(mode), form != null),
+        settingSource(paymentSettings.providers().isFixed(mode), form != null),
         form == null ? null : form.key(),
         form == null ? null : form.script());
   }
 
-  private AddressState address() {
+  private AddressState addressState() {
     AcmeSettings acme = certificates.settings();
-    String name = certificates.name();
-    String pages = mailServer.pages();
+    String name = certificates.hostName();
+    String pages = mailServer.pagesUrl();
     String setBy =
-        setBy(!acme.name().isEmpty() || (name.isEmpty() && mailServer.isFixed()), !pages.isEmpty());
+        settingSource(
+            !acme.name().isEmpty() || (name.isEmpty() && mailServer.isFixed()), !pages.isEmpty());
     if (name.isEmpty()) {
       return new AddressState(
           setBy, pages, acme.allowed() ? "unwanted" : "forbidden", null, null, null);
     }
-    Issued issued = certificates.kept().issued();
+    Issued issued = certificates.storedCertificate().issued();
     Instant until =
         issued != null && issued.name().equals(name) && issued.untilMillis() > time.millis()
             ? Instant.ofEpochMilli(issued.untilMillis())

@@ -11,7 +11,7 @@ import io.seatkeeper.server.api.admin.setup.SetupBodies.MailAccount;
 import io.seatkeeper.server.api.admin.setup.SetupBodies.WebAddress;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
 import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.auth.ApiKeyCache;
@@ -71,8 +71,8 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
   private final EventDirectory events;
   private final Restores restores;
   private final Scheduler scheduler;
-  private final IntegrationFileSettings outside;
-  private final Map<Mode, CardKeys> used = new EnumMap<>(Mode.class);
+  private final IntegrationFileSettings fileSettings;
+  private final Map<Mode, CardKeys> activeCardKeys = new EnumMap<>(Mode.class);
 
   IntegrationSettingsStore(
       Shard catalogue,
@@ -82,14 +82,14 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
       Restores restores,
       DocumentStores stores,
       Scheduler scheduler,
-      IntegrationFileSettings outside) {
+      IntegrationFileSettings fileSettings) {
     this.catalogue = catalogue;
     this.paymentSettings = paymentSettings;
     this.mailServer = mailServer;
     this.events = events;
     this.restores = restores;
     this.scheduler = scheduler;
-    this.outside = outside;
+    this.fileSettings = fileSettings;
     this.mail = stores.of(KIND);
     this.cards = stores.of(KIND.withType(CardKeys.class, CardKeys.NONE));
     this.address = stores.of(KIND.withType(WebAddress.class, WebAddress.NONE));
@@ -113,47 +113,47 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
   }
 
   /** Reads a cluster-wide setting. The live workspace's document takes precedence. */
-  <T extends Record> Kept<T> shared(DocumentStore<T> folder, String name) {
+  <T extends Record> Versioned<T> readClusterSetting(DocumentStore<T> documents, String name) {
     return workspaces().stream()
         .sorted(Comparator.comparing(workspace -> workspace.mode() != Mode.LIVE))
-        .map(workspace -> folder.of(workspace.workspace(), name))
+        .map(workspace -> documents.get(workspace.workspace(), name))
         .filter(kept -> kept.revision() != 0)
         .findFirst()
-        .orElseGet(() -> folder.of("", name));
+        .orElseGet(() -> documents.get("", name));
   }
 
   /** Applies the stored settings on this node. */
   synchronized void refresh() {
-    String pages = pages();
-    MailAccount account = shared(mail, MAIL).record();
+    String pages = publicOrigin();
+    MailAccount account = readClusterSetting(mail, MAIL).record();
     mailServer.choose(
-        account.host().isEmpty() || pages.isEmpty() ? null : settings(account, pages), pages);
+        account.host().isEmpty() || pages.isEmpty() ? null : toMailSettings(account, pages), pages);
     for (Mode mode : Mode.values()) {
       CardKeys keys =
           workspaces().stream()
               .filter(workspace -> workspace.mode() == mode)
               .findFirst()
-              .map(workspace -> cards.of(workspace.workspace(), CARDS).record())
+              .map(workspace -> cards.get(workspace.workspace(), CARDS).record())
               .orElse(CardKeys.NONE);
-      if (!keys.equals(used.getOrDefault(mode, CardKeys.NONE))
+      if (!keys.equals(activeCardKeys.getOrDefault(mode, CardKeys.NONE))
           && !paymentSettings.providers().isFixed(mode)) {
-        use(mode, keys);
+        applyCardKeys(mode, keys);
       }
     }
   }
 
-  private void use(Mode mode, CardKeys keys) {
+  private void applyCardKeys(Mode mode, CardKeys keys) {
     paymentSettings
         .providers()
         .choice(mode)
         .choose(
             keys.equals(CardKeys.NONE)
                 ? null
-                : StripeProvider.chosen(
-                    StripeSettings.of(stripeKeys(keys)).answeredBy(outside.stripeStandIn()),
+                : StripeProvider.createSelection(
+                    StripeSettings.of(stripeKeys(keys)).withFake(fileSettings.stripeStandIn()),
                     scheduler));
-    used.put(mode, keys);
-    events.readAgain();
+    activeCardKeys.put(mode, keys);
+    events.reloadAll();
   }
 
   /**
@@ -162,66 +162,66 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
    * @throws IllegalArgumentException with a message for the user if they are invalid
    */
   static StripeKeys stripeKeys(CardKeys keys) {
-    String webhook = text(keys.webhook()).strip();
+    String webhook = orEmpty(keys.webhook()).strip();
     return new StripeKeys(
         keys.secret().strip(),
         keys.publishable().strip(),
         webhook.isEmpty() ? List.of() : List.of(webhook));
   }
 
-  private static MailSettings settings(MailAccount account, String pages) {
+  private static MailSettings toMailSettings(MailAccount account, String pages) {
     return new MailSettings(
         account.host(),
         account.port(),
         MailSettings.Security.valueOf(account.security().toUpperCase(Locale.ROOT)),
-        text(account.user()),
-        text(account.password()),
+        orEmpty(account.user()),
+        orEmpty(account.password()),
         account.from(),
-        text(account.fromName()),
-        text(account.replyTo()),
+        orEmpty(account.fromName()),
+        orEmpty(account.replyTo()),
         pages);
   }
 
-  static String text(@Nullable String text) {
+  static String orEmpty(@Nullable String text) {
     return Objects.requireNonNullElse(text, "");
   }
 
   /** The public origin of the pages; empty if it is not set. */
-  private String pages() {
-    String name = wish().name();
+  private String publicOrigin() {
+    String name = certificateRequest().name();
     if (!name.isEmpty()) {
-      return outside.acme().origin(name);
+      return fileSettings.acme().origin(name);
     }
-    WebAddress said = shared(address, ADDRESS).record();
-    return said.wantsCertificate() ? "https://" + said.address() : said.address();
+    WebAddress stored = readClusterSetting(address, ADDRESS).record();
+    return stored.wantsCertificate() ? "https://" + stored.address() : stored.address();
   }
 
   @Override
-  public CertificateRenewer.Wish wish() {
-    AcmeSettings acme = outside.acme();
-    Kept<WebAddress> kept = shared(address, ADDRESS);
+  public CertificateRenewer.CertificateRequest certificateRequest() {
+    AcmeSettings acme = fileSettings.acme();
+    Versioned<WebAddress> kept = readClusterSetting(address, ADDRESS);
     String owners =
         acme.allowed() && kept.record().wantsCertificate() ? kept.record().address() : "";
-    return new CertificateRenewer.Wish(
+    return new CertificateRenewer.CertificateRequest(
         acme.name().isEmpty() ? owners : acme.name(), kept.revision());
   }
 
   @Override
-  public StoredCertificate kept() {
-    return shared(certificate, CERTIFICATE).record();
+  public StoredCertificate storedCertificate() {
+    return readClusterSetting(certificate, CERTIFICATE).record();
   }
 
   @Override
-  public void keep(StoredCertificate kept) throws InterruptedException {
+  public void saveCertificate(StoredCertificate kept) throws InterruptedException {
     certificate.store(
-        ApiKeyCache.leading(workspaces()).workspace(),
+        ApiKeyCache.primaryWorkspace(workspaces()).workspace(),
         CERTIFICATE,
         PaperCommand.ANY_REVISION,
         kept);
   }
 
   @Override
-  public boolean leads() {
+  public boolean isLeader() {
     return catalogue.status().leader() && restores.isReleased();
   }
 }

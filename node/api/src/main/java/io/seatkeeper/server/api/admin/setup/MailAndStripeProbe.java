@@ -62,31 +62,32 @@ final class MailAndStripeProbe {
         Route.postUnkeyed(path + "/mail/tests", CLUSTER, SECRET)
             .accepting(TestMail.class)
             .returning(200, Tried.class)
-            .handle(each -> told(mail(each))),
+            .handle(each -> toResponse(sendTestMail(each))),
         Route.postUnkeyed(path + "/cards/tests", WORKSPACE, SECRET)
             .accepting(TestPayment.class)
             .returning(200, Tried.class)
-            .handle(each -> told(pay(each))));
+            .handle(each -> toResponse(makeTestPayment(each))));
   }
 
-  private static ApiResponse told(Tried tried) {
+  private static ApiResponse toResponse(Tried tried) {
     return ApiResponse.json(200, tried);
   }
 
-  private Tried mail(Exchange exchange) throws InterruptedException {
+  private Tried sendTestMail(Exchange exchange) throws InterruptedException {
     TestMail wanted = exchange.body(TestMail.class);
     MailSettings settings = mailServer.settings();
     if (settings == null) {
       throw Problem.of(
               ProblemCode.MAIL_NOT_POSSIBLE, "No mail server is configured. Set one up first.")
-          .thrown();
+          .toException();
     }
-    EmailTexts emailTexts = new EmailTexts(texts, IntegrationSettingsStore.text(wanted.language()));
+    EmailTexts emailTexts =
+        new EmailTexts(texts, IntegrationSettingsStore.orEmpty(wanted.language()));
     EmailBody body =
         new EmailBody()
-            .from(profiles.letterhead(exchange.credential().workspace()))
-            .link(emailTexts.test(), settings.pages());
-    SmtpClient.Answer response =
+            .withLetterhead(profiles.letterhead(exchange.credential().workspace()))
+            .link(emailTexts.testBody(), settings.pages());
+    SmtpClient.SendResult response =
         DirectMail.send(
             settings, wanted.to().strip(), emailTexts.testSubject(), body, emailTexts.language());
     return new Tried(
@@ -99,16 +100,16 @@ final class MailAndStripeProbe {
         null);
   }
 
-  private Tried pay(Exchange exchange) throws InterruptedException {
+  private Tried makeTestPayment(Exchange exchange) throws InterruptedException {
     TestPayment wanted = exchange.body(TestPayment.class);
     Mode mode = exchange.credential().mode();
     PaymentProvider provider = paymentSettings.providers().of(mode);
     if (provider == null) {
       throw Problem.of(
               ProblemCode.NO_PAYMENT_PROVIDER, "No card keys are configured. Add them first.")
-          .thrown();
+          .toException();
     }
-    if (PriceBodies.digits(wanted.currency()) < 0) {
+    if (PriceBodies.currencyDecimals(wanted.currency()) < 0) {
       throw Problems.invalidValue(
           "/currency", "The currency must be an ISO 4217 code, such as EUR.");
     }
@@ -132,7 +133,7 @@ final class MailAndStripeProbe {
             "",
             PAY_MILLIS);
     try {
-      return reserve(provider, charge, card, wanted.approval());
+      return authoriseAndVoid(provider, charge, card, wanted.approval());
     } catch (NotDoneException e) {
       return new Tried("refused", String.valueOf(e.getMessage()), null);
     } catch (UnansweredException e) {
@@ -140,7 +141,7 @@ final class MailAndStripeProbe {
     }
   }
 
-  private static Tried reserve(
+  private static Tried authoriseAndVoid(
       PaymentProvider provider, Charge charge, Card card, @Nullable String approval)
       throws InterruptedException {
     if (approval != null) {

@@ -19,13 +19,13 @@ public final class RestoredConnections {
   private RestoredConnections() {}
 
   /** Maps the documents whose secrets were later removed or replaced to their display names. */
-  public static Map<String, String> withdrawn(
+  public static Map<String, String> withdrawnSecrets(
       ShardView restored, ShardView later, String workspace) {
     Map<String, String> withdrawn = new TreeMap<>();
-    if (isWithdrawn(password(restored, workspace), password(later, workspace))) {
+    if (isWithdrawn(mailPassword(restored, workspace), mailPassword(later, workspace))) {
       withdrawn.put(MAIL, "mail server");
     }
-    if (isWithdrawn(secret(restored, workspace), secret(later, workspace))) {
+    if (isWithdrawn(stripeSecret(restored, workspace), stripeSecret(later, workspace))) {
       withdrawn.put(CARDS, "Stripe keys");
     }
     return withdrawn;
@@ -43,12 +43,12 @@ public final class RestoredConnections {
     return !before.isEmpty() && !before.equals(later);
   }
 
-  private static String password(ShardView catalogue, String workspace) {
+  private static String mailPassword(ShardView catalogue, String workspace) {
     MailAccount account = DocumentStore.read(catalogue, workspace, MAIL, MailAccount.class);
-    return account == null ? "" : IntegrationSettingsStore.text(account.password());
+    return account == null ? "" : IntegrationSettingsStore.orEmpty(account.password());
   }
 
-  private static String secret(ShardView catalogue, String workspace) {
+  private static String stripeSecret(ShardView catalogue, String workspace) {
     StripeKeys keys = stripeKeys(catalogue, workspace);
     return keys == null ? "" : keys.secret();
   }

@@ -18,24 +18,25 @@ public final class SetupBodies {
   @Json
   @ApiDoc
   public record MailAccount(
-      @ApiDoc("The mail server.") @FieldLimits(least = 1, most = LINE) String host,
-      @ApiDoc("Its port.") @FieldLimits(least = 1, most = 65_535) int port,
-      @ApiDoc("How the connection is encrypted.") @FieldLimits(words = {"starttls", "tls", "none"})
+      @ApiDoc("The mail server.") @FieldLimits(min = 1, max = LINE) String host,
+      @ApiDoc("Its port.") @FieldLimits(min = 1, max = 65_535) int port,
+      @ApiDoc("How the connection is encrypted.")
+          @FieldLimits(allowed = {"starttls", "tls", "none"})
           String security,
-      @ApiDoc("The user name; omit it for no authentication.") @FieldLimits(most = LINE)
+      @ApiDoc("The user name; omit it for no authentication.") @FieldLimits(max = LINE)
           @Nullable String user,
       @ApiDoc(
               "Write-only. If omitted, the existing password is kept, provided that server, port,"
                   + " security and user are unchanged.")
-          @FieldLimits(most = 1000)
+          @FieldLimits(max = 1000)
           @Nullable String password,
-      @ApiDoc("The sender's address.") @FieldLimits(least = 1, most = LINE) String from,
-      @ApiDoc("The sender's name.") @FieldLimits(most = 100) @Nullable String fromName,
-      @ApiDoc("The reply-to address; defaults to the sender.") @FieldLimits(most = LINE)
+      @ApiDoc("The sender's address.") @FieldLimits(min = 1, max = LINE) String from,
+      @ApiDoc("The sender's name.") @FieldLimits(max = 100) @Nullable String fromName,
+      @ApiDoc("The reply-to address; defaults to the sender.") @FieldLimits(max = LINE)
           @Nullable String replyTo) {
     static final MailAccount NONE = new MailAccount("", 0, "none", null, null, "", null, null);
 
-    MailAccount with(@Nullable String otherPassword) {
+    MailAccount withPassword(@Nullable String otherPassword) {
       return new MailAccount(host, port, security, user, otherPassword, from, fromName, replyTo);
     }
 
@@ -50,12 +51,11 @@ public final class SetupBodies {
   @Json
   @ApiDoc("A live workspace takes live keys; a test workspace takes sandbox keys.")
   public record CardKeys(
-      @ApiDoc("The secret key, or a restricted key. Write-only.")
-          @FieldLimits(least = 1, most = LINE)
+      @ApiDoc("The secret key, or a restricted key. Write-only.") @FieldLimits(min = 1, max = LINE)
           String secret,
-      @ApiDoc("The publishable key.") @FieldLimits(least = 1, most = LINE) String publishable,
+      @ApiDoc("The publishable key.") @FieldLimits(min = 1, max = LINE) String publishable,
       @ApiDoc("The signing secret of a webhook to /v1/payments/webhook. Write-only.")
-          @FieldLimits(most = LINE)
+          @FieldLimits(max = LINE)
           @Nullable String webhook) {
     static final CardKeys NONE = new CardKeys("", "", null);
 
@@ -73,7 +73,7 @@ public final class SetupBodies {
       @ApiDoc(
               "For example https://tickets.example. With a certificate, the host name alone is"
                   + " enough.")
-          @FieldLimits(least = 1, most = LINE)
+          @FieldLimits(min = 1, max = LINE)
           String address,
       @ApiDoc(
               "Whether the nodes obtain a certificate for it, accepting the certificate authority's"
@@ -89,20 +89,20 @@ public final class SetupBodies {
   @Json
   @ApiDoc
   public record TestMail(
-      @ApiDoc("The recipient.") @FieldLimits(least = 3, most = LINE) String to,
+      @ApiDoc("The recipient.") @FieldLimits(min = 3, max = LINE) String to,
       @ApiDoc("The email's language; defaults to English.") @FieldLimits(language = true)
           @Nullable String language) {}
 
   @Json
   @ApiDoc("The amount is authorised and voided immediately; nothing is captured.")
   public record TestPayment(
-      @ApiDoc("ISO 4217.") @FieldLimits(least = 3, most = 3) String currency,
-      @ApiDoc("In minor units.") @FieldLimits(least = 1, most = 100_000) long amount,
+      @ApiDoc("ISO 4217.") @FieldLimits(min = 3, max = 3) String currency,
+      @ApiDoc("In minor units.") @FieldLimits(min = 1, max = 100_000) long amount,
       @ApiDoc("The provider's token for a card, or the number of a test card.")
-          @FieldLimits(least = 8, most = 255)
+          @FieldLimits(min = 8, max = 255)
           String card,
       @ApiDoc("The approval from an earlier response, once the cardholder has approved.")
-          @FieldLimits(most = 255)
+          @FieldLimits(max = 255)
           @Nullable String approval) {
     /** Keeps the card out of logs. */
     @Override
@@ -118,7 +118,7 @@ public final class SetupBodies {
       @ApiDoc(
               "`approve`: the cardholder must approve the payment; then repeat the request with the"
                   + " approval.")
-          @FieldLimits(words = {"works", "unreachable", "refused", "declined", "approve"})
+          @FieldLimits(allowed = {"works", "unreachable", "refused", "declined", "approve"})
           String result,
       @ApiDoc("The remote service's message, in English; may be empty.") String detail,
       @ApiDoc("The secret for the provider's script.") @Nullable String approval) {}
@@ -136,31 +136,31 @@ public final class SetupBodies {
   @Json
   @ResponseSchema
   public record MailState(
-      @ApiDoc(BY) @FieldLimits(words = {"nobody", "owner", "configuration"}) String setBy,
+      @ApiDoc(BY) @FieldLimits(allowed = {"nobody", "owner", "configuration"}) String setBy,
       @ApiDoc("The account, without its password.") @Nullable MailAccount account) {}
 
   /** The card settings of the caller's workspace. */
   @Json
   @ResponseSchema
   public record CardState(
-      @ApiDoc(BY) @FieldLimits(words = {"nobody", "owner", "configuration"}) String setBy,
+      @ApiDoc(BY) @FieldLimits(allowed = {"nobody", "owner", "configuration"}) String setBy,
       @ApiDoc("The publishable key.") @Nullable String publishable,
       @ApiDoc("The URL from which pages load the provider's form.") @Nullable String script) {}
 
   @Json
   @ResponseSchema
   public record AddressState(
-      @ApiDoc(BY) @FieldLimits(words = {"nobody", "owner", "configuration"}) String setBy,
+      @ApiDoc(BY) @FieldLimits(allowed = {"nobody", "owner", "configuration"}) String setBy,
       @ApiDoc("Empty if not set.") String address,
       @ApiDoc(
               "`forbidden`: disallowed by the configuration. `asked`: requested but not issued"
                   + " yet.")
-          @FieldLimits(words = {"forbidden", "unwanted", "asked", "valid"})
+          @FieldLimits(allowed = {"forbidden", "unwanted", "asked", "valid"})
           String certificate,
       @ApiDoc(value = "When the certificate expires.", format = "date-time")
           @Nullable String validUntil,
       @ApiDoc("Why the certificate could not be issued or renewed.")
-          @FieldLimits(words = {"port", "name", "unreachable", "other-server", "authority"})
+          @FieldLimits(allowed = {"port", "name", "unreachable", "other-server", "authority"})
           @Nullable String fault,
       @ApiDoc("Details of that error, in English.") @Nullable String detail) {}
 
@@ -184,7 +184,7 @@ public final class SetupBodies {
               value =
                   "The data that was not copied. Webhooks are copied, but paused and with new"
                       + " secrets.",
-              each =
+              itemDescription =
                   "`sales`, `schedules`, `tills`, `door`, `keys`, `card-keys` or `ended-events`.")
           List<String> staysBehind) {
     /** Keeps the keys out of logs. */

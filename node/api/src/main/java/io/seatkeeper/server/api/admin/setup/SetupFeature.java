@@ -33,7 +33,7 @@ public final class SetupFeature extends ApiFeature {
       EventCopier copier,
       DeletedEventDocuments deletedDocuments,
       ApiKeyCache keys,
-      IntegrationFileSettings outside,
+      IntegrationFileSettings fileSettings,
       GoLiveEndpoint.CarryOver webhooks,
       DataKinds kinds) {
     IntegrationSettingsStore store =
@@ -45,8 +45,8 @@ public final class SetupFeature extends ApiFeature {
             context.restores(),
             context.stores(),
             context.scheduler(),
-            outside);
-    certificates = new CertificateRenewer(outside.acme(), store, context.time());
+            fileSettings);
+    certificates = new CertificateRenewer(fileSettings.acme(), store, context.time());
     GoLiveEndpoint endpoint =
         new GoLiveEndpoint(
             context.catalogue(),
@@ -83,7 +83,7 @@ public final class SetupFeature extends ApiFeature {
         scheduler -> PeriodicTask.every(scheduler, EVERY_MILLIS, "connections", store::refresh));
     schedule(
         scheduler ->
-            PeriodicTask.every(scheduler, EVERY_MILLIS, "certificate", certificates::look));
+            PeriodicTask.every(scheduler, EVERY_MILLIS, "certificate", certificates::renewIfDue));
   }
 
   public CertificateRenewer certificates() {

@@ -11,7 +11,7 @@ import io.seatkeeper.server.api.admin.staff.StaffBodies.AccountChange;
 import io.seatkeeper.server.api.admin.staff.StaffBodies.ChangedAccount;
 import io.seatkeeper.server.api.admin.staff.StaffBodies.StaffMember;
 import io.seatkeeper.server.api.admin.staff.StaffBodies.TotpSecret;
-import io.seatkeeper.server.api.admin.staff.StaffStore.Stored;
+import io.seatkeeper.server.api.admin.staff.StaffStore.StoredAccount;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Session;
@@ -69,7 +69,7 @@ final class AccountEndpoints {
             .handle(this::change));
   }
 
-  private StaffAccount own(Exchange exchange) {
+  private StaffAccount callerAccount(Exchange exchange) {
     String id = StaffGrants.accountOf(exchange.credential());
     return Optional.ofNullable(id)
         .flatMap(store::byId)
@@ -79,73 +79,79 @@ final class AccountEndpoints {
                 Problem.of(
                         ProblemCode.STAFF_ACCOUNT_NEEDED,
                         "A key has no account. Log in with an email address and a password.")
-                    .thrown())
+                    .toException())
         .account();
   }
 
   private ApiResponse read(Exchange exchange) {
-    return ApiResponse.json(200, StaffMember.of(own(exchange)));
+    return ApiResponse.json(200, StaffMember.of(callerAccount(exchange)));
   }
 
   private ApiResponse change(Exchange exchange) throws InterruptedException {
     AccountChange body = exchange.body(AccountChange.class);
-    Stored stored =
-        login.withPassword(exchange, own(exchange).login(), body.password(), LoginAttempts.SESSION);
+    StoredAccount stored =
+        login.verifyPassword(
+            exchange, callerAccount(exchange).login(), body.password(), LoginAttempts.SESSION);
     StaffAccount account = stored.account();
     SecondFactor factor = account.secondFactor();
     return switch (body.action()) {
       case "change-password" -> {
         String hash =
-            login.hashNew(stored, required(body.newPassword(), "newPassword"), "/newPassword");
+            login.hashNewPassword(
+                stored, requireField(body.newPassword(), "newPassword"), "/newPassword");
         ApiResponse response = save(stored, account.withPassword(hash), null);
-        login.resetWaits(exchange, account);
+        login.resetThrottle(exchange, account);
         yield response;
       }
       case "begin-totp" -> beginTotp(stored);
       case "enable-totp" ->
-          withNewCodes(
+          saveWithNewRecoveryCodes(
               stored,
               account
-                  .with(confirmed(factor, required(body.code(), "code")))
-                  .endingSessions(sessionId(exchange)));
+                  .withSecondFactor(confirmTotp(factor, requireField(body.code(), "code")))
+                  .withSessionsEnded(sessionId(exchange)));
       case "disable-totp" ->
-          save(stored, account.with(factor.disabled()).endingSessions(sessionId(exchange)), null);
-      default -> withNewCodes(stored, account);
+          save(
+              stored,
+              account.withSecondFactor(factor.withoutTotp()).withSessionsEnded(sessionId(exchange)),
+              null);
+      default -> saveWithNewRecoveryCodes(stored, account);
     };
   }
 
   private @Nullable String sessionId(Exchange exchange) {
-    String cookie = SessionCookie.of(exchange.request());
-    Session session = cookie == null ? null : keys.session(cookie, time.millis());
+    String cookie = SessionCookie.read(exchange.request());
+    Session session = cookie == null ? null : keys.verifySession(cookie, time.millis());
     return session == null ? null : session.id();
   }
 
-  private ApiResponse beginTotp(Stored stored) throws InterruptedException {
+  private ApiResponse beginTotp(StoredAccount stored) throws InterruptedException {
     if (stored.account().secondFactor().enabled()) {
       throw Problems.invalidValue(
           "/action", "Two-factor authentication is already on. Turn it off first.");
     }
-    StaffAccount account = stored.account().with(stored.account().secondFactor().begun());
+    StaffAccount account =
+        stored.account().withSecondFactor(stored.account().secondFactor().withNewSecret());
     store.save(stored, account);
-    String house = profiles.letterhead(stored.workspace()).name();
-    String issuer = encoded(house.isEmpty() ? "Seatkeeper" : house.replace(":", ""));
+    String organiser = profiles.letterhead(stored.workspace()).name();
+    String issuer = urlEncode(organiser.isEmpty() ? "Seatkeeper" : organiser.replace(":", ""));
     String secret = account.secondFactor().secret();
     TicketQrCode code =
         TicketQrCode.of(
             "otpauth://totp/"
-                + encoded(account.login())
+                + urlEncode(account.login())
                 + "?secret="
                 + secret
                 + "&issuer="
                 + issuer);
-    return changed(account, null, new TotpSecret(secret, code.path(), code.size()));
+    return changeResponse(account, null, new TotpSecret(secret, code.svgPath(), code.size()));
   }
 
-  private static String encoded(String text) {
+  private static String urlEncode(String text) {
     return URLEncoder.encode(text, UTF_8).replace("+", "%20");
   }
 
-  private SecondFactor confirmed(SecondFactor factor, String code) {
+  private SecondFactor confirmTotp(SecondFactor factor, String code) {
     SecondFactor enabled = factor.afterCode(code, time.millis());
     if (enabled == null) {
       throw Problems.invalidValue(
@@ -156,26 +162,27 @@ final class AccountEndpoints {
     return enabled;
   }
 
-  private ApiResponse withNewCodes(Stored stored, StaffAccount account)
+  private ApiResponse saveWithNewRecoveryCodes(StoredAccount stored, StaffAccount account)
       throws InterruptedException {
     List<String> codes = SecondFactor.newRecoveryCodes();
-    return save(stored, account.with(account.secondFactor().withRecoveryCodes(codes)), codes);
+    return save(
+        stored, account.withSecondFactor(account.secondFactor().withRecoveryCodes(codes)), codes);
   }
 
-  private ApiResponse save(Stored stored, StaffAccount account, @Nullable List<String> codes)
+  private ApiResponse save(StoredAccount stored, StaffAccount account, @Nullable List<String> codes)
       throws InterruptedException {
-    store.save(stored, account.changedAt(time.millis()));
+    store.save(stored, account.withChangeTime(time.millis()));
     emails.notifyOfChange(stored);
-    return changed(account, codes, null);
+    return changeResponse(account, codes, null);
   }
 
-  static ApiResponse changed(
+  static ApiResponse changeResponse(
       StaffAccount account, @Nullable List<String> codes, @Nullable TotpSecret secret) {
     return ApiResponse.json(200, new ChangedAccount(StaffMember.of(account), codes, secret))
-        .with("cache-control", "no-store");
+        .withHeader("cache-control", "no-store");
   }
 
-  private static String required(@Nullable String value, String field) {
+  private static String requireField(@Nullable String value, String field) {
     if (value == null) {
       throw Problems.missingField("/" + field, "This action needs " + field + ".");
     }

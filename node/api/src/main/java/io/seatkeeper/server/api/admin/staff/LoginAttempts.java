@@ -21,7 +21,7 @@ record LoginAttempts(List<String> trusted, List<Failures> failures) {
 
   static final int MAX_PER_SOURCE = 20;
   static final int MAX_UNTRUSTED = 100;
-  static final Duration MEMORY = Duration.ofDays(30);
+  static final Duration RETENTION = Duration.ofDays(30);
 
   private static final int MAX_TRUSTED_SOURCES = 5;
 
@@ -29,18 +29,19 @@ record LoginAttempts(List<String> trusted, List<Failures> failures) {
   @Json
   record Failures(String source, int count, long lastMillis) {
     long expiryMillis() {
-      return lastMillis + MEMORY.toMillis();
+      return lastMillis + RETENTION.toMillis();
     }
   }
 
   /** The delay before a source's next attempt; 0 or less for none. */
   long waitMillis(String source, long nowMillis) {
-    Failures own = of(source, nowMillis);
+    Failures own = failuresFrom(source, nowMillis);
     long until =
         own.count >= MAX_PER_SOURCE
             ? own.expiryMillis()
             : SecondFactor.lockedUntil(own.count, own.lastMillis);
-    List<Failures> strangers = current(nowMillis).filter(each -> !isTrusted(each.source)).toList();
+    List<Failures> strangers =
+        unexpiredFailures(nowMillis).filter(each -> !isTrusted(each.source)).toList();
     if (!isTrusted(source) && strangers.stream().mapToInt(Failures::count).sum() >= MAX_UNTRUSTED) {
       until = Math.max(until, strangers.getFirst().expiryMillis());
     }
@@ -48,9 +49,9 @@ record LoginAttempts(List<String> trusted, List<Failures> failures) {
   }
 
   LoginAttempts afterFailure(String source, long nowMillis) {
-    Failures more = new Failures(source, of(source, nowMillis).count + 1, nowMillis);
+    Failures more = new Failures(source, failuresFrom(source, nowMillis).count + 1, nowMillis);
     return new LoginAttempts(
-        trusted, Stream.concat(others(source, nowMillis), Stream.of(more)).toList());
+        trusted, Stream.concat(failuresExcept(source, nowMillis), Stream.of(more)).toList());
   }
 
   LoginAttempts afterSuccess(String source, long nowMillis) {
@@ -61,25 +62,25 @@ record LoginAttempts(List<String> trusted, List<Failures> failures) {
     }
     return new LoginAttempts(
         sources.subList(Math.max(0, sources.size() - MAX_TRUSTED_SOURCES), sources.size()),
-        others(source, nowMillis).toList());
+        failuresExcept(source, nowMillis).toList());
   }
 
   private boolean isTrusted(String source) {
     return source.equals(SESSION) || trusted.contains(source);
   }
 
-  private Failures of(String source, long nowMillis) {
-    return current(nowMillis)
+  private Failures failuresFrom(String source, long nowMillis) {
+    return unexpiredFailures(nowMillis)
         .filter(each -> each.source.equals(source))
         .findFirst()
         .orElse(new Failures(source, 0, 0));
   }
 
-  private Stream<Failures> others(String source, long nowMillis) {
-    return current(nowMillis).filter(each -> !each.source.equals(source));
+  private Stream<Failures> failuresExcept(String source, long nowMillis) {
+    return unexpiredFailures(nowMillis).filter(each -> !each.source.equals(source));
   }
 
-  private Stream<Failures> current(long nowMillis) {
+  private Stream<Failures> unexpiredFailures(long nowMillis) {
     return failures.stream().filter(each -> each.expiryMillis() > nowMillis);
   }
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param key an account's id, or from {@link #keyOfUnknown}
  */
 public record LoginThrottle(
-    PersonalDataStore people, TimeSource time, String workspace, String key) {
+    PersonalDataStore personalData, TimeSource time, String workspace, String key) {
 
   public static final PersonalDataKind<LoginAttempts> KIND =
       new PersonalDataKind<>("logins", LoginAttempts.class, BelongsTo.WORKSPACE, OnGoLive.COPY);
@@ -36,18 +36,19 @@ public record LoginThrottle(
    */
   static String keyOfUnknown(String mail, WorkspaceView workspace) {
     String secret = HexFormat.of().formatHex(workspace.tokenSecret().toArray());
-    return "unknown-" + WorkspaceKeys.hash(secret + StaffStore.canonical(mail)).substring(0, 2);
+    return "unknown-"
+        + WorkspaceKeys.hash(secret + StaffStore.canonicalAddress(mail)).substring(0, 2);
   }
 
   long waitMillis(String source) {
-    return parse(people.record(workspace, KIND, key)).waitMillis(source, time.millis());
+    return parse(personalData.record(workspace, KIND, key)).waitMillis(source, time.millis());
   }
 
-  void failed(String source) throws InterruptedException {
+  void recordFailure(String source) throws InterruptedException {
     update(attempts -> attempts.afterFailure(source, time.millis()));
   }
 
-  void succeeded(String source) throws InterruptedException {
+  void recordSuccess(String source) throws InterruptedException {
     update(attempts -> attempts.afterSuccess(source, time.millis()));
   }
 
@@ -60,18 +61,18 @@ public record LoginThrottle(
 
   private void update(UnaryOperator<LoginAttempts> change) throws InterruptedException {
     while (true) {
-      PersonalDataRecord record = people.record(workspace, KIND, key);
+      PersonalDataRecord record = personalData.record(workspace, KIND, key);
       LoginAttempts before = parse(record);
       LoginAttempts after = change.apply(before);
       long revision = record == null ? 0 : record.revision();
       long ends = time.millis() + RETENTION.toMillis();
       if (after.equals(before)
-          || OrderOperations.tolerating(
-              () -> people.store(workspace, KIND, key, revision, ends, after),
+          || OrderOperations.tryRun(
+              () -> personalData.store(workspace, KIND, key, revision, ends, after),
               Rejection.PAPER_CHANGED)) {
         return;
       }
-      people.catchUp(workspace);
+      personalData.catchUp(workspace);
     }
   }
 

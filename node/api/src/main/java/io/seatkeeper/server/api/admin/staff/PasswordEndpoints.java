@@ -8,7 +8,7 @@ import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.staff.StaffBodies.ChangedAccount;
 import io.seatkeeper.server.api.admin.staff.StaffBodies.NewPassword;
-import io.seatkeeper.server.api.admin.staff.StaffStore.Stored;
+import io.seatkeeper.server.api.admin.staff.StaffStore.StoredAccount;
 import io.seatkeeper.server.api.shop.mailguard.MailGuard;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
@@ -48,7 +48,7 @@ final class PasswordEndpoints {
             .with(ALLOWED_IN_QUARANTINE)
             .accepting(NewPassword.class)
             .returning(200, ChangedAccount.class)
-            .handle(this::set),
+            .handle(this::setPassword),
         Route.postUnkeyed("/admin/password-resets", WORKSPACE, OPEN)
             .accepting(Person.class)
             .returning(204)
@@ -56,12 +56,13 @@ final class PasswordEndpoints {
   }
 
   /** A second factor stays on, so a mailbox alone does not give access. */
-  private ApiResponse set(Exchange exchange) throws InterruptedException {
-    SessionCookie.refuseForeign(exchange.request());
+  private ApiResponse setPassword(Exchange exchange) throws InterruptedException {
+    SessionCookie.rejectCrossOrigin(exchange.request());
     NewPassword body = exchange.body(NewPassword.class);
-    login.requireAllowance(exchange);
+    login.requireAttemptsLeft(exchange);
     String token = body.token();
-    Stored stored = token == null ? withRecoveryCode(exchange, body) : withLink(exchange, token);
+    StoredAccount stored =
+        token == null ? redeemRecoveryCode(exchange, body) : authenticateByLink(exchange, token);
     StaffAccount account = stored.account();
     boolean getsCodes =
         account.keyRole() == KeyRole.OWNER
@@ -69,68 +70,71 @@ final class PasswordEndpoints {
             && !account.secondFactor().enabled();
     List<String> codes = getsCodes ? SecondFactor.newRecoveryCodes() : null;
     StaffAccount changed =
-        (codes == null ? account : account.with(account.secondFactor().withRecoveryCodes(codes)))
-            .withPassword(login.hashNew(stored, body.password(), "/password"))
+        (codes == null
+                ? account
+                : account.withSecondFactor(account.secondFactor().withRecoveryCodes(codes)))
+            .withPassword(login.hashNewPassword(stored, body.password(), "/password"))
             .withRecovered(token == null && account.secondFactor().enabled())
-            .changedAt(time.millis());
+            .withChangeTime(time.millis());
     store.save(stored, changed);
-    login.resetWaits(exchange, changed);
+    login.resetThrottle(exchange, changed);
     if (account.isActive()) {
       emails.notifyOfChange(stored);
     }
-    return AccountEndpoints.changed(changed, codes, null);
+    return AccountEndpoints.changeResponse(changed, codes, null);
   }
 
-  private Stored withLink(Exchange exchange, String token) {
-    Stored stored = store.byLink(token).orElse(null);
+  private StoredAccount authenticateByLink(Exchange exchange, String token) {
+    StoredAccount stored = store.byLink(token).orElse(null);
     if (stored == null) {
       login.countAttempt(exchange);
       throw Problem.of(
               ProblemCode.LINK_INVALID,
               "This link has expired, was revoked or was already used. Request a new one.")
-          .at("/token")
-          .thrown();
+          .withPointer("/token")
+          .toException();
     }
     return stored;
   }
 
   /** The account without the code that was used. */
-  private Stored withRecoveryCode(Exchange exchange, NewPassword body) {
+  private StoredAccount redeemRecoveryCode(Exchange exchange, NewPassword body) {
     String mail = body.mail();
     String code = body.recoveryCode();
     if (mail == null || code == null) {
       throw Problems.missingField("/token", "Provide token, or mail and recoveryCode.");
     }
-    Stored stored = store.byLogin(mail).orElse(null);
+    StoredAccount stored = store.byLogin(mail).orElse(null);
     SecondFactor after =
         stored == null ? null : stored.account().secondFactor().afterRecoveryCode(code);
     if (stored == null || after == null) {
       login.countAttempt(exchange);
-      throw StaffLogin.failed();
+      throw StaffLogin.loginFailure();
     }
-    return new Stored(stored.workspace(), stored.revision(), stored.account().with(after));
+    return new StoredAccount(
+        stored.workspace(), stored.revision(), stored.account().withSecondFactor(after));
   }
 
   /** The response comes before the lookup, so it does not reveal who has an account. */
   private ApiResponse requestReset(Exchange exchange) {
-    SessionCookie.refuseForeign(exchange.request());
+    SessionCookie.rejectCrossOrigin(exchange.request());
     String mail = exchange.body(Person.class).mail();
     if (!emails.canSend()) {
       throw Problem.of(
               ProblemCode.MAIL_NOT_POSSIBLE,
               "No mail server is set up. Use a recovery code, or ask an owner for a new"
                   + " invitation.")
-          .thrown();
+          .toException();
     }
-    login.requireAllowance(exchange);
+    login.requireAttemptsLeft(exchange);
     login.countAttempt(exchange);
-    guard.admit(exchange, mail, null, null);
-    StaffEmails.inBackground(() -> sendReset(mail));
+    guard.admitRequest(exchange, mail, null, null);
+    StaffEmails.runInBackground(() -> sendReset(mail));
     return ApiResponse.empty(204);
   }
 
   private boolean sendReset(String mail) throws InterruptedException {
-    Stored stored = store.byLogin(mail).orElse(null);
+    StoredAccount stored = store.byLogin(mail).orElse(null);
     StaffAccount.Link last = stored == null ? null : stored.account().link();
     if (stored == null
         || !stored.account().isActive()

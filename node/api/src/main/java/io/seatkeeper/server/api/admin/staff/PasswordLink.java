@@ -19,7 +19,7 @@ record PasswordLink(String token, StaffAccount.Link stored) {
   private static final int TOKEN_BYTES = 20;
 
   static PasswordLink validFor(Duration time, long nowMillis, String issuer) {
-    String token = HexFormat.of().formatHex(StaffSecrets.random(TOKEN_BYTES));
+    String token = HexFormat.of().formatHex(StaffSecrets.randomBytes(TOKEN_BYTES));
     return new PasswordLink(
         token,
         new StaffAccount.Link(

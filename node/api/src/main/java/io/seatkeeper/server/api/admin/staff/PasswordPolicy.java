@@ -29,26 +29,26 @@ final class PasswordPolicy {
    * @param names what an attacker knows: the person's name and address, and the organiser's name
    */
   static boolean isGuessable(String password, List<String> names) {
-    String text = folded(password);
+    String text = normalise(password);
     List<String> known = new ArrayList<>(List.of("seatkeeper"));
     for (String name : names) {
-      known.add(folded(name));
-      WORD.matcher(folded(name)).results().forEach(word -> known.add(word.group()));
+      known.add(normalise(name));
+      WORD.matcher(normalise(name)).results().forEach(word -> known.add(word.group()));
     }
     known.sort(Comparator.comparingInt(String::length).reversed());
     String rest = text;
     for (String word : known) {
       rest = rest.replace(word, "");
     }
-    return guesses(text, known) < MIN_GUESSES
-        || guesses(rest.strip(), known) < MIN_GUESSES_WITHOUT_NAMES;
+    return estimateGuesses(text, known) < MIN_GUESSES
+        || estimateGuesses(rest.strip(), known) < MIN_GUESSES_WITHOUT_NAMES;
   }
 
-  private static String folded(String text) {
+  private static String normalise(String text) {
     return Normalizer.normalize(text, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
   }
 
-  private static double guesses(String text, List<String> known) {
+  private static double estimateGuesses(String text, List<String> known) {
     return ESTIMATOR
         .measure(text.substring(0, Math.min(text.length(), MEASURED_CHARACTERS)), known)
         .getGuesses();

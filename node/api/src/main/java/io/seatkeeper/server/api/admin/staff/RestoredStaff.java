@@ -38,7 +38,7 @@ public final class RestoredStaff {
   private final Consumer<String> notices;
 
   /** The changes to the personal data log and to the catalogue. */
-  public record Changes(List<PersonalDataChange> people, List<PaperCommand> documents) {}
+  public record Changes(List<PersonalDataChange> personalData, List<PaperCommand> documents) {}
 
   /**
    * Compares two states of the catalogue.
@@ -58,9 +58,10 @@ public final class RestoredStaff {
   private static Map<String, Grant> grants(ShardView catalogue) {
     StoredDocument document =
         Stream.concat(
-                Stream.of(ApiKeyCache.leading(catalogue.workspaces())),
+                Stream.of(ApiKeyCache.primaryWorkspace(catalogue.workspaces())),
                 catalogue.workspaces().stream())
-            .flatMap(workspace -> Stream.ofNullable(catalogue.paper(workspace.workspace(), GRANTS)))
+            .flatMap(
+                workspace -> Stream.ofNullable(catalogue.document(workspace.workspace(), GRANTS)))
             .findFirst()
             .orElse(null);
     return StaffGrants.of(document).grants().stream()
@@ -68,8 +69,8 @@ public final class RestoredStaff {
   }
 
   /** Also moves the accounts back if the restore point precedes going live. */
-  public Changes changes(List<PersonalDataRecord> personalData) {
-    String workspace = ApiKeyCache.leading(restored.workspaces()).workspace();
+  public Changes planChanges(List<PersonalDataRecord> personalData) {
+    String workspace = ApiKeyCache.primaryWorkspace(restored.workspaces()).workspace();
     List<PersonalDataRecord> records =
         personalData.stream().filter(StaffStore.KIND::matches).toList();
     String latest =
@@ -88,7 +89,7 @@ public final class RestoredStaff {
         account = restore(StaffStore.KIND.parse(record));
       }
       // Also the failed logins, or an intruder's lock-out of the owner would outlast the restore.
-      erased.addAll(StaffStore.erasure(record.workspace(), record.key()));
+      erased.addAll(StaffStore.erasureChanges(record.workspace(), record.key()));
       if (account != null) {
         stored.add(
             StaffStore.KIND.put(
@@ -100,19 +101,20 @@ public final class RestoredStaff {
     }
     removed.forEach(id -> notices.accept("The staff account %s stays removed.".formatted(id)));
     return new Changes(
-        Stream.concat(erased.stream(), stored.stream()).toList(), documents(workspace, grants));
+        Stream.concat(erased.stream(), stored.stream()).toList(), grantCommands(workspace, grants));
   }
 
-  private List<PaperCommand> documents(String leading, List<Grant> grants) {
+  private List<PaperCommand> grantCommands(String leading, List<Grant> grants) {
     List<PaperCommand> commands = new ArrayList<>();
     for (WorkspaceView each : restored.workspaces()) {
-      if (restored.paper(each.workspace(), GRANTS) != null) {
+      if (restored.document(each.workspace(), GRANTS) != null) {
         commands.add(new RemovePaper(each.workspace(), GRANTS, PaperCommand.ANY_REVISION));
       }
     }
     if (!grants.isEmpty()) {
       commands.add(
-          DocumentStore.replace(leading, GRANTS, StaffGrants.class, new StaffGrants(grants)));
+          DocumentStore.replaceCommand(
+              leading, GRANTS, StaffGrants.class, new StaffGrants(grants)));
     }
     return commands;
   }
@@ -125,16 +127,16 @@ public final class RestoredStaff {
       return withoutLaterLink(account);
     }
     if (before == null || end == null) {
-      tell(
+      addNotice(
           account,
           before == null
               ? "had no access at the restore point, and is not restored"
               : "stays removed");
       return null;
     }
-    KeyRole role = lesser(lesser(account.keyRole(), before), end);
+    KeyRole role = lesserRole(lesserRole(account.keyRole(), before), end);
     if (role == null) {
-      tell(
+      addNotice(
           account,
           "changed to an unrelated role after the restore point, and is not restored. Invite the"
               + " person again");
@@ -146,17 +148,20 @@ public final class RestoredStaff {
       result = result.withGrant(role.name(), generation + 1, null);
     }
     if (role != account.keyRole() || !role.name().equals(before.role())) {
-      tell(
+      addNotice(
           account,
           "changed its role after the restore point, and gets the lesser one: "
-              + KeyRoleNames.word(role));
+              + KeyRoleNames.nameOf(role));
     }
     if (hasLaterCredentials(account, before, end)) {
-      tell(
+      addNotice(
           account,
           "must set a new password: its password or second factor changed after the restore point."
               + " Give it a new link under Settings > Staff");
-      return result.withPassword("").with(SecondFactor.NONE).changedAt(pointMillis);
+      return result
+          .withPassword("")
+          .withSecondFactor(SecondFactor.NONE)
+          .withChangeTime(pointMillis);
     }
     return result;
   }
@@ -193,26 +198,26 @@ public final class RestoredStaff {
     if (laterLink(account) == null) {
       return account;
     }
-    tell(account, "got a password link after the restore point, which is not restored");
+    addNotice(account, "got a password link after the restore point, which is not restored");
     return account.withLink(null);
   }
 
   /** The role that both include; null for door and reader, which have none in common. */
-  private static @Nullable KeyRole lesser(@Nullable KeyRole one, Grant grant) {
+  private static @Nullable KeyRole lesserRole(@Nullable KeyRole one, Grant grant) {
     KeyRole other = KeyRole.valueOf(grant.role());
-    if (one == null || includes(other, one)) {
+    if (one == null || roleIncludes(other, one)) {
       return one;
     }
-    return includes(one, other) ? other : null;
+    return roleIncludes(one, other) ? other : null;
   }
 
-  private static boolean includes(KeyRole role, KeyRole other) {
+  private static boolean roleIncludes(KeyRole role, KeyRole other) {
     return role == other
         || role == KeyRole.OWNER
         || (role == KeyRole.BOX_OFFICE && other != KeyRole.OWNER);
   }
 
-  private void tell(StaffAccount account, String what) {
+  private void addNotice(StaffAccount account, String what) {
     notices.accept("The staff account %s (%s) %s.".formatted(account.id(), account.login(), what));
   }
 }

@@ -45,18 +45,23 @@ record SecondFactor(
   private static final int RECOVERY_CODE_BYTES = 10;
 
   /** With a new secret that still has to be confirmed. */
-  SecondFactor begun() {
+  SecondFactor withNewSecret() {
     return new SecondFactor(
-        Base32.toBase32String(StaffSecrets.random(SECRET_BYTES)), false, 0, recoveryCodes, 0, 0);
+        Base32.toBase32String(StaffSecrets.randomBytes(SECRET_BYTES)),
+        false,
+        0,
+        recoveryCodes,
+        0,
+        0);
   }
 
-  SecondFactor disabled() {
+  SecondFactor withoutTotp() {
     return new SecondFactor("", false, 0, recoveryCodes, 0, 0);
   }
 
   /** The state after a code from the app; null if it is wrong. A clock may be one step off. */
   @Nullable SecondFactor afterCode(String typed, long nowMillis) {
-    byte[] code = plain(typed).getBytes(UTF_8);
+    byte[] code = normaliseCode(typed).getBytes(UTF_8);
     long now = nowMillis / STEP_MILLIS;
     for (long step = Math.max(now - 1, lastStep + 1);
         step <= now + 1 && !secret.isEmpty();
@@ -81,7 +86,7 @@ record SecondFactor(
 
   /** The state after a recovery code; null if it is wrong or used. */
   @Nullable SecondFactor afterRecoveryCode(String typed) {
-    String hash = WorkspaceKeys.hash(plain(typed));
+    String hash = WorkspaceKeys.hash(normaliseCode(typed));
     return recoveryCodes.contains(hash)
         ? new SecondFactor(
             secret,
@@ -112,7 +117,7 @@ record SecondFactor(
   static List<String> newRecoveryCodes() {
     return Stream.generate(
             () ->
-                Base32.toBase32String(StaffSecrets.random(RECOVERY_CODE_BYTES))
+                Base32.toBase32String(StaffSecrets.randomBytes(RECOVERY_CODE_BYTES))
                     .replaceAll("(.{4})(?!$)", "$1-"))
         .limit(RECOVERY_CODES)
         .toList();
@@ -123,12 +128,12 @@ record SecondFactor(
         secret,
         enabled,
         lastStep,
-        codes.stream().map(code -> WorkspaceKeys.hash(plain(code))).toList(),
+        codes.stream().map(code -> WorkspaceKeys.hash(normaliseCode(code))).toList(),
         failures,
         lockedUntilMillis);
   }
 
-  private static String plain(String typed) {
+  private static String normaliseCode(String typed) {
     return NormalizedText.fold(typed).replace("-", "").replace(" ", "");
   }
 

@@ -64,7 +64,7 @@ record StaffAccount(
   }
 
   /** Ends the account's scanner codes, the links that it issued, and all sessions but one. */
-  StaffAccount endingSessions(@Nullable String except) {
+  StaffAccount withSessionsEnded(@Nullable String except) {
     return withGrant(role, generation + 1, except);
   }
 
@@ -117,7 +117,7 @@ record StaffAccount(
         recovered);
   }
 
-  StaffAccount with(SecondFactor other) {
+  StaffAccount withSecondFactor(SecondFactor other) {
     return new StaffAccount(
         id,
         name,
@@ -149,7 +149,7 @@ record StaffAccount(
         other);
   }
 
-  StaffAccount changedAt(long wallMillis) {
+  StaffAccount withChangeTime(long wallMillis) {
     return new StaffAccount(
         id,
         name,

@@ -18,21 +18,21 @@ public final class StaffBodies {
   @Json
   @ApiDoc
   public record NewStaffMember(
-      @ApiDoc("The person's name.") @FieldLimits(least = 1, most = 200) String name,
-      @ApiDoc("The email address, which is also the login.") @FieldLimits(least = 3, most = MAIL)
+      @ApiDoc("The person's name.") @FieldLimits(min = 1, max = 200) String name,
+      @ApiDoc("The email address, which is also the login.") @FieldLimits(min = 3, max = MAIL)
           String mail,
       @ApiDoc("Defaults to door, the least role.")
-          @FieldLimits(words = {"door", "reader", "box-office", "owner"})
+          @FieldLimits(allowed = {"door", "reader", "box-office", "owner"})
           @Nullable String role,
       @ApiDoc("The language for emails; defaults to English.")
-          @FieldLimits(words = {"de", "en", "es", "fr", "it"})
+          @FieldLimits(allowed = {"de", "en", "es", "fr", "it"})
           @Nullable String language) {}
 
   /** A change of a staff account by an owner. */
   @Json
   @ApiDoc
   public record StaffRole(
-      @ApiDoc("The new role.") @FieldLimits(words = {"door", "reader", "box-office", "owner"})
+      @ApiDoc("The new role.") @FieldLimits(allowed = {"door", "reader", "box-office", "owner"})
           String role) {}
 
   @Json
@@ -70,7 +70,7 @@ public final class StaffBodies {
           account.id(),
           account.name(),
           account.login(),
-          KeyRoleNames.word(account.keyRole()),
+          KeyRoleNames.nameOf(account.keyRole()),
           account.isActive(),
           account.secondFactor().enabled(),
           account.secondFactor().recoveryCodes().size());
@@ -85,14 +85,14 @@ public final class StaffBodies {
   @Json
   @ApiDoc("Provide token, or mail and recoveryCode.")
   public record NewPassword(
-      @ApiDoc("The new password.") @FieldLimits(least = StaffSecrets.MIN_PASSWORD, most = PASSWORD)
+      @ApiDoc("The new password.") @FieldLimits(min = StaffSecrets.MIN_PASSWORD, max = PASSWORD)
           String password,
       @ApiDoc("The value after `#password=` in an invitation or reset link.")
-          @FieldLimits(least = 1, most = 64)
+          @FieldLimits(min = 1, max = 64)
           @Nullable String token,
-      @ApiDoc("The account's email address.") @FieldLimits(least = 3, most = MAIL)
+      @ApiDoc("The account's email address.") @FieldLimits(min = 3, max = MAIL)
           @Nullable String mail,
-      @ApiDoc("An unused recovery code.") @FieldLimits(least = 1, most = 64)
+      @ApiDoc("An unused recovery code.") @FieldLimits(min = 1, max = 64)
           @Nullable String recoveryCode) {
     @Override
     public String toString() {
@@ -106,7 +106,7 @@ public final class StaffBodies {
   public record AccountChange(
       @ApiDoc("What to change. `enable-totp` confirms the secret from `begin-totp`.")
           @FieldLimits(
-              words = {
+              allowed = {
                 "change-password",
                 "begin-totp",
                 "enable-totp",
@@ -114,11 +114,10 @@ public final class StaffBodies {
                 "new-recovery-codes"
               })
           String action,
-      @ApiDoc("The current password.") @FieldLimits(least = 1, most = PASSWORD) String password,
-      @ApiDoc("For change-password.")
-          @FieldLimits(least = StaffSecrets.MIN_PASSWORD, most = PASSWORD)
+      @ApiDoc("The current password.") @FieldLimits(min = 1, max = PASSWORD) String password,
+      @ApiDoc("For change-password.") @FieldLimits(min = StaffSecrets.MIN_PASSWORD, max = PASSWORD)
           @Nullable String newPassword,
-      @ApiDoc("For enable-totp: the code that the app shows.") @FieldLimits(least = 1, most = 64)
+      @ApiDoc("For enable-totp: the code that the app shows.") @FieldLimits(min = 1, max = 64)
           @Nullable String code) {
     @Override
     public String toString() {
@@ -133,7 +132,7 @@ public final class StaffBodies {
       StaffMember account,
       @ApiDoc(
               value = "New recovery codes, which replace all earlier ones.",
-              each = "A code that works once.")
+              itemDescription = "A code that works once.")
           @Nullable List<String> recoveryCodes,
       @Nullable TotpSecret totpSecret) {}
 

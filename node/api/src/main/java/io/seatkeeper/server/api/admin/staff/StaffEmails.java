@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.admin.staff;
 
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.admin.staff.StaffStore.Stored;
+import io.seatkeeper.server.api.admin.staff.StaffStore.StoredAccount;
 import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.mail.ActiveMailServer;
@@ -48,12 +48,12 @@ final class StaffEmails {
   }
 
   /** The URL that sets a password. The token is in the fragment, so it reaches no log. */
-  static String link(String origin, String token) {
+  static String passwordUrl(String origin, String token) {
     return origin + "/admin#password=" + token;
   }
 
   boolean canSend() {
-    return server.sends();
+    return server.isEnabled();
   }
 
   /**
@@ -62,31 +62,32 @@ final class StaffEmails {
    * @param kind one of {@link #KINDS}
    * @param token for the link that sets a password; null for none
    */
-  boolean send(Stored to, String kind, @Nullable String token) throws InterruptedException {
+  boolean send(StoredAccount to, String kind, @Nullable String token) throws InterruptedException {
     MailSettings settings = server.settings();
     if (settings == null || restores.isQuarantined()) {
       return false;
     }
     StaffAccount account = to.account();
-    Letterhead house = profiles.letterhead(to.workspace());
+    Letterhead letterhead = profiles.letterhead(to.workspace());
     EmailTexts words = new EmailTexts(texts, account.language());
     EmailBody body =
         new EmailBody()
-            .from(house)
+            .withLetterhead(letterhead)
             .paragraph(words.greeting(account.name()))
-            .paragraph(words.staff(kind, house.name()));
+            .paragraph(words.staffText(kind, letterhead.name()));
     if (token != null) {
       // Never the request's own host, which its sender chooses.
-      body.button(words.staff("setPassword", house.name()), link(settings.pages(), token));
+      body.button(
+          words.staffText("setPassword", letterhead.name()), passwordUrl(settings.pages(), token));
     }
-    SmtpClient.Answer answer =
+    SmtpClient.SendResult response =
         DirectMail.send(
             settings,
             account.login(),
-            words.staff(kind + "Subject", house.name()),
+            words.staffText(kind + "Subject", letterhead.name()),
             body,
             words.language());
-    boolean sent = answer.delivery() == SmtpClient.Delivery.SENT;
+    boolean sent = response.delivery() == SmtpClient.Delivery.SENT;
     if (!sent) {
       LOG.warn("The mail server did not accept an email to {}", account);
     }
@@ -96,21 +97,22 @@ final class StaffEmails {
             1,
             sent ? BuyerMail.SENT : BuyerMail.REFUSED,
             undelivered.time().instant().toString(),
-            answer.reason());
+            response.reason());
     var email = new UndeliveredMails.Failure(account.login(), result, "", null);
     undelivered
-        .people()
-        .change(
-            undelivered.noting(to.workspace(), account.id() + "/" + kind, email, Long.MAX_VALUE));
+        .personalData()
+        .apply(
+            undelivered.changesForResult(
+                to.workspace(), account.id() + "/" + kind, email, Long.MAX_VALUE));
     return sent;
   }
 
   /** Tells a person that their login has changed, without delaying the response. */
-  void notifyOfChange(Stored to) {
-    inBackground(() -> send(to, "changed", null));
+  void notifyOfChange(StoredAccount to) {
+    runInBackground(() -> send(to, "changed", null));
   }
 
-  static void inBackground(Callable<?> work) {
+  static void runInBackground(Callable<?> work) {
     Thread.ofVirtual()
         .name("staff-mail")
         .start(

@@ -14,7 +14,7 @@ import io.seatkeeper.server.api.admin.staff.StaffBodies.Reinvitation;
 import io.seatkeeper.server.api.admin.staff.StaffBodies.StaffMember;
 import io.seatkeeper.server.api.admin.staff.StaffBodies.StaffMembers;
 import io.seatkeeper.server.api.admin.staff.StaffBodies.StaffRole;
-import io.seatkeeper.server.api.admin.staff.StaffStore.Stored;
+import io.seatkeeper.server.api.admin.staff.StaffStore.StoredAccount;
 import io.seatkeeper.server.api.inventory.context.CommandVersionGuard;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.KeyRoleNames;
@@ -87,19 +87,19 @@ final class StaffEndpoints {
             .handle(this::remove));
   }
 
-  private String workspace(Exchange exchange) {
+  private String requireStaffWorkspace(Exchange exchange) {
     String workspace = store.workspace().workspace();
     if (!exchange.credential().workspace().equals(workspace)) {
       throw Problem.of(
               ProblemCode.REAL_WORKSPACE_NEEDED,
               "Staff accounts belong to the live workspace. Use one of its keys.")
-          .thrown();
+          .toException();
     }
     return workspace;
   }
 
   private ApiResponse list(Exchange exchange) {
-    var _ = workspace(exchange);
+    var _ = requireStaffWorkspace(exchange);
     List<StaffMember> items =
         store.all().stream()
             .map(each -> StaffMember.of(each.account()))
@@ -110,10 +110,10 @@ final class StaffEndpoints {
 
   private ApiResponse invite(Exchange exchange) throws InterruptedException {
     NewStaffMember body = exchange.body(NewStaffMember.class);
-    String workspace = workspace(exchange);
-    CommandVersionGuard.require(catalogue, VersionedFeature.CHECKOUT_AND_STAFF);
-    String name = NormalizedText.clean(body.name());
-    String mail = MailAddress.checked(body.mail(), "/mail");
+    String workspace = requireStaffWorkspace(exchange);
+    CommandVersionGuard.requireFeature(catalogue, VersionedFeature.CHECKOUT_AND_STAFF);
+    String name = NormalizedText.stripInvisible(body.name());
+    String mail = MailAddress.parseOptional(body.mail(), "/mail");
     if (name.isBlank() || NormalizedText.hasControls(name) || mail.isEmpty()) {
       throw Problems.invalidValue(
           mail.isEmpty() ? "/mail" : "/name",
@@ -124,63 +124,67 @@ final class StaffEndpoints {
       throw Problem.of(
               ProblemCode.STAFF_EXISTS,
               "This address already has an account. Send it a new invitation instead.")
-          .at("/mail")
-          .thrown();
+          .withPointer("/mail")
+          .toException();
     }
     if (store.all().size() >= MAX_ACCOUNTS) {
-      throw Problem.of(Rejection.TOO_MUCH_STATE, "staff accounts").thrown();
+      throw Problem.of(Rejection.TOO_MUCH_STATE, "staff accounts").toException();
     }
     StaffAccount account =
         StaffAccount.invited(
-            HexFormat.of().formatHex(StaffSecrets.random(ID_BYTES)),
+            HexFormat.of().formatHex(StaffSecrets.randomBytes(ID_BYTES)),
             name,
             mail,
             Objects.requireNonNullElse(body.language(), ""),
-            KeyRoleNames.of(Objects.requireNonNullElse(body.role(), "door")));
-    return invitation(
-        exchange, new Stored(workspace, 0, account), account.changedAt(time.millis()));
+            KeyRoleNames.parse(Objects.requireNonNullElse(body.role(), "door")));
+    return issueInvitation(
+        exchange, new StoredAccount(workspace, 0, account), account.withChangeTime(time.millis()));
   }
 
   private ApiResponse inviteAgain(Exchange exchange) throws InterruptedException {
     boolean reset = Boolean.TRUE.equals(exchange.body(Reinvitation.class).resetSecondFactor());
-    Stored stored = other(exchange);
-    return invitation(
+    StoredAccount stored = requireOtherAccount(exchange);
+    return issueInvitation(
         exchange,
         stored,
         reset
-            ? stored.account().with(SecondFactor.NONE).endingSessions(null).changedAt(time.millis())
+            ? stored
+                .account()
+                .withSecondFactor(SecondFactor.NONE)
+                .withSessionsEnded(null)
+                .withChangeTime(time.millis())
             : stored.account());
   }
 
-  private ApiResponse invitation(Exchange exchange, Stored stored, StaffAccount account)
+  private ApiResponse issueInvitation(Exchange exchange, StoredAccount stored, StaffAccount account)
       throws InterruptedException {
     PasswordLink link =
         PasswordLink.validFor(
             PasswordLink.INVITATION, time.millis(), keys.issuerOf(exchange.credential()));
     store.save(stored, account.withLink(link.stored()));
-    String url = StaffEmails.link(exchange.buyersOrigin(), link.token());
+    String url = StaffEmails.passwordUrl(exchange.buyersOrigin(), link.token());
     TicketQrCode code = TicketQrCode.of(url);
     Invitation invitation =
         new Invitation(
             account.id(),
             url,
-            code.path(),
+            code.svgPath(),
             code.size(),
             emails.send(stored, "invited", link.token()));
-    return ApiResponse.json(201, invitation).with("cache-control", "no-store");
+    return ApiResponse.json(201, invitation).withHeader("cache-control", "no-store");
   }
 
   private ApiResponse setRole(Exchange exchange) throws InterruptedException {
     StaffRole body = exchange.body(StaffRole.class);
-    Stored stored = other(exchange);
-    StaffAccount account = stored.account().withRole(KeyRoleNames.of(body.role()));
+    StoredAccount stored = requireOtherAccount(exchange);
+    StaffAccount account = stored.account().withRole(KeyRoleNames.parse(body.role()));
     // An invitation has no grant from which a restore could learn its earlier role.
-    store.save(stored, account.isActive() ? account : account.changedAt(time.millis()));
+    store.save(stored, account.isActive() ? account : account.withChangeTime(time.millis()));
     return ApiResponse.empty(204);
   }
 
   private ApiResponse remove(Exchange exchange) throws InterruptedException {
-    store.remove(other(exchange));
+    store.remove(requireOtherAccount(exchange));
     return ApiResponse.empty(204);
   }
 
@@ -188,15 +192,15 @@ final class StaffEndpoints {
    * The path's account. Owners cannot lock themselves out, or change their login without their
    * password.
    */
-  private Stored other(Exchange exchange) throws InterruptedException {
-    personalData.catchUp(workspace(exchange));
+  private StoredAccount requireOtherAccount(Exchange exchange) throws InterruptedException {
+    personalData.catchUp(requireStaffWorkspace(exchange));
     String id = exchange.param("account");
     if (id.equals(StaffGrants.accountOf(exchange.credential()))) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
               "This is your own account. Ask another owner, or use a secret key.")
-          .about("account")
-          .thrown();
+          .withField("account")
+          .toException();
     }
     return store
         .byId(id)
@@ -205,7 +209,7 @@ final class StaffEndpoints {
                 Problem.of(
                         ProblemCode.STAFF_UNKNOWN,
                         "There is no staff account with this id. List them with GET /v1/staff.")
-                    .about("account")
-                    .thrown());
+                    .withField("account")
+                    .toException());
   }
 }

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.admin.staff;
 
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.admin.staff.StaffStore.Stored;
+import io.seatkeeper.server.api.admin.staff.StaffStore.StoredAccount;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Credential;
@@ -27,7 +27,7 @@ public final class StaffLogin {
   private final ApiKeyCache keys;
   private final TrustedProxies proxies;
   private final TimeSource time;
-  private final PersonalDataStore people;
+  private final PersonalDataStore personalData;
   private final OrganiserProfileStore profiles;
   private final FailedAttemptLimiter byNetwork = new FailedAttemptLimiter();
 
@@ -40,13 +40,13 @@ public final class StaffLogin {
       StaffStore store,
       ApiKeyCache keys,
       OrganiserProfileStore profiles,
-      PersonalDataStore people,
+      PersonalDataStore personalData,
       TrustedProxies proxies,
       TimeSource time) {
     this.store = store;
     this.keys = keys;
     this.profiles = profiles;
-    this.people = people;
+    this.personalData = personalData;
     this.proxies = proxies;
     this.time = time;
   }
@@ -59,15 +59,15 @@ public final class StaffLogin {
    */
   public Credential logIn(Exchange exchange, String mail, String password, @Nullable String code)
       throws InterruptedException {
-    Stored stored = withPassword(exchange, mail, password, network(exchange));
+    StoredAccount stored = verifyPassword(exchange, mail, password, clientNetwork(exchange));
     StaffAccount account = stored.account();
     if (account.secondFactor().enabled()) {
       requireSecondFactor(stored, code);
     }
     store.syncGrants();
-    Credential credential = keys.ofStaff(store.workspace(), account.grant());
+    Credential credential = keys.staffCredential(store.workspace(), account.grant());
     if (credential == null) {
-      throw failed();
+      throw loginFailure();
     }
     return credential;
   }
@@ -77,27 +77,27 @@ public final class StaffLogin {
    *
    * @param source whose allowance a wrong password uses up
    */
-  Stored withPassword(Exchange exchange, String mail, String password, String source)
+  StoredAccount verifyPassword(Exchange exchange, String mail, String password, String source)
       throws InterruptedException {
-    Stored stored = store.byLogin(mail).orElse(null);
+    StoredAccount stored = store.byLogin(mail).orElse(null);
     LoginThrottle throttle =
-        throttle(
+        throttleFor(
             stored == null
                 ? LoginThrottle.keyOfUnknown(mail, store.workspace())
                 : stored.account().id());
-    requireAllowance(exchange);
-    takeTurn();
+    requireAttemptsLeft(exchange);
+    acquireHashingPermit();
     try {
-      requireAllowance(exchange);
+      requireAttemptsLeft(exchange);
       requireNoWait((int) Math.ceilDiv(Math.max(0, throttle.waitMillis(source)), 1000));
       if (!StaffSecrets.matches(password, stored == null ? "" : stored.account().password())
           || stored == null) {
         countAttempt(exchange);
-        throttle.failed(source);
-        throw failed();
+        throttle.recordFailure(source);
+        throw loginFailure();
       }
       try {
-        throttle.succeeded(source);
+        throttle.recordSuccess(source);
       } catch (ProblemException _) {
         // The owner must get in while the log is full or has no leader.
       }
@@ -107,13 +107,13 @@ public final class StaffLogin {
     }
   }
 
-  private LoginThrottle throttle(String key) {
-    return new LoginThrottle(people, time, store.workspace().workspace(), key);
+  private LoginThrottle throttleFor(String key) {
+    return new LoginThrottle(personalData, time, store.workspace().workspace(), key);
   }
 
   /** Ends every wait for an account whose password the caller has just set. */
-  void resetWaits(Exchange exchange, StaffAccount account) throws InterruptedException {
-    throttle(account.id()).reset(network(exchange));
+  void resetThrottle(Exchange exchange, StaffAccount account) throws InterruptedException {
+    throttleFor(account.id()).reset(clientNetwork(exchange));
   }
 
   /**
@@ -122,21 +122,22 @@ public final class StaffLogin {
    * @param field where the request has it
    * @throws io.seatkeeper.server.problem.ProblemException when it is easy to guess
    */
-  String hashNew(Stored stored, String password, String field) throws InterruptedException {
+  String hashNewPassword(StoredAccount stored, String password, String field)
+      throws InterruptedException {
     List<String> names =
         List.of(
             stored.account().name(),
             stored.account().login(),
             profiles.letterhead(stored.workspace()).name());
-    takeTurn();
+    acquireHashingPermit();
     try {
       if (PasswordPolicy.isGuessable(password, names)) {
         throw Problem.of(
                 ProblemCode.PASSWORD_GUESSABLE,
                 "This password is common, follows a pattern or is based on a name. Choose several"
                     + " unrelated words.")
-            .at(field)
-            .thrown();
+            .withPointer(field)
+            .toException();
       }
       return StaffSecrets.hash(password);
     } finally {
@@ -144,23 +145,23 @@ public final class StaffLogin {
     }
   }
 
-  private void takeTurn() throws InterruptedException {
+  private void acquireHashingPermit() throws InterruptedException {
     if (!hashing.tryAcquire(QUEUE_SECONDS, TimeUnit.SECONDS)) {
-      throw Problems.overloaded(2).thrown();
+      throw Problems.overloaded(2).toException();
     }
   }
 
   /**
    * Stores the result before responding, so that concurrent guesses cannot both count as the first.
    */
-  private void requireSecondFactor(Stored stored, @Nullable String code)
+  private void requireSecondFactor(StoredAccount stored, @Nullable String code)
       throws InterruptedException {
     if (code == null || code.isBlank()) {
       throw Problem.of(
               ProblemCode.SECOND_FACTOR_NEEDED,
               "Enter the code from your authenticator app, or a recovery code.")
-          .at("/code")
-          .thrown();
+          .withPointer("/code")
+          .toException();
     }
     SecondFactor before = stored.account().secondFactor();
     SecondFactor after = before.afterRecoveryCode(code);
@@ -170,8 +171,8 @@ public final class StaffLogin {
               "This password was set with a recovery code, so the code must come from your"
                   + " authenticator app. Without the app, reset the password by email or ask an"
                   + " owner for a new link.")
-          .at("/code")
-          .thrown();
+          .withPointer("/code")
+          .toException();
     }
     if (after == null) {
       requireNoWait(
@@ -181,24 +182,24 @@ public final class StaffLogin {
     store.save(
         stored,
         after == null
-            ? stored.account().with(before.afterFailure(time.millis()))
-            : stored.account().with(after).withRecovered(false));
+            ? stored.account().withSecondFactor(before.afterFailure(time.millis()))
+            : stored.account().withSecondFactor(after).withRecovered(false));
     if (after == null) {
-      throw failed();
+      throw loginFailure();
     }
   }
 
   /** Rejects a caller whose network has used up this minute's attempts. */
-  void requireAllowance(Exchange exchange) {
-    requireNoWait(byNetwork.waitSeconds(network(exchange), time.nanos()));
+  void requireAttemptsLeft(Exchange exchange) {
+    requireNoWait(byNetwork.waitSeconds(clientNetwork(exchange), time.nanos()));
   }
 
   void countAttempt(Exchange exchange) {
-    byNetwork.wrong(network(exchange), time.nanos());
+    byNetwork.recordFailure(clientNetwork(exchange), time.nanos());
   }
 
-  private String network(Exchange exchange) {
-    ClientConnection connection = proxies.connection(exchange.request());
+  private String clientNetwork(Exchange exchange) {
+    ClientConnection connection = proxies.clientConnection(exchange.request());
     return connection == null ? "" : Long.toHexString(connection.network());
   }
 
@@ -208,12 +209,12 @@ public final class StaffLogin {
               ProblemCode.TOO_MANY_REQUESTS,
               "Too many attempts. Try again in " + seconds + " seconds.")
           .retryAfter(seconds)
-          .thrown();
+          .toException();
     }
   }
 
-  static RuntimeException failed() {
+  static RuntimeException loginFailure() {
     return Problem.of(ProblemCode.LOGIN_FAILED, "The email address, password or code is wrong.")
-        .thrown();
+        .toException();
   }
 }

@@ -28,7 +28,7 @@ final class StaffSecrets {
 
   private StaffSecrets() {}
 
-  static byte[] random(int bytes) {
+  static byte[] randomBytes(int bytes) {
     byte[] random = new byte[bytes];
     RANDOM.nextBytes(random);
     return random;
@@ -36,7 +36,7 @@ final class StaffSecrets {
 
   /** A password's hash, in the PHC string format. */
   static String hash(String password) {
-    return hash(password, MEMORY_KIB, PASSES, random(SALT_BYTES));
+    return hash(password, MEMORY_KIB, PASSES, randomBytes(SALT_BYTES));
   }
 
   /** Takes as long without a stored hash, so that timing does not reveal who has an account. */

@@ -41,52 +41,52 @@ public final class StaffStore {
 
   private final Shard catalogue;
   private final TimeSource time;
-  private final PersonalDataStore people;
+  private final PersonalDataStore personalData;
   private final ApiKeyCache keys;
   private final DocumentStore<StaffGrants> grants;
 
   /** An account as it was read; revision 0 for a new one. */
-  record Stored(String workspace, long revision, StaffAccount account) {}
+  record StoredAccount(String workspace, long revision, StaffAccount account) {}
 
   StaffStore(
       Shard catalogue,
-      PersonalDataStore people,
+      PersonalDataStore personalData,
       DocumentStores stores,
       TimeSource time,
       ApiKeyCache keys) {
     this.catalogue = catalogue;
-    this.people = people;
+    this.personalData = personalData;
     this.time = time;
     this.keys = keys;
     this.grants = stores.of(StaffGrants.KIND);
   }
 
   WorkspaceView workspace() {
-    return ApiKeyCache.leading(catalogue.read(ShardView::workspaces));
+    return ApiKeyCache.primaryWorkspace(catalogue.read(ShardView::workspaces));
   }
 
-  List<Stored> all() {
+  List<StoredAccount> all() {
     String workspace = workspace().workspace();
-    return people.records(workspace, KIND, "").stream()
-        .map(record -> new Stored(workspace, record.revision(), KIND.parse(record)))
+    return personalData.records(workspace, KIND, "").stream()
+        .map(record -> new StoredAccount(workspace, record.revision(), KIND.parse(record)))
         .toList();
   }
 
-  Optional<Stored> byId(String id) {
+  Optional<StoredAccount> byId(String id) {
     return all().stream().filter(each -> each.account.id().equals(id)).findFirst();
   }
 
-  Optional<Stored> byLogin(String mail) {
-    String wanted = canonical(mail);
+  Optional<StoredAccount> byLogin(String mail) {
+    String wanted = canonicalAddress(mail);
     return all().stream()
-        .filter(each -> canonical(each.account.login()).equals(wanted))
+        .filter(each -> canonicalAddress(each.account.login()).equals(wanted))
         .findFirst();
   }
 
   /** The same text for all spellings of an address that find the same account. */
-  static String canonical(String mail) {
+  static String canonicalAddress(String mail) {
     StringBuilder folded = new StringBuilder();
-    MailAddress.typed(mail.strip())
+    MailAddress.normalise(mail.strip())
         .codePoints()
         .forEach(
             each -> folded.appendCodePoint(Character.toLowerCase(Character.toUpperCase(each))));
@@ -94,13 +94,13 @@ public final class StaffStore {
   }
 
   /** The account whose password a link sets now. */
-  Optional<Stored> byLink(String token) {
+  Optional<StoredAccount> byLink(String token) {
     String hash = WorkspaceKeys.hash(token);
     keys.refresh();
-    return all().stream().filter(each -> isValid(each.account.link(), hash)).findFirst();
+    return all().stream().filter(each -> isValidLink(each.account.link(), hash)).findFirst();
   }
 
-  private boolean isValid(StaffAccount.@Nullable Link link, String tokenHash) {
+  private boolean isValidLink(StaffAccount.@Nullable Link link, String tokenHash) {
     if (link == null
         || !link.tokenHash().equals(tokenHash)
         || time.millis() >= link.untilMillis()) {
@@ -111,18 +111,19 @@ public final class StaffStore {
   }
 
   /** Replaces an account, unless it has changed since it was read. */
-  void save(Stored before, StaffAccount account) throws InterruptedException {
-    people.store(before.workspace, KIND, account.id(), before.revision, Long.MAX_VALUE, account);
+  void save(StoredAccount before, StaffAccount account) throws InterruptedException {
+    personalData.store(
+        before.workspace, KIND, account.id(), before.revision, Long.MAX_VALUE, account);
     syncGrants();
   }
 
-  void remove(Stored stored) throws InterruptedException {
-    people.change(erasure(stored.workspace, stored.account.id()));
+  void remove(StoredAccount stored) throws InterruptedException {
+    personalData.apply(erasureChanges(stored.workspace, stored.account.id()));
     syncGrants();
   }
 
   /** The changes that erase everything about an account. */
-  static List<PersonalDataChange> erasure(String workspace, String id) {
+  static List<PersonalDataChange> erasureChanges(String workspace, String id) {
     return Stream.concat(
             Stream.of(KIND, LoginThrottle.KIND).map(kind -> kind.erase(workspace, id)),
             StaffEmails.KINDS.stream()
@@ -135,11 +136,11 @@ public final class StaffStore {
     for (WorkspaceView workspace : catalogue.read(ShardView::workspaces)) {
       String test = workspace.workspace();
       if (GoLiveEndpoint.isDone(catalogue, test)) {
-        people.change(
-            people.records(test, KIND, "").stream()
-                .flatMap(record -> erasure(test, record.key()).stream())
+        personalData.apply(
+            personalData.records(test, KIND, "").stream()
+                .flatMap(record -> erasureChanges(test, record.key()).stream())
                 .toList());
-        grants.forget(test, StaffGrants.NAME);
+        grants.delete(test, StaffGrants.NAME);
       }
     }
   }
@@ -148,13 +149,13 @@ public final class StaffStore {
    * The grants are in another log than the accounts, so a node can die between the two writes. The
    * leader then completes the change.
    */
-  ScheduledTask start(Scheduler scheduler) {
+  ScheduledTask scheduleGrantSync(Scheduler scheduler) {
     return PeriodicTask.every(
         scheduler,
         SYNC_MILLIS,
         "staff-grants",
         () -> {
-          if (people.isLeader()) {
+          if (personalData.isLeader()) {
             syncGrants();
           }
         });
@@ -164,23 +165,23 @@ public final class StaffStore {
   void syncGrants() throws InterruptedException {
     String workspace = workspace().workspace();
     boolean stored = false;
-    while (!stored && !grants.of(workspace, StaffGrants.NAME).record().equals(wanted())) {
+    while (!stored && !grants.get(workspace, StaffGrants.NAME).record().equals(expectedGrants())) {
       // Read in this order, a stale list of accounts cannot overwrite newer grants.
-      long revision = grants.of(workspace, StaffGrants.NAME).revision();
-      people.catchUp(workspace);
+      long revision = grants.get(workspace, StaffGrants.NAME).revision();
+      personalData.catchUp(workspace);
       stored =
-          OrderOperations.tolerating(
-              () -> grants.store(workspace, StaffGrants.NAME, revision, wanted()),
+          OrderOperations.tryRun(
+              () -> grants.store(workspace, StaffGrants.NAME, revision, expectedGrants()),
               Rejection.PAPER_CHANGED);
     }
     eraseTestCopies();
     keys.refresh();
   }
 
-  private StaffGrants wanted() {
+  private StaffGrants expectedGrants() {
     return new StaffGrants(
         all().stream()
-            .map(Stored::account)
+            .map(StoredAccount::account)
             .filter(StaffAccount::isActive)
             .map(StaffAccount::grant)
             .toList());

@@ -43,8 +43,8 @@ public final class ChartDetailsStore {
     this.documents = stores.of(KIND);
   }
 
-  public DocumentStore.Kept<ChartDetails> of(String workspace, String chart) {
-    return documents.of(workspace, chart);
+  public DocumentStore.Versioned<ChartDetails> get(String workspace, String chart) {
+    return documents.get(workspace, chart);
   }
 
   /**
@@ -52,10 +52,11 @@ public final class ChartDetailsStore {
    * from the chart editor has no details, and keeps those of the imported one.
    */
   void store(String workspace, String chart, ChartDetails details) throws InterruptedException {
-    if (!VersionedFeature.TOKEN_DEADLINES.isIn(catalogue.read(ShardView::behaviourVersion))) {
+    if (!VersionedFeature.TOKEN_DEADLINES.isEnabledAt(
+        catalogue.read(ShardView::behaviourVersion))) {
       return;
     }
-    ChartDetails before = of(workspace, chart).record();
+    ChartDetails before = get(workspace, chart).record();
     boolean isNew =
         before.id() == 0 && catalogue.read(view -> view.chart(workspace, chart)) == null;
     boolean keeps =

@@ -36,7 +36,7 @@ import io.seatkeeper.server.charts.DraftDrawingReader;
 import io.seatkeeper.server.charts.DrawingImporter;
 import io.seatkeeper.server.charts.ImportError;
 import io.seatkeeper.server.charts.ImportResult;
-import io.seatkeeper.server.charts.ImportResult.Imported;
+import io.seatkeeper.server.charts.ImportResult.Success;
 import io.seatkeeper.server.charts.SeatListImporter;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
@@ -66,7 +66,7 @@ public final class ChartEndpoints {
   private final ShardRouter shards;
   private final EventDirectory events;
   private final CommandDispatcher dispatcher;
-  private final SetupListener setups;
+  private final SetupListener setupListener;
   private final VenueJsonCache cache = new VenueJsonCache();
   private final ImportLimiter importLimiter;
   private final ChartDetailsStore details;
@@ -75,13 +75,13 @@ public final class ChartEndpoints {
       ShardRouter shards,
       EventDirectory events,
       CommandDispatcher dispatcher,
-      SetupListener setups,
+      SetupListener setupListener,
       ImportLimiter importLimiter,
       ChartDetailsStore details) {
     this.shards = shards;
     this.events = events;
     this.dispatcher = dispatcher;
-    this.setups = setups;
+    this.setupListener = setupListener;
     this.importLimiter = importLimiter;
     this.details = details;
   }
@@ -92,7 +92,7 @@ public final class ChartEndpoints {
             .with(RETURNS_TOKEN)
             .acceptingUpload(Content.ANY_JSON, DrawingImporter.MAX_BYTES)
             .returning(201, Chart.class)
-            .handle(this::store),
+            .handle(this::importChart),
         SeatListQuery.addTo(Route.postUnkeyed("/v1/drawings/preview", WORKSPACE, SECRET))
             .acceptingUpload(Content.ANY_JSON, DrawingImporter.MAX_BYTES)
             .returning(200, Content.schema("DrawingPreview", ListSample.class))
@@ -110,21 +110,22 @@ public final class ChartEndpoints {
             .header("If-None-Match")
             .returning(200, Content.schema("Drawing"))
             .returning(304)
-            .handle(this::drawing));
+            .handle(this::serveDrawing));
   }
 
-  private ApiResponse store(Exchange exchange) throws InterruptedException, ExecutionException {
-    String chart = keyOf(exchange);
-    begin(exchange);
+  private ApiResponse importChart(Exchange exchange)
+      throws InterruptedException, ExecutionException {
+    String chart = parseChartKey(exchange);
+    acquireImportSlot(exchange);
     try {
-      Ready ready = ImportLimiter.compute(() -> ready(exchange));
+      PreparedChart ready = ImportLimiter.runOnOwnThread(() -> prepareChart(exchange));
       details.store(exchange.credential().workspace(), chart, ready.details);
-      Reply reply = send(exchange, chart, ready.pieces);
+      Reply reply = submitChunks(exchange, chart, ready.chunks);
       int version = ((ChartStored) reply.outcome()).version();
-      Chart stored = describe(chart, version, ready.facts, ready.notes, ready.prices);
-      return CommandDispatcher.stamped(ApiResponse.json(201, stored), reply);
+      Chart stored = describe(chart, version, ready.summary, ready.notes, ready.prices);
+      return CommandDispatcher.withCausalToken(ApiResponse.json(201, stored), reply);
     } finally {
-      importLimiter.end();
+      importLimiter.release();
     }
   }
 
@@ -133,29 +134,30 @@ public final class ChartEndpoints {
    *
    * @return whether a draft exists
    */
-  public boolean publish(Exchange exchange, String chart, DraftDrawingStore drawings)
+  public boolean publishDraft(Exchange exchange, String chart, DraftDrawingStore drawings)
       throws InterruptedException, ExecutionException {
-    StoredDocument saved = drawings.paper(exchange.credential().workspace(), chart);
+    StoredDocument saved = drawings.find(exchange.credential().workspace(), chart);
     if (saved == null) {
       return false;
     }
-    importLimiter.begin(
-        ImportLimiter.patienceMillis(0), ImportLimiter.needed(DraftDrawingReader.MAX_BYTES, false));
+    importLimiter.acquire(
+        ImportLimiter.timeoutMillis(0),
+        ImportLimiter.estimateMemory(DraftDrawingReader.MAX_BYTES, false));
     try {
       List<Bytes> pieces =
-          ImportLimiter.compute(
+          ImportLimiter.runOnOwnThread(
               () -> {
                 ImportResult read =
                     DrawingImporter.read(
                         () ->
                             new GZIPInputStream(new ByteArrayInputStream(saved.bytes().toArray())),
-                        behaviour());
-                return pieces(VenueCodec.encode(imported(read).venue()));
+                        minBehaviourVersion());
+                return splitIntoChunks(VenueCodec.encode(requireImported(read).venue()));
               });
-      send(exchange, chart, pieces);
+      submitChunks(exchange, chart, pieces);
       return true;
     } finally {
-      importLimiter.end();
+      importLimiter.release();
     }
   }
 
@@ -163,30 +165,32 @@ public final class ChartEndpoints {
    * An imported chart in its stored form. The decoded venue takes fifty times the memory, so it is
    * not retained while the state machine builds its own.
    */
-  private record Ready(
-      List<Bytes> pieces,
-      VenueSummary facts,
+  private record PreparedChart(
+      List<Bytes> chunks,
+      VenueSummary summary,
       List<String> notes,
       List<ChartResponses.ListedPrice> prices,
       ChartDetails details) {}
 
-  private Ready ready(Exchange exchange) {
-    Imported imported = imported(exchange, false);
+  private PreparedChart prepareChart(Exchange exchange) {
+    Success imported = parseUpload(exchange, false);
     exchange.keys().requestKey(NO_GROUP, null);
-    return new Ready(
-        pieces(VenueCodec.encode(imported.venue())),
+    return new PreparedChart(
+        splitIntoChunks(VenueCodec.encode(imported.venue())),
         VenueSummary.of(imported.venue()),
         imported.notes(),
         imported.prices().entrySet().stream()
             .map(
                 price ->
                     new ChartResponses.ListedPrice(
-                        price.getKey(), CellPrice.amount(price.getValue()), price.getValue()))
+                        price.getKey(),
+                        CellPrice.normaliseAmount(price.getValue()),
+                        price.getValue()))
             .toList(),
         imported.details());
   }
 
-  private static List<Bytes> pieces(byte[] bytes) {
+  private static List<Bytes> splitIntoChunks(byte[] bytes) {
     List<Bytes> pieces = new ArrayList<>();
     for (int from = 0; from < bytes.length; from += CHUNK_BYTES) {
       int to = Math.min(bytes.length, from + CHUNK_BYTES);
@@ -196,65 +200,68 @@ public final class ChartEndpoints {
   }
 
   /** Rejects an empty body, then acquires a slot from the {@link ImportLimiter}. */
-  private void begin(Exchange exchange) throws InterruptedException {
+  private void acquireImportSlot(Exchange exchange) throws InterruptedException {
     if (exchange.body().isEmpty()) {
       throw Problem.of(ProblemCode.BODY_EMPTY, "The body is empty. Send a drawing or a seat list.")
-          .thrown();
+          .toException();
     }
-    long bytes = exchange.body().bytes();
-    importLimiter.begin(
-        ImportLimiter.patienceMillis(bytes), ImportLimiter.needed(bytes, exchange.hasTable()));
+    long bytes = exchange.body().uncompressedSize();
+    importLimiter.acquire(
+        ImportLimiter.timeoutMillis(bytes),
+        ImportLimiter.estimateMemory(bytes, exchange.hasSpreadsheetBody()));
   }
 
-  /** Parses the body like {@link #store}, but only returns the drawing. */
+  /** Parses the body like {@link #importChart}, but only returns the drawing. */
   private ApiResponse preview(Exchange exchange) throws InterruptedException, ExecutionException {
-    begin(exchange);
+    acquireImportSlot(exchange);
     try {
-      byte[] preview = ImportLimiter.compute(() -> ImportPreview.of(imported(exchange, true)));
-      return ApiResponse.json(200, preview).with("cache-control", "no-store");
+      byte[] preview =
+          ImportLimiter.runOnOwnThread(() -> ImportPreview.toJson(parseUpload(exchange, true)));
+      return ApiResponse.json(200, preview).withHeader("cache-control", "no-store");
     } finally {
-      importLimiter.end();
+      importLimiter.release();
     }
   }
 
-  static String keyOf(Exchange exchange) {
+  static String parseChartKey(Exchange exchange) {
     String chart = exchange.param("chart");
     if (!KEY.matcher(chart).matches()) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
               "A chart key must be up to 64 letters, digits, _ and -, beginning with a letter or"
                   + " digit.")
-          .about("chart")
-          .thrown();
+          .withField("chart")
+          .toException();
     }
     return chart;
   }
 
-  private Imported imported(Exchange exchange, boolean asks) {
+  private Success parseUpload(Exchange exchange, boolean asks) {
     exchange.body().requireAtMost(DrawingImporter.MAX_BYTES);
-    return imported(
-        exchange.hasTable()
+    return requireImported(
+        exchange.hasSpreadsheetBody()
             ? SeatListImporter.read(
-                exchange.body()::open, SeatListQuery.read(exchange, asks), behaviour())
-            : DrawingImporter.read(exchange.body()::open, behaviour()));
+                exchange.body()::open, SeatListQuery.parse(exchange, asks), minBehaviourVersion())
+            : DrawingImporter.read(exchange.body()::open, minBehaviourVersion()));
   }
 
-  private int behaviour() {
+  private int minBehaviourVersion() {
     return shards.shards().stream()
         .mapToInt(shard -> shard.read(ShardView::behaviourVersion))
         .min()
         .orElse(SeatEngine.OLDEST_BEHAVIOUR);
   }
 
-  private static Imported imported(ImportResult result) {
+  private static Success requireImported(ImportResult result) {
     return switch (result) {
-      case Imported imported -> imported;
-      case ImportResult.Refused refused -> throw faulty(refused.faults(), refused.question());
+      case Success imported -> imported;
+      case ImportResult.Failure refused ->
+          throw invalidDrawing(refused.faults(), refused.question());
     };
   }
 
   /** Returns the error for an invalid drawing, with a clarifying question if there is one. */
-  static RuntimeException faulty(
+  static RuntimeException invalidDrawing(
       List<ImportError> faults, @Nullable SeatListImportQuestion question) {
     List<DrawingFault> listed =
         faults.stream()
@@ -267,19 +274,19 @@ public final class ChartEndpoints {
     return switch (first.code()) {
       case BAD_JSON ->
           Problem.of(ProblemCode.JSON_MALFORMED, first.message())
-              .with(listed)
-              .asking(question)
-              .thrown();
+              .withFaults(listed)
+              .withQuestion(question)
+              .toException();
       case TOO_LARGE ->
           Problem.of(ProblemCode.BODY_TOO_LARGE, first.message())
-              .with(listed)
-              .asking(question)
-              .thrown();
+              .withFaults(listed)
+              .withQuestion(question)
+              .toException();
       case UNKNOWN_FORMAT, UNCLEAR ->
           Problem.of(ProblemCode.CHART_FAULTY, first.message())
-              .with(listed)
-              .asking(question)
-              .thrown();
+              .withFaults(listed)
+              .withQuestion(question)
+              .toException();
       default ->
           Problem.of(
                   ProblemCode.CHART_FAULTY,
@@ -288,14 +295,14 @@ public final class ChartEndpoints {
                           ? "an error, listed with its location. Correct it"
                           : faults.size() + " errors, each listed with its location. Correct them")
                       + " and send it again.")
-              .with(listed)
-              .asking(question)
-              .thrown();
+              .withFaults(listed)
+              .withQuestion(question)
+              .toException();
     };
   }
 
   /** Submits the chunks in order. A retry with the same key replays those already applied. */
-  private Reply send(Exchange exchange, String chart, List<Bytes> pieces)
+  private Reply submitChunks(Exchange exchange, String chart, List<Bytes> pieces)
       throws InterruptedException {
     Shard shard = shards.catalogue();
     String workspace = exchange.credential().workspace();
@@ -309,7 +316,7 @@ public final class ChartEndpoints {
       Reply reply =
           dispatcher.submit(
               shard, new Request(command, exchange.keys().requestKey(NO_GROUP, null, chunk)));
-      setups.carriedOut(command);
+      setupListener.onApplied(command);
       chunk++;
       if (chunk == chunks) {
         return reply;
@@ -332,13 +339,13 @@ public final class ChartEndpoints {
     ChartView chart =
         shards.catalogue().read(view -> view.chart(exchange.credential().workspace(), key));
     if (chart == null) {
-      throw Problem.of(Rejection.CHART_UNKNOWN, key).thrown();
+      throw Problem.of(Rejection.CHART_UNKNOWN, key).toException();
     }
     return ApiResponse.json(200, describe(chart));
   }
 
   private static Chart describe(ChartView chart) {
-    return describe(chart.chart(), chart.version(), chart.facts(), List.of(), List.of());
+    return describe(chart.chart(), chart.version(), chart.summary(), List.of(), List.of());
   }
 
   private static Chart describe(
@@ -357,10 +364,10 @@ public final class ChartEndpoints {
         prices.isEmpty() ? null : prices);
   }
 
-  private ApiResponse drawing(Exchange exchange) {
+  private ApiResponse serveDrawing(Exchange exchange) {
     EventMetadata metadata = events.find(exchange);
     long wanted = exchange.query("version", 1, Integer.MAX_VALUE, metadata.chartVersion());
-    VenueJsonCache.Document document = cache.of(metadata);
+    VenueJsonCache.Document document = cache.get(metadata);
     String known = exchange.header(HttpHeaders.IF_NONE_MATCH);
     String accepted = exchange.header(HttpHeaders.ACCEPT_ENCODING);
     boolean gzip = accepted != null && accepted.contains("gzip");
@@ -371,12 +378,12 @@ public final class ChartEndpoints {
       response =
           new ApiResponse(
               200, ApiResponse.JSON, gzip ? document.gzipped() : document.plain(), List.of());
-      response = gzip ? response.with("content-encoding", "gzip") : response;
+      response = gzip ? response.withHeader("content-encoding", "gzip") : response;
     }
     return response
-        .with("etag", document.tag())
-        .with(
+        .withHeader("etag", document.tag())
+        .withHeader(
             "cache-control", wanted == metadata.chartVersion() ? "public, max-age=60" : "no-store")
-        .with("vary", "accept-encoding");
+        .withHeader("vary", "accept-encoding");
   }
 }

@@ -24,7 +24,7 @@ public final class ChartResponses {
               value =
                   "Differences between the chart and the imported drawing, such as omitted"
                       + " pictures.",
-              each = "A sentence.")
+              itemDescription = "A sentence.")
           @Nullable List<String> notes,
       @ApiDoc(
               "The prices found in the seat list that was just imported. The import does not set"

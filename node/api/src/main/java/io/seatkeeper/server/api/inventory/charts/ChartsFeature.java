@@ -14,7 +14,7 @@ public final class ChartsFeature extends ApiFeature {
   public ChartsFeature(ApiContext context) {
     HeapUsage heap = new HeapUsage(context.shards());
     HeapGuard guard = new HeapGuard(heap, context.time());
-    context.dispatcher().listen(guard);
+    context.dispatcher().addListener(guard);
     importLimiter = new ImportLimiter(heap.maxBytes(), guard);
     chartDetails = new ChartDetailsStore(context.catalogue(), context.stores());
     charts =
@@ -22,7 +22,7 @@ public final class ChartsFeature extends ApiFeature {
             context.shards(),
             context.events(),
             context.dispatcher(),
-            context.setups(),
+            context.setupListener(),
             importLimiter,
             chartDetails);
     addRoutes(charts.routes());

@@ -53,7 +53,7 @@ public final class DraftDrawingStore {
 
   private final Shard catalogue;
   private final CommandDispatcher dispatcher;
-  private final Map<Saved, Draft> drafts = new ConcurrentHashMap<>();
+  private final Map<DraftKey, Draft> drafts = new ConcurrentHashMap<>();
 
   public DraftDrawingStore(ShardRouter shards, CommandDispatcher dispatcher) {
     this.catalogue = shards.catalogue();
@@ -61,21 +61,22 @@ public final class DraftDrawingStore {
   }
 
   /** Identifies one version of a draft: revisions are never reused. */
-  private record Saved(String workspace, String name, long revision) {}
+  private record DraftKey(String workspace, String name, long revision) {}
 
   /** Returns a chart's draft; null if none is saved. */
-  @Nullable StoredDocument paper(String workspace, String chart) {
-    return catalogue.read(view -> view.paper(workspace, KIND.prefix() + chart));
+  @Nullable StoredDocument find(String workspace, String chart) {
+    return catalogue.read(view -> view.document(workspace, KIND.prefix() + chart));
   }
 
   /** Returns the saved drafts, sorted by chart key. */
   List<DrawingItem> list(String workspace) {
-    List<StoredDocument> papers = catalogue.read(view -> view.papers(workspace, KIND.prefix()));
+    List<StoredDocument> documents =
+        catalogue.read(view -> view.documents(workspace, KIND.prefix()));
     List<DrawingItem> items = new ArrayList<>();
-    for (StoredDocument document : papers) {
+    for (StoredDocument document : documents) {
       String chart = KIND.stripPrefix(document.name());
       ChartView sold = catalogue.read(view -> view.chart(workspace, chart));
-      Draft draft = drafts.computeIfAbsent(savedAs(document), _ -> draft(document));
+      Draft draft = drafts.computeIfAbsent(keyOf(document), _ -> parseDraft(document));
       items.add(
           new DrawingItem(
               chart,
@@ -85,30 +86,30 @@ public final class DraftDrawingStore {
               Instant.ofEpochMilli(document.storedWallMillis()).toString(),
               sold == null ? null : sold.version()));
     }
-    Set<Saved> there =
-        papers.stream().map(DraftDrawingStore::savedAs).collect(Collectors.toUnmodifiableSet());
+    Set<DraftKey> there =
+        documents.stream().map(DraftDrawingStore::keyOf).collect(Collectors.toUnmodifiableSet());
     drafts.keySet().removeIf(saved -> saved.workspace.equals(workspace) && !there.contains(saved));
     return items;
   }
 
-  private static Saved savedAs(StoredDocument document) {
-    return new Saved(document.workspace(), document.name(), document.revision());
+  private static DraftKey keyOf(StoredDocument document) {
+    return new DraftKey(document.workspace(), document.name(), document.revision());
   }
 
-  private static Draft draft(StoredDocument document) {
+  private static Draft parseDraft(StoredDocument document) {
     return DraftDrawingReader.read(
         () -> new GZIPInputStream(new ByteArrayInputStream(document.bytes().toArray())));
   }
 
   /** Rejects a draft whose gzipped size exceeds the document limit. */
-  static void requireRoom(long packedBytes) {
-    if (packedBytes > Limits.PAPER_BYTES) {
+  static void checkSize(long gzippedBytes) {
+    if (gzippedBytes > Limits.DOCUMENT_BYTES) {
       throw Problem.of(
               ProblemCode.BODY_TOO_LARGE,
               "The draft exceeds the maximum of "
-                  + (Limits.PAPER_BYTES >> 20)
+                  + (Limits.DOCUMENT_BYTES >> 20)
                   + " MiB after gzip compression. Remove pictures or split the venue.")
-          .thrown();
+          .toException();
     }
   }
 
@@ -116,43 +117,43 @@ public final class DraftDrawingStore {
    * Replaces the expected revision of a draft, and returns the new one. A retry with identical
    * bytes succeeds without a change.
    *
-   * @param packed the gzipped drawing, already checked by {@link #requireRoom}
+   * @param gzipped the gzipped drawing, already checked by {@link #checkSize}
    * @throws ProblemException if the draft was changed concurrently
    */
-  long save(String workspace, String chart, long revision, byte[] packed)
+  long save(String workspace, String chart, long revision, byte[] gzipped)
       throws InterruptedException {
-    Bytes bytes = Bytes.copyOf(packed);
+    Bytes bytes = Bytes.copyOf(gzipped);
     try {
-      Reply reply = change(new StorePaper(workspace, KIND.prefix() + chart, revision, bytes));
+      Reply reply = submit(new StorePaper(workspace, KIND.prefix() + chart, revision, bytes));
       return ((PaperStored) reply.outcome()).revision();
     } catch (ProblemException refused) {
-      StoredDocument there = paper(workspace, chart);
+      StoredDocument there = find(workspace, chart);
       if (refused.problem().is(Rejection.PAPER_CHANGED)
           && there != null
           && there.bytes().equals(bytes)) {
         return there.revision();
       }
-      throw refused.problem().is(Rejection.PAPER_CHANGED) ? changed() : refused;
+      throw refused.problem().is(Rejection.PAPER_CHANGED) ? revisionConflict() : refused;
     }
   }
 
-  void forget(String workspace, String chart, long revision) throws InterruptedException {
+  void delete(String workspace, String chart, long revision) throws InterruptedException {
     try {
-      change(new RemovePaper(workspace, KIND.prefix() + chart, revision));
+      submit(new RemovePaper(workspace, KIND.prefix() + chart, revision));
     } catch (ProblemException refused) {
-      throw refused.problem().is(Rejection.PAPER_CHANGED) ? changed() : refused;
+      throw refused.problem().is(Rejection.PAPER_CHANGED) ? revisionConflict() : refused;
     }
   }
 
-  private Reply change(PaperCommand command) throws InterruptedException {
+  private Reply submit(PaperCommand command) throws InterruptedException {
     return dispatcher.submit(catalogue, Request.unkeyed(command));
   }
 
-  private static ProblemException changed() {
+  private static ProblemException revisionConflict() {
     return Problem.of(
             ProblemCode.DRAWING_CHANGED,
             "Someone else has saved this drawing since you read it. Read it again, or save yours"
                 + " under another key.")
-        .thrown();
+        .toException();
   }
 }

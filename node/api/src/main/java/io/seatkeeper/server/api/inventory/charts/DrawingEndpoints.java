@@ -42,7 +42,7 @@ public final class DrawingEndpoints {
   private static final String ANY = "*";
 
   /** The chart editor saves automatically, and must not fail because an import is running. */
-  private static final long PATIENCE_MILLIS = 10_000;
+  private static final long SLOT_TIMEOUT_MILLIS = 10_000;
 
   private static final Pattern REVISION = Pattern.compile("\"?(\\d{1,18})\"?");
 
@@ -61,7 +61,7 @@ public final class DrawingEndpoints {
     return List.of(
         Route.get("/v1/drawing.schema.json", NODE, OPEN)
             .returning(200, Content.ANY_JSON)
-            .handle(_ -> Schema.ANSWER),
+            .handle(_ -> Schema.RESPONSE),
         Route.read("/v1/drawings", WORKSPACE, SECRET)
             .allowing(READER, BOX_OFFICE)
             .returning(200, DrawingItems.class)
@@ -79,7 +79,7 @@ public final class DrawingEndpoints {
         Route.delete(PATH, WORKSPACE, SECRET)
             .requiredHeader("If-Match")
             .returning(204)
-            .handle(this::forget));
+            .handle(this::delete));
   }
 
   private ApiResponse list(Exchange exchange) {
@@ -92,21 +92,22 @@ public final class DrawingEndpoints {
     String workspace = exchange.credential().workspace();
     String chart = exchange.param("chart");
     int version = (int) exchange.query(VERSION, 1, Integer.MAX_VALUE, 0);
-    StoredDocument document = store.paper(workspace, chart);
+    StoredDocument document = store.find(workspace, chart);
     ApiResponse response =
         document == null || version > 0
-            ? ApiResponse.json(200, written(chart(workspace, chart, version)))
-            : saved(exchange, document);
+            ? ApiResponse.json(200, serialiseChart(requireChart(workspace, chart, version)))
+            : draftResponse(exchange, document);
     return response
-        .with("etag", "\"" + (document == null ? 0 : document.revision()) + "\"")
-        .with("cache-control", "no-store");
+        .withHeader("etag", "\"" + (document == null ? 0 : document.revision()) + "\"")
+        .withHeader("cache-control", "no-store");
   }
 
-  private static byte[] written(ChartView chart) throws InterruptedException, ExecutionException {
-    return ImportLimiter.compute(() -> NativeDrawingWriter.write(chart.venue()));
+  private static byte[] serialiseChart(ChartView chart)
+      throws InterruptedException, ExecutionException {
+    return ImportLimiter.runOnOwnThread(() -> NativeDrawingWriter.write(chart.venue()));
   }
 
-  private ChartView chart(String workspace, String chart, int version) {
+  private ChartView requireChart(String workspace, String chart, int version) {
     ChartView found =
         shards
             .catalogue()
@@ -116,16 +117,17 @@ public final class DrawingEndpoints {
                         ? view.chart(workspace, chart)
                         : view.chart(workspace, chart, version));
     if (found == null) {
-      throw Problem.of(Rejection.CHART_UNKNOWN, chart).thrown();
+      throw Problem.of(Rejection.CHART_UNKNOWN, chart).toException();
     }
     return found;
   }
 
-  private static ApiResponse saved(Exchange exchange, StoredDocument document) throws IOException {
+  private static ApiResponse draftResponse(Exchange exchange, StoredDocument document)
+      throws IOException {
     byte[] packed = document.bytes().toArray();
     String accepted = exchange.header(HttpHeaders.ACCEPT_ENCODING);
     if (accepted != null && accepted.contains("gzip")) {
-      return ApiResponse.json(200, packed).with("content-encoding", "gzip");
+      return ApiResponse.json(200, packed).withHeader("content-encoding", "gzip");
     }
     try (InputStream plain = new GZIPInputStream(new ByteArrayInputStream(packed))) {
       return ApiResponse.json(200, plain.readAllBytes());
@@ -133,44 +135,47 @@ public final class DrawingEndpoints {
   }
 
   private ApiResponse save(Exchange exchange) throws InterruptedException, ExecutionException {
-    String chart = ChartEndpoints.keyOf(exchange);
-    long revision = revision(exchange);
-    if (exchange.hasTable()) {
+    String chart = ChartEndpoints.parseChartKey(exchange);
+    long revision = expectedRevision(exchange);
+    if (exchange.hasSpreadsheetBody()) {
       throw Problem.of(
               ProblemCode.CONTENT_TYPE_UNSUPPORTED,
               "A draft must be a drawing in JSON. Import seat lists with POST /v1/charts/{chart}.")
-          .about("Content-Type")
-          .thrown();
+          .withField("Content-Type")
+          .toException();
     }
     if (exchange.body().isEmpty()) {
-      throw Problem.of(ProblemCode.BODY_EMPTY, "The body is empty. Send a drawing.").thrown();
+      throw Problem.of(ProblemCode.BODY_EMPTY, "The body is empty. Send a drawing.").toException();
     }
-    DraftDrawingStore.requireRoom(exchange.body().packedBytes());
+    DraftDrawingStore.checkSize(exchange.body().storedSize());
     Draft draft = read(exchange.body());
     if (!draft.faults().isEmpty()) {
-      throw ChartEndpoints.faulty(draft.faults(), null);
+      throw ChartEndpoints.invalidDrawing(draft.faults(), null);
     }
     long saved =
-        store.save(exchange.credential().workspace(), chart, revision, exchange.body().packed());
-    return ApiResponse.json(200, new SavedDrawing(saved)).with("etag", "\"" + saved + "\"");
+        store.save(exchange.credential().workspace(), chart, revision, exchange.body().toGzip());
+    return ApiResponse.json(200, new SavedDrawing(saved)).withHeader("etag", "\"" + saved + "\"");
   }
 
   private Draft read(ReceivedBody body) throws InterruptedException, ExecutionException {
-    importLimiter.begin(PATIENCE_MILLIS, ImportLimiter.needed(body.bytes(), false));
+    importLimiter.acquire(
+        SLOT_TIMEOUT_MILLIS, ImportLimiter.estimateMemory(body.uncompressedSize(), false));
     try {
-      return ImportLimiter.compute(() -> DraftDrawingReader.read(body::open));
+      return ImportLimiter.runOnOwnThread(() -> DraftDrawingReader.read(body::open));
     } finally {
-      importLimiter.end();
+      importLimiter.release();
     }
   }
 
-  private ApiResponse forget(Exchange exchange) throws InterruptedException {
-    store.forget(
-        exchange.credential().workspace(), ChartEndpoints.keyOf(exchange), revision(exchange));
+  private ApiResponse delete(Exchange exchange) throws InterruptedException {
+    store.delete(
+        exchange.credential().workspace(),
+        ChartEndpoints.parseChartKey(exchange),
+        expectedRevision(exchange));
     return ApiResponse.empty(204);
   }
 
-  private static long revision(Exchange exchange) {
+  private static long expectedRevision(Exchange exchange) {
     String seen = exchange.header(HttpHeaders.IF_MATCH);
     if (ANY.equals(seen)) {
       return PaperCommand.ANY_REVISION;
@@ -181,15 +186,15 @@ public final class DrawingEndpoints {
               ProblemCode.REVISION_MISSING,
               "The If-Match header is required, to avoid overwriting someone else's changes. Send"
                   + " the ETag that the drawing had when you read it, or \"0\" for a new drawing.")
-          .about("If-Match")
-          .thrown();
+          .withField("If-Match")
+          .toException();
     }
     return Long.parseLong(matcher.group(1));
   }
 
   /** Loaded on first use. */
   private static final class Schema {
-    static final ApiResponse ANSWER =
+    static final ApiResponse RESPONSE =
         ApiResponse.json(200, ClasspathFile.read("drawing.schema.json"));
   }
 }

@@ -38,19 +38,20 @@ public final class EventChartUpdater {
   private static final int CHUNK_BYTES = 512 * 1024;
 
   /** The number of recent chart versions searched for an existing reindexed copy. */
-  private static final int LOOKED_AT = 8;
+  private static final int VERSIONS_SEARCHED = 8;
 
   private final ShardRouter shards;
   private final CommandDispatcher dispatcher;
-  private final SetupListener setups;
+  private final SetupListener setupListener;
   private final ShardProvisioner provisioner;
 
-  public EventChartUpdater(ShardRouter shards, CommandDispatcher dispatcher, SetupListener setups) {
+  public EventChartUpdater(
+      ShardRouter shards, CommandDispatcher dispatcher, SetupListener setupListener) {
     this.shards = shards;
     this.dispatcher = dispatcher;
-    this.setups = setups;
+    this.setupListener = setupListener;
     this.provisioner =
-        new ShardProvisioner((shard, command) -> send(shard, Request.unkeyed(command)));
+        new ShardProvisioner((shard, command) -> submit(shard, Request.unkeyed(command)));
   }
 
   /**
@@ -59,58 +60,58 @@ public final class EventChartUpdater {
    * @param version 0 for the newest
    * @throws ProblemException if that version lacks places that are taken; it lists them
    */
-  public Reply change(RequestKey key, EventMetadata metadata, int version)
+  public Reply switchVersion(RequestKey key, EventMetadata metadata, int version)
       throws InterruptedException {
     for (Shard shard : List.of(shards.catalogue(), metadata.shard())) {
-      if (!VersionedFeature.RECHARTING.isIn(shard.read(ShardView::behaviourVersion))) {
-        String needed = Integer.toString(VersionedFeature.RECHARTING.since());
-        throw Problem.of(Rejection.BEHAVIOUR_TOO_OLD, needed).thrown();
+      if (!VersionedFeature.CHART_CHANGES.isEnabledAt(shard.read(ShardView::behaviourVersion))) {
+        String needed = Integer.toString(VersionedFeature.CHART_CHANGES.sinceVersion());
+        throw Problem.of(Rejection.BEHAVIOUR_TOO_OLD, needed).toException();
       }
     }
-    ChartView wanted = chart(metadata, version);
+    ChartView wanted = findChart(metadata, version);
     if (wanted == null) {
-      throw Problem.of(Rejection.CHART_UNKNOWN, metadata.chart()).thrown();
+      throw Problem.of(Rejection.CHART_UNKNOWN, metadata.chart()).toException();
     }
     Venue now = metadata.shard().read(view -> venueOf(view, metadata));
-    ChartView next = continuing(metadata, now, wanted);
-    provisioner.chart(metadata.shard(), next);
+    ChartView next = indexPreservingVersion(metadata, now, wanted);
+    provisioner.copyChart(metadata.shard(), next);
     ChangeChart command = new ChangeChart(metadata.number(), next.version());
     try {
       return dispatcher.submit(metadata, new Request(command, key));
     } catch (ProblemException refused) {
-      throw naming(refused, metadata, next.venue());
+      throw withConflictingLabels(refused, metadata, next.venue());
     }
   }
 
-  private @Nullable ChartView chart(EventMetadata metadata, int version) {
+  private @Nullable ChartView findChart(EventMetadata metadata, int version) {
     return shards
         .catalogue()
         .read(view -> view.chart(metadata.workspace(), metadata.chart(), version));
   }
 
   /** Returns the wanted version, or a copy of it that preserves the event's indexes. */
-  private ChartView continuing(EventMetadata metadata, Venue now, ChartView wanted)
+  private ChartView indexPreservingVersion(EventMetadata metadata, Venue now, ChartView wanted)
       throws InterruptedException {
-    if (IndexPreservingVenueRevision.continues(now, wanted.venue())) {
+    if (IndexPreservingVenueRevision.preservesIndexes(now, wanted.venue())) {
       return wanted;
     }
     Venue renewed = IndexPreservingVenueRevision.of(now, wanted.venue());
     long hash = VenueCodec.hash(renewed);
-    ChartView newest = chart(metadata, 0);
+    ChartView newest = findChart(metadata, 0);
     int last = newest == null ? 0 : newest.version();
-    for (int version = last; version > Math.max(0, last - LOOKED_AT); version--) {
-      ChartView known = chart(metadata, version);
+    for (int version = last; version > Math.max(0, last - VERSIONS_SEARCHED); version--) {
+      ChartView known = findChart(metadata, version);
       if (known != null
-          && known.facts().objects() == renewed.objectCount()
+          && known.summary().objects() == renewed.objectCount()
           && VenueCodec.hash(known.venue()) == hash) {
         return known;
       }
     }
-    int stored = store(metadata, VenueCodec.encode(renewed));
+    int stored = storeChart(metadata, VenueCodec.encode(renewed));
     return new ChartView(metadata.workspace(), metadata.chart(), stored, renewed);
   }
 
-  private int store(EventMetadata metadata, byte[] bytes) throws InterruptedException {
+  private int storeChart(EventMetadata metadata, byte[] bytes) throws InterruptedException {
     long upload = ThreadLocalRandom.current().nextLong();
     int chunks = Math.ceilDiv(bytes.length, CHUNK_BYTES);
     for (int chunk = 0; ; chunk++) {
@@ -119,21 +120,21 @@ public final class EventChartUpdater {
       StoreChartChunk command =
           new StoreChartChunk(
               metadata.workspace(), metadata.chart(), upload, chunk, chunks, Bytes.copyOf(piece));
-      Reply reply = send(shards.catalogue(), Request.unkeyed(command));
+      Reply reply = submit(shards.catalogue(), Request.unkeyed(command));
       if (reply.outcome() instanceof ChartStored stored) {
         return stored.version();
       }
     }
   }
 
-  private Reply send(Shard shard, Request request) throws InterruptedException {
+  private Reply submit(Shard shard, Request request) throws InterruptedException {
     Reply reply = dispatcher.submit(shard, request);
-    setups.carriedOut(request.command());
+    setupListener.onApplied(request.command());
     return reply;
   }
 
   /** Lists all conflicting places, because the engine reports only the first few. */
-  private static ProblemException naming(
+  private static ProblemException withConflictingLabels(
       ProblemException refused, EventMetadata metadata, Venue next) {
     Integer number = refused.problem().number();
     if (number == null || number != Rejection.PLACES_IN_USE.number()) {
@@ -147,17 +148,17 @@ public final class EventChartUpdater {
                   EventView seen = view.event(metadata.number());
                   return seen == null
                       ? List.of()
-                      : ChartChangeConflictFinder.lostIn(next, seen).stream()
+                      : ChartChangeConflictFinder.findConflicts(next, seen).stream()
                           .map(object -> seen.venue().object(object).label())
                           .toList();
                 });
-    return labels.isEmpty() ? refused : refused.problem().naming(labels).thrown();
+    return labels.isEmpty() ? refused : refused.problem().withObjects(labels).toException();
   }
 
   private static Venue venueOf(ShardView view, EventMetadata metadata) {
     EventView seen = view.event(metadata.number());
     if (seen == null) {
-      throw Problems.eventUnknown(metadata.key()).thrown();
+      throw Problems.eventUnknown(metadata.key()).toException();
     }
     return seen.venue();
   }

@@ -29,7 +29,7 @@ final class HeapGuard implements CommandDispatcher.BeforeCommand {
   private long collectedNanos;
 
   HeapGuard(HeapUsage usage, TimeSource time) {
-    this(new OwnHeap(usage), time);
+    this(new JvmHeap(usage), time);
   }
 
   HeapGuard(Heap heap, TimeSource time) {
@@ -39,7 +39,7 @@ final class HeapGuard implements CommandDispatcher.BeforeCommand {
   }
 
   @Override
-  public @Nullable Refused before(Shard shard, Command command) {
+  public @Nullable Refused intercept(Shard shard, Command command) {
     if (command instanceof Command.CreateEvent) {
       requireHeadroom();
     }
@@ -47,11 +47,11 @@ final class HeapGuard implements CommandDispatcher.BeforeCommand {
   }
 
   private synchronized void requireHeadroom() {
-    if (percentNeeded() >= FULL_PERCENT && time.nanos() - collectedNanos >= COLLECT_EVERY_NANOS) {
-      heap.clear();
+    if (livePercent() >= FULL_PERCENT && time.nanos() - collectedNanos >= COLLECT_EVERY_NANOS) {
+      heap.collectGarbage();
       collectedNanos = time.nanos();
     }
-    long percent = percentNeeded();
+    long percent = livePercent();
     if (percent >= FULL_PERCENT) {
       throw Problem.of(
               ProblemCode.MEMORY_LOW,
@@ -59,37 +59,38 @@ final class HeapGuard implements CommandDispatcher.BeforeCommand {
                       .formatted(percent)
                   + " continue. Give it more memory, or wait until finished events are archived.")
           .retryAfter(RETRY_SECONDS)
-          .thrown();
+          .toException();
     }
   }
 
-  private long percentNeeded() {
-    return 100 * Math.min(heap.used(), heap.lastNeeded()) / heap.most();
+  private long livePercent() {
+    return 100 * Math.min(heap.usedBytes(), heap.liveBytes()) / heap.maxBytes();
   }
 
   /** Heap statistics, in bytes. */
   interface Heap {
-    long most();
+    long maxBytes();
 
     /** Includes garbage. */
-    long used();
+    long usedBytes();
 
     /** Returns the approximate size of live objects at the last measurement. */
-    long lastNeeded();
+    long liveBytes();
 
     /** Runs a stop-the-world collection. */
-    void clear();
+    void collectGarbage();
   }
 
   /** Rejects the request unless this many bytes are free, collecting garbage if necessary. */
-  void require(long bytes) {
+  void requireFreeBytes(long bytes) {
     requireHeadroom();
-    if (heap.most() - heap.used() >= bytes || heap.most() - heap.lastNeeded() >= bytes) {
+    if (heap.maxBytes() - heap.usedBytes() >= bytes
+        || heap.maxBytes() - heap.liveBytes() >= bytes) {
       return;
     }
-    heap.clear();
+    heap.collectGarbage();
     // A node can be started so that it may not clear the heap itself.
-    long free = heap.most() - Math.min(heap.used(), heap.lastNeeded());
+    long free = heap.maxBytes() - Math.min(heap.usedBytes(), heap.liveBytes());
     if (free < bytes) {
       throw Problem.of(
               ProblemCode.UNAVAILABLE,
@@ -99,28 +100,28 @@ final class HeapGuard implements CommandDispatcher.BeforeCommand {
                   + (free >> 20)
                   + " MiB left. Nothing was executed. Give the node more memory, or split the"
                   + " venue.")
-          .thrown();
+          .toException();
     }
   }
 
-  private record OwnHeap(HeapUsage usage) implements Heap {
+  private record JvmHeap(HeapUsage usage) implements Heap {
     @Override
-    public long most() {
+    public long maxBytes() {
       return usage.maxBytes();
     }
 
     @Override
-    public long used() {
+    public long usedBytes() {
       return usage.usedBytes();
     }
 
     @Override
-    public long lastNeeded() {
+    public long liveBytes() {
       return usage.neededBytes();
     }
 
     @Override
-    public void clear() {
+    public void collectGarbage() {
       System.gc();
     }
   }

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
  * seconds on one of those would block other requests.
  */
 public final class ImportLimiter {
-  private static final int AT_ONCE = 2;
-  private static final int LATER_SECONDS = 2;
+  private static final int MAX_CONCURRENT = 2;
+  private static final int RETRY_SECONDS = 2;
 
   /** A heap that fits the import of one large venue, but not two. */
   private static final long SMALL_HEAP_BYTES = 512L << 20;
@@ -30,29 +30,29 @@ public final class ImportLimiter {
 
   private static final long SMALL_BODY_BYTES = 1 << 20;
 
-  private final Semaphore places;
+  private final Semaphore slots;
   private final HeapGuard guard;
 
   ImportLimiter(long heapBytes, HeapGuard guard) {
-    this.places = new Semaphore(heapBytes > SMALL_HEAP_BYTES ? AT_ONCE : 1);
+    this.slots = new Semaphore(heapBytes > SMALL_HEAP_BYTES ? MAX_CONCURRENT : 1);
     this.guard = guard;
   }
 
   /**
-   * Acquires a slot, which {@link #end} releases.
+   * Acquires a slot, which {@link #release} releases.
    *
-   * @param patienceMillis the maximum wait, during which the request body stays in memory
-   * @param neededBytes the result of {@link #needed}
+   * @param timeoutMillis the maximum wait, during which the request body stays in memory
+   * @param neededBytes the result of {@link #estimateMemory}
    * @throws io.seatkeeper.server.problem.ProblemException if no slot or too little memory is free
    */
-  void begin(long patienceMillis, long neededBytes) throws InterruptedException {
-    if (!places.tryAcquire(patienceMillis, TimeUnit.MILLISECONDS)) {
-      throw Problems.overloaded(LATER_SECONDS).thrown();
+  void acquire(long timeoutMillis, long neededBytes) throws InterruptedException {
+    if (!slots.tryAcquire(timeoutMillis, TimeUnit.MILLISECONDS)) {
+      throw Problems.overloaded(RETRY_SECONDS).toException();
     }
     try {
-      guard.require(neededBytes);
+      guard.requireFreeBytes(neededBytes);
     } catch (RuntimeException e) {
-      end();
+      release();
       throw e;
     }
   }
@@ -61,31 +61,31 @@ public final class ImportLimiter {
    * Only small bodies may wait for a slot: they are cheap to retain, and a user who corrects a list
    * sends several in a row.
    */
-  static long patienceMillis(long bodyBytes) {
+  static long timeoutMillis(long bodyBytes) {
     return bodyBytes <= SMALL_BODY_BYTES ? 10_000 : 0;
   }
 
-  static long needed(long bodyBytes, boolean isTable) {
+  static long estimateMemory(long bodyBytes, boolean isTable) {
     return Math.min(MAX_NEEDED_BYTES, bodyBytes * (isTable ? TABLE_FACTOR : DRAWING_FACTOR));
   }
 
-  void end() {
-    places.release();
+  void release() {
+    slots.release();
   }
 
   /** Parses a spreadsheet while holding a slot. */
   public <T> T readTable(long bodyBytes, Callable<T> work)
       throws InterruptedException, ExecutionException {
-    begin(patienceMillis(bodyBytes), needed(bodyBytes, true));
+    acquire(timeoutMillis(bodyBytes), estimateMemory(bodyBytes, true));
     try {
-      return compute(work);
+      return runOnOwnThread(work);
     } finally {
-      end();
+      release();
     }
   }
 
   /** Runs CPU-heavy work on a new platform thread, and waits for it. */
-  static <T> T compute(Callable<T> work) throws InterruptedException, ExecutionException {
+  static <T> T runOnOwnThread(Callable<T> work) throws InterruptedException, ExecutionException {
     FutureTask<T> task = new FutureTask<>(work);
     Thread.ofPlatform().daemon().name("import").start(task);
     return task.get();

@@ -1,24 +1,24 @@
 package io.seatkeeper.server.api.inventory.charts;
 
 import io.seatkeeper.server.api.inventory.charts.ChartResponses.Reading;
-import io.seatkeeper.server.charts.ImportResult.Imported;
+import io.seatkeeper.server.charts.ImportResult.Success;
 import io.seatkeeper.server.charts.NativeDrawingWriter;
 import io.seatkeeper.server.json.Json;
 import java.io.ByteArrayOutputStream;
 
 /** The preview of an import: the drawing, already serialised as JSON, with its notes. */
 final class ImportPreview {
-  private static final byte[] BEGINNING = {'{', '"', 'd', 'r', 'a', 'w', 'i', 'n', 'g', '"', ':'};
+  private static final byte[] PREFIX = {'{', '"', 'd', 'r', 'a', 'w', 'i', 'n', 'g', '"', ':'};
 
   private ImportPreview() {}
 
-  static byte[] of(Imported imported) {
+  static byte[] toJson(Success imported) {
     byte[] drawing = NativeDrawingWriter.write(imported.venue());
     byte[] rest =
         Json.type(Reading.class).toJsonBytes(new Reading(imported.notes(), imported.list()));
     ByteArrayOutputStream bytes =
-        new ByteArrayOutputStream(BEGINNING.length + drawing.length + rest.length);
-    bytes.writeBytes(BEGINNING);
+        new ByteArrayOutputStream(PREFIX.length + drawing.length + rest.length);
+    bytes.writeBytes(PREFIX);
     bytes.writeBytes(drawing);
     bytes.write(',');
     bytes.write(rest, 1, rest.length - 1);

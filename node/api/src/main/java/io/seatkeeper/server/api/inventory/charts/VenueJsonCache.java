@@ -19,24 +19,24 @@ import java.util.zip.GZIPOutputStream;
  * immutable, and most requests are for the same few.
  */
 final class VenueJsonCache {
-  private static final int KEPT = 8;
+  private static final int MAX_ENTRIES = 8;
   private static final int TAG_BYTES = 12;
 
   /** The cache may use 1/16 of the heap. The largest venues take 15 MB each. */
-  private static final int HEAP_PART = 16;
+  private static final int HEAP_DIVISOR = 16;
 
-  private final long mostBytes;
-  private final Map<Chart, Document> kept = new LinkedHashMap<>(16, 0.75f, true);
+  private final long maxBytes;
+  private final Map<ChartKey, Document> entries = new LinkedHashMap<>(16, 0.75f, true);
 
   VenueJsonCache() {
-    this(Runtime.getRuntime().maxMemory() / HEAP_PART);
+    this(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
   }
 
-  VenueJsonCache(long mostBytes) {
-    this.mostBytes = mostBytes;
+  VenueJsonCache(long maxBytes) {
+    this.maxBytes = maxBytes;
   }
 
-  record Chart(String workspace, String chart, int version) {}
+  record ChartKey(String workspace, String chart, int version) {}
 
   /**
    * A venue's JSON.
@@ -50,33 +50,33 @@ final class VenueJsonCache {
   }
 
   /** Returns the drawing that an event is pinned to. Can be slow; not for event loops. */
-  Document of(EventMetadata metadata) {
-    return of(
-        new Chart(metadata.workspace(), metadata.chart(), metadata.chartVersion()),
+  Document get(EventMetadata metadata) {
+    return get(
+        new ChartKey(metadata.workspace(), metadata.chart(), metadata.chartVersion()),
         metadata.venue());
   }
 
-  synchronized Document of(Chart chart, Venue venue) {
-    Document document = kept.computeIfAbsent(chart, _ -> document(venue, chart.version));
-    forget();
+  synchronized Document get(ChartKey chart, Venue venue) {
+    Document document = entries.computeIfAbsent(chart, _ -> serialise(venue, chart.version));
+    evictExcess();
     return document;
   }
 
   /** Evicts the least recently used entries, but always keeps one. */
-  private void forget() {
-    long bytes = kept.values().stream().mapToLong(Document::bytes).sum();
-    Iterator<Document> eldest = kept.values().iterator();
-    while (kept.size() > 1 && (kept.size() > KEPT || bytes > mostBytes)) {
+  private void evictExcess() {
+    long bytes = entries.values().stream().mapToLong(Document::bytes).sum();
+    Iterator<Document> eldest = entries.values().iterator();
+    while (entries.size() > 1 && (entries.size() > MAX_ENTRIES || bytes > maxBytes)) {
       bytes -= eldest.next().bytes();
       eldest.remove();
     }
   }
 
-  synchronized int count() {
-    return kept.size();
+  synchronized int size() {
+    return entries.size();
   }
 
-  private static Document document(Venue venue, int version) {
+  private static Document serialise(Venue venue, int version) {
     byte[] plain = VenueJson.write(venue, version);
     byte[] hash = WorkspaceKeys.sha256().digest(plain);
     return new Document(

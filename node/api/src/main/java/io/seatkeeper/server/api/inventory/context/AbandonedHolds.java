@@ -30,12 +30,12 @@ final class AbandonedHolds {
     return lease == null
         ? CancellationCheck.ALWAYS
         : () ->
-            !exchange.progress().isLeft()
-                && (shard.leastLogMillis() < lease.deadlineLogMillis()
-                    || isKnown(shard, lease, request.key()));
+            !exchange.progress().isDisconnected()
+                && (shard.minLogMillis() < lease.deadlineLogMillis()
+                    || isKnownToShard(shard, lease, request.key()));
   }
 
-  private static boolean isKnown(Shard shard, TokenLease lease, @Nullable RequestKey key) {
+  private static boolean isKnownToShard(Shard shard, TokenLease lease, @Nullable RequestKey key) {
     try {
       return shard.read(
           view ->

@@ -39,9 +39,9 @@ public final class CommandDispatcher {
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
   /** The time for which a request waits for a shard move before it is rejected. */
-  private static final long PATIENCE_NANOS = Duration.ofSeconds(3).toNanos();
+  private static final long MOVE_TIMEOUT_NANOS = Duration.ofSeconds(3).toNanos();
 
-  private static final long PAUSE_MILLIS = 20;
+  private static final long RETRY_MILLIS = 20;
 
   private final TimeSource time;
   private final EventDirectory events;
@@ -53,7 +53,7 @@ public final class CommandDispatcher {
   @FunctionalInterface
   public interface BeforeCommand {
     /** Returns null to allow the command, or its rejection. */
-    @Nullable Refused before(Shard shard, Command command) throws InterruptedException;
+    @Nullable Refused intercept(Shard shard, Command command) throws InterruptedException;
   }
 
   public CommandDispatcher(EventDirectory events, MetricRegistry metricRegistry, TimeSource time) {
@@ -66,81 +66,91 @@ public final class CommandDispatcher {
    * Submits a command, and responds on the exchange's event loop. If the events are moving, it
    * waits and retries on their new shard.
    *
-   * @param about the command's events; at least one
-   * @param asking builds the command for the events' shard
+   * @param targets the command's events; at least one
+   * @param toRequest builds the command for the events' shard
    */
   public void submitAsync(
       Exchange exchange,
-      List<EventMetadata> about,
-      Function<Shard, Request> asking,
-      Function<Reply, ApiResponse> then) {
-    dispatch(new Ask(exchange, about, asking, then, time.nanos()));
+      List<EventMetadata> targets,
+      Function<Shard, Request> toRequest,
+      Function<Reply, ApiResponse> toResponse) {
+    dispatch(new Submission(exchange, targets, toRequest, toResponse, time.nanos()));
   }
 
   /** Notes the shard of a write, so that a proxy learns whether this node leads it. */
   public static void noteShard(Exchange exchange, Shard shard) {
-    exchange.progress().sentTo(shard.name(), shard.isLedHere());
+    exchange.progress().setShard(shard.name(), shard.isLedHere());
   }
 
   /** Adds a listener. It is not called for the seat commands of {@link #submitAsync}. */
-  public void listen(BeforeCommand listener) {
+  public void addListener(BeforeCommand listener) {
     listeners.add(listener);
   }
 
   /** A command that may have to be resubmitted to another shard. */
-  private record Ask(
+  private record Submission(
       Exchange exchange,
-      List<EventMetadata> about,
-      Function<Shard, Request> asking,
-      Function<Reply, ApiResponse> then,
+      List<EventMetadata> targets,
+      Function<Shard, Request> toRequest,
+      Function<Reply, ApiResponse> toResponse,
       long sentNanos) {
-    Ask at(List<EventMetadata> relocated) {
-      return new Ask(exchange, relocated, asking, then, sentNanos);
+    Submission withTargets(List<EventMetadata> relocated) {
+      return new Submission(exchange, relocated, toRequest, toResponse, sentNanos);
     }
 
     boolean mayWait(long nowNanos) {
-      return nowNanos - sentNanos < PATIENCE_NANOS;
+      return nowNanos - sentNanos < MOVE_TIMEOUT_NANOS;
     }
   }
 
-  private void dispatch(Ask ask) {
-    Shard shard = ask.about().getFirst().shard();
-    String key = CurrentApiKey.nameOf(ask.exchange().credentialOrNull());
-    Request request = commandVersionGuard.fitting(shard, ask.asking().apply(shard).by(key));
-    noteShard(ask.exchange(), shard);
+  private void dispatch(Submission submission) {
+    Shard shard = submission.targets().getFirst().shard();
+    String key = CurrentApiKey.nameOf(submission.exchange().credentialOrNull());
+    Request request =
+        commandVersionGuard.adaptToShard(
+            shard, submission.toRequest().apply(shard).withCaller(key));
+    noteShard(submission.exchange(), shard);
     long sentNanos = time.nanos();
     var _ =
         shard
             .submit(
                 request,
-                ask.exchange().trace(),
-                AbandonedHolds.cancellationCheck(ask.exchange(), shard, request),
-                ask.exchange().loop())
+                submission.exchange().trace(),
+                AbandonedHolds.cancellationCheck(submission.exchange(), shard, request),
+                submission.exchange().loop())
             .whenComplete(
                 (reply, failure) -> {
-                  if (reply != null && isMoving(reply) && ask.mayWait(time.nanos())) {
-                    PeriodicTask.after(time, PAUSE_MILLIS, () -> submitWhereItIs(ask));
+                  if (reply != null && isMoving(reply) && submission.mayWait(time.nanos())) {
+                    PeriodicTask.after(time, RETRY_MILLIS, () -> resubmitAfterMove(submission));
                     return;
                   }
-                  metrics.count(shard, request, reply, failure, sentNanos);
-                  metrics.countAttempt(ask.about(), request.command(), reply);
-                  ask.exchange()
+                  metrics.recordOutcome(shard, request, reply, failure, sentNanos);
+                  metrics.countSaleAttempt(submission.targets(), request.command(), reply);
+                  submission
+                      .exchange()
                       .loop()
-                      .post(() -> finish(ask.exchange(), ask.about(), reply, failure, ask.then()));
+                      .post(
+                          () ->
+                              respond(
+                                  submission.exchange(),
+                                  submission.targets(),
+                                  reply,
+                                  failure,
+                                  submission.toResponse()));
                 });
   }
 
   /** Looks the events up again, and resubmits once they are no longer frozen. */
-  private void submitWhereItIs(Ask ask) {
+  private void resubmitAfterMove(Submission submission) {
     try {
-      List<EventMetadata> about = ask.about().stream().map(events::findAgain).toList();
-      if (EventDirectory.isFrozen(about.getFirst()) && ask.mayWait(time.nanos())) {
-        PeriodicTask.after(time, PAUSE_MILLIS, () -> submitWhereItIs(ask));
+      List<EventMetadata> targets = submission.targets().stream().map(events::reload).toList();
+      if (EventDirectory.isFrozen(targets.getFirst()) && submission.mayWait(time.nanos())) {
+        PeriodicTask.after(time, RETRY_MILLIS, () -> resubmitAfterMove(submission));
       } else {
-        dispatch(ask.at(about));
+        dispatch(submission.withTargets(targets));
       }
     } catch (RuntimeException e) {
-      ask.exchange().loop().post(() -> ask.exchange().refuse(e));
+      submission.exchange().loop().post(() -> submission.exchange().reject(e));
     }
   }
 
@@ -157,7 +167,7 @@ public final class CommandDispatcher {
   /** An operation that is rejected while its event moves between shards. */
   @FunctionalInterface
   public interface Attempt<T> {
-    T make() throws InterruptedException;
+    T run() throws InterruptedException;
   }
 
   /**
@@ -165,16 +175,17 @@ public final class CommandDispatcher {
    *
    * @throws io.seatkeeper.server.problem.ProblemException if it is finally rejected
    */
-  public <T> T whileMoving(Attempt<T> attempt) throws InterruptedException {
+  public <T> T retryWhileMoving(Attempt<T> attempt) throws InterruptedException {
     long beganNanos = time.nanos();
     while (true) {
       try {
-        return attempt.make();
+        return attempt.run();
       } catch (ProblemException refused) {
-        if (!isMoving(refused.problem().number()) || time.nanos() - beganNanos > PATIENCE_NANOS) {
+        if (!isMoving(refused.problem().number())
+            || time.nanos() - beganNanos > MOVE_TIMEOUT_NANOS) {
           throw refused;
         }
-        time.sleep(Duration.ofMillis(PAUSE_MILLIS));
+        time.sleep(Duration.ofMillis(RETRY_MILLIS));
       }
     }
   }
@@ -193,33 +204,33 @@ public final class CommandDispatcher {
     return submit(event.shard(), List.of(event), request);
   }
 
-  /** Submits within {@link #whileMoving}, looking the event up for each attempt. */
+  /** Submits within {@link #retryWhileMoving}, looking the event up for each attempt. */
   public Reply submit(EventMetadata event, Function<EventMetadata, Request> request)
       throws InterruptedException {
-    return whileMoving(
+    return retryWhileMoving(
         () -> {
           EventMetadata current = events.find(WorkspaceScope.of(event), event.key());
           return submit(current, request.apply(current));
         });
   }
 
-  private Reply submit(Shard shard, List<EventMetadata> about, Request request)
+  private Reply submit(Shard shard, List<EventMetadata> targets, Request request)
       throws InterruptedException {
-    Reply reply = replyOf(shard, request);
+    Reply reply = submitForReply(shard, request);
     if (reply.outcome() instanceof Refused refused) {
-      throw new RejectedException(refusal(refused, about), shard, reply);
+      throw new RejectedException(handleRejection(refused, targets), shard, reply);
     }
-    awaitHere(shard, reply);
+    awaitLocalApply(shard, reply);
     return reply;
   }
 
   /** Returns a submission's reply even if it is a rejection, once this node can read its cause. */
   public static Reply allowRejection(Attempt<Reply> submission) throws InterruptedException {
     try {
-      return submission.make();
+      return submission.run();
     } catch (RejectedException rejected) {
       if (!isMoving(rejected.reply)) {
-        awaitHere(rejected.shard, rejected.reply);
+        awaitLocalApply(rejected.shard, rejected.reply);
       }
       return rejected.reply;
     }
@@ -236,16 +247,16 @@ public final class CommandDispatcher {
     }
   }
 
-  private Reply replyOf(Shard shard, Request wanted) throws InterruptedException {
-    Request named = wanted.by().isEmpty() ? wanted.by(CurrentApiKey.name()) : wanted;
-    Request request = commandVersionGuard.fitting(shard, named);
+  private Reply submitForReply(Shard shard, Request wanted) throws InterruptedException {
+    Request named = wanted.by().isEmpty() ? wanted.withCaller(CurrentApiKey.name()) : wanted;
+    Request request = commandVersionGuard.adaptToShard(shard, named);
     for (BeforeCommand listener : listeners) {
       Refused refused;
       try {
-        refused = listener.before(shard, request.command());
+        refused = listener.intercept(shard, request.command());
       } catch (RejectedException ofListener) {
         // It must not pass for the reply to this command.
-        throw ofListener.problem().thrown();
+        throw ofListener.problem().toException();
       }
       if (refused != null) {
         return new Reply(
@@ -259,11 +270,11 @@ public final class CommandDispatcher {
     long sentNanos = time.nanos();
     try {
       Reply reply = shard.submit(request, CurrentTrace.get()).get();
-      metrics.count(shard, request, reply, null, sentNanos);
+      metrics.recordOutcome(shard, request, reply, null, sentNanos);
       return reply;
     } catch (ExecutionException e) {
-      metrics.count(shard, request, null, e, sentNanos);
-      throw Problems.of(e).thrown();
+      metrics.recordOutcome(shard, request, null, e, sentNanos);
+      throw Problems.of(e).toException();
     }
   }
 
@@ -279,12 +290,12 @@ public final class CommandDispatcher {
           .toList()
           .forEach(CompletableFuture::join);
     } catch (CompletionException e) {
-      throw Problems.of(e).thrown();
+      throw Problems.of(e).toException();
     }
   }
 
   /** Guarantees read-your-writes on this node. */
-  private static void awaitHere(Shard shard, Reply reply) throws InterruptedException {
+  private static void awaitLocalApply(Shard shard, Reply reply) throws InterruptedException {
     try {
       shard.await(reply.token(), CATCH_UP).get();
     } catch (ExecutionException _) {
@@ -292,46 +303,46 @@ public final class CommandDispatcher {
               new OutcomeUnknownException(
                   "The request was executed, but the result is not visible on this node yet. Retry"
                       + " with the same idempotency key."))
-          .thrown();
+          .toException();
     }
   }
 
-  public static ApiResponse stamped(ApiResponse response, CausalToken token) {
-    return response.with(TOKEN_HEADER, token.toString());
+  public static ApiResponse withCausalToken(ApiResponse response, CausalToken token) {
+    return response.withHeader(TOKEN_HEADER, token.toString());
   }
 
   /** Adds the reply's causal token, and marks a replayed response. */
-  public static ApiResponse stamped(ApiResponse response, Reply reply) {
-    ApiResponse stamped = stamped(response, reply.token());
-    return reply.repeated() ? stamped.with(REPEATED_HEADER, "true") : stamped;
+  public static ApiResponse withCausalToken(ApiResponse response, Reply reply) {
+    ApiResponse stamped = withCausalToken(response, reply.token());
+    return reply.repeated() ? stamped.withHeader(REPEATED_HEADER, "true") : stamped;
   }
 
-  private void finish(
+  private void respond(
       Exchange exchange,
-      List<EventMetadata> about,
+      List<EventMetadata> targets,
       @Nullable Reply reply,
       @Nullable Throwable failure,
-      Function<Reply, ApiResponse> then) {
+      Function<Reply, ApiResponse> toResponse) {
     if (reply == null) {
-      exchange.refuse(failure == null ? new IllegalStateException("no reply") : failure);
+      exchange.reject(failure == null ? new IllegalStateException("no reply") : failure);
     } else if (reply.outcome() instanceof Refused refused) {
-      exchange.refuse(refusal(refused, about));
+      exchange.reject(handleRejection(refused, targets));
     } else {
       try {
-        exchange.answer(stamped(then.apply(reply), reply));
+        exchange.respond(withCausalToken(toResponse.apply(reply), reply));
       } catch (RuntimeException e) {
-        exchange.refuse(e);
+        exchange.reject(e);
       }
     }
   }
 
-  private Problem refusal(Refused refused, List<EventMetadata> about) {
+  private Problem handleRejection(Refused refused, List<EventMetadata> targets) {
     if (isMoving(refused.rejection().number())) {
-      about.forEach(events::forget);
+      targets.forEach(events::evict);
     }
-    if (refused.rejection() == Rejection.EVENT_UNKNOWN && !about.isEmpty()) {
-      about.forEach(events::forget);
-      for (EventMetadata event : about) {
+    if (refused.rejection() == Rejection.EVENT_UNKNOWN && !targets.isEmpty()) {
+      targets.forEach(events::evict);
+      for (EventMetadata event : targets) {
         if (refused.subject().equals(Integer.toString(event.number()))) {
           return Problems.eventUnknown(event.key());
         }

@@ -16,25 +16,25 @@ import org.jspecify.annotations.Nullable;
 /** Records the outcomes and latencies of commands. */
 record CommandMetrics(MetricRegistry metricRegistry, TimeSource time) {
 
-  void countAttempt(List<EventMetadata> about, Command command, @Nullable Reply reply) {
+  void countSaleAttempt(List<EventMetadata> events, Command command, @Nullable Reply reply) {
     if (command instanceof HoldObjects
         || command instanceof HoldBestAvailable
         || command instanceof BookObjects) {
       boolean refused = reply == null || reply.outcome() instanceof Refused;
-      for (int index = 0; index < about.size(); index++) {
-        metricRegistry.attempted(about.get(index).number(), refused);
+      for (int index = 0; index < events.size(); index++) {
+        metricRegistry.recordAttempt(events.get(index).number(), refused);
       }
     }
   }
 
-  void count(
+  void recordOutcome(
       Shard shard,
       Request request,
       @Nullable Reply reply,
       @Nullable Throwable failure,
       long sentNanos) {
     if (reply != null) {
-      metricRegistry.replied(
+      metricRegistry.recordReply(
           shard.name(),
           request.command(),
           reply.outcome(),
@@ -42,7 +42,8 @@ record CommandMetrics(MetricRegistry metricRegistry, TimeSource time) {
           time.nanos() - sentNanos);
     } else if (failure != null) {
       Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-      metricRegistry.unanswered(shard.name(), request.command(), cause.getClass().getSimpleName());
+      metricRegistry.recordNoReply(
+          shard.name(), request.command(), cause.getClass().getSimpleName());
     }
   }
 }

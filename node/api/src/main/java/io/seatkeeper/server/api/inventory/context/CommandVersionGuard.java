@@ -27,7 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>A shard's version never decreases, so it is not checked again once it is high enough.
  */
 public final class CommandVersionGuard {
-  private final Map<Shard, Integer> reached = new ConcurrentHashMap<>();
+  private final Map<Shard, Integer> knownVersions = new ConcurrentHashMap<>();
 
   /**
    * Downgrades a request to the shard's version. On versions without sale states, buyers take
@@ -35,24 +35,26 @@ public final class CommandVersionGuard {
    *
    * @throws io.seatkeeper.server.problem.ProblemException if that version has no equivalent
    */
-  Request fitting(Shard shard, Request request) {
-    if (!request.by().isEmpty() && !has(shard, VersionedFeature.NAMING.since())) {
-      return fitting(shard, request.by(""));
+  Request adaptToShard(Shard shard, Request request) {
+    if (!request.by().isEmpty()
+        && !hasVersion(shard, VersionedFeature.CALLER_NAMES.sinceVersion())) {
+      return adaptToShard(shard, request.withCaller(""));
     }
     Command command = request.command();
     if (command instanceof DeleteEvent deleted
-        && !has(shard, VersionedFeature.KEEPING.since())
+        && !hasVersion(shard, VersionedFeature.SOFT_DELETION.sinceVersion())
         && shard.read(view -> hasPaidOrders(view, deleted.event()))) {
       // This version cannot undelete an event, so the paid orders would be lost.
       throw Problem.of(
-              Rejection.BEHAVIOUR_TOO_OLD, Integer.toString(VersionedFeature.KEEPING.since()))
-          .thrown();
+              Rejection.BEHAVIOUR_TOO_OLD,
+              Integer.toString(VersionedFeature.SOFT_DELETION.sinceVersion()))
+          .toException();
     }
     int needed = MinimumCommandVersion.of(command);
-    if (has(shard, needed)) {
+    if (hasVersion(shard, needed)) {
       return request;
     }
-    if (access(command).caller().equals(new Caller.Buyer(""))) {
+    if (channelAccessOf(command).caller().equals(new Caller.Buyer(""))) {
       return new Request(asOrganiser(command), request.key(), request.by());
     }
     if (command instanceof DeleteEvent deleted) {
@@ -60,28 +62,29 @@ public final class CommandVersionGuard {
     }
     if (command instanceof RecordPayment paid && paid.evenSecond() && paid.taken() == 0) {
       Command plain = new RecordPayment(paid.event(), paid.order(), paid.payment());
-      return fitting(shard, new Request(plain, request.key(), request.by()));
+      return adaptToShard(shard, new Request(plain, request.key(), request.by()));
     }
-    throw Problem.of(Rejection.BEHAVIOUR_TOO_OLD, Integer.toString(needed)).thrown();
+    throw Problem.of(Rejection.BEHAVIOUR_TOO_OLD, Integer.toString(needed)).toException();
   }
 
   /** Rejects a request for a feature that older nodes would store or serve wrongly. */
-  public static void require(Shard shard, VersionedFeature feature) {
-    if (!feature.isIn(shard.read(ShardView::behaviourVersion))) {
-      throw Problem.of(Rejection.BEHAVIOUR_TOO_OLD, Integer.toString(feature.since())).thrown();
+  public static void requireFeature(Shard shard, VersionedFeature feature) {
+    if (!feature.isEnabledAt(shard.read(ShardView::behaviourVersion))) {
+      throw Problem.of(Rejection.BEHAVIOUR_TOO_OLD, Integer.toString(feature.sinceVersion()))
+          .toException();
     }
   }
 
-  private boolean has(Shard shard, int needed) {
-    if (needed == SeatEngine.OLDEST_BEHAVIOUR || reached.getOrDefault(shard, 0) >= needed) {
+  private boolean hasVersion(Shard shard, int needed) {
+    if (needed == SeatEngine.OLDEST_BEHAVIOUR || knownVersions.getOrDefault(shard, 0) >= needed) {
       return true;
     }
     int version = shard.read(ShardView::behaviourVersion);
-    reached.put(shard, version);
+    knownVersions.put(shard, version);
     return version >= needed;
   }
 
-  private static ChannelAccess access(Command command) {
+  private static ChannelAccess channelAccessOf(Command command) {
     return switch (command) {
       case HoldObjects hold -> hold.access();
       case HoldBestAvailable hold -> hold.access();
@@ -91,7 +94,7 @@ public final class CommandVersionGuard {
   }
 
   private static Command asOrganiser(Command command) {
-    ChannelAccess asked = access(command);
+    ChannelAccess asked = channelAccessOf(command);
     ChannelAccess access = new ChannelAccess(asked.everyChannel(), asked.channels());
     return switch (command) {
       case HoldObjects hold -> new HoldObjects(hold.lease(), hold.selections(), access);

@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Request bodies shared across API v1. */
 public final class CommonRequests {
-  public static final int LABEL = 200;
-  public static final int KEY = 129;
-  public static final int TOKEN = 400;
-  public static final int ORDER = 64;
-  public static final int CHANNEL = 64;
-  public static final int STATUS = 32;
+  public static final int MAX_LABEL = 200;
+  public static final int MAX_KEY = 129;
+  public static final int MAX_TOKEN = 400;
+  public static final int MAX_ORDER = 64;
+  public static final int MAX_CHANNEL = 64;
+  public static final int MAX_STATUS = 32;
 
   public static final String PRESALE_CODE = "A presale code, for use with the public key.";
   public static final String OBJECTS = "The objects, at most 100 per request.";
@@ -23,12 +23,12 @@ public final class CommonRequests {
   private CommonRequests() {}
 
   /** An object by its label, alone as a string, or with a quantity. */
-  @StringShorthand(most = LABEL, says = "The object's label.")
+  @StringShorthand(max = MAX_LABEL, description = "The object's label.")
   @ApiDoc("An object's label, or a label with a quantity (for areas).")
   public record ObjectRef(
-      @ApiDoc("An object's label, such as Stalls-A-1.") @FieldLimits(least = 1, most = LABEL)
+      @ApiDoc("An object's label, such as Stalls-A-1.") @FieldLimits(min = 1, max = MAX_LABEL)
           String label,
-      @ApiDoc("For areas, the number of places; defaults to 1.") @FieldLimits(least = 1)
+      @ApiDoc("For areas, the number of places; defaults to 1.") @FieldLimits(min = 1)
           @Nullable Integer quantity) {
     /** Returns the quantity, which defaults to 1. */
     public int count() {
@@ -40,7 +40,7 @@ public final class CommonRequests {
   @Json
   @ApiDoc
   public record EventObjects(
-      @ApiDoc("The event's key.") @FieldLimits(least = 1, most = KEY) String event,
-      @ApiDoc(OBJECTS) @FieldLimits(most = Limits.OBJECTS_PER_COMMAND, later = true)
+      @ApiDoc("The event's key.") @FieldLimits(min = 1, max = MAX_KEY) String event,
+      @ApiDoc(OBJECTS) @FieldLimits(max = Limits.OBJECTS_PER_COMMAND, deferMax = true)
           List<ObjectRef> objects) {}
 }

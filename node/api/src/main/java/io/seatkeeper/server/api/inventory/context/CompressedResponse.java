@@ -10,13 +10,13 @@ import java.util.zip.GZIPOutputStream;
 
 /** Compresses responses for phones on slow networks, where it is worthwhile. */
 public final class CompressedResponse {
-  private static final int WORTH_BYTES = 1024;
+  private static final int MIN_BYTES = 1024;
 
   private CompressedResponse() {}
 
   public static ApiResponse of(Exchange exchange, byte[] json) {
     String accepted = exchange.header(HttpHeaders.ACCEPT_ENCODING);
-    if (json.length < WORTH_BYTES || accepted == null || !accepted.contains("gzip")) {
+    if (json.length < MIN_BYTES || accepted == null || !accepted.contains("gzip")) {
       return ApiResponse.json(200, json);
     }
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(json.length / 3);
@@ -25,6 +25,6 @@ public final class CompressedResponse {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return ApiResponse.json(200, bytes.toByteArray()).with("content-encoding", "gzip");
+    return ApiResponse.json(200, bytes.toByteArray()).withHeader("content-encoding", "gzip");
   }
 }

@@ -45,7 +45,7 @@ public final class EventArchive {
   }
 
   /** An event that was deleted. */
-  public sealed interface Past {
+  public sealed interface PastEvent {
     Name name();
 
     /** Returns null if the event no longer exists. */
@@ -58,10 +58,10 @@ public final class EventArchive {
   }
 
   /** A soft-deleted event, whose orders can still change. */
-  private record Deleted(Shard shard, Name name) implements Past {
+  private record SoftDeletedEvent(Shard shard, Name name) implements PastEvent {
     @Override
     public <T> @Nullable T read(Reader<T> reader) {
-      return living(shard, name.number(), reader);
+      return readUnpurged(shard, name.number(), reader);
     }
 
     @Override
@@ -76,10 +76,10 @@ public final class EventArchive {
   }
 
   /** A purged event in its final state. */
-  private record Forgotten(DeletedEvents kept, Name name) implements Past {
+  private record PurgedEvent(DeletedEvents files, Name name) implements PastEvent {
     @Override
     public <T> T read(Reader<T> reader) {
-      EventView event = kept.read(name, 0).event(name.number());
+      EventView event = files.readPart(name, 0).event(name.number());
       if (event == null) {
         throw new IllegalStateException("no archived state for event " + name.key());
       }
@@ -88,15 +88,15 @@ public final class EventArchive {
 
     @Override
     public Stream<OrderView> orders() {
-      return IntStream.range(0, kept.parts(name))
-          .mapToObj(part -> kept.read(name, part))
+      return IntStream.range(0, files.partCount(name))
+          .mapToObj(part -> files.readPart(name, part))
           .flatMap(view -> view.orders(name.number()).stream());
     }
 
     @Override
     public @Nullable OrderView order(String reference) {
-      for (int part = 0; part < kept.parts(name); part++) {
-        OrderView order = kept.read(name, part).order(name.number(), reference);
+      for (int part = 0; part < files.partCount(name); part++) {
+        OrderView order = files.readPart(name, part).order(name.number(), reference);
         if (order != null) {
           return order;
         }
@@ -105,7 +105,7 @@ public final class EventArchive {
     }
   }
 
-  public Mode mode(String workspace) {
+  public Mode workspaceMode(String workspace) {
     return shards.catalogue().read(ShardView::workspaces).stream()
         .filter(each -> each.workspace().equals(workspace))
         .map(WorkspaceView::mode)
@@ -114,21 +114,21 @@ public final class EventArchive {
   }
 
   /** Returns a workspace's deleted events, by ascending number. */
-  public List<Past> of(String workspace) {
-    return all(
+  public List<PastEvent> listDeleted(String workspace) {
+    return collectDeleted(
         name -> name.workspace().equals(workspace),
-        kept -> kept.of(workspace),
+        kept -> kept.inWorkspace(workspace),
         Comparator.comparingInt(past -> past.name().number()));
   }
 
   /** The deleted events that had a key, the latest first. */
-  public List<Past> named(WorkspaceScope scope, String key) {
-    return all(
+  public List<PastEvent> findDeleted(WorkspaceScope scope, String key) {
+    return collectDeleted(
         name ->
             scope.includes(name.workspace())
-                && EventDirectory.isNamed(key, name.key(), name.number()),
-        kept -> kept.named(EventDirectory.keyOf(key)),
-        Comparator.comparing((Past past) -> past.name().number(), byCreation()).reversed());
+                && EventDirectory.matchesName(key, name.key(), name.number()),
+        kept -> kept.findByKey(EventDirectory.keyOf(key)),
+        Comparator.comparing((PastEvent past) -> past.name().number(), byCreation()).reversed());
   }
 
   /**
@@ -142,34 +142,34 @@ public final class EventArchive {
   }
 
   private long createdWallMillis(int event) {
-    Long created = living(null, event, EventView::createdWallMillis);
+    Long created = readUnpurged(null, event, EventView::createdWallMillis);
     return created != null
         ? created
-        : Objects.requireNonNullElse(deleted(event, EventView::createdWallMillis), 0L);
+        : Objects.requireNonNullElse(readPurged(event, EventView::createdWallMillis), 0L);
   }
 
-  private List<Past> all(
+  private List<PastEvent> collectDeleted(
       Predicate<Name> wanted,
-      Function<DeletedEvents, List<Name>> forgotten,
-      Comparator<Past> order) {
-    Map<Integer, Past> found = new HashMap<>();
-    for (Shard shard : shards.ofEvents()) {
+      Function<DeletedEvents, List<Name>> purged,
+      Comparator<PastEvent> order) {
+    Map<Integer, PastEvent> found = new HashMap<>();
+    for (Shard shard : shards.eventShards()) {
       DeletedEvents kept = shard.deletedEvents();
-      for (Name name : forgotten.apply(kept)) {
+      for (Name name : purged.apply(kept)) {
         if (wanted.test(name)) {
-          found.putIfAbsent(name.number(), new Forgotten(kept, name));
+          found.putIfAbsent(name.number(), new PurgedEvent(kept, name));
         }
       }
-      for (Name name : shard.read(EventArchive::deleted)) {
+      for (Name name : shard.read(EventArchive::softDeletedNames)) {
         if (wanted.test(name)) {
-          found.put(name.number(), new Deleted(shard, name));
+          found.put(name.number(), new SoftDeletedEvent(shard, name));
         }
       }
     }
     return found.values().stream().sorted(order).toList();
   }
 
-  private static List<Name> deleted(ShardView view) {
+  private static List<Name> softDeletedNames(ShardView view) {
     return view.deletedEvents().stream()
         .filter(event -> view.group(event.group()).state() != GroupState.MOVED)
         .map(event -> new Name(event.workspace(), event.key(), event.event()))
@@ -181,16 +181,16 @@ public final class EventArchive {
    *
    * @throws ProblemException if there is none in the credential's workspace
    */
-  public <T> T read(String key, Credential asking, Reader<T> reader) {
+  public <T> T read(String key, Credential credential, Reader<T> reader) {
     try {
-      EventMetadata event = events.find(WorkspaceScope.of(asking), key);
-      T read = living(event.shard(), event.number(), reader);
+      EventMetadata event = events.find(WorkspaceScope.of(credential), key);
+      T read = readUnpurged(event.shard(), event.number(), reader);
       if (read == null) {
-        throw Problems.eventUnknown(key).thrown();
+        throw Problems.eventUnknown(key).toException();
       }
       return read;
     } catch (ProblemException e) {
-      for (Past past : named(WorkspaceScope.of(asking), key)) {
+      for (PastEvent past : findDeleted(WorkspaceScope.of(credential), key)) {
         T read = past.read(reader);
         if (read != null) {
           return read;
@@ -205,23 +205,25 @@ public final class EventArchive {
    *
    * @param likely the shard to try first, because each read waits for that shard's apply thread
    */
-  public <T> @Nullable T living(@Nullable Shard likely, int event, Function<EventView, T> wanted) {
+  public <T> @Nullable T readUnpurged(
+      @Nullable Shard likely, int event, Function<EventView, T> wanted) {
     Reader<T> reader = (seen, _) -> wanted.apply(seen);
-    T read = likely == null ? null : living(likely, event, reader);
+    T read = likely == null ? null : readUnpurged(likely, event, reader);
     return read != null
         ? read
-        : homeFirst(event)
-            .flatMap(shard -> Stream.ofNullable(living(shard, event, reader)))
+        : shardsToSearch(event)
+            .flatMap(shard -> Stream.ofNullable(readUnpurged(shard, event, reader)))
             .findFirst()
             .orElse(null);
   }
 
   /** The shards in which to look for an event. A move leaves an outdated copy for a moment. */
-  public Stream<Shard> homeFirst(int event) {
-    return Stream.concat(Stream.ofNullable(shards.having(event)), shards.ofEvents().stream());
+  public Stream<Shard> shardsToSearch(int event) {
+    return Stream.concat(
+        Stream.ofNullable(shards.shardWithEvent(event)), shards.eventShards().stream());
   }
 
-  private static <T> @Nullable T living(Shard shard, int event, Reader<T> reader) {
+  private static <T> @Nullable T readUnpurged(Shard shard, int event, Reader<T> reader) {
     return shard.read(
         view -> {
           EventView seen = view.event(event);
@@ -230,31 +232,31 @@ public final class EventArchive {
   }
 
   /** Reads a purged event; null if nothing was retained of it. */
-  public <T> @Nullable T deleted(int event, Function<EventView, T> wanted) {
-    Past past = purged(event);
+  public <T> @Nullable T readPurged(int event, Function<EventView, T> wanted) {
+    PastEvent past = purgedEvent(event);
     return past == null ? null : past.read((seen, _) -> wanted.apply(seen));
   }
 
   /** The purged event that had a number; null when nothing was kept of it. */
-  public @Nullable Past purged(int event) {
-    for (Shard shard : shards.ofEvents()) {
-      Name name = shard.deletedEvents().numbered(event);
+  public @Nullable PastEvent purgedEvent(int event) {
+    for (Shard shard : shards.eventShards()) {
+      Name name = shard.deletedEvents().findByNumber(event);
       if (name != null) {
-        return purged(shard, name);
+        return purgedEvent(shard, name);
       }
     }
     return null;
   }
 
   /** A purged event whose files a shard has. */
-  public static Past purged(Shard shard, Name name) {
-    return new Forgotten(shard.deletedEvents(), name);
+  public static PastEvent purgedEvent(Shard shard, Name name) {
+    return new PurgedEvent(shard.deletedEvents(), name);
   }
 
   /** Returns the current state of a deleted event's order, which may live on in another event. */
-  public OrderView latest(OrderView order) {
+  public OrderView latestOrderState(OrderView order) {
     for (int event : order.events()) {
-      for (Shard shard : homeFirst(event).toList()) {
+      for (Shard shard : shardsToSearch(event).toList()) {
         OrderView now = shard.read(view -> view.order(event, order.reference()));
         if (now != null) {
           return now;

@@ -24,7 +24,7 @@ public record EventAuditLog(ShardRouter shards) {
     List<AuditRecord> all = new ArrayList<>();
     // Up to here every part was read; 0 while all were read to their ends.
     long read = 0;
-    for (Shard shard : shards.ofEvents()) {
+    for (Shard shard : shards.eventShards()) {
       AuditPage page = shard.audit().read(query);
       page.records().stream().filter(record -> !isDeparture(record)).forEach(all::add);
       if (page.next() != 0 && (read == 0 || order.compare(page.next(), read) < 0)) {

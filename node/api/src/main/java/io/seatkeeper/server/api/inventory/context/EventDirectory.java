@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * and kept up to date; an event that is not cached, such as an archived one, is read on demand.
  */
 public final class EventDirectory implements AutoCloseable {
-  private static final Duration ARRIVAL = Duration.ofSeconds(2);
+  private static final Duration ARRIVAL_TIMEOUT = Duration.ofSeconds(2);
 
   /** Never occurs in an event key. */
   private static final char DELETED_MARK = '~';
@@ -52,7 +52,7 @@ public final class EventDirectory implements AutoCloseable {
   }
 
   /** Finds an event without blocking: a cache miss is loaded on another thread. */
-  public CompletionStage<Optional<EventMetadata>> findLater(WorkspaceScope scope, String key) {
+  public CompletionStage<Optional<EventMetadata>> findAsync(WorkspaceScope scope, String key) {
     EventMetadata found = cache.getIfPresent(key);
     CompletionStage<Optional<EventMetadata>> read =
         found != null
@@ -64,20 +64,19 @@ public final class EventDirectory implements AutoCloseable {
 
   /** The number of an event, 0 when none with that key is known here. Does not block. */
   public int numberOf(WorkspaceScope scope, String key) {
-    EventMetadata found = known(scope, key);
+    EventMetadata found = findCached(scope, key);
     return found == null ? 0 : found.number();
   }
 
   /** Returns the event if it is cached. Does not block. */
-  public @Nullable EventMetadata known(WorkspaceScope scope, String key) {
+  public @Nullable EventMetadata findCached(WorkspaceScope scope, String key) {
     EventMetadata found = cache.getIfPresent(key);
     return found != null && scope.includes(found.workspace()) ? found : null;
   }
 
   /** The event, or null when the scope has none; may block. */
   public @Nullable EventMetadata findOrNull(WorkspaceScope scope, String key) {
-    EventMetadata found =
-        cache.tryLoad(key);
+    EventMetadata found = cache.tryLoad(key);
     return found != null && scope.includes(found.workspace()) ? found : null;
   }
 
@@ -97,17 +96,17 @@ public final class EventDirectory implements AutoCloseable {
    * @throws io.seatkeeper.server.problem.ProblemException when the scope has none
    */
   public EventMetadata find(WorkspaceScope scope, String key) {
-    return scope.require(cache.getOrLoad(key));
+    return scope.requireInScope(cache.getOrLoad(key));
   }
 
   private EventMetadata load(String key) {
-    EventMetadata read = readWhereItIs(key);
-    if (read == null && awaitArrival(groupOf(key))) {
-      read = readWhereItIs(key);
+    EventMetadata read = readFromOwningShard(key);
+    if (read == null && awaitGroupArrival(groupOf(key))) {
+      read = readFromOwningShard(key);
     }
     if (read == null) {
       requireCaughtUp(groupOf(key));
-      throw Problems.eventUnknown(key).thrown();
+      throw Problems.eventUnknown(key).toException();
     }
     return read;
   }
@@ -116,13 +115,13 @@ public final class EventDirectory implements AutoCloseable {
    * Returns the deleted events that had a key, latest first; may block. Each also has a unique
    * name, such as {@code gala~17}.
    */
-  public List<EventMetadata> deleted(WorkspaceScope scope, String name) {
+  public List<EventMetadata> findDeleted(WorkspaceScope scope, String name) {
     String key = keyOf(name);
-    return shards.ofEvents().stream()
-        .flatMap(shard -> shard.read(view -> deleted(shard, view, key)).stream())
+    return shards.eventShards().stream()
+        .flatMap(shard -> shard.read(view -> findDeleted(shard, view, key)).stream())
         .filter(
             event ->
-                scope.includes(event.workspace()) && isNamed(name, event.key(), event.number()))
+                scope.includes(event.workspace()) && matchesName(name, event.key(), event.number()))
         .toList();
   }
 
@@ -138,11 +137,11 @@ public final class EventDirectory implements AutoCloseable {
   }
 
   /** Whether a name is a deleted event's key or its unique name. */
-  public static boolean isNamed(String name, String key, int number) {
+  public static boolean matchesName(String name, String key, int number) {
     return name.equals(key) || name.equals(nameOfDeleted(key, number));
   }
 
-  private List<EventMetadata> deleted(Shard shard, ShardView view, String key) {
+  private List<EventMetadata> findDeleted(Shard shard, ShardView view, String key) {
     return view.deletedEvents().stream()
         .filter(event -> event.key().equals(key))
         .filter(event -> view.group(event.group()).state() != GroupState.MOVED)
@@ -150,7 +149,7 @@ public final class EventDirectory implements AutoCloseable {
             Comparator.comparingLong(EventView::createdWallMillis)
                 .thenComparingInt(EventView::event)
                 .reversed())
-        .map(event -> describe(shard, event, workspaceOf(view, event.workspace())))
+        .map(event -> toMetadata(shard, event, workspaceOf(view, event.workspace())))
         .toList();
   }
 
@@ -159,11 +158,12 @@ public final class EventDirectory implements AutoCloseable {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when there is neither
    */
-  public EventMetadata findKept(WorkspaceScope scope, String name) {
+  public EventMetadata findIncludingDeleted(WorkspaceScope scope, String name) {
     try {
       return find(scope, name);
     } catch (ProblemException e) {
-      List<EventMetadata> deleted = e.problem().status() == 404 ? deleted(scope, name) : List.of();
+      List<EventMetadata> deleted =
+          e.problem().status() == 404 ? findDeleted(scope, name) : List.of();
       if (deleted.isEmpty()) {
         throw e;
       }
@@ -176,8 +176,8 @@ public final class EventDirectory implements AutoCloseable {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when there is none any more
    */
-  public EventMetadata findAgain(EventMetadata event) {
-    forget(event);
+  public EventMetadata reload(EventMetadata event) {
+    evict(event);
     return find(WorkspaceScope.of(event), event.key());
   }
 
@@ -211,12 +211,12 @@ public final class EventDirectory implements AutoCloseable {
     return Problem.of(
             ProblemCode.NOT_CAUGHT_UP,
             "The node has not caught up with the event's shard. Retry shortly.")
-        .thrown();
+        .toException();
   }
 
-  private @Nullable EventMetadata readWhereItIs(String key) {
-    List<Shard> all = shards.ofEvents();
-    Shard shard = all.size() == 1 ? all.getFirst() : shards.having(key);
+  private @Nullable EventMetadata readFromOwningShard(String key) {
+    List<Shard> all = shards.eventShards();
+    Shard shard = all.size() == 1 ? all.getFirst() : shards.shardWithEvent(key);
     return shard == null ? null : shard.read(view -> read(shard, view, key));
   }
 
@@ -225,16 +225,16 @@ public final class EventDirectory implements AutoCloseable {
    *
    * @return whether there was something to wait for
    */
-  private boolean awaitArrival(String group) {
-    for (Shard shard : shards.ofEvents()) {
+  private boolean awaitGroupArrival(String group) {
+    for (Shard shard : shards.eventShards()) {
       PlacementGroupView left = shard.read(view -> view.group(group));
       String target = left.toShard();
       Shard to = left.state() == GroupState.MOVED && target != null ? shards.named(target) : null;
       if (to != null && to.read(view -> view.group(group).epoch()) < left.epoch()) {
         try {
-          to.awaitLatest(ARRIVAL).join();
+          to.awaitLatest(ARRIVAL_TIMEOUT).join();
         } catch (CompletionException e) {
-          throw Problems.of(e).thrown();
+          throw Problems.of(e).toException();
         }
         return true;
       }
@@ -250,7 +250,7 @@ public final class EventDirectory implements AutoCloseable {
     try {
       return find(scope, key);
     } catch (ProblemException refused) {
-      return deleted(scope, key).stream()
+      return findDeleted(scope, key).stream()
           .filter(event -> event.shard().read(view -> view.outcomeOf(request) != null))
           .findFirst()
           .orElseThrow(() -> refused);
@@ -258,11 +258,11 @@ public final class EventDirectory implements AutoCloseable {
   }
 
   /** Reloads all events. A new payment provider can change which ones the built-in page sells. */
-  public void readAgain() {
+  public void reloadAll() {
     cache.reloadAll();
   }
 
-  public void forget(EventMetadata event) {
+  public void evict(EventMetadata event) {
     cache.evict(event);
   }
 
@@ -282,16 +282,16 @@ public final class EventDirectory implements AutoCloseable {
         view ->
             view.residentEvents().stream()
                 .filter(event -> view.group(event.group()).state() == GroupState.ACTIVE)
-                .map(event -> describe(shard, event, workspaceOf(view, event.workspace())))
+                .map(event -> toMetadata(shard, event, workspaceOf(view, event.workspace())))
                 .toList());
   }
 
   private @Nullable EventMetadata read(Shard shard, ShardView view, String key) {
     EventView event = view.eventByKey(key);
-    return event == null ? null : describe(shard, event, workspaceOf(view, event.workspace()));
+    return event == null ? null : toMetadata(shard, event, workspaceOf(view, event.workspace()));
   }
 
-  private EventMetadata describe(Shard shard, EventView event, WorkspaceView workspace) {
+  private EventMetadata toMetadata(Shard shard, EventView event, WorkspaceView workspace) {
     return new EventMetadata(
         shard,
         event.event(),
@@ -306,8 +306,8 @@ public final class EventDirectory implements AutoCloseable {
         pageSells.test(workspace.mode())
             ? PagePublicApiKey.of(workspace.mode(), workspace.tokenSecret().toArray())
             : "",
-        PagePublicApiKey.ofLine(workspace.mode(), workspace.tokenSecret().toArray()),
-        event.room() != null && event.room().plan().on());
+        PagePublicApiKey.forQueuePage(workspace.mode(), workspace.tokenSecret().toArray()),
+        event.room() != null && event.room().settings().on());
   }
 
   private static WorkspaceView workspaceOf(ShardView view, String workspace) {

@@ -10,7 +10,6 @@ import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -18,8 +17,8 @@ import java.util.Locale;
  * The cached metadata of an event, which does not change while the event stays on its shard.
  *
  * @param pageKey the public key with which the built-in page sells it; empty for none
- * @param lineKey the public key with which the queue page admits visitors
- * @param hasRoom whether its waiting room is on, according to this node's replica
+ * @param queueKey the public key with which the queue page admits visitors
+ * @param hasWaitingRoom whether its waiting room is on, according to this node's replica
  */
 public record EventMetadata(
     Shard shard,
@@ -33,10 +32,10 @@ public record EventMetadata(
     Venue venue,
     LabelResolver labels,
     String pageKey,
-    String lineKey,
-    boolean hasRoom) {
+    String queueKey,
+    boolean hasWaitingRoom) {
 
-  EventMetadata withRoom(boolean on) {
+  EventMetadata withWaitingRoom(boolean on) {
     return new EventMetadata(
         shard,
         number,
@@ -49,12 +48,12 @@ public record EventMetadata(
         venue,
         labels,
         pageKey,
-        lineKey,
+        queueKey,
         on);
   }
 
   /** Returns the cached venue, or the current one if the object was added since. */
-  public Venue venueWith(int object) {
+  public Venue venueContaining(int object) {
     if (object < venue.objectCount()) {
       return venue;
     }
@@ -65,13 +64,13 @@ public record EventMetadata(
               return event == null ? null : event.venue();
             });
     if (newer == null) {
-      throw Problems.eventUnknown(key).thrown();
+      throw Problems.eventUnknown(key).toException();
     }
     return newer;
   }
 
   /** Rejects a credential of another workspace. */
-  public void permit(Credential credential) {
+  public void checkAccess(Credential credential) {
     if (credential.workspace().equals(workspace)) {
       return;
     }
@@ -84,14 +83,14 @@ public record EventMetadata(
                   + mode.name().toLowerCase(Locale.ROOT)
                   + " event. Test and live keys are not interchangeable: use a key from the event's"
                   + " workspace.")
-          .about("Authorization")
-          .thrown();
+          .withField("Authorization")
+          .toException();
     }
     throw Problem.of(
             ProblemCode.KEY_OF_ANOTHER_WORKSPACE,
             "Event " + key + " belongs to another workspace. Use a key from that workspace.")
-        .about("Authorization")
-        .thrown();
+        .withField("Authorization")
+        .toException();
   }
 
   /**
@@ -100,7 +99,7 @@ public record EventMetadata(
    * @throws io.seatkeeper.server.problem.ProblemException when a label is unknown; it names all
    *     such
    */
-  public Selection select(List<ObjectRef> refs) {
+  public Selection resolveSelection(List<ObjectRef> refs) {
     int[] objects = new int[refs.size()];
     int[] quantities = new int[refs.size()];
     for (int position = 0; position < objects.length; position++) {
@@ -108,7 +107,7 @@ public record EventMetadata(
       objects[position] = labels.indexOf(ref.label());
       quantities[position] = ref.count();
       if (objects[position] < 0) {
-        throw unknown(refs);
+        throw unknownLabelsError(refs);
       }
     }
     return Selection.withQuantities(number, objects, quantities);
@@ -119,16 +118,21 @@ public record EventMetadata(
    *
    * @throws io.seatkeeper.server.problem.ProblemException when the label is unknown
    */
-  public int object(String label) {
+  public int objectIndex(String label) {
     int object = labels.indexOf(label);
     if (object < 0) {
-      throw Problems.objectsUnknown(List.of(label)).thrown();
+      throw Problems.objectsUnknown(List.of(label)).toException();
     }
     return object;
   }
 
-  private RuntimeException unknown(List<ObjectRef> refs) {
-    List<String> unknown = refs.stream().map(ObjectRef::label).filter(label -> labels.indexOf(label) < 0).distinct().toList();
-    return Problems.objectsUnknown(unknown).thrown();
+  private RuntimeException unknownLabelsError(List<ObjectRef> refs) {
+    List<String> unknown =
+        refs.stream()
+            .map(ObjectRef::label)
+            .filter(label -> labels.indexOf(label) < 0)
+            .distinct()
+            .toList();
+    return Problems.objectsUnknown(unknown).toException();
   }
 }

@@ -39,7 +39,7 @@ final class EventMetadataCache implements AutoCloseable {
     this.loader = loader;
     this.shardLoader = shardLoader;
     this.subscription = shards.subscribe(Invalidator::new);
-    shards.ofEvents().forEach(this::preloadShard);
+    shards.eventShards().forEach(this::preloadShard);
   }
 
   @Nullable EventMetadata getIfPresent(String key) {
@@ -80,7 +80,7 @@ final class EventMetadataCache implements AutoCloseable {
   void reloadAll() {
     invalidations.incrementAndGet();
     byKey.clear();
-    shards.ofEvents().forEach(this::preloadShard);
+    shards.eventShards().forEach(this::preloadShard);
   }
 
   private void preloadShard(Shard shard) {
@@ -147,7 +147,7 @@ final class EventMetadataCache implements AutoCloseable {
       byKey.replaceAll(
           (_, event) ->
               event.number() == change.event() && event.shard().equals(shard)
-                  ? event.withRoom(change.detail().equals("ON"))
+                  ? event.withWaitingRoom(change.detail().equals("ON"))
                   : event);
     }
   }

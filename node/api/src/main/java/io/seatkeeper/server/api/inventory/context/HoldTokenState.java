@@ -20,25 +20,26 @@ import org.jspecify.annotations.Nullable;
 /**
  * A copy of a hold token's state on one shard.
  *
- * @param asked whether the shard has a cached outcome for the current request
+ * @param isRetry whether the shard has a cached outcome for the current request
  * @param payByLogMillis the payment deadline of its open order; {@link Long#MAX_VALUE} for none
  */
 public record HoldTokenState(
     Shard shard,
     long deadlineLogMillis,
     boolean ended,
-    TokenLifecycle use,
-    List<HeldIn> held,
-    boolean asked,
+    TokenLifecycle lifecycle,
+    List<EventHold> held,
+    boolean isRetry,
     long payByLogMillis) {
 
   /** The held objects of one event, with its venue and settings. */
-  public record HeldIn(String event, Venue venue, EventSettings rules, Selection selection) {}
+  public record EventHold(String event, Venue venue, EventSettings rules, Selection selection) {}
 
   /** Returns the token's state on each shard that knows it. */
-  public static List<HoldTokenState> of(ShardRouter shards, long token, @Nullable RequestKey key) {
+  public static List<HoldTokenState> readAll(
+      ShardRouter shards, long token, @Nullable RequestKey key) {
     List<HoldTokenState> lives = new ArrayList<>();
-    for (Shard shard : shards.ofEvents()) {
+    for (Shard shard : shards.eventShards()) {
       HoldTokenState holdTokenState = shard.read(view -> read(shard, view, token, key));
       if (holdTokenState != null) {
         lives.add(holdTokenState);
@@ -53,11 +54,11 @@ public record HoldTokenState(
     if (token == null) {
       return null;
     }
-    List<HeldIn> held = new ArrayList<>();
+    List<EventHold> held = new ArrayList<>();
     for (Selection selection : token.selections()) {
       EventView event = view.event(selection.event());
       if (event != null) {
-        held.add(new HeldIn(event.key(), event.venue(), event.settings(), selection));
+        held.add(new EventHold(event.key(), event.venue(), event.settings(), selection));
       }
     }
     boolean asked = key != null && view.outcomeOf(key) != null;
@@ -67,11 +68,11 @@ public record HoldTokenState(
             .min()
             .orElse(Long.MAX_VALUE);
     return new HoldTokenState(
-        shard, token.deadlineLogMillis(), token.ended(), token.use(), held, asked, payBy);
+        shard, token.deadlineLogMillis(), token.ended(), token.lifecycle(), held, asked, payBy);
   }
 
   /** Returns the states that determine the token's limits: those with holds, or else all. */
-  public static List<HoldTokenState> deciding(List<HoldTokenState> lives) {
+  public static List<HoldTokenState> governingStates(List<HoldTokenState> lives) {
     List<HoldTokenState> holding =
         lives.stream().filter(holdTokenState -> !holdTokenState.held.isEmpty()).toList();
     return holding.isEmpty() ? lives : holding;
@@ -91,50 +92,54 @@ public record HoldTokenState(
 
   public int extensionsLeft() {
     int left = Integer.MAX_VALUE;
-    for (EventSettings rules : rules()) {
-      boolean lives = use.extendedMillis() < rules.maxExtendedMillis();
-      left = Math.min(left, lives ? Math.max(0, rules.maxExtensions() - use.extensions()) : 0);
+    for (EventSettings rules : eventSettings()) {
+      boolean lives = lifecycle.extendedMillis() < rules.maxExtendedMillis();
+      left =
+          Math.min(left, lives ? Math.max(0, rules.maxExtensions() - lifecycle.extensions()) : 0);
     }
     return left;
   }
 
   /** Returns the longest single extension on this shard; 0 or less if none is possible. */
-  public long longestMillis() {
+  public long maxExtensionMillis() {
     long longest = Long.MAX_VALUE;
-    for (EventSettings rules : rules()) {
-      long more = use.extensions() < rules.maxExtensions() ? leaseLeft(rules) : 0;
-      longest = Math.min(longest, Math.min(more, rules.maxExtendedMillis() - use.extendedMillis()));
+    for (EventSettings rules : eventSettings()) {
+      long more = lifecycle.extensions() < rules.maxExtensions() ? leaseHeadroomMillis(rules) : 0;
+      longest =
+          Math.min(longest, Math.min(more, rules.maxExtendedMillis() - lifecycle.extendedMillis()));
     }
     return longest;
   }
 
   public void checkExtensible() {
-    for (EventSettings rules : rules()) {
-      if (use.extensions() >= rules.maxExtensions()) {
-        throw refused(Rejection.TOKEN_EXTENSIONS_USED_UP, Integer.toString(rules.maxExtensions()));
+    for (EventSettings rules : eventSettings()) {
+      if (lifecycle.extensions() >= rules.maxExtensions()) {
+        throw rejectionError(
+            Rejection.TOKEN_EXTENSIONS_USED_UP, Integer.toString(rules.maxExtensions()));
       }
-      if (use.extendedMillis() >= rules.maxExtendedMillis()) {
-        throw refused(Rejection.TOKEN_LIFE_USED_UP, Long.toString(rules.maxExtendedMillis()));
+      if (lifecycle.extendedMillis() >= rules.maxExtendedMillis()) {
+        throw rejectionError(
+            Rejection.TOKEN_LIFE_USED_UP, Long.toString(rules.maxExtendedMillis()));
       }
-      if (leaseLeft(rules) <= 0) {
-        throw refused(
+      if (leaseHeadroomMillis(rules) <= 0) {
+        throw rejectionError(
             Rejection.TOKEN_LEASE_TOO_LONG, held.isEmpty() ? "" : held.getFirst().event());
       }
     }
   }
 
-  private static RuntimeException refused(Rejection rejection, String subject) {
-    return Problem.of(rejection, subject).thrown();
+  private static RuntimeException rejectionError(Rejection rejection, String subject) {
+    return Problem.of(rejection, subject).toException();
   }
 
   /** Underestimates on a follower. */
-  private long leaseLeft(EventSettings rules) {
-    return rules.maxHoldMillis() - (deadlineLogMillis - shard.leastLogMillis());
+  private long leaseHeadroomMillis(EventSettings rules) {
+    return rules.maxHoldMillis() - (deadlineLogMillis - shard.minLogMillis());
   }
 
-  private List<EventSettings> rules() {
+  private List<EventSettings> eventSettings() {
     return held.isEmpty()
         ? List.of(EventSettings.DEFAULT)
-        : held.stream().map(HeldIn::rules).toList();
+        : held.stream().map(EventHold::rules).toList();
   }
 }

@@ -17,8 +17,8 @@ public final class LabelResolver {
   private static final Pattern WORD = Pattern.compile("\\d+|[^\\d ,;\"-]+");
 
   private final Venue venue;
-  private final Index alike = new Index(NormalizedText::fold);
-  private final Index inWords = new Index(LabelResolver::words);
+  private final Index byFoldedLabel = new Index(NormalizedText::fold);
+  private final Index byWords = new Index(LabelResolver::normaliseWords);
 
   LabelResolver(Venue venue) {
     this.venue = venue;
@@ -27,17 +27,17 @@ public final class LabelResolver {
   /** Returns the object's index, or -1. The first inexact lookup in a large venue can be slow. */
   public int indexOf(String typed) {
     int exact = venue.indexOf(typed);
-    return exact >= 0 ? exact : alike.find(typed);
+    return exact >= 0 ? exact : byFoldedLabel.find(typed);
   }
 
   /** Like {@link #indexOf}, but accepts any separators: "Stalls A1", or spreadsheet cells. */
   public int indexOfPasted(String pasted) {
     int found = indexOf(pasted);
-    return found >= 0 ? found : inWords.find(pasted);
+    return found >= 0 ? found : byWords.find(pasted);
   }
 
   /** Normalises a label to words and numbers separated by single spaces. */
-  public static String words(String label) {
+  public static String normaliseWords(String label) {
     return WORD.matcher(NormalizedText.fold(label))
         .results()
         .map(MatchResult::group)
@@ -46,25 +46,25 @@ public final class LabelResolver {
 
   /** Finds the only object with a given normalised label. */
   private final class Index {
-    private final UnaryOperator<String> form;
+    private final UnaryOperator<String> normaliser;
 
     /** Sorted and built lazily. Each has a normalised label's hash above the object's index. */
     private volatile long @Nullable [] entries;
 
-    Index(UnaryOperator<String> form) {
-      this.form = form;
+    Index(UnaryOperator<String> normaliser) {
+      this.normaliser = normaliser;
     }
 
     int find(String typed) {
-      String wanted = form.apply(typed);
+      String wanted = normaliser.apply(typed);
       long[] index = entries();
       int found = -1;
-      int at = Arrays.binarySearch(index, entry(wanted, 0));
+      int at = Arrays.binarySearch(index, packEntry(wanted, 0));
       for (at = at < 0 ? -at - 1 : at;
           at < index.length && (int) (index[at] >> Integer.SIZE) == wanted.hashCode();
           at++) {
         int object = (int) index[at];
-        if (form.apply(venue.object(object).label()).equals(wanted)) {
+        if (normaliser.apply(venue.object(object).label()).equals(wanted)) {
           if (found >= 0) {
             return -1;
           }
@@ -79,7 +79,8 @@ public final class LabelResolver {
       if (known == null) {
         known = new long[venue.spotCount()];
         for (int spot = 0; spot < known.length; spot++) {
-          known[spot] = entry(form.apply(venue.drawn(spot).label()), venue.objectAt(spot));
+          known[spot] =
+              packEntry(normaliser.apply(venue.objectAtSpot(spot).label()), venue.objectAt(spot));
         }
         Arrays.sort(known);
         entries = known;
@@ -88,7 +89,7 @@ public final class LabelResolver {
     }
   }
 
-  private static long entry(String label, int object) {
+  private static long packEntry(String label, int object) {
     return ((long) label.hashCode() << Integer.SIZE) | object;
   }
 

@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Rejects operations that a public key may not perform. */
 public final class PublicKeyRestrictions {
-  public static final long LONGEST_HOLD_MILLIS = 3_600_000;
+  public static final long MAX_HOLD_MILLIS = 3_600_000;
 
   private PublicKeyRestrictions() {}
 
   /** A public key books what its own token holds, and only in test workspaces. */
-  public static void permitBooking(
+  public static void checkBooking(
       Credential credential, @Nullable HoldToken token, @Nullable String buyer) {
     requireTestMode(credential);
     if (token == null) {
@@ -34,19 +34,19 @@ public final class PublicKeyRestrictions {
               ProblemCode.TEST_MODE_ONLY,
               "In live workspaces, booking requires the shop's secret key. Send the hold token to"
                   + " the shop.")
-          .about("Authorization")
-          .thrown();
+          .withField("Authorization")
+          .toException();
     }
   }
 
   /** A public key releases what its own token holds. */
-  public static void permitRelease(@Nullable HoldToken token) {
+  public static void checkRelease(@Nullable HoldToken token) {
     if (token == null) {
       throw tokenNeeded("release");
     }
   }
 
-  public static RuntimeException tooLong() {
+  public static RuntimeException holdTooLong() {
     return Problems.invalidValue(
         "/holdMillis",
         "With a public key, a hold token lasts at most an hour. Request less time and extend it"
@@ -70,7 +70,7 @@ public final class PublicKeyRestrictions {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when the shop has not signed it
    */
-  public static String buyer(
+  public static String verifyBuyer(
       Credential credential, @Nullable String buyer, @Nullable String signature) {
     if (buyer == null) {
       if (signature != null) {
@@ -87,8 +87,8 @@ public final class PublicKeyRestrictions {
               "With a public key, a buyer's pseudonym needs the shop's signature: its HMAC-SHA-256"
                   + " in hexadecimal, keyed with the SHA-256 of the secret key. Compute it on your"
                   + " server.")
-          .at("/buyerSignature")
-          .thrown();
+          .withPointer("/buyerSignature")
+          .toException();
     }
     return buyer;
   }
@@ -110,8 +110,8 @@ public final class PublicKeyRestrictions {
             "Only the secret key may set "
                 + field
                 + ". Omit it, or have the shop send the request.")
-        .at("/" + field)
-        .thrown();
+        .withPointer("/" + field)
+        .toException();
   }
 
   private static RuntimeException tokenNeeded(String what) {
@@ -120,7 +120,7 @@ public final class PublicKeyRestrictions {
             "With a public key you can "
                 + what
                 + " only what your hold token holds. Send the token in holdToken.")
-        .at("/holdToken")
-        .thrown();
+        .withPointer("/holdToken")
+        .toException();
   }
 }

@@ -15,9 +15,9 @@ import java.util.List;
 /**
  * The objects that a request names, grouped by event.
  *
- * @param across whether the route accepts several events; the response then names them too
+ * @param multiEvent whether the route accepts several events; the response then names them too
  */
-public record RequestedObjects(List<EventObjects> selections, boolean across) {
+public record RequestedObjects(List<EventObjects> selections, boolean multiEvent) {
   private static final int MAX_OBJECTS = 100;
 
   /** Objects of the event in the path. */
@@ -26,36 +26,36 @@ public record RequestedObjects(List<EventObjects> selections, boolean across) {
   }
 
   /** Objects of the events in the body. */
-  public static RequestedObjects across(List<EventObjects> selections) {
+  public static RequestedObjects acrossEvents(List<EventObjects> selections) {
     return new RequestedObjects(selections, true);
   }
 
   /** The events' keys, in the request's order. */
-  public List<String> events() {
+  public List<String> eventKeys() {
     return selections.stream().map(EventObjects::event).toList();
   }
 
   /** Rejects a request with no objects, or too many. */
-  public void check() {
+  public void checkCount() {
     if (selections.isEmpty()) {
-      throw Problem.of(Rejection.NOTHING_SELECTED, "").at("/selections").thrown();
+      throw Problem.of(Rejection.NOTHING_SELECTED, "").withPointer("/selections").toException();
     }
     int objects = 0;
     for (EventObjects one : selections) {
       objects += one.objects().size();
       if (one.objects().isEmpty()) {
-        throw Problem.of(Rejection.NOTHING_SELECTED, "").thrown();
+        throw Problem.of(Rejection.NOTHING_SELECTED, "").toException();
       }
     }
     if (objects > MAX_OBJECTS) {
-      throw Problem.of(Rejection.TOO_MANY_OBJECTS, Integer.toString(MAX_OBJECTS)).thrown();
+      throw Problem.of(Rejection.TOO_MANY_OBJECTS, Integer.toString(MAX_OBJECTS)).toException();
     }
   }
 
   /** Whether every label matches without normalisation. */
-  public boolean isExact(List<EventMetadata> about) {
-    for (int index = 0; index < about.size(); index++) {
-      Venue venue = about.get(index).venue();
+  public boolean hasExactLabels(List<EventMetadata> events) {
+    for (int index = 0; index < events.size(); index++) {
+      Venue venue = events.get(index).venue();
       for (ObjectRef ref : selections.get(index).objects()) {
         if (venue.indexOf(ref.label()) < 0) {
           return false;
@@ -66,40 +66,43 @@ public record RequestedObjects(List<EventObjects> selections, boolean across) {
   }
 
   /** Resolves the labels to object indexes. */
-  public List<Selection> select(List<EventMetadata> about) {
-    List<Selection> selected = new ArrayList<>(about.size());
-    for (int index = 0; index < about.size(); index++) {
-      EventMetadata metadata = about.get(index);
-      if (!metadata.group().equals(about.getFirst().group())) {
-        throw Problem.of(Rejection.EVENTS_IN_DIFFERENT_GROUPS, metadata.key()).thrown();
+  public List<Selection> resolveLabels(List<EventMetadata> events) {
+    List<Selection> selected = new ArrayList<>(events.size());
+    for (int index = 0; index < events.size(); index++) {
+      EventMetadata metadata = events.get(index);
+      if (!metadata.group().equals(events.getFirst().group())) {
+        throw Problem.of(Rejection.EVENTS_IN_DIFFERENT_GROUPS, metadata.key()).toException();
       }
-      selected.add(metadata.select(selections.get(index).objects()));
+      selected.add(metadata.resolveSelection(selections.get(index).objects()));
     }
     return selected;
   }
 
   /** Returns the requested objects for a response. */
-  public List<TakenObject> named(List<EventMetadata> about) {
+  public List<TakenObject> describeRequested(List<EventMetadata> events) {
     List<TakenObject> objects = new ArrayList<>();
-    for (int index = 0; index < about.size(); index++) {
-      EventMetadata metadata = about.get(index);
+    for (int index = 0; index < events.size(); index++) {
+      EventMetadata metadata = events.get(index);
       for (ObjectRef ref : selections.get(index).objects()) {
-        objects.add(taken(metadata, metadata.labels().indexOf(ref.label()), ref.count(), across));
+        objects.add(
+            describeTaken(
+                metadata, metadata.labels().indexOf(ref.label()), ref.count(), multiEvent));
       }
     }
     return objects;
   }
 
   /** Returns an outcome's objects for a response. */
-  public static List<TakenObject> taken(
-      List<EventMetadata> about, List<Selection> selections, boolean across) {
+  public static List<TakenObject> describeTaken(
+      List<EventMetadata> events, List<Selection> selections, boolean across) {
     List<TakenObject> objects = new ArrayList<>();
     for (Selection selection : selections) {
-      for (EventMetadata metadata : about) {
+      for (EventMetadata metadata : events) {
         if (metadata.number() == selection.event()) {
           for (int position = 0; position < selection.size(); position++) {
             objects.add(
-                taken(metadata, selection.object(position), selection.quantity(position), across));
+                describeTaken(
+                    metadata, selection.object(position), selection.quantity(position), across));
           }
           break;
         }
@@ -108,9 +111,9 @@ public record RequestedObjects(List<EventObjects> selections, boolean across) {
     return objects;
   }
 
-  private static TakenObject taken(
+  private static TakenObject describeTaken(
       EventMetadata metadata, int object, int quantity, boolean across) {
-    Venue venue = metadata.venueWith(object);
+    Venue venue = metadata.venueContaining(object);
     VenueObject drawn = venue.object(object);
     return new TakenObject(
         across ? metadata.key() : null,

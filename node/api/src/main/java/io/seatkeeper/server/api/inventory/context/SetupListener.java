@@ -10,5 +10,5 @@ import io.seatkeeper.core.command.Command;
 public interface SetupListener {
   SetupListener NONE = _ -> {};
 
-  void carriedOut(Command command);
+  void onApplied(Command command);
 }

@@ -23,13 +23,15 @@ import org.jspecify.annotations.Nullable;
 public record Taken(boolean area, int sold, int ordered, int held) {
 
   /** An object as it stands after a change. */
-  public static UpdatedObject describe(ShardView shard, EventView event, ObjectUpdate update) {
+  public static UpdatedObject describeUpdate(
+      ShardView shard, EventView event, ObjectUpdate update) {
     int object = update.object();
     boolean withdrawn =
         Boolean.FALSE.equals(update.forSale())
             || (update.blockReason() != null && !update.blockReason().isEmpty());
     boolean moved = update.channel() != null || update.channelCapacities() != null;
-    boolean buyable = !withdrawn || !VersionedFeature.WITHDRAWING.isIn(shard.behaviourVersion());
+    boolean buyable =
+        !withdrawn || !VersionedFeature.WITHDRAWING.isEnabledAt(shard.behaviourVersion());
     List<String> notes = new ArrayList<>();
     if (Boolean.TRUE.equals(update.forSale()) && !event.blockReason(object).isEmpty()) {
       notes.add("It is still blocked.");
@@ -39,18 +41,19 @@ public record Taken(boolean area, int sold, int ordered, int held) {
     }
     if (withdrawn || moved) {
       Taken taken = of(shard, event, object);
-      notes.addAll(taken.notes(buyable));
-      int offered = event.returns(object, false).size() + event.returns(object, true).size();
+      notes.addAll(taken.warnings(buyable));
+      int offered =
+          event.returnOffers(object, false).size() + event.returnOffers(object, true).size();
       if (offered > 0) {
         notes.add(
-            taken.places(offered)
+            taken.placesPhrase(offered)
                 + " offered for return. A seller's ticket stays valid until it is resold.");
       }
     }
     return new UpdatedObject(
         event.venue().object(object).label(),
         event.statusName(event.statusCode(object)),
-        keptByOrder(shard, event.event(), event, object),
+        reservingOrder(shard, event.event(), event, object),
         notes.isEmpty() ? null : String.join(" ", notes));
   }
 
@@ -61,21 +64,21 @@ public record Taken(boolean area, int sold, int ordered, int held) {
               .mapToLong(AreaShareView::token)
               .filter(token -> token != 0)
               .distinct()
-              .mapToInt(token -> ordered(shard, event.event(), object, token))
+              .mapToInt(token -> countOrdered(shard, event.event(), object, token))
               .sum();
       return new Taken(true, event.areaBooked(object), ordered, event.areaHeld(object) - ordered);
     }
     return switch (event.statusCode(object)) {
       case EventView.BOOKED -> new Taken(false, 1, 0, 0);
       case EventView.HELD -> {
-        int ordered = ordered(shard, event.event(), object, event.token(object));
+        int ordered = countOrdered(shard, event.event(), object, event.token(object));
         yield new Taken(false, 0, ordered, 1 - ordered);
       }
       default -> new Taken(false, 0, 0, 0);
     };
   }
 
-  private static int ordered(ShardView shard, int event, int object, long token) {
+  private static int countOrdered(ShardView shard, int event, int object, long token) {
     int ordered = 0;
     for (OrderView order : shard.openOrders(token)) {
       ordered += order.quantityOf(event, object);
@@ -88,30 +91,30 @@ public record Taken(boolean area, int sold, int ordered, int held) {
    *
    * @param buyable whether held places can still be bought
    */
-  private List<String> notes(boolean buyable) {
+  private List<String> warnings(boolean buyable) {
     List<String> sentences = new ArrayList<>();
     if (sold > 0) {
-      sentences.add(places(sold) + " already sold.");
+      sentences.add(placesPhrase(sold) + " already sold.");
     }
     if (ordered > 0) {
       sentences.add(
-          places(ordered) + " in an open order, and will be sold when the order is paid.");
+          placesPhrase(ordered) + " in an open order, and will be sold when the order is paid.");
     }
     if (held > 0) {
       sentences.add(
-          places(held)
+          placesPhrase(held)
               + " held, and can"
               + (buyable ? " still be bought." : " no longer be bought."));
     }
     return sentences;
   }
 
-  private String places(int count) {
+  private String placesPhrase(int count) {
     return !area ? "It is" : count == 1 ? "1 place is" : count + " places are";
   }
 
   /** The order that keeps a seat, table or booth for its buyer, open or paid; null for none. */
-  public static @Nullable String keptByOrder(
+  public static @Nullable String reservingOrder(
       ShardView shard, int number, EventView event, int object) {
     String booked = event.order(object);
     if (!booked.isEmpty()) {

@@ -20,28 +20,28 @@ public record TokenLeaseConverter(ShardRouter shards) {
    * Converts a token's remaining time to a deadline in a shard's time, erring on the long side. A
    * token past its signed deadline that was extended on one shard stays valid on all.
    */
-  public TokenLease in(Shard shard, HoldToken token) {
+  public TokenLease toLease(Shard shard, HoldToken token) {
     TokenLease lease = token.lease();
-    boolean single = shards.ofEvents().size() == 1;
+    boolean single = shards.eventShards().size() == 1;
     if (!single && lease.deadlineLogMillis() <= nowMillis()) {
       long left =
-          HoldTokenState.of(shards, lease.token(), null).stream()
+          HoldTokenState.readAll(shards, lease.token(), null).stream()
               .mapToLong(HoldTokenState::remainingMillis)
               .max()
               .orElse(0);
       if (left > 0) {
-        return until(lease, shard.logMillis() + left);
+        return withDeadline(lease, shard.logMillis() + left);
       }
     }
     long deadline =
         shard.equals(shards.catalogue())
             ? lease.deadlineLogMillis()
-            : lease.deadlineLogMillis() - shards.catalogue().leastLogMillis() + shard.logMillis();
+            : lease.deadlineLogMillis() - shards.catalogue().minLogMillis() + shard.logMillis();
     // Unlogged elapsed time is lost on a leader change, which must not lengthen a token.
-    return until(lease, Math.min(deadline, shard.logMillis() + token.holdMillis()));
+    return withDeadline(lease, Math.min(deadline, shard.logMillis() + token.holdMillis()));
   }
 
-  private static TokenLease until(TokenLease lease, long deadlineLogMillis) {
+  private static TokenLease withDeadline(TokenLease lease, long deadlineLogMillis) {
     return new TokenLease(lease.token(), lease.workspace(), deadlineLogMillis, lease.buyer());
   }
 }

@@ -44,14 +44,14 @@ public sealed interface WorkspaceScope {
   boolean includes(String workspace);
 
   /** The event with a key in a shard's state; null when this scope has none there. */
-  default @Nullable EventView event(ShardView view, String key) {
+  default @Nullable EventView findEvent(ShardView view, String key) {
     EventView event = view.eventByKey(key);
     return event != null && includes(event.workspace()) ? event : null;
   }
 
   /** The number of that event; 0 when there is none. */
-  default int number(ShardView view, String key) {
-    EventView event = event(view, key);
+  default int eventNumber(ShardView view, String key) {
+    EventView event = findEvent(view, key);
     return event == null ? 0 : event.event();
   }
 
@@ -60,9 +60,9 @@ public sealed interface WorkspaceScope {
    *
    * @throws io.seatkeeper.server.problem.ProblemException if it does not
    */
-  default EventMetadata require(EventMetadata event) {
+  default EventMetadata requireInScope(EventMetadata event) {
     if (!includes(event.workspace())) {
-      throw Problems.eventUnknown(event.key()).thrown();
+      throw Problems.eventUnknown(event.key()).toException();
     }
     return event;
   }
@@ -83,8 +83,8 @@ public sealed interface WorkspaceScope {
     }
 
     @Override
-    public EventMetadata require(EventMetadata event) {
-      event.permit(credential);
+    public EventMetadata requireInScope(EventMetadata event) {
+      event.checkAccess(credential);
       return event;
     }
   }

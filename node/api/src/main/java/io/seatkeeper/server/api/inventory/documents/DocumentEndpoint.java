@@ -9,7 +9,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -25,7 +25,7 @@ import java.util.List;
 public final class DocumentEndpoint<T extends Record> {
   private final TimeSource time;
   private final EventDirectory events;
-  private final DocumentStore<T> folder;
+  private final DocumentStore<T> documents;
   private final Check<T> check;
   private final View<T> view;
 
@@ -37,23 +37,23 @@ public final class DocumentEndpoint<T extends Record> {
      *
      * @throws io.seatkeeper.server.problem.ProblemException if the input is invalid
      */
-    T checked(EventMetadata metadata, T typed);
+    T validate(EventMetadata metadata, T typed);
   }
 
   /** Renders a document as a response. */
   @FunctionalInterface
   public interface View<T> {
-    ApiResponse shown(Exchange exchange, EventMetadata metadata, Kept<T> kept);
+    ApiResponse render(Exchange exchange, EventMetadata metadata, Versioned<T> kept);
   }
 
   public DocumentEndpoint(
       EventDirectory events,
-      DocumentStore<T> folder,
+      DocumentStore<T> documents,
       Check<T> check,
       View<T> view,
       TimeSource time) {
     this.events = events;
-    this.folder = folder;
+    this.documents = documents;
     this.check = check;
     this.view = view;
     this.time = time;
@@ -69,23 +69,24 @@ public final class DocumentEndpoint<T extends Record> {
             .handle(this::read),
         Route.put(path, RouteScope.EVENT, RouteAccess.SECRET)
             .with(putTraits)
-            .accepting(folder.kind().type())
+            .accepting(documents.kind().type())
             .returning(200, viewType)
             .handle(this::set));
   }
 
   private ApiResponse read(Exchange exchange) {
     EventMetadata metadata = events.find(exchange);
-    return view.shown(exchange, metadata, folder.of(metadata.workspace(), metadata.key()));
+    return view.render(exchange, metadata, documents.get(metadata.workspace(), metadata.key()));
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
-    T typed = exchange.body(folder.kind().type());
+    T typed = exchange.body(documents.kind().type());
     EventMetadata metadata = events.find(exchange);
-    T record = check.checked(metadata, typed);
+    T record = check.validate(metadata, typed);
     Reply reply =
-        folder.store(metadata.workspace(), metadata.key(), PaperCommand.ANY_REVISION, record);
-    Kept<T> kept = Kept.of(metadata, DocumentStore.revisionOf(reply), time.millis(), record);
-    return CommandDispatcher.stamped(view.shown(exchange, metadata, kept), reply);
+        documents.store(metadata.workspace(), metadata.key(), PaperCommand.ANY_REVISION, record);
+    Versioned<T> kept =
+        Versioned.of(metadata, DocumentStore.revisionOf(reply), time.millis(), record);
+    return CommandDispatcher.withCausalToken(view.render(exchange, metadata, kept), reply);
   }
 }

@@ -57,18 +57,18 @@ public final class DocumentStore<T> {
   private final Shard catalogue;
   private final CommandDispatcher dispatcher;
   private final DocumentKind<T> kind;
-  private final JsonType<T> written;
+  private final JsonType<T> strict;
   private final JsonType<T> lenient;
-  private final Map<String, Kept<T>> parsed = new ConcurrentHashMap<>();
-  private final AtomicLong stores = new AtomicLong();
+  private final Map<String, Versioned<T>> cache = new ConcurrentHashMap<>();
+  private final AtomicLong writeCount = new AtomicLong();
   private volatile int sweepAbove = MIN_SWEEP;
 
   DocumentStore(Shard catalogue, CommandDispatcher dispatcher, DocumentKind<T> kind) {
     this.catalogue = catalogue;
     this.dispatcher = dispatcher;
     this.kind = kind;
-    this.written = Json.type(kind.type());
-    this.lenient = Json.lenient(kind.type());
+    this.strict = Json.type(kind.type());
+    this.lenient = Json.lenientType(kind.type());
   }
 
   /**
@@ -77,62 +77,66 @@ public final class DocumentStore<T> {
    * @param revision 0 if the document does not exist
    * @param storedWallMillis 0 if the document does not exist
    */
-  public record Kept<T>(
+  public record Versioned<T>(
       String workspace, String name, long revision, long storedWallMillis, T record) {
-    static <T> Kept<T> of(EventMetadata event, long revision, long nowMillis, T record) {
-      return new Kept<>(event.workspace(), event.key(), revision, nowMillis, record);
+    static <T> Versioned<T> of(EventMetadata event, long revision, long nowMillis, T record) {
+      return new Versioned<>(event.workspace(), event.key(), revision, nowMillis, record);
     }
   }
 
   /** Returns the kind's default with revision 0 if the document does not exist. */
-  public Kept<T> of(String workspace, String name) {
-    StoredDocument document = catalogue.read(view -> view.paper(workspace, kind.prefix() + name));
-    return document == null ? new Kept<>(workspace, name, 0, 0, kind.absent()) : read(document);
+  public Versioned<T> get(String workspace, String name) {
+    StoredDocument document =
+        catalogue.read(view -> view.document(workspace, kind.prefix() + name));
+    return document == null
+        ? new Versioned<>(workspace, name, 0, 0, kind.absent())
+        : read(document);
   }
 
   /** Returns the record retained for a deleted event. */
-  public T ofDeleted(String workspace, int event) {
+  public T getDeleted(String workspace, int event) {
     String name = nameAfterDeletion(kind, event);
-    StoredDocument document = catalogue.read(view -> view.paper(workspace, name));
+    StoredDocument document = catalogue.read(view -> view.document(workspace, name));
     return document == null ? kind.absent() : parse(document);
   }
 
   /** Returns a workspace's documents by name. */
-  public Map<String, Kept<T>> all(String workspace) {
-    Map<String, Kept<T>> all = new TreeMap<>();
-    for (StoredDocument document : catalogue.read(view -> view.papers(workspace, kind.prefix()))) {
+  public Map<String, Versioned<T>> list(String workspace) {
+    Map<String, Versioned<T>> all = new TreeMap<>();
+    for (StoredDocument document :
+        catalogue.read(view -> view.documents(workspace, kind.prefix()))) {
       all.put(nameOf(document), read(document));
     }
     return all;
   }
 
-  public List<String> names(String workspace, String beginning) {
-    return catalogue.read(view -> view.papers(workspace, kind.prefix() + beginning)).stream()
+  public List<String> listNames(String workspace, String prefix) {
+    return catalogue.read(view -> view.documents(workspace, kind.prefix() + prefix)).stream()
         .map(this::nameOf)
         .toList();
   }
 
   /** Returns the documents of all workspaces, except archived ones. */
-  public List<Kept<T>> all() {
-    List<StoredDocument> papers = DocumentMirror.list(catalogue, kind.prefix());
-    return papers.stream().map(this::read).toList();
+  public List<Versioned<T>> list() {
+    List<StoredDocument> documents = DocumentMirror.listResident(catalogue, kind.prefix());
+    return documents.stream().map(this::read).toList();
   }
 
   /** Reads one record from a backup's catalogue; null if it is not there. */
   public static <T extends Record> @Nullable T read(
       ShardView catalogue, String workspace, String name, Class<T> type) {
-    StoredDocument document = catalogue.paper(workspace, name);
-    return document == null ? null : Json.lenient(type).fromJson(document.bytes().toArray());
+    StoredDocument document = catalogue.document(workspace, name);
+    return document == null ? null : Json.lenientType(type).fromJson(document.bytes().toArray());
   }
 
   /** Returns the command that stores a record unconditionally. */
-  public static <T extends Record> StorePaper replace(
+  public static <T extends Record> StorePaper replaceCommand(
       String workspace, String name, Class<T> type, T record) {
     Bytes bytes = Bytes.copyOf(Json.type(type).toJsonBytes(record));
     return new StorePaper(workspace, name, PaperCommand.ANY_REVISION, bytes);
   }
 
-  private static String place(StoredDocument document) {
+  private static String cacheKey(StoredDocument document) {
     return document.workspace() + "/" + document.name();
   }
 
@@ -141,22 +145,22 @@ public final class DocumentStore<T> {
   }
 
   /** Ignores fields added by newer builds. An unreadable document yields the kind's default. */
-  private Kept<T> read(StoredDocument document) {
-    String place = place(document);
-    Kept<T> known = parsed.get(place);
+  private Versioned<T> read(StoredDocument document) {
+    String place = cacheKey(document);
+    Versioned<T> known = cache.get(place);
     if (known != null && known.revision == document.revision()) {
       return known;
     }
-    Kept<T> read =
-        new Kept<>(
+    Versioned<T> read =
+        new Versioned<>(
             document.workspace(),
             nameOf(document),
             document.revision(),
             document.storedWallMillis(),
             parse(document));
-    parsed.put(place, read);
-    if (parsed.size() > sweepAbove) {
-      sweep();
+    cache.put(place, read);
+    if (cache.size() > sweepAbove) {
+      sweepCache();
     }
     return read;
   }
@@ -164,16 +168,17 @@ public final class DocumentStore<T> {
   /**
    * Drops what was removed or archived. Doubling the threshold keeps the cost per read constant.
    */
-  private void sweep() {
-    parsed
+  private void sweepCache() {
+    cache
         .values()
         .removeIf(
-            kept ->
+            stored ->
                 catalogue.read(
                     view ->
-                        view.indexes().residentDocument(kept.workspace, kind.prefix() + kept.name)
+                        view.indexes()
+                                .residentDocument(stored.workspace, kind.prefix() + stored.name)
                             == null));
-    sweepAbove = Math.max(MIN_SWEEP, 2 * parsed.size());
+    sweepAbove = Math.max(MIN_SWEEP, 2 * cache.size());
   }
 
   /** Parses a document of this kind, without caching it. */
@@ -194,30 +199,30 @@ public final class DocumentStore<T> {
    */
   public Reply store(String workspace, String name, long revision, T record)
       throws InterruptedException {
-    Bytes bytes = Bytes.copyOf(written.toJsonBytes(record));
+    Bytes bytes = Bytes.copyOf(strict.toJsonBytes(record));
     Reply reply =
         dispatcher.submit(
             catalogue,
             Request.unkeyed(new StorePaper(workspace, kind.prefix() + name, revision, bytes)));
-    stores.incrementAndGet();
+    writeCount.incrementAndGet();
     return reply;
   }
 
   /** An updated record with the shard's reply. */
-  public record Changed<T>(T record, Reply reply) {}
+  public record UpdateResult<T>(T record, Reply reply) {}
 
   /**
    * Reads, modifies and writes a record, retrying on concurrent changes.
    *
    * @throws ProblemException if the write is rejected
    */
-  public Changed<T> change(String workspace, String name, UnaryOperator<T> change)
+  public UpdateResult<T> update(String workspace, String name, UnaryOperator<T> change)
       throws InterruptedException {
     for (int attempt = 1; ; attempt++) {
-      Kept<T> kept = of(workspace, name);
-      T record = change.apply(kept.record);
+      Versioned<T> stored = get(workspace, name);
+      T record = change.apply(stored.record);
       try {
-        return new Changed<>(record, store(workspace, name, kept.revision, record));
+        return new UpdateResult<>(record, store(workspace, name, stored.revision, record));
       } catch (ProblemException refused) {
         if (attempt == MAX_TRIES || !refused.problem().is(Rejection.PAPER_CHANGED)) {
           throw refused;
@@ -227,8 +232,8 @@ public final class DocumentStore<T> {
   }
 
   /** Returns the number of writes through this node. Does not block. */
-  public long stores() {
-    return stores.get();
+  public long writeCount() {
+    return writeCount.get();
   }
 
   public static long revisionOf(Reply reply) {
@@ -236,9 +241,9 @@ public final class DocumentStore<T> {
   }
 
   /** Removes a record, if there is one. */
-  public void forget(String workspace, String name) throws InterruptedException {
-    if (of(workspace, name).revision != 0) {
-      parsed.remove(workspace + "/" + kind.prefix() + name);
+  public void delete(String workspace, String name) throws InterruptedException {
+    if (get(workspace, name).revision != 0) {
+      cache.remove(workspace + "/" + kind.prefix() + name);
       dispatcher.submit(
           catalogue,
           Request.unkeyed(
@@ -252,9 +257,9 @@ public final class DocumentStore<T> {
 
   /** Copies a document, if it exists, to another name. */
   public void copy(String workspace, String from, String to) throws InterruptedException {
-    Kept<T> kept = of(workspace, from);
-    if (kept.revision != 0) {
-      store(workspace, to, PaperCommand.ANY_REVISION, kept.record);
+    Versioned<T> stored = get(workspace, from);
+    if (stored.revision != 0) {
+      store(workspace, to, PaperCommand.ANY_REVISION, stored.record);
     }
   }
 

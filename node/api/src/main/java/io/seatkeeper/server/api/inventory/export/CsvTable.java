@@ -16,32 +16,32 @@ public final class CsvTable implements TableExport {
   private boolean inRow;
 
   @Override
-  public String type() {
+  public String contentType() {
     return "text/csv; charset=utf-8; header=present";
   }
 
   @Override
-  public String ending() {
+  public String fileExtension() {
     return "csv";
   }
 
   /** Empty, because each timestamp is marked as UTC. */
   @Override
-  public String timesIn() {
+  public String timeZoneSuffix() {
     return "";
   }
 
   @Override
-  public CsvTable head(String... names) {
+  public CsvTable headerRow(String... names) {
     for (String each : names) {
       cell(each);
     }
-    return end();
+    return endRow();
   }
 
   @Override
   public CsvTable cell(String value) {
-    separate();
+    appendSeparator();
     boolean formula = !value.isEmpty() && FORMULA.indexOf(value.charAt(0)) >= 0;
     String plain = formula ? "'" + value : value;
     if (plain
@@ -56,31 +56,31 @@ public final class CsvTable implements TableExport {
 
   @Override
   public CsvTable cell(long value) {
-    separate();
+    appendSeparator();
     text.append(value);
     return this;
   }
 
   @Override
-  public CsvTable amount(long minorUnits, int digits) {
-    separate();
+  public CsvTable amountCell(long minorUnits, int digits) {
+    appendSeparator();
     text.append(BigDecimal.valueOf(minorUnits, Math.max(0, digits)).toPlainString());
     return this;
   }
 
   @Override
-  public CsvTable time(long wallMillis) {
+  public CsvTable timeCell(long wallMillis) {
     return cell(Instant.ofEpochMilli(wallMillis).toString());
   }
 
   @Override
-  public CsvTable end() {
+  public CsvTable endRow() {
     text.append("\r\n");
     inRow = false;
     return this;
   }
 
-  private void separate() {
+  private void appendSeparator() {
     if (inRow) {
       text.append(',');
     }
@@ -88,7 +88,7 @@ public final class CsvTable implements TableExport {
   }
 
   @Override
-  public byte[] take() {
+  public byte[] drainBytes() {
     byte[] taken = text.toString().getBytes(UTF_8);
     text.setLength(0);
     return taken;
@@ -96,6 +96,6 @@ public final class CsvTable implements TableExport {
 
   @Override
   public byte[] finish() {
-    return take();
+    return drainBytes();
   }
 }

@@ -7,9 +7,9 @@ import java.util.concurrent.Semaphore;
 
 /** Limits concurrent downloads, each of which keeps its list in memory until it ends. */
 public final class DownloadSlots {
-  private static final int AT_ONCE = 4;
+  private static final int MAX_CONCURRENT = 4;
 
-  private final Semaphore slots = new Semaphore(AT_ONCE);
+  private final Semaphore slots = new Semaphore(MAX_CONCURRENT);
 
   /** Prepares a download away from the loop, and streams it. Call on the loop. */
   public void send(Exchange exchange, String fileName, Callable<Download> prepare) {
@@ -20,7 +20,7 @@ public final class DownloadSlots {
 
   private Download acquire(Callable<Download> prepare) throws Exception {
     if (!slots.tryAcquire()) {
-      throw Problems.overloaded(2).thrown();
+      throw Problems.overloaded(2).toException();
     }
     Download table = null;
     try {

@@ -33,19 +33,19 @@ public final class SeatListQuery {
    *
    * @param asks the default of {@code ask}: whether an ambiguous list is rejected with a question
    */
-  public static SeatListImportOptions read(Exchange exchange, boolean asks) {
+  public static SeatListImportOptions parse(Exchange exchange, boolean asks) {
     return new SeatListImportOptions(
-        encoding(exchange),
-        given(exchange, SHEET),
-        columns(exchange),
-        flag(exchange, ASK, asks),
-        order(exchange),
-        given(exchange, VENUE));
+        parseEncoding(exchange),
+        queryOrEmpty(exchange, SHEET),
+        parseColumns(exchange),
+        parseFlag(exchange, ASK, asks),
+        parseOrder(exchange),
+        queryOrEmpty(exchange, VENUE));
   }
 
   /** The encoding that a request names for its list; empty for none. */
-  public static String encoding(Exchange exchange) {
-    String encoding = given(exchange, ENCODING);
+  public static String parseEncoding(Exchange exchange) {
+    String encoding = queryOrEmpty(exchange, ENCODING);
     if (!encoding.isEmpty() && !SeatListImporter.isEncoding(encoding)) {
       throw Problems.invalidQuery(
           ENCODING, "Specify an encoding such as windows-1252, shift_jis or utf-8.");
@@ -53,20 +53,20 @@ public final class SeatListQuery {
     return encoding;
   }
 
-  public static boolean flag(Exchange exchange, String name, boolean otherwise) {
-    String said = given(exchange, name);
+  public static boolean parseFlag(Exchange exchange, String name, boolean otherwise) {
+    String said = queryOrEmpty(exchange, name);
     if (!Set.of("", "true", "false").contains(said)) {
       throw Problems.invalidQuery(name, "Use " + name + "=true or " + name + "=false.");
     }
     return said.isEmpty() ? otherwise : said.equals("true");
   }
 
-  private static SeatListImportOptions.@Nullable Order order(Exchange exchange) {
-    String given = given(exchange, ORDER);
+  private static SeatListImportOptions.@Nullable Order parseOrder(Exchange exchange) {
+    String given = queryOrEmpty(exchange, ORDER);
     return given.isEmpty()
         ? null
         : Stream.of(SeatListImportOptions.Order.values())
-            .filter(order -> order.word().equalsIgnoreCase(given))
+            .filter(order -> order.optionValue().equalsIgnoreCase(given))
             .findFirst()
             .orElseThrow(
                 () ->
@@ -74,8 +74,8 @@ public final class SeatListQuery {
                         ORDER, "Use order=listed, order=counted or order=sides."));
   }
 
-  private static List<String> columns(Exchange exchange) {
-    String given = given(exchange, COLUMNS);
+  private static List<String> parseColumns(Exchange exchange) {
+    String given = queryOrEmpty(exchange, COLUMNS);
     List<String> columns =
         exchange.query(COLUMNS) == null
             ? List.of()
@@ -98,7 +98,7 @@ public final class SeatListQuery {
   }
 
   /** Returns the stripped value; empty if absent. */
-  public static String given(Exchange exchange, String name) {
+  public static String queryOrEmpty(Exchange exchange, String name) {
     String value = exchange.query(name);
     return value == null ? "" : value.strip();
   }

@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 
 /** A table whose rows are written from items, a hundred items at a time. */
 public final class StreamedRows<T> implements TableRows {
-  private static final int ITEMS_A_PART = 100;
+  private static final int ITEMS_PER_CHUNK = 100;
 
   private final TableExport table;
   private final Iterator<T> items;
@@ -33,11 +33,11 @@ public final class StreamedRows<T> implements TableRows {
   }
 
   @Override
-  public byte[] next() {
-    for (int written = 0; written < ITEMS_A_PART && items.hasNext(); written++) {
+  public byte[] nextChunk() {
+    for (int written = 0; written < ITEMS_PER_CHUNK && items.hasNext(); written++) {
       writer.accept(items.next());
     }
     finished = !items.hasNext();
-    return finished ? table.finish() : table.take();
+    return finished ? table.finish() : table.drainBytes();
   }
 }

@@ -11,42 +11,42 @@ import io.vertx.core.http.HttpServerResponse;
 
 /** Streams a table to the client in chunks, generated as fast as the client reads them. */
 public final class TableDownload {
-  private static final long STANDSTILL_MILLIS = 30_000;
+  private static final long STALL_TIMEOUT_MILLIS = 30_000;
 
   private final Exchange exchange;
   private final HttpServerResponse response;
   private final Download table;
-  private final Runnable over;
+  private final Runnable onEnd;
   private final Context context;
   private long timer;
-  private boolean making;
+  private boolean generating;
   private boolean ended;
 
-  private TableDownload(Exchange exchange, Download table, Runnable over) {
+  private TableDownload(Exchange exchange, Download table, Runnable onEnd) {
     Context current = Vertx.currentContext();
     if (current == null) {
       throw new IllegalStateException("downloads are written on an event loop");
     }
     this.context = current;
     this.exchange = exchange;
-    this.response = exchange.stream();
+    this.response = exchange.startStream();
     this.table = table;
-    this.over = over;
+    this.onEnd = onEnd;
   }
 
   /**
    * Streams a table. Call on the event loop.
    *
    * @param fileName without its extension
-   * @param over runs once when the download ends, even on failure
+   * @param onEnd runs once when the download ends, even on failure
    */
-  public static void send(Exchange exchange, String fileName, Download table, Runnable over) {
-    new TableDownload(exchange, table, over).begin(fileName);
+  public static void send(Exchange exchange, String fileName, Download table, Runnable onEnd) {
+    new TableDownload(exchange, table, onEnd).begin(fileName);
   }
 
   private void begin(String fileName) {
-    response.headers().set(HttpHeaders.CONTENT_TYPE, table.type());
-    response.headers().set("content-disposition", table.disposition(fileName));
+    response.headers().set(HttpHeaders.CONTENT_TYPE, table.contentType());
+    response.headers().set("content-disposition", table.contentDisposition(fileName));
     if (exchange.request().method().equals(HttpMethod.HEAD)) {
       end();
       response.end();
@@ -55,34 +55,34 @@ public final class TableDownload {
     response.setChunked(true);
     response.exceptionHandler(_ -> end());
     response.closeHandler(_ -> end());
-    response.drainHandler(_ -> go());
-    go();
+    response.drainHandler(_ -> requestNextChunk());
+    requestNextChunk();
   }
 
   /** Generates the next chunk off the event loop, because compression is slow. */
-  private void go() {
+  private void requestNextChunk() {
     if (response.closed()) {
       end();
     }
-    if (ended || making) {
+    if (ended || generating) {
       return;
     }
     context.owner().cancelTimer(timer);
-    timer = context.owner().setTimer(STANDSTILL_MILLIS, _ -> cutOff());
+    timer = context.owner().setTimer(STALL_TIMEOUT_MILLIS, _ -> abort());
     if (!response.writeQueueFull()) {
-      making = true;
-      exchange.finish(table::next, this::write);
+      generating = true;
+      exchange.offloadUnlimited(table::nextChunk, this::writeChunk);
     }
   }
 
   /** Aborts when the client stops reading, or the next chunk could not be generated. */
-  private void cutOff() {
+  private void abort() {
     end();
-    RequestAborter.cutOff(exchange.request());
+    RequestAborter.abortStalled(exchange.request());
   }
 
-  private void write(byte[] part) {
-    making = false;
+  private void writeChunk(byte[] part) {
+    generating = false;
     if (ended) {
       return;
     }
@@ -93,7 +93,7 @@ public final class TableDownload {
       end();
       response.end();
     } else {
-      go();
+      requestNextChunk();
     }
   }
 
@@ -101,7 +101,7 @@ public final class TableDownload {
     if (!ended) {
       ended = true;
       context.owner().cancelTimer(timer);
-      over.run();
+      onEnd.run();
     }
   }
 }

@@ -5,12 +5,12 @@ public interface TableRows extends Download {
   TableExport format();
 
   @Override
-  default String type() {
-    return format().type();
+  default String contentType() {
+    return format().contentType();
   }
 
   @Override
-  default String disposition(String fileName) {
-    return format().disposition(fileName);
+  default String contentDisposition(String fileName) {
+    return format().contentDisposition(fileName);
   }
 }

@@ -19,11 +19,11 @@ import org.dhatim.fastexcel.Worksheet;
 public final class XlsxTable implements TableExport {
   private static final String TIME_FORMAT = "yyyy-mm-dd hh:mm:ss";
   private static final int AMOUNT_WIDTH = 12;
-  private static final int LEAST_WIDTH = 8;
+  private static final int MIN_WIDTH = 8;
   private static final int MAX_WIDTH = 50;
 
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-  private final Workbook book = new Workbook(bytes, "Seatkeeper", null);
+  private final Workbook workbook = new Workbook(bytes, "Seatkeeper", null);
   private final String name;
   private final ZoneId zone;
   private final int rowsOfSheet;
@@ -49,42 +49,42 @@ public final class XlsxTable implements TableExport {
     this.name = name;
     this.zone = zone;
     this.rowsOfSheet = rowsOfSheet;
-    this.sheet = book.newWorksheet(name);
+    this.sheet = workbook.newWorksheet(name);
   }
 
   @Override
-  public String type() {
+  public String contentType() {
     return "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
   }
 
   @Override
-  public String ending() {
+  public String fileExtension() {
     return "xlsx";
   }
 
   @Override
-  public String timesIn() {
+  public String timeZoneSuffix() {
     return " (" + zone.getId() + ")";
   }
 
   @Override
-  public XlsxTable head(String... columns) {
+  public XlsxTable headerRow(String... columns) {
     names = columns;
     widths = new int[columns.length];
-    return head();
+    return writeHeader();
   }
 
-  /** Adds a row that stands out, for sheets with several tables. Call {@link #head} first. */
-  public XlsxTable heading(String... texts) {
+  /** Adds a row that stands out, for sheets with several tables. Call {@link #headerRow} first. */
+  public XlsxTable boldRow(String... texts) {
     for (String each : texts) {
       cell(each);
     }
     sheet.range(row, 0, row, texts.length - 1).style().bold().set();
-    return end();
+    return endRow();
   }
 
   /** Prints the sheet in landscape, one page wide. */
-  public XlsxTable onOnePage() {
+  public XlsxTable fitToPageWidth() {
     sheet.pageOrientation("landscape");
     sheet.setFitToPage(true);
     sheet.fitToWidth((short) 1);
@@ -92,13 +92,13 @@ public final class XlsxTable implements TableExport {
     return this;
   }
 
-  private XlsxTable head() {
+  private XlsxTable writeHeader() {
     for (String each : names) {
       cell(each);
     }
     sheet.range(0, 0, 0, names.length - 1).style().bold().set();
     sheet.freezePane(0, 1);
-    return end();
+    return endRow();
   }
 
   @Override
@@ -108,54 +108,54 @@ public final class XlsxTable implements TableExport {
       // Inline, because texts that cells share stay in memory until the end.
       sheet.inlineString(row, column, value);
     }
-    return next("", value.length());
+    return advanceColumn("", value.length());
   }
 
   @Override
   public XlsxTable cell(long value) {
-    return number(value, "", LEAST_WIDTH);
+    return numberCell(value, "", MIN_WIDTH);
   }
 
   @Override
-  public XlsxTable amount(long minorUnits, int digits) {
+  public XlsxTable amountCell(long minorUnits, int digits) {
     int behindPoint = Math.max(0, digits);
-    return number(
+    return numberCell(
         BigDecimal.valueOf(minorUnits, behindPoint),
         behindPoint == 0 ? "#,##0" : "#,##0." + "0".repeat(behindPoint),
         AMOUNT_WIDTH);
   }
 
   @Override
-  public XlsxTable time(long wallMillis) {
+  public XlsxTable timeCell(long wallMillis) {
     Instant second = Instant.ofEpochMilli(wallMillis).truncatedTo(ChronoUnit.SECONDS);
-    return number(
+    return numberCell(
         TimestampUtil.convertDate(LocalDateTime.ofInstant(second, zone)),
         TIME_FORMAT,
         TIME_FORMAT.length());
   }
 
-  private XlsxTable number(Number value, String cellFormat, int width) {
+  private XlsxTable numberCell(Number value, String cellFormat, int width) {
     beginRow();
     sheet.value(row, column, value);
-    return next(cellFormat, width);
+    return advanceColumn(cellFormat, width);
   }
 
   private void beginRow() {
     if (row == rowsOfSheet) {
-      writing(Worksheet::finish);
+      writeSheet(Worksheet::finish);
       sheets++;
-      sheet = book.newWorksheet(name + " " + sheets);
+      sheet = workbook.newWorksheet(name + " " + sheets);
       row = 0;
-      head();
+      writeHeader();
     }
   }
 
-  private XlsxTable next(String cellFormat, int width) {
+  private XlsxTable advanceColumn(String cellFormat, int width) {
     if (!cellFormat.equals(format)) {
       applyFormat();
       format = cellFormat;
     }
-    widths[column] = Math.clamp(width, Math.max(LEAST_WIDTH, widths[column]), MAX_WIDTH);
+    widths[column] = Math.clamp(width, Math.max(MIN_WIDTH, widths[column]), MAX_WIDTH);
     column++;
     return this;
   }
@@ -169,7 +169,7 @@ public final class XlsxTable implements TableExport {
   }
 
   @Override
-  public XlsxTable end() {
+  public XlsxTable endRow() {
     applyFormat();
     format = "";
     formattedFrom = 0;
@@ -179,40 +179,40 @@ public final class XlsxTable implements TableExport {
   }
 
   @Override
-  public byte[] take() {
-    writing(Worksheet::flush);
-    return taken();
+  public byte[] drainBytes() {
+    writeSheet(Worksheet::flush);
+    return drainBuffer();
   }
 
   @Override
   public byte[] finish() {
-    writing(
+    writeSheet(
         last -> {
           last.finish();
-          book.finish();
+          workbook.finish();
         });
-    return taken();
+    return drainBuffer();
   }
 
-  private byte[] taken() {
+  private byte[] drainBuffer() {
     byte[] taken = bytes.toByteArray();
     bytes.reset();
     return taken;
   }
 
   /** Column widths depend only on the cells added before the sheet's first flush. */
-  private void writing(Writing step) {
+  private void writeSheet(SheetWriter step) {
     for (int each = 0; each < widths.length; each++) {
       sheet.width(each, widths[each] + 2);
     }
     try {
-      step.on(sheet);
+      step.write(sheet);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private interface Writing {
-    void on(Worksheet sheet) throws IOException;
+  private interface SheetWriter {
+    void write(Worksheet sheet) throws IOException;
   }
 }

@@ -51,17 +51,17 @@ public final class DocumentMirror implements Mirror {
   }
 
   /** Adds a kind. Call it before the first query. */
-  public void add(DocumentProjection projection) {
+  public void addProjection(DocumentProjection projection) {
     projections.add(projection);
   }
 
   /** Returns the documents with a prefix in all workspaces, except archived ones. */
-  public static List<StoredDocument> list(Shard catalogue, String folder) {
+  public static List<StoredDocument> listResident(Shard catalogue, String prefix) {
     return catalogue.read(
         view ->
             view.workspaces().stream()
                 .flatMap(
-                    each -> view.indexes().residentDocuments(each.workspace(), folder).stream())
+                    each -> view.indexes().residentDocuments(each.workspace(), prefix).stream())
                 .toList());
   }
 
@@ -69,7 +69,7 @@ public final class DocumentMirror implements Mirror {
   public String schema() {
     return SCHEMA
         + projections.stream()
-            .map(each -> "-- " + each.folder() + "\n" + each.schema())
+            .map(each -> "-- " + each.prefix() + "\n" + each.schema())
             .collect(Collectors.joining());
   }
 
@@ -82,32 +82,32 @@ public final class DocumentMirror implements Mirror {
   public void catchUp(Sql sql) throws SQLException {
     Changes<DocumentKey> changes = catalogue.read(view -> view.indexes().changedDocuments(cursor));
     List<DocumentKey> changed = changes.keys();
-    Set<DocumentKey> keys = changed == null ? differences(sql) : new LinkedHashSet<>(changed);
+    Set<DocumentKey> keys = changed == null ? findStaleKeys(sql) : new LinkedHashSet<>(changed);
     keys.addAll(unreadable);
     unreadable.clear();
     for (DocumentKey key : keys) {
       update(sql, key);
     }
     for (ArchivedDocuments archive : List.copyOf(unlisted)) {
-      add(sql, archive);
+      indexArchive(sql, archive);
     }
     cursor = changes.next();
   }
 
   /** Archives are compared by hash and count, so that a start opens none of them. */
-  private Set<DocumentKey> differences(Sql sql) throws SQLException {
+  private Set<DocumentKey> findStaleKeys(Sql sql) throws SQLException {
     Map<DocumentKey, Long> revisions = new HashMap<>();
     for (DocumentProjection projection : projections) {
-      list(catalogue, projection.folder())
+      listResident(catalogue, projection.prefix())
           .forEach(document -> revisions.put(DocumentKey.of(document), document.revision()));
     }
-    Map<Long, ArchivedDocuments> archives = catalogue.read(this::archives);
+    Map<Long, ArchivedDocuments> archives = catalogue.read(this::archivesByHash);
     List<Long> compared = new ArrayList<>(List.of(IN_MEMORY));
     sql.scan(
         "SELECT archive, count(*) FROM documents WHERE archive != 0 GROUP BY archive",
         row -> {
           ArchivedDocuments archive = archives.get(row.getLong(1));
-          if (archive != null && row.getInt(2) == mirroredIn(archive)) {
+          if (archive != null && row.getInt(2) == countMirrored(archive)) {
             archives.remove(archive.contentHash());
           } else {
             compared.add(row.getLong(1));
@@ -132,29 +132,29 @@ public final class DocumentMirror implements Mirror {
     return keys;
   }
 
-  private Map<Long, ArchivedDocuments> archives(ShardView view) {
+  private Map<Long, ArchivedDocuments> archivesByHash(ShardView view) {
     Map<Long, ArchivedDocuments> archives = new HashMap<>();
     for (WorkspaceView workspace : view.workspaces()) {
       for (DocumentProjection projection : projections) {
         view.indexes()
-            .documentArchives(workspace.workspace(), projection.folder())
+            .documentArchives(workspace.workspace(), projection.prefix())
             .forEach(archive -> archives.put(archive.contentHash(), archive));
       }
     }
     return archives;
   }
 
-  private int mirroredIn(ArchivedDocuments archive) {
-    return projections.stream().mapToInt(each -> archive.documentsIn(each.folder())).sum();
+  private int countMirrored(ArchivedDocuments archive) {
+    return projections.stream().mapToInt(each -> archive.documentsIn(each.prefix())).sum();
   }
 
   /** A damaged archive must not stop the others. It is tried again at the next call. */
-  private void add(Sql sql, ArchivedDocuments archive) throws SQLException {
+  private void indexArchive(Sql sql, ArchivedDocuments archive) throws SQLException {
     try {
       for (DocumentProjection projection : projections) {
-        String name = projection.folder() + archive.subject();
+        String name = projection.prefix() + archive.subject();
         for (StoredDocument document :
-            catalogue.read(view -> view.withParts(archive.workspace(), name))) {
+            catalogue.read(view -> view.documentWithParts(archive.workspace(), name))) {
           update(sql, DocumentKey.of(document));
         }
       }
@@ -167,7 +167,7 @@ public final class DocumentMirror implements Mirror {
   private void update(Sql sql, DocumentKey key) throws SQLException {
     for (DocumentProjection projection : projections) {
       try {
-        if (key.name().startsWith(projection.folder())) {
+        if (key.name().startsWith(projection.prefix())) {
           update(sql, key, projection);
         }
       } catch (ArchiveDamagedException _) {
@@ -176,21 +176,21 @@ public final class DocumentMirror implements Mirror {
     }
   }
 
-  private record Found(@Nullable StoredDocument document, long archive) {
-    static Found of(ShardView view, DocumentKey key) {
+  private record DocumentLocation(@Nullable StoredDocument document, long archive) {
+    static DocumentLocation of(ShardView view, DocumentKey key) {
       String subject = ArchiveDocuments.subjectOf(key.name());
       Archive archive =
           view.indexes().residentDocument(key.workspace(), key.name()) == null
               ? view.indexes().archive(ArchiveCommand.nameOfDocuments(key.workspace(), subject))
               : null;
-      return new Found(
-          view.paper(key.workspace(), key.name()),
+      return new DocumentLocation(
+          view.document(key.workspace(), key.name()),
           archive == null ? IN_MEMORY : archive.contentHash());
     }
   }
 
   private void update(Sql sql, DocumentKey key, DocumentProjection projection) throws SQLException {
-    Found found = catalogue.read(view -> Found.of(view, key));
+    DocumentLocation found = catalogue.read(view -> DocumentLocation.of(view, key));
     StoredDocument document = found.document;
     sql.update(
         "DELETE FROM documents WHERE workspace = ? AND name = ?", key.workspace(), key.name());
@@ -202,7 +202,7 @@ public final class DocumentMirror implements Mirror {
               key.name(),
               document.revision(),
               found.archive);
-      String name = key.name().substring(projection.folder().length());
+      String name = key.name().substring(projection.prefix().length());
       projection.writer().insert(sql, id, name, document);
     }
   }

@@ -8,9 +8,9 @@ import java.sql.SQLException;
  * A feature's tables about one kind of document. Rows that reference {@code documents} with {@code
  * ON DELETE CASCADE} are removed whenever their document changes.
  *
- * @param folder the prefix of the documents' names
+ * @param prefix the prefix of the documents' names
  */
-public record DocumentProjection(String folder, String schema, Writer writer) {
+public record DocumentProjection(String prefix, String schema, Writer writer) {
   /** Derives rows from documents. */
   @FunctionalInterface
   public interface Writer {

@@ -25,27 +25,27 @@ public final class OrderIndex {
   private final DocumentMirror documents;
 
   /** An order and the shard that has it. */
-  public record Located(Shard shard, OrderView order) {}
+  public record LocatedOrder(Shard shard, OrderView order) {}
 
   public OrderIndex(ReadModel readModel, ShardRouter router) {
     this.shards = router;
-    this.database = readModel.database("orders");
+    this.database = readModel.addDatabase("orders");
     this.orders = new OrderMirror(shards);
     this.documents = new DocumentMirror(router.catalogue());
-    database.add(orders);
-    database.add(documents);
+    database.addMirror(orders);
+    database.addMirror(documents);
   }
 
-  public void add(OrderProjection projection) {
-    orders.add(projection);
+  public void register(OrderProjection projection) {
+    orders.addProjection(projection);
   }
 
-  public void add(DocumentProjection projection) {
-    documents.add(projection);
+  public void register(DocumentProjection projection) {
+    documents.addProjection(projection);
   }
 
-  public void add(Mirror mirror) {
-    database.add(mirror);
+  public void register(Mirror mirror) {
+    database.addMirror(mirror);
   }
 
   /** See {@link Database#query}. */
@@ -67,22 +67,22 @@ public final class OrderIndex {
   }
 
   /** The key in a row that has the columns {@code placement_group} and {@code reference}. */
-  public static OrderKey key(ResultSet row) throws SQLException {
+  public static OrderKey keyOfRow(ResultSet row) throws SQLException {
     return new OrderKey(row.getString("placement_group"), row.getString("reference"));
   }
 
   /** The orders as they are now, each once, without those that are gone. */
-  public List<Located> read(List<OrderKey> keys) {
+  public List<LocatedOrder> read(List<OrderKey> keys) {
     return keys.stream().distinct().flatMap(key -> locate(key).stream()).toList();
   }
 
   /** A moving order is on two shards for a moment; only the later copy changes. */
-  private Optional<Located> locate(OrderKey key) {
-    return shards.ofEvents().stream()
+  private Optional<LocatedOrder> locate(OrderKey key) {
+    return shards.eventShards().stream()
         .flatMap(
             shard ->
                 Stream.ofNullable(shard.read(view -> view.indexes().order(key)))
-                    .map(order -> new Located(shard, order)))
+                    .map(order -> new LocatedOrder(shard, order)))
         .max(Comparator.comparingLong(each -> each.order.changedWallMillis()));
   }
 }

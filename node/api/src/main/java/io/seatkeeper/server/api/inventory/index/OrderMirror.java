@@ -49,19 +49,19 @@ final class OrderMirror implements Mirror {
   private final Map<Shard, Cursor> cursors = new HashMap<>();
 
   /** Groups whose archive is damaged. They are tried again at each call, and stop no others. */
-  private final Set<Located> unreadable = new HashSet<>();
+  private final Set<ShardGroup> unreadable = new HashSet<>();
 
-  private record Located(Shard shard, String group) {}
+  private record ShardGroup(Shard shard, String group) {}
 
   /** The hashes of the changed groups are read with the keys, so the rows are at least as new. */
-  private record Seen(Changes<OrderKey> changes, Map<String, Long> hashes) {
-    static Seen of(ShardView.Indexes state, @Nullable Cursor after) {
+  private record ChangeSet(Changes<OrderKey> changes, Map<String, Long> hashes) {
+    static ChangeSet of(ShardView.Indexes state, @Nullable Cursor after) {
       Changes<OrderKey> changes = state.changedOrders(after);
       List<OrderKey> keys = changes.keys();
       Map<String, Long> hashes = new HashMap<>();
       (keys == null ? state.groupsWithOrders().stream() : keys.stream().map(OrderKey::group))
           .forEach(group -> hashes.computeIfAbsent(group, state::hashOfOrders));
-      return new Seen(changes, hashes);
+      return new ChangeSet(changes, hashes);
     }
   }
 
@@ -71,7 +71,7 @@ final class OrderMirror implements Mirror {
     this.shards = shards;
   }
 
-  void add(OrderProjection projection) {
+  void addProjection(OrderProjection projection) {
     projections.add(projection);
   }
 
@@ -87,8 +87,8 @@ final class OrderMirror implements Mirror {
 
   @Override
   public void catchUp(Sql sql) throws SQLException {
-    for (Shard shard : shards.ofEvents()) {
-      Seen seen = shard.read(view -> Seen.of(view.indexes(), cursors.get(shard)));
+    for (Shard shard : shards.eventShards()) {
+      ChangeSet seen = shard.read(view -> ChangeSet.of(view.indexes(), cursors.get(shard)));
       List<OrderKey> keys = seen.changes.keys();
       if (keys == null) {
         reconcile(sql, shard, seen.hashes);
@@ -100,20 +100,20 @@ final class OrderMirror implements Mirror {
             update(sql, shard, Objects.requireNonNull(groups.get(group.getKey())));
             storeHash(sql, shard, group.getKey(), group.getValue());
           } catch (ArchiveDamagedException _) {
-            unreadable.add(new Located(shard, group.getKey()));
+            unreadable.add(new ShardGroup(shard, group.getKey()));
           }
         }
       }
       cursors.put(shard, seen.changes.next());
     }
-    for (Located group : List.copyOf(unreadable)) {
-      rewrite(sql, group.shard, group.group);
+    for (ShardGroup group : List.copyOf(unreadable)) {
+      rewriteGroup(sql, group.shard, group.group);
     }
   }
 
   /** See {@link OrderIndex#queryComplete}. */
   void requireComplete(long fromMillis, long untilMillis) {
-    for (Located each : unreadable) {
+    for (ShardGroup each : unreadable) {
       String name = ArchiveCommand.nameOfGroup(each.group);
       if (each.shard.read(view -> view.indexes().archive(name)) instanceof ArchivedGroup archive
           && archive.firstOrderWallMillis() <= untilMillis
@@ -152,11 +152,11 @@ final class OrderMirror implements Mirror {
         shard.name());
     stale.addAll(hashes.keySet());
     for (String name : stale) {
-      rewrite(sql, shard, name);
+      rewriteGroup(sql, shard, name);
     }
   }
 
-  private void rewrite(Sql sql, Shard shard, String name) throws SQLException {
+  private void rewriteGroup(Sql sql, Shard shard, String name) throws SQLException {
     try {
       Group group =
           shard.read(
@@ -165,9 +165,9 @@ final class OrderMirror implements Mirror {
       sql.update("DELETE FROM orders WHERE shard = ? AND placement_group = ?", shard.name(), name);
       insert(sql, shard, group.orders);
       storeHash(sql, shard, name, group.hash);
-      unreadable.remove(new Located(shard, name));
+      unreadable.remove(new ShardGroup(shard, name));
     } catch (ArchiveDamagedException _) {
-      unreadable.add(new Located(shard, name));
+      unreadable.add(new ShardGroup(shard, name));
     }
   }
 

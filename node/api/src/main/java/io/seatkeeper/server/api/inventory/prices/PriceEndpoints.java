@@ -78,7 +78,7 @@ public final class PriceEndpoints {
     return List.of(
         Route.get("/v1/currencies", NODE, OPEN)
             .returning(200, CurrencyList.class)
-            .handleOnLoop(exchange -> exchange.answer(currencies)),
+            .handleOnLoop(exchange -> exchange.respond(currencies)),
         Route.read(PATH, EVENT, TOLERANT)
             .allowing(READER, BOX_OFFICE)
             .returning(200, PriceList.class)
@@ -102,46 +102,49 @@ public final class PriceEndpoints {
         credential != null
             && credential.secret()
             && credential.workspace().equals(metadata.workspace());
-    TierAvailability prices = find(metadata).tiers();
-    EventPromoCodes kept = codes.of(metadata);
-    return answer(shop ? PriceList.ofAll(prices, kept, null) : PriceList.of(prices, kept));
+    TierAvailability prices = readState(metadata).tiers();
+    EventPromoCodes kept = codes.get(metadata);
+    return toResponse(
+        shop ? PriceList.forOrganiser(prices, kept, null) : PriceList.of(prices, kept));
   }
 
   /** Returns the prices with a promo code applied, unless it is used up. */
   private ApiResponse readWithCode(Exchange exchange) {
     String typed = exchange.body(TypedCode.class).code();
     EventMetadata metadata = events.find(exchange);
-    EventPromoCodes.Found code = validator.find(exchange, metadata, typed);
-    Seen seen = find(metadata, code.name());
-    if (code.mostOrders() > 0 && seen.codeUses() >= code.mostOrders()) {
-      throw Problem.of(Rejection.CODE_USED_UP, code.name()).at("/code").thrown();
+    EventPromoCodes.CodeMatch code = validator.requireValid(exchange, metadata, typed);
+    PriceState seen = readState(metadata, code.name());
+    if (code.maxOrders() > 0 && seen.codeUses() >= code.maxOrders()) {
+      throw Problem.of(Rejection.CODE_USED_UP, code.name()).withPointer("/code").toException();
     }
-    return answer(PriceList.with(seen.tiers(), codes.of(metadata), code));
+    return toResponse(PriceList.withCode(seen.tiers(), codes.get(metadata), code));
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
     NewPriceList body = exchange.body(NewPriceList.class);
     EventMetadata metadata = events.find(exchange);
-    Prices prices = body.checked(PromoCodeStore.pricesOf(metadata));
+    Prices prices = body.toPrices(PromoCodeStore.pricesOf(metadata));
     PaymentProvider provider = providers.of(metadata.mode());
     if (provider != null) {
-      check(prices, provider);
+      requireChargeable(prices, provider);
       codes
-          .of(metadata)
-          .living(time.instant())
-          .forEach((code, terms) -> check(prices, provider, code, terms));
+          .get(metadata)
+          .activeTerms(time.instant())
+          .forEach((code, terms) -> requireChargeable(prices, provider, code, terms));
     }
-    List<String> before = codes.of(metadata).hidden();
-    List<String> hidden = hidden(body, before);
+    List<String> before = codes.get(metadata).hidden();
+    List<String> hidden = hiddenTypes(body, before);
     Reply reply =
         Set.copyOf(before).equals(Set.copyOf(hidden))
-            ? dispatcher.whileMoving(() -> set(metadata, prices))
+            ? dispatcher.retryWhileMoving(() -> set(metadata, prices))
             : set(metadata, prices, before, hidden);
-    Seen seen = find(events.find(exchange));
-    return CommandDispatcher.stamped(
-        answer(
-            PriceList.ofAll(
-                seen.tiers(), codes.of(metadata), seen.ordered() ? ORDERS_KEEP_PRICES : null)),
+    PriceState seen = readState(events.find(exchange));
+    return CommandDispatcher.withCausalToken(
+        toResponse(
+            PriceList.forOrganiser(
+                seen.tiers(),
+                codes.get(metadata),
+                seen.hasOpenOrders() ? ORDERS_KEEP_PRICES : null)),
         reply);
   }
 
@@ -153,22 +156,22 @@ public final class PriceEndpoints {
       throws InterruptedException {
     Set<String> both = new LinkedHashSet<>(before);
     both.addAll(hidden);
-    hide(metadata, List.copyOf(both));
+    setHiddenTypes(metadata, List.copyOf(both));
     try {
-      dispatcher.whileMoving(() -> set(metadata, inOtherOrder(prices)));
+      dispatcher.retryWhileMoving(() -> set(metadata, rotatePrices(prices)));
     } catch (ProblemException refused) {
-      hide(metadata, before);
+      setHiddenTypes(metadata, before);
       throw refused;
     }
-    hide(metadata, hidden);
-    return dispatcher.whileMoving(() -> set(metadata, prices));
+    setHiddenTypes(metadata, hidden);
+    return dispatcher.retryWhileMoving(() -> set(metadata, prices));
   }
 
   /**
    * Reorders the prices so that the engine sees a change. The live feed then announces them again,
    * even if only the hidden types have changed.
    */
-  private static Prices inOtherOrder(Prices prices) {
+  private static Prices rotatePrices(Prices prices) {
     List<Prices.Price> rotated = new ArrayList<>(prices.prices());
     Collections.rotate(rotated, 1);
     return new Prices(
@@ -185,19 +188,21 @@ public final class PriceEndpoints {
   }
 
   /** Returns the ticket types that need a code. An omitted flag leaves a type unchanged. */
-  private static List<String> hidden(NewPriceList body, List<String> before) {
+  private static List<String> hiddenTypes(NewPriceList body, List<String> before) {
     return body.ticketTypes().stream()
         .filter(type -> type.needsCode() == null ? before.contains(type.key()) : type.needsCode())
         .map(TypeOfTicket::key)
         .toList();
   }
 
-  private void hide(EventMetadata metadata, List<String> types) throws InterruptedException {
-    codes.change(metadata.workspace(), metadata.key(), kept -> kept.withHidden(types));
+  private void setHiddenTypes(EventMetadata metadata, List<String> types)
+      throws InterruptedException {
+    codes.update(metadata.workspace(), metadata.key(), kept -> kept.withHidden(types));
   }
 
-  private static void check(Prices prices, PaymentProvider provider, String code, CodeTerms terms) {
-    String fault = PromoCodeTermsCheck.fault(provider, prices, terms);
+  private static void requireChargeable(
+      Prices prices, PaymentProvider provider, String code, CodeTerms terms) {
+    String fault = PromoCodeTermsCheck.unchargeableReason(provider, prices, terms);
     if (fault != null) {
       throw Problems.invalidValue(
           "/prices",
@@ -209,7 +214,7 @@ public final class PriceEndpoints {
   }
 
   /** An order of one ticket must be an amount that the provider can charge. */
-  private static void check(Prices prices, PaymentProvider provider) {
+  private static void requireChargeable(Prices prices, PaymentProvider provider) {
     for (Prices.Price price : prices.prices()) {
       long least = price.amount() + prices.feePerTicket() + prices.feePerOrder();
       String fault = price.amount() == 0 ? null : provider.amountFault(prices.currency(), least);
@@ -222,17 +227,17 @@ public final class PriceEndpoints {
   /**
    * A snapshot of an event's prices.
    *
-   * @param ordered whether there are open orders, which keep their prices
+   * @param hasOpenOrders whether there are open orders, which keep their prices
    * @param codeUses the number of orders that use the requested code
    */
-  private record Seen(TierAvailability tiers, boolean ordered, int codeUses) {}
+  private record PriceState(TierAvailability tiers, boolean hasOpenOrders, int codeUses) {}
 
-  private Seen find(EventMetadata metadata) {
-    return find(metadata, "");
+  private PriceState readState(EventMetadata metadata) {
+    return readState(metadata, "");
   }
 
-  private Seen find(EventMetadata metadata, String code) {
-    Seen found =
+  private PriceState readState(EventMetadata metadata, String code) {
+    PriceState found =
         metadata
             .shard()
             .read(
@@ -240,18 +245,18 @@ public final class PriceEndpoints {
                   EventView seen = view.event(metadata.number());
                   return seen == null
                       ? null
-                      : new Seen(
+                      : new PriceState(
                           TierAvailability.of(seen, Math.max(view.wallMillis(), time.millis())),
-                          view.money(metadata.number()).open() > 0,
-                          code.isEmpty() ? 0 : seen.usesOf(code));
+                          view.revenue(metadata.number()).open() > 0,
+                          code.isEmpty() ? 0 : seen.codeUses(code));
                 });
     if (found == null) {
-      throw Problems.eventUnknown(metadata.key()).thrown();
+      throw Problems.eventUnknown(metadata.key()).toException();
     }
     return found;
   }
 
-  private static ApiResponse answer(PriceList list) {
+  private static ApiResponse toResponse(PriceList list) {
     return ApiResponse.json(200, list);
   }
 }

@@ -61,7 +61,7 @@ public final class PromoCodeEndpoints {
   private final EventDirectory events;
   private final PromoCodeStore store;
   private final PromoCodeTermsCheck check;
-  private final PromoCodeExport table;
+  private final PromoCodeExport export;
   private final SecureRandom random = new SecureRandom();
 
   public PromoCodeEndpoints(
@@ -69,7 +69,7 @@ public final class PromoCodeEndpoints {
       PromoCodeStore store,
       Providers providers,
       PromoCodeHolderStore codeHolderStore) {
-    this.table = new PromoCodeExport(store, codeHolderStore);
+    this.export = new PromoCodeExport(store, codeHolderStore);
     this.events = events;
     this.store = store;
     this.check = new PromoCodeTermsCheck(providers);
@@ -85,11 +85,11 @@ public final class PromoCodeEndpoints {
             .with(RETURNS_TOKEN)
             .accepting(CodeTerms.class)
             .returning(200, Codes.class)
-            .handle(this::set),
+            .handle(this::setCode),
         Route.delete(CODE, EVENT, SECRET)
             .with(RETURNS_TOKEN)
             .returning(200, Codes.class)
-            .handle(this::end),
+            .handle(this::endCode),
         Route.put(LIST, EVENT, SECRET)
             .with(RETURNS_TOKEN)
             .accepting(NewCodeList.class)
@@ -102,55 +102,55 @@ public final class PromoCodeEndpoints {
         Route.read(LIST + "/codes.csv", EVENT, SECRET)
             .allowing(BOX_OFFICE)
             .returning(200, Content.CSV)
-            .handle(exchange -> table.answer(exchange, event(exchange), new CsvTable())),
+            .handle(exchange -> export.exportList(exchange, findEvent(exchange), new CsvTable())),
         Route.read(LIST + "/codes.xlsx", EVENT, SECRET)
             .allowing(BOX_OFFICE)
             .returning(200, Content.XLSX)
             .handle(
                 exchange ->
-                    table.answer(
-                        exchange, event(exchange), new XlsxTable("Codes", ZoneOffset.UTC))));
+                    export.exportList(
+                        exchange, findEvent(exchange), new XlsxTable("Codes", ZoneOffset.UTC))));
   }
 
-  private EventMetadata event(Exchange exchange) {
+  private EventMetadata findEvent(Exchange exchange) {
     EventMetadata metadata = events.find(exchange);
     return metadata;
   }
 
   private ApiResponse read(Exchange exchange) {
-    return shown(exchange, event(exchange));
+    return codesResponse(exchange, findEvent(exchange));
   }
 
   // ---- codes with a text of the organiser's choice ----
 
-  private ApiResponse set(Exchange exchange) throws InterruptedException {
+  private ApiResponse setCode(Exchange exchange) throws InterruptedException {
     CodeTerms terms = exchange.body(CodeTerms.class);
-    EventMetadata metadata = event(exchange);
+    EventMetadata metadata = findEvent(exchange);
     String text = exchange.param("code").strip();
-    String plain = EventPromoCodes.plain(text);
-    if (plain.length() < SaleRequests.LEAST_CODE || text.length() > SaleRequests.CODE) {
+    String plain = EventPromoCodes.normalise(text);
+    if (plain.length() < SaleRequests.MIN_CODE || text.length() > SaleRequests.MAX_CODE) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
               "A promo code must have "
-                  + SaleRequests.LEAST_CODE
+                  + SaleRequests.MIN_CODE
                   + " to "
-                  + SaleRequests.CODE
+                  + SaleRequests.MAX_CODE
                   + " characters, not counting spaces and hyphens.")
-          .about("code")
-          .thrown();
+          .withField("code")
+          .toException();
     }
-    check.require(metadata, terms, "");
-    KeptList brought = store.ownListOf(metadata, text);
+    check.validate(metadata, terms, "");
+    KeptList brought = store.findImportedList(metadata, text);
     if (brought != null && !brought.ended()) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
               "The list "
                   + brought.name()
                   + " already contains this code. Change it there, or choose another.")
-          .about("code")
-          .thrown();
+          .withField("code")
+          .toException();
     }
-    return changed(
+    return updateAndRespond(
         exchange,
         metadata,
         kept -> {
@@ -164,7 +164,7 @@ public final class PromoCodeEndpoints {
           requireSameNumbers(first, text);
           EventPromoCodes codes = kept.with(new KeptCode(first, plain, terms, false));
           if (codes.codes().size() > MAX_CODES) {
-            throw full(
+            throw limitExceeded(
                 "An event can have at most "
                     + MAX_CODES
                     + " promo codes. For more, create a list.");
@@ -175,27 +175,27 @@ public final class PromoCodeEndpoints {
 
   /** Buyers may leave dashes out, so the members M-1-23 and M-12-3 would have one code. */
   private static void requireSameNumbers(String first, String text) {
-    boolean hasParts = text.length() > EventPromoCodes.plain(text).length();
-    if (hasParts && !numbers(first).equals(numbers(text))) {
+    boolean hasParts = text.length() > EventPromoCodes.normalise(text).length();
+    if (hasParts && !digitGroups(first).equals(digitGroups(text))) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
               "The event already has the promo code "
                   + first
                   + ", which is the same when spaces and hyphens are ignored. To change it, use"
                   + " that spelling. To create another code, add a letter or zeros.")
-          .about("code")
-          .thrown();
+          .withField("code")
+          .toException();
     }
   }
 
-  private static List<String> numbers(String code) {
+  private static List<String> digitGroups(String code) {
     return NUMBER.matcher(NormalizedText.fold(code)).results().map(MatchResult::group).toList();
   }
 
-  private ApiResponse end(Exchange exchange) throws InterruptedException {
-    EventMetadata metadata = event(exchange);
-    String plain = EventPromoCodes.plain(exchange.param("code"));
-    return changed(
+  private ApiResponse endCode(Exchange exchange) throws InterruptedException {
+    EventMetadata metadata = findEvent(exchange);
+    String plain = EventPromoCodes.normalise(exchange.param("code"));
+    return updateAndRespond(
         exchange,
         metadata,
         kept -> {
@@ -209,7 +209,7 @@ public final class PromoCodeEndpoints {
                   "The event has no promo code "
                       + exchange.param("code")
                       + ". To end a code from a list, end the list.")
-              .thrown();
+              .toException();
         });
   }
 
@@ -217,22 +217,23 @@ public final class PromoCodeEndpoints {
 
   private ApiResponse setList(Exchange exchange) throws InterruptedException {
     NewCodeList wanted = exchange.body(NewCodeList.class);
-    EventMetadata metadata = event(exchange);
+    EventMetadata metadata = findEvent(exchange);
     String key = exchange.param("list");
     if (!LIST_KEY.matcher(key).matches()) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
               "A list key must be 1 to 64 letters, digits, hyphens and underscores.")
-          .about("list")
-          .thrown();
+          .withField("list")
+          .toException();
     }
-    check.require(metadata, wanted.terms(), "/terms");
+    check.validate(metadata, wanted.terms(), "/terms");
     String signing = SignedPromoCodes.newKey(random);
-    return changed(exchange, metadata, kept -> kept.with(list(kept, key, wanted, signing)));
+    return updateAndRespond(
+        exchange, metadata, kept -> kept.with(buildList(kept, key, wanted, signing)));
   }
 
   /** Returns a new list, or the existing one with new terms and the same codes. */
-  private static KeptList list(
+  private static KeptList buildList(
       EventPromoCodes kept, String key, NewCodeList wanted, String signing) {
     int next = 0;
     for (KeptList list : kept.lists()) {
@@ -240,7 +241,7 @@ public final class PromoCodeEndpoints {
         if (list.codes() != wanted.codes()) {
           throw Problems.invalidValue(
               "/codes",
-              list.isOwn()
+              list.isImported()
                   ? "The codes of this list are imported. Set codes to 0."
                   : "This list has "
                       + list.codes()
@@ -250,31 +251,31 @@ public final class PromoCodeEndpoints {
         return new KeptList(
             key, wanted.name(), list.first(), list.codes(), list.key(), wanted.terms(), false);
       }
-      next = list.isOwn() ? next : Math.max(next, list.first() + list.codes());
+      next = list.isImported() ? next : Math.max(next, list.first() + list.codes());
     }
-    if (kept.lists().size() >= MAX_LISTS || next + wanted.codes() > SignedPromoCodes.NUMBERS) {
-      throw full(
+    if (kept.lists().size() >= MAX_LISTS || next + wanted.codes() > SignedPromoCodes.MAX_CODES) {
+      throw limitExceeded(
           "An event can have at most "
               + MAX_LISTS
               + " lists, with "
-              + SignedPromoCodes.NUMBERS
+              + SignedPromoCodes.MAX_CODES
               + " codes in total.");
     }
-    int first = wanted.codes() == 0 ? KeptList.OWN : next;
+    int first = wanted.codes() == 0 ? KeptList.IMPORTED : next;
     return new KeptList(key, wanted.name(), first, wanted.codes(), signing, wanted.terms(), false);
   }
 
-  private static RuntimeException full(String detail) {
-    return Problem.of(ProblemCode.VALUE_INVALID, detail).thrown();
+  private static RuntimeException limitExceeded(String detail) {
+    return Problem.of(ProblemCode.VALUE_INVALID, detail).toException();
   }
 
   private ApiResponse endList(Exchange exchange) throws InterruptedException {
-    EventMetadata metadata = event(exchange);
-    return changed(
+    EventMetadata metadata = findEvent(exchange);
+    return updateAndRespond(
         exchange,
         metadata,
         kept -> {
-          KeptList list = PromoCodeExport.list(kept, exchange);
+          KeptList list = PromoCodeExport.requireList(kept, exchange);
           return kept.with(
               new KeptList(
                   list.list(),
@@ -289,21 +290,22 @@ public final class PromoCodeEndpoints {
 
   // ---- responses ----
 
-  private ApiResponse changed(
+  private ApiResponse updateAndRespond(
       Exchange exchange, EventMetadata metadata, UnaryOperator<EventPromoCodes> change)
       throws InterruptedException {
-    Reply reply = store.change(metadata.workspace(), metadata.key(), change);
-    return CommandDispatcher.stamped(shown(exchange, metadata), reply);
+    Reply reply = store.update(metadata.workspace(), metadata.key(), change);
+    return CommandDispatcher.withCausalToken(codesResponse(exchange, metadata), reply);
   }
 
-  private ApiResponse shown(Exchange exchange, EventMetadata metadata) {
-    EventPromoCodes kept = store.of(metadata);
-    PromoCodeExport.Seen seen = PromoCodeExport.find(metadata);
+  private ApiResponse codesResponse(Exchange exchange, EventMetadata metadata) {
+    EventPromoCodes kept = store.get(metadata);
+    PromoCodeExport.UsageState seen = PromoCodeExport.readUsage(metadata);
     Map<String, PromoCodeUsage> ofCodes = new HashMap<>();
     Map<String, List<PromoCodeUsage>> ofLists = new HashMap<>();
     for (PromoCodeUsage use : seen.used()) {
-      KeptList list = kept.listOf(SignedPromoCodes.number(EventPromoCodes.plain(use.code())));
-      list = list == null ? store.ownListOf(metadata, use.code()) : list;
+      KeptList list =
+          kept.listContaining(SignedPromoCodes.parseNumber(EventPromoCodes.normalise(use.code())));
+      list = list == null ? store.findImportedList(metadata, use.code()) : list;
       ofCodes.put(use.code(), use);
       if (list != null) {
         ofLists.computeIfAbsent(list.list(), _ -> new ArrayList<>()).add(use);
@@ -315,29 +317,29 @@ public final class PromoCodeEndpoints {
             kept.codes().stream()
                 .map(
                     code ->
-                        document(
+                        describe(
                             code,
                             ofCodes.getOrDefault(
                                 code.code(), new PromoCodeUsage(code.code(), 0, 0)),
-                            PromoCodeExport.url(exchange, metadata, code.code())))
+                            PromoCodeExport.linkWithCode(exchange, metadata, code.code())))
                 .toList(),
             kept.lists().stream()
-                .map(list -> document(metadata, list, ofLists.getOrDefault(list.list(), List.of())))
+                .map(list -> describe(metadata, list, ofLists.getOrDefault(list.list(), List.of())))
                 .toList(),
             seen.prices().currency(),
-            PriceBodies.digits(seen.prices().currency())));
+            PriceBodies.currencyDecimals(seen.prices().currency())));
   }
 
-  private static Code document(KeptCode code, PromoCodeUsage use, String url) {
+  private static Code describe(KeptCode code, PromoCodeUsage use, String url) {
     return new Code(code.code(), code.terms(), code.ended(), use.orders(), use.saved(), url);
   }
 
-  private CodeList document(EventMetadata metadata, KeptList list, List<PromoCodeUsage> uses) {
+  private CodeList describe(EventMetadata metadata, KeptList list, List<PromoCodeUsage> uses) {
     return new CodeList(
         list.list(),
         list.name(),
-        list.isOwn() ? store.own(metadata, list).codes().size() : list.codes(),
-        list.isOwn(),
+        list.isImported() ? store.importedCodes(metadata, list).codes().size() : list.codes(),
+        list.isImported(),
         list.terms(),
         list.ended(),
         uses.size(),

@@ -38,48 +38,48 @@ public final class PromoCodeExport {
   }
 
   /** An event's prices and promo code usage. */
-  record Seen(Prices prices, List<PromoCodeUsage> used) {}
+  record UsageState(Prices prices, List<PromoCodeUsage> used) {}
 
-  static Seen find(EventMetadata metadata) {
-    Seen found =
+  static UsageState readUsage(EventMetadata metadata) {
+    UsageState found =
         metadata
             .shard()
             .read(
                 view -> {
                   EventView seen = view.event(metadata.number());
-                  return seen == null ? null : new Seen(seen.prices(), seen.codesUsed());
+                  return seen == null ? null : new UsageState(seen.prices(), seen.codesUsed());
                 });
     if (found == null) {
-      throw Problems.eventUnknown(metadata.key()).thrown();
+      throw Problems.eventUnknown(metadata.key()).toException();
     }
     return found;
   }
 
   /** Maps each normalised code to its spelling in orders. */
   public static Map<String, String> usedSpellings(EventMetadata metadata) {
-    return find(metadata).used().stream()
+    return readUsage(metadata).used().stream()
         .collect(
             Collectors.toMap(
-                use -> EventPromoCodes.plain(use.code()),
+                use -> EventPromoCodes.normalise(use.code()),
                 PromoCodeUsage::code,
                 (first, _) -> first));
   }
 
-  public static KeptList list(EventPromoCodes kept, Exchange exchange) {
+  public static KeptList requireList(EventPromoCodes kept, Exchange exchange) {
     String key = exchange.param("list");
-    KeptList list = kept.named(key);
+    KeptList list = kept.findList(key);
     if (list == null) {
       throw Problem.of(
               ProblemCode.CODE_UNKNOWN, "The event has no promo code list named " + key + ".")
-          .thrown();
+          .toException();
     }
     return list;
   }
 
-  ApiResponse answer(Exchange exchange, EventMetadata metadata, TableExport table) {
-    KeptList list = list(store.of(metadata), exchange);
-    Seen seen = find(metadata);
-    int digits = PriceBodies.digits(seen.prices().currency());
+  ApiResponse exportList(Exchange exchange, EventMetadata metadata, TableExport table) {
+    KeptList list = requireList(store.get(metadata), exchange);
+    UsageState seen = readUsage(metadata);
+    int digits = PriceBodies.currencyDecimals(seen.prices().currency());
     Map<String, PromoCodeUsage> uses = new HashMap<>();
     seen.used().forEach(use -> uses.put(use.code(), use));
     Consumer<String> line =
@@ -87,43 +87,43 @@ public final class PromoCodeExport {
           PromoCodeUsage use = uses.getOrDefault(code, new PromoCodeUsage(code, 0, 0));
           table
               .cell(code)
-              .cell(url(exchange, metadata, code))
+              .cell(linkWithCode(exchange, metadata, code))
               .cell(use.orders())
-              .amount(use.saved(), digits)
+              .amountCell(use.saved(), digits)
               .cell(seen.prices().currency());
         };
-    if (list.isOwn()) {
-      writeOwn(metadata, list, table, line);
+    if (list.isImported()) {
+      writeImported(metadata, list, table, line);
     } else {
-      table.head("code", "link", "orders", "saved", "currency");
+      table.headerRow("code", "link", "orders", "saved", "currency");
       SignedPromoCodes codes = new SignedPromoCodes(list.key());
-      for (int number = list.first(); list.has(number); number++) {
+      for (int number = list.first(); list.containsNumber(number); number++) {
         line.accept(codes.code(number));
-        table.end();
+        table.endRow();
       }
     }
-    return table.answer("codes-" + metadata.key() + "-" + list.list());
+    return table.toResponse("codes-" + metadata.key() + "-" + list.list());
   }
 
   /** Uses the import's headers, so that the file can be imported again. */
-  private void writeOwn(
+  private void writeImported(
       EventMetadata metadata, KeptList list, TableExport table, Consumer<String> line) {
-    table.head(
+    table.headerRow(
         "code", "link", "orders", "saved", "currency", "name", "uses", "tickets", "from", "until");
-    ImportedCodes codes = store.own(metadata, list);
-    Map<String, String> names = codeHolderStore.of(metadata.workspace(), list.key());
+    ImportedCodes codes = store.importedCodes(metadata, list);
+    Map<String, String> names = codeHolderStore.namesByCode(metadata.workspace(), list.key());
     for (int place = 0; place < codes.codes().size(); place++) {
-      ImportedCodes.OwnCode code = codes.at(place);
+      ImportedCodes.OwnCode code = codes.codeAt(place);
       line.accept(code.code());
       table.cell(names.getOrDefault(code.code(), ""));
       ImportedCodes.OwnLimit limit = code.limit();
       Stream.of(limit.mostOrders(), limit.mostTickets(), limit.from(), limit.until())
           .forEach(said -> table.cell(Objects.toString(said, "")));
-      table.end();
+      table.endRow();
     }
   }
 
-  static String url(Exchange exchange, EventMetadata metadata, String code) {
+  static String linkWithCode(Exchange exchange, EventMetadata metadata, String code) {
     String inQuery = URLEncoder.encode(code, StandardCharsets.UTF_8).replace("+", "%20");
     return exchange.buyersOrigin() + "/e/" + metadata.key() + "?code=" + inQuery;
   }

@@ -5,7 +5,7 @@ import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.Price;
 import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes.Found;
+import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes.CodeMatch;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeRequests.CodeTerms;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeValidator;
@@ -33,30 +33,30 @@ final class PromoCodeTermsCheck {
    *
    * @param place the JSON pointer of the terms
    */
-  void require(EventMetadata metadata, CodeTerms terms, String place) {
+  void validate(EventMetadata metadata, CodeTerms terms, String place) {
     if (terms.percent() != null && terms.amount() != null) {
-      throw SaleRequestSupport.conflict("percent", "amount");
+      throw SaleRequestSupport.fieldConflict("percent", "amount");
     }
-    if (terms.opened().isEmpty() && !terms.takesOff()) {
+    if (terms.unlockedTypes().isEmpty() && !terms.givesDiscount()) {
       throw Problems.invalidValue(
           place + "/opens",
           "This promo code has no effect. Specify the ticket types that it unlocks, or a"
               + " discount.");
     }
     long from =
-        terms.from() == null ? 0 : SaleScheduleBuilder.millis(terms.from(), place + "/from");
+        terms.from() == null ? 0 : SaleScheduleBuilder.parseMillis(terms.from(), place + "/from");
     long until =
         terms.until() == null
             ? Long.MAX_VALUE
-            : SaleScheduleBuilder.millis(terms.until(), place + "/until");
+            : SaleScheduleBuilder.parseMillis(terms.until(), place + "/until");
     if (until <= from) {
       throw Problems.invalidValue(
           place + "/until", "The code's end time must be after its start time.");
     }
     Prices prices = PromoCodeStore.pricesOf(metadata);
-    requireTypes(prices, terms.opened(), place + "/opens/");
-    requireTypes(prices, terms.cheaper(), place + "/ticketTypes/");
-    if (terms.takesOff()) {
+    requireTypes(prices, terms.unlockedTypes(), place + "/opens/");
+    requireTypes(prices, terms.discountedTypes(), place + "/ticketTypes/");
+    if (terms.givesDiscount()) {
       requirePayable(
           metadata, prices, terms, place + (terms.percent() == null ? "/amount" : "/percent"));
     }
@@ -77,18 +77,18 @@ final class PromoCodeTermsCheck {
     if (prices.isFree()) {
       throw Problems.invalidValue(place, "This event is free, so there is nothing to discount.");
     }
-    String fault = fault(providers.of(metadata.mode()), prices, terms);
+    String fault = unchargeableReason(providers.of(metadata.mode()), prices, terms);
     if (fault != null) {
       throw Problems.invalidValue(place, "With this code a ticket would cost too little. " + fault);
     }
   }
 
   /** Returns the reason why a discounted price cannot be charged; null if all can. */
-  static @Nullable String fault(
+  static @Nullable String unchargeableReason(
       @Nullable PaymentProvider provider, Prices prices, CodeTerms terms) {
-    OrderCode code = PromoCodeValidator.forEngine(new Found("", terms, 0, false));
+    OrderCode code = PromoCodeValidator.toOrderCode(new CodeMatch("", terms, 0, false));
     for (Price price : prices.prices()) {
-      long reduced = code.reduced(price.amount(), price.ticketType());
+      long reduced = code.discountedPrice(price.amount(), price.ticketType());
       long least = reduced + prices.feePerTicket() + prices.feePerOrder();
       String fault =
           provider == null || reduced == 0 || reduced == price.amount()

@@ -163,7 +163,7 @@ public record LaterSale(
   /**
    * The reference under which its standing places, which cannot be blocked, are booked meanwhile.
    */
-  public String withheldAs() {
+  public String withheldReference() {
     boolean fits = WITHHELD.length() + reference.length() <= Limits.ORDER_CHARACTERS;
     return WITHHELD + (fits ? reference : UUID.nameUUIDFromBytes(reference.getBytes(UTF_8)));
   }
@@ -174,7 +174,7 @@ public record LaterSale(
   }
 
   /** The record that is kept after the sale is applied. */
-  public LaterSale applied() {
+  public LaterSale asApplied() {
     return new LaterSale(
         series, group, reference, event, eventKey, change, null, List.of(), history, false, "");
   }

@@ -54,11 +54,11 @@ public final class LaterSales {
           Archiving.NEVER,
           QuotaClass.NORMAL);
 
-  private static final JsonType<Bucket> WRITTEN = Json.type(Bucket.class);
-  private static final JsonType<Bucket> READ = Json.lenient(Bucket.class);
+  private static final JsonType<Bucket> WRITER = Json.type(Bucket.class);
+  private static final JsonType<Bucket> READER = Json.lenientType(Bucket.class);
 
   private final BiFunction<String, String, List<StoredDocument>> documents;
-  private final Map<String, Parsed> parsed = new ConcurrentHashMap<>();
+  private final Map<String, VersionedSales> parsed = new ConcurrentHashMap<>();
 
   @io.avaje.jsonb.Json
   record Bucket(List<LaterSale> sales) {}
@@ -68,7 +68,7 @@ public final class LaterSales {
    *
    * @param revision 0 if there is no such document
    */
-  public record Parsed(long revision, List<LaterSale> sales) {}
+  public record VersionedSales(long revision, List<LaterSale> sales) {}
 
   /**
    * @param documents a workspace's documents whose names have a prefix
@@ -83,35 +83,38 @@ public final class LaterSales {
   }
 
   /** The command that replaces a document's content. */
-  public static PaperCommand store(
+  public static PaperCommand storeCommand(
       String workspace, String document, long revision, List<LaterSale> sales) {
     if (sales.isEmpty()) {
       return new RemovePaper(workspace, document, revision);
     }
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (OutputStream compressed = new GZIPOutputStream(bytes)) {
-      compressed.write(WRITTEN.toJsonBytes(new Bucket(sales)));
+      compressed.write(WRITER.toJsonBytes(new Bucket(sales)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     return new StorePaper(workspace, document, revision, Bytes.copyOf(bytes.toByteArray()));
   }
 
-  public Parsed read(String workspace, String document) {
+  public VersionedSales read(String workspace, String document) {
     List<StoredDocument> found = documents.apply(workspace, document);
-    return found.isEmpty() ? new Parsed(0, List.of()) : parse(found.getFirst());
+    return found.isEmpty() ? new VersionedSales(0, List.of()) : parse(found.getFirst());
   }
 
   /** A workspace's pending sales, in no particular order. */
-  public Stream<LaterSale> pending(String workspace) {
+  public Stream<LaterSale> listPending(String workspace) {
     return documents.apply(workspace, KIND.prefix()).stream()
         .flatMap(document -> parse(document).sales.stream())
         .filter(LaterSale::pending);
   }
 
   /** The pending sale with a reference; null for none. */
-  public @Nullable LaterSale pending(String workspace, String group, String reference) {
-    return of(workspace, group, reference).filter(LaterSale::pending).findFirst().orElse(null);
+  public @Nullable LaterSale findPending(String workspace, String group, String reference) {
+    return findByReference(workspace, group, reference)
+        .filter(LaterSale::pending)
+        .findFirst()
+        .orElse(null);
   }
 
   /**
@@ -119,7 +122,7 @@ public final class LaterSales {
    * happens to such an order automatically.
    */
   public boolean isOnHold(OrderView order) {
-    LaterSale sale = pending(order.workspace(), order.group(), order.reference());
+    LaterSale sale = findPending(order.workspace(), order.group(), order.reference());
     LaterOrder later = sale == null ? null : sale.order();
     return later != null && later.replacesMillis() == order.changedWallMillis();
   }
@@ -138,7 +141,7 @@ public final class LaterSales {
       return records;
     }
     List<AuditRecord> applied =
-        of(order.workspace(), order.group(), order.reference())
+        findByReference(order.workspace(), order.group(), order.reference())
             .filter(sale -> restores.contains(LaterSale.BY_RESTORE + sale.series()))
             .flatMap(sale -> sale.history().stream())
             .map(step -> step.toRecord(order.reference()))
@@ -164,20 +167,21 @@ public final class LaterSales {
         && first.state().isBooked() == second.state().isBooked();
   }
 
-  private Stream<LaterSale> of(String workspace, String group, String reference) {
+  private Stream<LaterSale> findByReference(String workspace, String group, String reference) {
     return read(workspace, documentOf(reference)).sales.stream()
         .filter(sale -> sale.reference().equals(reference) && sale.group().equals(group));
   }
 
-  private Parsed parse(StoredDocument document) {
+  private VersionedSales parse(StoredDocument document) {
     String name = document.workspace() + "/" + document.name();
-    Parsed known = parsed.get(name);
+    VersionedSales known = parsed.get(name);
     if (known != null && known.revision == document.revision()) {
       return known;
     }
     try (InputStream in =
         new GZIPInputStream(new ByteArrayInputStream(document.bytes().toArray()))) {
-      Parsed read = new Parsed(document.revision(), READ.fromJson(in.readAllBytes()).sales);
+      VersionedSales read =
+          new VersionedSales(document.revision(), READER.fromJson(in.readAllBytes()).sales);
       parsed.put(name, read);
       return read;
     } catch (IOException e) {

@@ -38,15 +38,15 @@ public record RestoreRecord(
           QuotaClass.NORMAL);
 
   /** Whether something that happened at this time belongs to the history that was abandoned. */
-  boolean abandoned(long wallMillis) {
+  boolean isInAbandonedPeriod(long wallMillis) {
     return wallMillis > restorePointMillis && wallMillis <= restoredMillis;
   }
 
-  public RestoreRecord promoted() {
+  public RestoreRecord asPromoted() {
     return new RestoreRecord(series, restorePointMillis, backupEndMillis, restoredMillis, false);
   }
 
-  public StorePaper store(String workspace) {
+  public StorePaper storeCommand(String workspace) {
     byte[] json = Json.type(RestoreRecord.class).toJsonBytes(this);
     return new StorePaper(
         workspace, KIND.prefix() + series, PaperCommand.ANY_REVISION, Bytes.copyOf(json));

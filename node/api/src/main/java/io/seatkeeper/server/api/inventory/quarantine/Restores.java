@@ -14,24 +14,24 @@ import org.jspecify.annotations.Nullable;
  * directory, so once a node has seen its cluster released, nothing here changes any more.
  */
 public final class Restores {
-  private static final JsonType<RestoreRecord> RECORD = Json.lenient(RestoreRecord.class);
+  private static final JsonType<RestoreRecord> RECORD = Json.lenientType(RestoreRecord.class);
 
   private final Shard catalogue;
   private final LaterSales laterSales;
-  private volatile @Nullable List<Stored> settled;
+  private volatile @Nullable List<StoredRestore> settled;
   private volatile boolean quarantined;
 
   /** A record with the workspace that stores it. */
-  public record Stored(String workspace, RestoreRecord restore) {}
+  public record StoredRestore(String workspace, RestoreRecord restore) {}
 
   public Restores(Shard catalogue) {
     this.catalogue = catalogue;
     this.laterSales =
         new LaterSales(
             (workspace, prefix) ->
-                all().isEmpty()
+                list().isEmpty()
                     ? List.of()
-                    : catalogue.read(view -> view.papers(workspace, prefix)));
+                    : catalogue.read(view -> view.documents(workspace, prefix)));
   }
 
   public LaterSales laterSales() {
@@ -39,13 +39,13 @@ public final class Restores {
   }
 
   /** The latest restore; null if there was none. */
-  public @Nullable Stored latest() {
-    List<Stored> all = all();
+  public @Nullable StoredRestore latest() {
+    List<StoredRestore> all = list();
     return all.isEmpty() ? null : all.getLast();
   }
 
   public boolean isQuarantined() {
-    Stored latest = latest();
+    StoredRestore latest = latest();
     return latest != null && latest.restore.quarantined();
   }
 
@@ -61,29 +61,31 @@ public final class Restores {
 
   /** Whether something that happened at this time belongs to a history that a restore abandoned. */
   public boolean isAbandoned(long wallMillis) {
-    return all().stream().anyMatch(each -> each.restore.abandoned(wallMillis));
+    return list().stream().anyMatch(each -> each.restore.isInAbandonedPeriod(wallMillis));
   }
 
   /** The series of the last restore before a time; 0 for none. */
   public int seriesAt(long wallMillis) {
     int series = 0;
-    for (Stored each : all()) {
+    for (StoredRestore each : list()) {
       series = each.restore.restoredMillis() < wallMillis ? each.restore.series() : series;
     }
     return series;
   }
 
-  private List<Stored> all() {
-    List<Stored> known = settled;
+  private List<StoredRestore> list() {
+    List<StoredRestore> known = settled;
     return known == null ? catalogue.read(this::read) : known;
   }
 
-  private List<Stored> read(ShardView view) {
-    List<Stored> all =
+  private List<StoredRestore> read(ShardView view) {
+    List<StoredRestore> all =
         view.workspaces().stream()
-            .flatMap(each -> view.papers(each.workspace(), RestoreRecord.KIND.prefix()).stream())
+            .flatMap(each -> view.documents(each.workspace(), RestoreRecord.KIND.prefix()).stream())
             .sorted(Comparator.comparingLong(StoredDocument::revision))
-            .map(each -> new Stored(each.workspace(), RECORD.fromJson(each.bytes().toArray())))
+            .map(
+                each ->
+                    new StoredRestore(each.workspace(), RECORD.fromJson(each.bytes().toArray())))
             .toList();
     quarantined = !all.isEmpty() && all.getLast().restore.quarantined();
     if (!quarantined && !view.workspaces().isEmpty()) {

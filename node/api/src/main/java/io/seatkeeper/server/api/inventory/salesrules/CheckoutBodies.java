@@ -54,7 +54,7 @@ public final class CheckoutBodies {
               "Whether receipts have numbers such as E12/0001. It cannot change once an order is"
                   + " paid.")
           @Nullable Boolean shortReceiptNumbers,
-      @ApiDoc("The questions asked once for each order.") @FieldLimits(most = 20)
+      @ApiDoc("The questions asked once for each order.") @FieldLimits(max = 20)
           @Nullable List<CheckoutQuestion> questions) {
     public static final CheckoutSettings NONE =
         new CheckoutSettings(null, null, null, null, null, null, null);
@@ -80,14 +80,14 @@ public final class CheckoutBodies {
   @ApiDoc
   public record CheckoutQuestion(
       @ApiDoc("Identifies the answers: up to 32 letters, digits, _ and -.")
-          @FieldLimits(least = 1, most = 32)
+          @FieldLimits(min = 1, max = 32)
           String key,
-      @ApiDoc("The question as buyers read it.") @FieldLimits(least = 1, most = 200) String label,
+      @ApiDoc("The question as buyers read it.") @FieldLimits(min = 1, max = 200) String label,
       @ApiDoc("How it is answered. A ticked checkbox has the answer `yes`.")
-          @FieldLimits(words = {"text", "choice", "checkbox"})
+          @FieldLimits(allowed = {"text", "choice", "checkbox"})
           String type,
-      @ApiDoc(value = "The possible answers of a choice.", each = "An answer.")
-          @FieldLimits(most = 50, each = 100)
+      @ApiDoc(value = "The possible answers of a choice.", itemDescription = "An answer.")
+          @FieldLimits(max = 50, maxItemLength = 100)
           @Nullable List<String> options,
       @ApiDoc("Whether a buyer must answer before paying.") @Nullable Boolean required) {}
 }

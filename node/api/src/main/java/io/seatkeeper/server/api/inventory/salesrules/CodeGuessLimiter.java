@@ -19,11 +19,11 @@ import java.nio.charset.StandardCharsets;
  */
 public final class CodeGuessLimiter {
   /** Invalid codes per IP address and minute. A whole school may share an address. */
-  static final int MAX_WRONG = 30;
+  static final int MAX_FAILURES = 30;
 
   private final TimeSource time;
   private final TrustedProxies proxies;
-  private final FailedAttemptLimiter limiter = new FailedAttemptLimiter(MAX_WRONG);
+  private final FailedAttemptLimiter limiter = new FailedAttemptLimiter(MAX_FAILURES);
 
   public CodeGuessLimiter(TrustedProxies proxies, TimeSource time) {
     this.proxies = proxies;
@@ -36,18 +36,18 @@ public final class CodeGuessLimiter {
    * @param place the JSON pointer of the code
    * @throws io.seatkeeper.server.problem.ProblemException while the address is blocked
    */
-  void permit(Exchange exchange, EventMetadata metadata, String place) {
+  void checkAllowed(Exchange exchange, EventMetadata metadata, String place) {
     int waitSeconds =
-        isShop(exchange, metadata) ? 0 : limiter.waitSeconds(caller(exchange), time.nanos());
+        isShop(exchange, metadata) ? 0 : limiter.waitSeconds(clientKey(exchange), time.nanos());
     if (waitSeconds > 0) {
       throw Problem.of(
               ProblemCode.TOO_MANY_REQUESTS,
               "Too many invalid codes from your IP address. Try again in "
                   + waitSeconds
                   + " seconds.")
-          .at(place)
+          .withPointer(place)
           .retryAfter(waitSeconds)
-          .thrown();
+          .toException();
     }
   }
 
@@ -55,11 +55,11 @@ public final class CodeGuessLimiter {
    * Counts the same invalid code only once a minute: a page with a code in its URL resends it
    * whenever the map changes.
    */
-  void wrong(Exchange exchange, EventMetadata metadata, String typed) {
+  void recordFailure(Exchange exchange, EventMetadata metadata, String typed) {
     if (!isShop(exchange, metadata)) {
-      String tried = metadata.key() + ' ' + EventPromoCodes.plain(typed);
+      String tried = metadata.key() + ' ' + EventPromoCodes.normalise(typed);
       byte[] hash = WorkspaceKeys.sha256().digest(tried.getBytes(StandardCharsets.UTF_8));
-      limiter.wrongOnce(caller(exchange), ByteBuffer.wrap(hash).getLong(), time.nanos());
+      limiter.recordFailureOnce(clientKey(exchange), ByteBuffer.wrap(hash).getLong(), time.nanos());
     }
   }
 
@@ -71,8 +71,8 @@ public final class CodeGuessLimiter {
         && credential.workspace().equals(metadata.workspace());
   }
 
-  private String caller(Exchange exchange) {
-    ClientConnection connection = proxies.connection(exchange.request());
+  private String clientKey(Exchange exchange) {
+    ClientConnection connection = proxies.clientConnection(exchange.request());
     return connection == null ? "nobody" : Long.toHexString(connection.network());
   }
 }

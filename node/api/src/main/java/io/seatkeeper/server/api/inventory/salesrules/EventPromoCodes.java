@@ -41,19 +41,19 @@ public record EventPromoCodes(List<String> hidden, List<KeptCode> codes, List<Ke
   public record KeptList(
       String list, String name, int first, int codes, String key, CodeTerms terms, boolean ended) {
     /** The first number of an imported list. No generated code has it. */
-    public static final int OWN = SignedPromoCodes.NUMBERS;
+    public static final int IMPORTED = SignedPromoCodes.MAX_CODES;
 
     /** Whether the codes are stored as {@link ImportedCodes}. */
-    public boolean isOwn() {
-      return first == OWN;
+    public boolean isImported() {
+      return first == IMPORTED;
     }
 
     /** Returns the maximum number of orders per code. */
-    public int mostOrders() {
+    public int maxOrders() {
       return terms.mostOrders() == null ? 1 : terms.mostOrders();
     }
 
-    public boolean has(int number) {
+    public boolean containsNumber(int number) {
       return number >= first && number - first < codes;
     }
   }
@@ -62,33 +62,33 @@ public record EventPromoCodes(List<String> hidden, List<KeptCode> codes, List<Ke
    * A matched promo code.
    *
    * @param name the spelling that orders refer to
-   * @param mostOrders 0 if unlimited
+   * @param maxOrders 0 if unlimited
    */
-  public record Found(String name, CodeTerms terms, int mostOrders, boolean ended) {}
+  public record CodeMatch(String name, CodeTerms terms, int maxOrders, boolean ended) {}
 
   /** Folds a code and removes spaces and hyphens, which buyers enter inconsistently. */
-  public static String plain(String typed) {
+  public static String normalise(String typed) {
     return NormalizedText.fold(typed).replace("-", "").replace(" ", "");
   }
 
-  @Nullable Found find(String typed) {
-    String plain = plain(typed);
+  @Nullable CodeMatch find(String typed) {
+    String plain = normalise(typed);
     for (KeptCode code : codes) {
       if (code.plain().equals(plain)) {
         Integer most = code.terms().mostOrders();
-        return new Found(code.code(), code.terms(), most == null ? 0 : most, code.ended());
+        return new CodeMatch(code.code(), code.terms(), most == null ? 0 : most, code.ended());
       }
     }
-    KeptList list = listOf(SignedPromoCodes.number(plain));
+    KeptList list = listContaining(SignedPromoCodes.parseNumber(plain));
     if (list == null) {
       return null;
     }
     SignedPromoCodes signed = new SignedPromoCodes(list.key());
-    return signed.isCode(plain)
-        ? new Found(
-            signed.code(SignedPromoCodes.number(plain)),
+    return signed.isValid(plain)
+        ? new CodeMatch(
+            signed.code(SignedPromoCodes.parseNumber(plain)),
             list.terms(),
-            list.mostOrders(),
+            list.maxOrders(),
             list.ended())
         : null;
   }
@@ -99,25 +99,25 @@ public record EventPromoCodes(List<String> hidden, List<KeptCode> codes, List<Ke
   }
 
   /** Returns the terms of the codes and lists that have not ended, by name. */
-  public Map<String, CodeTerms> living(Instant now) {
+  public Map<String, CodeTerms> activeTerms(Instant now) {
     Map<String, CodeTerms> living = new LinkedHashMap<>();
     codes.stream()
-        .filter(code -> !code.ended() && !code.terms().isOver(now))
+        .filter(code -> !code.ended() && !code.terms().isExpired(now))
         .forEach(code -> living.put(code.code(), code.terms()));
     lists.stream()
-        .filter(list -> !list.ended() && !list.terms().isOver(now))
+        .filter(list -> !list.ended() && !list.terms().isExpired(now))
         .forEach(list -> living.put(list.name(), list.terms()));
     return living;
   }
 
   /** The list with a key; null for none. */
-  public @Nullable KeptList named(String key) {
+  public @Nullable KeptList findList(String key) {
     return lists.stream().filter(list -> list.list().equals(key)).findFirst().orElse(null);
   }
 
   /** Returns the list that contains a code number; null for none. */
-  public @Nullable KeptList listOf(int number) {
-    return lists.stream().filter(list -> list.has(number)).findFirst().orElse(null);
+  public @Nullable KeptList listContaining(int number) {
+    return lists.stream().filter(list -> list.containsNumber(number)).findFirst().orElse(null);
   }
 
   /**
@@ -129,7 +129,9 @@ public record EventPromoCodes(List<String> hidden, List<KeptCode> codes, List<Ke
   public EventPromoCodes forCopy(boolean sameSale, UnaryOperator<@Nullable String> moved) {
     List<KeptCode> moving =
         codes.stream()
-            .map(code -> new KeptCode(code.code, code.plain, code.terms.movedBy(moved), code.ended))
+            .map(
+                code ->
+                    new KeptCode(code.code, code.plain, code.terms.shiftTimes(moved), code.ended))
             .toList();
     return new EventPromoCodes(hidden, sameSale ? moving : List.of(), List.of());
   }
@@ -141,16 +143,16 @@ public record EventPromoCodes(List<String> hidden, List<KeptCode> codes, List<Ke
   /** Adds a code, or replaces the one with the same normalised form. */
   public EventPromoCodes with(KeptCode code) {
     return new EventPromoCodes(
-        hidden, put(codes, code, other -> other.plain().equals(code.plain())), lists);
+        hidden, upsert(codes, code, other -> other.plain().equals(code.plain())), lists);
   }
 
   /** Adds a list, or replaces the one with the same key. */
   public EventPromoCodes with(KeptList list) {
     return new EventPromoCodes(
-        hidden, codes, put(lists, list, other -> other.list().equals(list.list())));
+        hidden, codes, upsert(lists, list, other -> other.list().equals(list.list())));
   }
 
-  private static <T> List<T> put(List<T> before, T one, Predicate<T> isReplaced) {
+  private static <T> List<T> upsert(List<T> before, T one, Predicate<T> isReplaced) {
     List<T> all = new ArrayList<>(before);
     all.replaceAll(other -> isReplaced.test(other) ? one : other);
     if (!all.contains(one)) {

@@ -16,28 +16,28 @@ public final class IdempotencyCacheHeadroom {
   private static final double OPEN_TO_ALL = 0.9;
 
   /** Low enough that a storm of rejected holds leaves blocking-work slots for payments. */
-  private static final int MAX_LOOKS = 16;
+  private static final int MAX_LOOKUPS = 16;
 
-  private final ConcurrencyBudget looks = new ConcurrencyBudget(MAX_LOOKS);
+  private final ConcurrencyBudget lookups = new ConcurrencyBudget(MAX_LOOKUPS);
 
   /** A {@link SaleRequest.Stage} that admits only retries once just the reserve is left. */
   public @Nullable Runnable requireHeadroom(SaleRequest request) {
     Shard shard = request.events().getFirst().shard();
     return shard.status().retryMemoryUse() < OPEN_TO_ALL
         ? null
-        : () -> requireRemembered(shard, request.key());
+        : () -> requireCachedOutcome(shard, request.key());
   }
 
-  private void requireRemembered(Shard shard, RequestKey key) {
-    if (!looks.take(1)) {
-      throw Problems.overloaded(1).thrown();
+  private void requireCachedOutcome(Shard shard, RequestKey key) {
+    if (!lookups.tryAcquire(1)) {
+      throw Problems.overloaded(1).toException();
     }
     try {
       if (shard.read(view -> view.outcomeOf(key) == null)) {
-        throw Problem.of(Rejection.REQUEST_LOG_FULL, "").thrown();
+        throw Problem.of(Rejection.REQUEST_LOG_FULL, "").toException();
       }
     } finally {
-      looks.giveBack(1);
+      lookups.release(1);
     }
   }
 }

@@ -34,7 +34,7 @@ public record ImportedCodes(List<String> codes, List<OwnLimit> limits, List<Inte
       @Nullable String until) {
 
     /** Applies these limits to the list's terms. The validity periods are intersected. */
-    public CodeTerms over(CodeTerms list) {
+    public CodeTerms applyTo(CodeTerms list) {
       return new CodeTerms(
           list.opens(),
           list.percent(),
@@ -42,17 +42,17 @@ public record ImportedCodes(List<String> codes, List<OwnLimit> limits, List<Inte
           list.ticketTypes(),
           mostOrders == null ? Objects.requireNonNullElse(list.mostOrders(), 1) : mostOrders,
           mostTickets == null ? list.mostTickets() : mostTickets,
-          times(from, list.from())
+          parseTimes(from, list.from())
               .max(Comparator.naturalOrder())
               .map(Instant::toString)
               .orElse(null),
-          times(until, list.until())
+          parseTimes(until, list.until())
               .min(Comparator.naturalOrder())
               .map(Instant::toString)
               .orElse(null));
     }
 
-    private static Stream<Instant> times(@Nullable String one, @Nullable String other) {
+    private static Stream<Instant> parseTimes(@Nullable String one, @Nullable String other) {
       return Stream.of(one, other).filter(Objects::nonNull).map(Instant::parse);
     }
   }
@@ -74,13 +74,13 @@ public record ImportedCodes(List<String> codes, List<OwnLimit> limits, List<Inte
         limitOf);
   }
 
-  public OwnCode at(int place) {
+  public OwnCode codeAt(int place) {
     return new OwnCode(codes.get(place), limits.get(limitOf.get(place)));
   }
 
   public @Nullable OwnCode find(String typed) {
     int place =
-        Collections.binarySearch(codes, typed, Comparator.comparing(EventPromoCodes::plain));
-    return place < 0 ? null : at(place);
+        Collections.binarySearch(codes, typed, Comparator.comparing(EventPromoCodes::normalise));
+    return place < 0 ? null : codeAt(place);
   }
 }

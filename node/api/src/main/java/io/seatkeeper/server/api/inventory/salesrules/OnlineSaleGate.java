@@ -21,19 +21,19 @@ public final class OnlineSaleGate {
   private static final int MAX_CACHED = 10_000;
 
   private final TimeSource time;
-  private final Map<Integer, Cached> cache = new ConcurrentHashMap<>();
-  private volatile BiFunction<EventMetadata, Instant, Closed> rule = (_, _) -> Closed.NO;
+  private final Map<Integer, CacheEntry> cache = new ConcurrentHashMap<>();
+  private volatile BiFunction<EventMetadata, Instant, Closure> rule = (_, _) -> Closure.NO;
   private volatile LongSupplier changes = () -> 0;
 
   /** The buyers for whom booking has closed. */
-  public enum Closed {
+  public enum Closure {
     NO,
     /** The built-in page has no payment method left. Shops take payments themselves. */
     ON_THE_PAGE,
     FOR_ALL_BUYERS
   }
 
-  private record Cached(Closed closed, long atMillis, long changes) {}
+  private record CacheEntry(Closure closed, long atMillis, long changes) {}
 
   OnlineSaleGate(TimeSource time) {
     this.time = time;
@@ -44,14 +44,14 @@ public final class OnlineSaleGate {
    *
    * @param changes grows when this node stores something that the rule reads; must not block
    */
-  public void follow(BiFunction<EventMetadata, Instant, Closed> rule, LongSupplier changes) {
+  public void setRule(BiFunction<EventMetadata, Instant, Closure> rule, LongSupplier changes) {
     this.rule = rule;
     this.changes = changes;
   }
 
   /** Whether the built-in page cannot sell the event. Not for event loops. */
   public boolean isClosed(EventMetadata event) {
-    return read(event) != Closed.NO;
+    return evaluateRule(event) != Closure.NO;
   }
 
   /** A {@link SaleRequest.Stage} that rejects buyers once booking has closed. */
@@ -61,48 +61,50 @@ public final class OnlineSaleGate {
       return null;
     }
     for (EventMetadata event : request.events()) {
-      Closed closed = cached(event);
+      Closure closed = cachedClosure(event);
       if (closed == null) {
-        return () -> request.events().forEach(each -> check(exchange, each, read(each)));
+        return () ->
+            request.events().forEach(each -> rejectIfClosed(exchange, each, evaluateRule(each)));
       }
-      check(exchange, event, closed);
+      rejectIfClosed(exchange, event, closed);
     }
     return null;
   }
 
   /** Returns null to the one request that must refresh it; others use the old value meanwhile. */
-  private @Nullable Closed cached(EventMetadata event) {
-    Cached known = cache.get(event.number());
+  private @Nullable Closure cachedClosure(EventMetadata event) {
+    CacheEntry known = cache.get(event.number());
     if (known == null || known.changes != changes.getAsLong()) {
       return null;
     }
     long now = time.millis();
     boolean renews =
         Math.abs(now - known.atMillis) > FRESH_MILLIS
-            && cache.replace(event.number(), known, new Cached(known.closed, now, known.changes));
+            && cache.replace(
+                event.number(), known, new CacheEntry(known.closed, now, known.changes));
     return renews ? null : known.closed;
   }
 
-  private Closed read(EventMetadata event) {
+  private Closure evaluateRule(EventMetadata event) {
     long seen = changes.getAsLong();
     Instant now = time.instant();
-    Closed closed = rule.apply(event, now);
+    Closure closed = rule.apply(event, now);
     if (cache.size() >= MAX_CACHED) {
       cache.clear();
     }
-    cache.put(event.number(), new Cached(closed, now.toEpochMilli(), seen));
+    cache.put(event.number(), new CacheEntry(closed, now.toEpochMilli(), seen));
     return closed;
   }
 
-  private static void check(Exchange exchange, EventMetadata event, Closed closed) {
+  private static void rejectIfClosed(Exchange exchange, EventMetadata event, Closure closed) {
     boolean builtInPage = exchange.credential().name().isEmpty();
-    if (closed == Closed.FOR_ALL_BUYERS || (closed == Closed.ON_THE_PAGE && builtInPage)) {
+    if (closed == Closure.FOR_ALL_BUYERS || (closed == Closure.ON_THE_PAGE && builtInPage)) {
       throw Problem.of(
               ProblemCode.ONLINE_BOOKING_CLOSED,
               "Online booking for event "
                   + event.key()
                   + " has closed. Contact the organiser for tickets.")
-          .thrown();
+          .toException();
     }
   }
 }

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * A presale code as entered. Only its hash is passed on.
  *
  * @param hash SHA-256 of the normalised code, hexadecimal; empty for no code
- * @param earlierHash the hash stored by older builds, which only stripped and upper-cased it
+ * @param legacyHash the hash stored by older builds, which only stripped and upper-cased it
  */
-public record PresaleCode(String hash, String earlierHash) {
+public record PresaleCode(String hash, String legacyHash) {
   public static final PresaleCode NONE = new PresaleCode("", "");
 
   /**
@@ -34,15 +34,15 @@ public record PresaleCode(String hash, String earlierHash) {
     }
     String plain = typed.strip().toUpperCase(Locale.ROOT);
     String seen = NormalizedText.fold(typed);
-    if (plain.length() < SaleRequests.LEAST_CODE
-        || plain.length() > SaleRequests.CODE
+    if (plain.length() < SaleRequests.MIN_CODE
+        || plain.length() > SaleRequests.MAX_CODE
         || seen.isEmpty()) {
       throw Problems.invalidValue(
           place,
           "A presale code must have "
-              + SaleRequests.LEAST_CODE
+              + SaleRequests.MIN_CODE
               + " to "
-              + SaleRequests.CODE
+              + SaleRequests.MAX_CODE
               + " characters, not counting surrounding spaces.");
     }
     return new PresaleCode(sha256(seen), sha256(plain));
@@ -52,17 +52,17 @@ public record PresaleCode(String hash, String earlierHash) {
     return !hash.isEmpty();
   }
 
-  public boolean opens(PresaleWindow window) {
-    return window.codeHash().equals(hash) || window.codeHash().equals(earlierHash);
+  public boolean unlocks(PresaleWindow window) {
+    return window.codeHash().equals(hash) || window.codeHash().equals(legacyHash);
   }
 
   /** Returns a buyer with whichever of the two hashes the events have stored. */
-  Caller buyer(List<EventMetadata> about) {
-    boolean earlier = !hash.equals(earlierHash) && about.stream().anyMatch(this::isEarlierIn);
-    return new Caller.Buyer(earlier ? earlierHash : hash);
+  Caller toCaller(List<EventMetadata> events) {
+    boolean earlier = !hash.equals(legacyHash) && events.stream().anyMatch(this::hasLegacyHashIn);
+    return new Caller.Buyer(earlier ? legacyHash : hash);
   }
 
-  private boolean isEarlierIn(EventMetadata metadata) {
+  private boolean hasLegacyHashIn(EventMetadata metadata) {
     return metadata
         .shard()
         .read(
@@ -70,7 +70,7 @@ public record PresaleCode(String hash, String earlierHash) {
               EventView seen = view.event(metadata.number());
               return seen != null
                   && seen.sale().schedule().presales().stream()
-                      .anyMatch(window -> window.codeHash().equals(earlierHash));
+                      .anyMatch(window -> window.codeHash().equals(legacyHash));
             });
   }
 

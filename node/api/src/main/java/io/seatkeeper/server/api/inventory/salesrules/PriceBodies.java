@@ -41,7 +41,7 @@ public final class PriceBodies {
           // The codes are another shard's, perhaps: they are read without this one's lock.
           return () ->
               Json.type(PriceList.class)
-                  .toJsonBytes(PriceList.of(prices, codes.of(workspace, key)));
+                  .toJsonBytes(PriceList.of(prices, codes.get(workspace, key)));
         });
   }
 
@@ -56,7 +56,7 @@ public final class PriceBodies {
       @ApiDoc("The ticket types. The first is the default.") List<TypeOfTicket> ticketTypes,
       @ApiDoc("The prices. Combinations that are not listed are not offered.")
           List<PriceOfTicket> prices,
-      @ApiDoc(value = "Notes on the change made by this request.", each = "A sentence.")
+      @ApiDoc(value = "Notes on the change made by this request.", itemDescription = "A sentence.")
           @Nullable List<String> notes,
       @ApiDoc("Whether the event has promo codes that a buyer could enter; absent if not.")
           @Nullable Boolean takesCodes,
@@ -69,26 +69,26 @@ public final class PriceBodies {
           @Nullable Long tiersChangeInMillis) {
     /** The prices that everybody may see. */
     public static PriceList of(TierAvailability tiers, EventPromoCodes codes) {
-      Prices shown = PromoCodeStore.without(tiers.prices(), codes.hidden());
-      return of(shown, tiers, types(shown, List.of()), null, codes, null, null);
+      Prices shown = PromoCodeStore.withoutTypes(tiers.prices(), codes.hidden());
+      return of(shown, tiers, describeTypes(shown, List.of()), null, codes, null, null);
     }
 
     /** All prices, for the organiser. */
-    public static PriceList ofAll(
+    public static PriceList forOrganiser(
         TierAvailability tiers, EventPromoCodes codes, @Nullable List<String> notes) {
       Prices prices = tiers.prices();
-      return of(prices, tiers, types(prices, codes.hidden()), notes, codes, null, null);
+      return of(prices, tiers, describeTypes(prices, codes.hidden()), notes, codes, null, null);
     }
 
     /** Returns the prices with a promo code applied. */
-    public static PriceList with(
-        TierAvailability tiers, EventPromoCodes codes, EventPromoCodes.Found code) {
+    public static PriceList withCode(
+        TierAvailability tiers, EventPromoCodes codes, EventPromoCodes.CodeMatch code) {
       Prices prices = tiers.prices();
-      List<String> opened = code.terms().opened();
+      List<String> opened = code.terms().unlockedTypes();
       Prices shown =
-          PromoCodeStore.without(
+          PromoCodeStore.withoutTypes(
               prices, codes.hidden().stream().filter(type -> !opened.contains(type)).toList());
-      OrderCode reducing = PromoCodeValidator.forEngine(code);
+      OrderCode reducing = PromoCodeValidator.toOrderCode(code);
       Prices reduced =
           new Prices(
               shown.currency(),
@@ -101,20 +101,20 @@ public final class PriceBodies {
                           new Price(
                               price.category(),
                               price.ticketType(),
-                              reducing.reduced(price.amount(), price.ticketType())))
+                              reducing.discountedPrice(price.amount(), price.ticketType())))
                   .toList());
       return of(
           reduced,
           tiers,
-          types(reduced, List.of()),
+          describeTypes(reduced, List.of()),
           null,
           codes,
           new TakenCode(
               code.name(),
               opened,
-              code.mostOrders() == 0 ? null : Integer.valueOf(code.mostOrders()),
+              code.maxOrders() == 0 ? null : Integer.valueOf(code.maxOrders()),
               code.terms().mostTickets()),
-          amounts(shown));
+          describePrices(shown));
     }
 
     private static PriceList of(
@@ -127,11 +127,11 @@ public final class PriceBodies {
         @Nullable List<PriceOfTicket> fullPrices) {
       return new PriceList(
           prices.currency(),
-          digits(prices.currency()),
+          currencyDecimals(prices.currency()),
           prices.feePerTicket(),
           prices.feePerOrder(),
           types,
-          amounts(prices),
+          describePrices(prices),
           notes,
           codes.isEmpty() ? null : Boolean.TRUE,
           code,
@@ -142,7 +142,7 @@ public final class PriceBodies {
           tiers.changesInMillis());
     }
 
-    private static List<TypeOfTicket> types(Prices prices, List<String> hidden) {
+    private static List<TypeOfTicket> describeTypes(Prices prices, List<String> hidden) {
       return prices.ticketTypes().stream()
           .map(
               type ->
@@ -154,7 +154,7 @@ public final class PriceBodies {
           .toList();
     }
 
-    private static List<PriceOfTicket> amounts(Prices prices) {
+    private static List<PriceOfTicket> describePrices(Prices prices) {
       return prices.prices().stream()
           .map(price -> new PriceOfTicket(price.category(), price.ticketType(), price.amount()))
           .toList();
@@ -175,16 +175,15 @@ public final class PriceBodies {
   @io.avaje.jsonb.Json
   @ApiDoc
   public record NewPriceList(
-      @ApiDoc("ISO 4217; empty for a free event.") @FieldLimits(most = 3) String currency,
-      @ApiDoc("Booking fee for each ticket, in minor units.") @FieldLimits(most = Limits.AMOUNT)
+      @ApiDoc("ISO 4217; empty for a free event.") @FieldLimits(max = 3) String currency,
+      @ApiDoc("Booking fee for each ticket, in minor units.") @FieldLimits(max = Limits.AMOUNT)
           long feePerTicket,
-      @ApiDoc("Booking fee for each order, in minor units.") @FieldLimits(most = Limits.AMOUNT)
+      @ApiDoc("Booking fee for each order, in minor units.") @FieldLimits(max = Limits.AMOUNT)
           long feePerOrder,
-      @ApiDoc("The ticket types. The first is the default.")
-          @FieldLimits(most = Limits.TICKET_TYPES)
+      @ApiDoc("The ticket types. The first is the default.") @FieldLimits(max = Limits.TICKET_TYPES)
           List<TypeOfTicket> ticketTypes,
       @ApiDoc("The prices. Combinations that are not listed are not offered.")
-          @FieldLimits(most = Limits.PRICES)
+          @FieldLimits(max = Limits.PRICES)
           List<PriceOfTicket> prices) {
     /**
      * Validates and converts to the engine's form.
@@ -192,8 +191,8 @@ public final class PriceBodies {
      * @param current has the tiers of the types for which none is given
      * @throws io.seatkeeper.server.problem.ProblemException if the currency is unsupported
      */
-    public Prices checked(Prices current) {
-      if (!currency.isEmpty() && digits(currency) < 0) {
+    public Prices toPrices(Prices current) {
+      if (!currency.isEmpty() && currencyDecimals(currency) < 0) {
         throw Problems.invalidValue(
             "/currency",
             "Unsupported currency "
@@ -212,7 +211,7 @@ public final class PriceBodies {
                 type.name(),
                 tier == null
                     ? Prices.Tier.NONE
-                    : tier.checked("/ticketTypes/" + types.size() + "/tier", types)));
+                    : tier.toTier("/ticketTypes/" + types.size() + "/tier", types)));
       }
       return new Prices(
           currency,
@@ -229,9 +228,8 @@ public final class PriceBodies {
   @io.avaje.jsonb.Json
   @ApiDoc
   public record TypeOfTicket(
-      @ApiDoc("The key used in requests.") @FieldLimits(least = 1, most = 64) String key,
-      @ApiDoc("The display name.")
-          @FieldLimits(least = 1, most = Limits.TICKET_TYPE_NAME_CHARACTERS)
+      @ApiDoc("The key used in requests.") @FieldLimits(min = 1, max = 64) String key,
+      @ApiDoc("The display name.") @FieldLimits(min = 1, max = Limits.TICKET_TYPE_NAME_CHARACTERS)
           String name,
       @ApiDoc("Whether it is hidden until a promo code unlocks it; unchanged if omitted.")
           @Nullable Boolean needsCode,
@@ -241,9 +239,9 @@ public final class PriceBodies {
   @io.avaje.jsonb.Json
   @ApiDoc
   public record PriceOfTicket(
-      @ApiDoc("The category's key.") @FieldLimits(least = 1) String category,
-      @ApiDoc("The ticket type's key.") @FieldLimits(least = 1, most = 64) String ticketType,
-      @ApiDoc("In minor units of the currency.") @FieldLimits(most = Limits.AMOUNT) long amount) {}
+      @ApiDoc("The category's key.") @FieldLimits(min = 1) String category,
+      @ApiDoc("The ticket type's key.") @FieldLimits(min = 1, max = 64) String ticketType,
+      @ApiDoc("In minor units of the currency.") @FieldLimits(max = Limits.AMOUNT) long amount) {}
 
   /** The currencies that prices may be in. */
   @io.avaje.jsonb.Json
@@ -254,7 +252,7 @@ public final class PriceBodies {
     public static CurrencyList all() {
       return new CurrencyList(
           Currency.getAvailableCurrencies().stream()
-              .map(each -> new CurrencyDigits(each.getCurrencyCode(), digits(each)))
+              .map(each -> new CurrencyDigits(each.getCurrencyCode(), currencyDecimals(each)))
               .filter(each -> each.currencyDigits() >= 0)
               .sorted(Comparator.comparing(CurrencyDigits::currency))
               .toList());
@@ -270,18 +268,18 @@ public final class PriceBodies {
           int currencyDigits) {}
 
   /** Returns a currency's decimal places; 0 for a free event, -1 if it is unsupported. */
-  public static int digits(String currency) {
+  public static int currencyDecimals(String currency) {
     if (currency.isEmpty()) {
       return 0;
     }
     try {
-      return digits(Currency.getInstance(currency));
+      return currencyDecimals(Currency.getInstance(currency));
     } catch (IllegalArgumentException e) {
       return -1;
     }
   }
 
-  private static int digits(Currency currency) {
+  private static int currencyDecimals(Currency currency) {
     return currency.getDefaultFractionDigits();
   }
 }

@@ -23,41 +23,41 @@ public final class PromoCodeRequests {
   @ApiDoc("Omitted fields mean no limit and no discount.")
   public record CodeTerms(
       @ApiDoc("The keys of the ticket types that it unlocks. They are hidden without it.")
-          @FieldLimits(most = Limits.TICKET_TYPES, each = 64)
+          @FieldLimits(max = Limits.TICKET_TYPES, maxItemLength = 64)
           @Nullable List<String> opens,
-      @ApiDoc("Per cent off each ticket.") @FieldLimits(least = 1, most = 100)
+      @ApiDoc("Per cent off each ticket.") @FieldLimits(min = 1, max = 100)
           @Nullable Integer percent,
       @ApiDoc("An amount off each ticket, in minor units.")
-          @FieldLimits(least = 1, most = Limits.AMOUNT)
+          @FieldLimits(min = 1, max = Limits.AMOUNT)
           @Nullable Long amount,
       @ApiDoc("The keys of the discounted ticket types; defaults to all.")
-          @FieldLimits(most = Limits.TICKET_TYPES, each = 64)
+          @FieldLimits(max = Limits.TICKET_TYPES, maxItemLength = 64)
           @Nullable List<String> ticketTypes,
       @ApiDoc("The maximum number of orders that may use it.")
-          @FieldLimits(least = 1, most = Limits.ORDERS)
+          @FieldLimits(min = 1, max = Limits.ORDERS)
           @Nullable Integer mostOrders,
       @ApiDoc("The maximum number of tickets per order that it applies to.")
-          @FieldLimits(least = 1, most = Limits.OBJECTS_PER_TOKEN)
+          @FieldLimits(min = 1, max = Limits.OBJECTS_PER_TOKEN)
           @Nullable Integer mostTickets,
-      @ApiDoc("When it becomes valid, in ISO 8601 with an offset.") @FieldLimits(most = 40)
+      @ApiDoc("When it becomes valid, in ISO 8601 with an offset.") @FieldLimits(max = 40)
           @Nullable String from,
-      @ApiDoc("When it expires.") @FieldLimits(most = 40) @Nullable String until) {
+      @ApiDoc("When it expires.") @FieldLimits(max = 40) @Nullable String until) {
     /** The fallback for an unreadable code. */
     static final CodeTerms NONE = new CodeTerms(null, null, null, null, null, null, null, null);
 
-    public List<String> opened() {
+    public List<String> unlockedTypes() {
       return opens == null ? List.of() : opens;
     }
 
-    public List<String> cheaper() {
+    public List<String> discountedTypes() {
       return ticketTypes == null ? List.of() : ticketTypes;
     }
 
-    boolean isOver(Instant now) {
+    boolean isExpired(Instant now) {
       return until != null && !now.isBefore(Instant.parse(until));
     }
 
-    CodeTerms movedBy(UnaryOperator<@Nullable String> moved) {
+    CodeTerms shiftTimes(UnaryOperator<@Nullable String> moved) {
       return new CodeTerms(
           opens,
           percent,
@@ -69,7 +69,7 @@ public final class PromoCodeRequests {
           moved.apply(until));
     }
 
-    public boolean takesOff() {
+    public boolean givesDiscount() {
       return percent != null || amount != null;
     }
   }
@@ -78,12 +78,12 @@ public final class PromoCodeRequests {
   @Json
   @ApiDoc
   public record NewCodeList(
-      @ApiDoc("The list's name; not shown to buyers.") @FieldLimits(least = 1, most = LIST_NAME)
+      @ApiDoc("The list's name; not shown to buyers.") @FieldLimits(min = 1, max = LIST_NAME)
           String name,
       @ApiDoc(
               "The number of codes to generate; cannot be changed later. Use 0 for a list of"
                   + " imported codes.")
-          @FieldLimits(least = 0, most = MAX_IN_LIST)
+          @FieldLimits(min = 0, max = MAX_IN_LIST)
           int codes,
       @ApiDoc("The terms of each code.") CodeTerms terms) {}
 
@@ -91,7 +91,7 @@ public final class PromoCodeRequests {
   @Json
   @ApiDoc
   public record TypedCode(
-      @ApiDoc(TYPED_CODE) @FieldLimits(least = 1, most = SaleRequests.CODE) String code) {}
+      @ApiDoc(TYPED_CODE) @FieldLimits(min = 1, max = SaleRequests.MAX_CODE) String code) {}
 
   /** A code of an event. */
   @Json

@@ -8,7 +8,7 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
-import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes.Found;
+import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes.CodeMatch;
 import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes.KeptList;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeRequests.CodeTerms;
 import io.seatkeeper.server.lifecycle.DocumentKind;
@@ -40,65 +40,67 @@ public final class PromoCodeStore {
           Archiving.WITH_EVENT,
           QuotaClass.NORMAL);
 
-  private final DocumentStore<EventPromoCodes> folder;
+  private final DocumentStore<EventPromoCodes> documents;
 
   /** Parts of the same document, which are deleted and restored with it. */
-  private final DocumentStore<ImportedCodes> parts;
+  private final DocumentStore<ImportedCodes> importedLists;
 
   public PromoCodeStore(DocumentStores stores) {
-    this.folder = stores.of(KIND);
-    this.parts = stores.of(KIND.withType(ImportedCodes.class, ImportedCodes.NONE));
+    this.documents = stores.of(KIND);
+    this.importedLists = stores.of(KIND.withType(ImportedCodes.class, ImportedCodes.NONE));
   }
 
-  public EventPromoCodes of(EventMetadata event) {
-    return of(event.workspace(), event.key());
+  public EventPromoCodes get(EventMetadata event) {
+    return get(event.workspace(), event.key());
   }
 
-  EventPromoCodes of(String workspace, String event) {
-    return folder.of(workspace, event).record();
+  EventPromoCodes get(String workspace, String event) {
+    return documents.get(workspace, event).record();
   }
 
-  @Nullable Found find(EventMetadata event, String typed) {
-    Found made = of(event).find(typed);
+  @Nullable CodeMatch find(EventMetadata event, String typed) {
+    CodeMatch made = get(event).find(typed);
     if (made != null) {
       return made;
     }
-    KeptList list = ownListOf(event, typed);
-    ImportedCodes.OwnCode own = list == null ? null : own(event, list).find(typed);
+    KeptList list = findImportedList(event, typed);
+    ImportedCodes.OwnCode own = list == null ? null : importedCodes(event, list).find(typed);
     if (list == null || own == null) {
       return null;
     }
-    CodeTerms terms = own.limit().over(list.terms());
-    return new Found(own.code(), terms, Objects.requireNonNull(terms.mostOrders()), list.ended());
+    CodeTerms terms = own.limit().applyTo(list.terms());
+    return new CodeMatch(
+        own.code(), terms, Objects.requireNonNull(terms.mostOrders()), list.ended());
   }
 
   /** Returns the imported list with a code, preferring an active one; null for none. */
-  public @Nullable KeptList ownListOf(EventMetadata event, String typed) {
-    return of(event).lists().stream()
-        .filter(list -> list.isOwn() && own(event, list).find(typed) != null)
+  public @Nullable KeptList findImportedList(EventMetadata event, String typed) {
+    return get(event).lists().stream()
+        .filter(list -> list.isImported() && importedCodes(event, list).find(typed) != null)
         .min(Comparator.comparing(KeptList::ended))
         .orElse(null);
   }
 
-  public ImportedCodes own(EventMetadata event, KeptList list) {
-    return parts.of(event.workspace(), partOf(event, list)).record();
+  public ImportedCodes importedCodes(EventMetadata event, KeptList list) {
+    return importedLists.get(event.workspace(), listDocumentName(event, list)).record();
   }
 
-  public Reply setOwn(EventMetadata event, KeptList list, ImportedCodes codes)
+  public Reply storeImported(EventMetadata event, KeptList list, ImportedCodes codes)
       throws InterruptedException {
-    return parts.store(event.workspace(), partOf(event, list), PaperCommand.ANY_REVISION, codes);
+    return importedLists.store(
+        event.workspace(), listDocumentName(event, list), PaperCommand.ANY_REVISION, codes);
   }
 
-  private static String partOf(EventMetadata event, KeptList list) {
+  private static String listDocumentName(EventMetadata event, KeptList list) {
     return event.key() + ArchiveDocuments.PART + list.list();
   }
 
   /** The prices of an event that everybody may see. Not under a shard's lock. */
-  Prices shown(String workspace, String event, Prices prices) {
-    return without(prices, of(workspace, event).hidden());
+  Prices visiblePrices(String workspace, String event, Prices prices) {
+    return withoutTypes(prices, get(workspace, event).hidden());
   }
 
-  public static Prices without(Prices prices, List<String> hidden) {
+  public static Prices withoutTypes(Prices prices, List<String> hidden) {
     return hidden.isEmpty()
         ? prices
         : new Prices(
@@ -129,8 +131,8 @@ public final class PromoCodeStore {
    *
    * @throws ProblemException if the write is rejected
    */
-  public Reply change(String workspace, String event, UnaryOperator<EventPromoCodes> change)
+  public Reply update(String workspace, String event, UnaryOperator<EventPromoCodes> change)
       throws InterruptedException {
-    return folder.change(workspace, event, change).reply();
+    return documents.update(workspace, event, change).reply();
   }
 }

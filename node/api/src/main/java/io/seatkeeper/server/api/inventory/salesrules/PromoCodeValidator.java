@@ -11,7 +11,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.TokenView;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes.Found;
+import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes.CodeMatch;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeRequests.CodeTerms;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.exchange.Exchange;
@@ -42,30 +42,30 @@ public final class PromoCodeValidator {
     this.time = time;
   }
 
-  private record Wanted(int event, String ticketType, int quantity) {}
+  private record RequestedTicket(int event, String ticketType, int quantity) {}
 
   /**
    * Returns the entered promo code.
    *
    * @throws io.seatkeeper.server.problem.ProblemException if it is unknown, or not valid now
    */
-  public Found find(Exchange exchange, EventMetadata event, String typed) {
-    limiter.permit(exchange, event, "/code");
-    Found found = store.find(event, typed);
+  public CodeMatch requireValid(Exchange exchange, EventMetadata event, String typed) {
+    limiter.checkAllowed(exchange, event, "/code");
+    CodeMatch found = store.find(event, typed);
     if (found == null) {
-      if (!isOfPresale(event, typed)) {
-        limiter.wrong(exchange, event, typed);
+      if (!isPresaleCode(event, typed)) {
+        limiter.recordFailure(exchange, event, typed);
       }
-      throw refusal(
+      throw rejection(
           ProblemCode.CODE_UNKNOWN, "There is no such code for this event. Check the spelling");
     }
     CodeTerms terms = found.terms();
     Instant now = time.instant();
-    if (found.ended() || terms.isOver(now)) {
-      throw refusal(ProblemCode.CODE_ENDED, "This code has expired. Order without it");
+    if (found.ended() || terms.isExpired(now)) {
+      throw rejection(ProblemCode.CODE_ENDED, "This code has expired. Order without it");
     }
     if (terms.from() != null && now.isBefore(Instant.parse(terms.from()))) {
-      throw refusal(ProblemCode.CODE_NOT_YET, "This code is not valid until " + terms.from());
+      throw rejection(ProblemCode.CODE_NOT_YET, "This code is not valid until " + terms.from());
     }
     return found;
   }
@@ -75,25 +75,26 @@ public final class PromoCodeValidator {
    *
    * @throws io.seatkeeper.server.problem.ProblemException if it is malformed or rate limited
    */
-  public PresaleCode presaleCode(
-      Exchange exchange, List<EventMetadata> about, @Nullable String typed) {
+  public PresaleCode parsePresaleCode(
+      Exchange exchange, List<EventMetadata> targets, @Nullable String typed) {
     if (typed == null) {
       return PresaleCode.NONE;
     }
-    limiter.permit(exchange, about.getFirst(), PRESALE_CODE);
+    limiter.checkAllowed(exchange, targets.getFirst(), PRESALE_CODE);
     PresaleCode code = PresaleCode.of(typed, PRESALE_CODE);
     // The page tries each code as both presale and promo code, so a match of either is no guess.
-    if (about.stream().noneMatch(event -> isOfPresale(event, code))
-        && about.stream().noneMatch(event -> store.find(event, typed) != null)) {
-      limiter.wrong(exchange, about.getFirst(), typed);
+    if (targets.stream().noneMatch(event -> isPresaleCode(event, code))
+        && targets.stream().noneMatch(event -> store.find(event, typed) != null)) {
+      limiter.recordFailure(exchange, targets.getFirst(), typed);
     }
     return code;
   }
 
   /** Returns the organiser for a secret key, otherwise a buyer with an optional presale code. */
-  public Caller caller(Exchange exchange, List<EventMetadata> about, @Nullable String presaleCode) {
+  public Caller resolveCaller(
+      Exchange exchange, List<EventMetadata> targets, @Nullable String presaleCode) {
     if (!exchange.credential().secret()) {
-      return presaleCode(exchange, about, presaleCode).buyer(about);
+      return parsePresaleCode(exchange, targets, presaleCode).toCaller(targets);
     }
     if (presaleCode != null) {
       throw Problems.invalidValue(
@@ -104,12 +105,12 @@ public final class PromoCodeValidator {
     return Caller.ORGANISER;
   }
 
-  private static boolean isOfPresale(EventMetadata event, String typed) {
-    return typed.strip().length() >= SaleRequests.LEAST_CODE
-        && isOfPresale(event, PresaleCode.of(typed, "/code"));
+  private static boolean isPresaleCode(EventMetadata event, String typed) {
+    return typed.strip().length() >= SaleRequests.MIN_CODE
+        && isPresaleCode(event, PresaleCode.of(typed, "/code"));
   }
 
-  private static boolean isOfPresale(EventMetadata event, PresaleCode code) {
+  private static boolean isPresaleCode(EventMetadata event, PresaleCode code) {
     return Boolean.TRUE.equals(
         event
             .shard()
@@ -117,12 +118,12 @@ public final class PromoCodeValidator {
                 view -> {
                   EventView seen = view.event(event.number());
                   return seen != null
-                      && seen.sale().schedule().presales().stream().anyMatch(code::opens);
+                      && seen.sale().schedule().presales().stream().anyMatch(code::unlocks);
                 }));
   }
 
-  private static RuntimeException refusal(ProblemCode code, String detail) {
-    return Problem.of(code, detail + ".").at("/code").thrown();
+  private static RuntimeException rejection(ProblemCode code, String detail) {
+    return Problem.of(code, detail + ".").withPointer("/code").toException();
   }
 
   /**
@@ -132,16 +133,16 @@ public final class PromoCodeValidator {
    * @throws io.seatkeeper.server.problem.ProblemException if the code does not apply, or a ticket
    *     needs one
    */
-  public OrderCode codeOf(
+  public OrderCode codeForOrder(
       Exchange exchange,
       EventMetadata event,
       HoldToken token,
       List<OrderItem> items,
       @Nullable String typed) {
-    Found code = typed == null ? null : find(exchange, event, typed);
-    List<Wanted> wanted = event.shard().read(view -> wanted(view, token, items));
+    CodeMatch code = typed == null ? null : requireValid(exchange, event, typed);
+    List<RequestedTicket> wanted = event.shard().read(view -> requestedTickets(view, token, items));
     if (!exchange.credential().secret()) {
-      wanted.forEach(ticket -> permit(event, ticket, code));
+      wanted.forEach(ticket -> requireUnlocked(event, ticket, code));
     }
     if (code == null) {
       return OrderCode.NONE;
@@ -149,11 +150,13 @@ public final class PromoCodeValidator {
     CodeTerms terms = code.terms();
     int tickets =
         wanted.stream()
-            .filter(ticket -> ticket.event() == event.number() && isFor(terms, ticket.ticketType()))
-            .mapToInt(Wanted::quantity)
+            .filter(
+                ticket ->
+                    ticket.event() == event.number() && appliesToType(terms, ticket.ticketType()))
+            .mapToInt(RequestedTicket::quantity)
             .sum();
     if (terms.mostTickets() != null && tickets > terms.mostTickets()) {
-      throw refusal(
+      throw rejection(
           ProblemCode.CODE_FOR_FEWER_TICKETS,
           "This code applies to at most "
               + terms.mostTickets()
@@ -161,29 +164,31 @@ public final class PromoCodeValidator {
               + tickets
               + ". Order the others without it");
     }
-    return tickets == 0 ? OrderCode.NONE : forEngine(code);
+    return tickets == 0 ? OrderCode.NONE : toOrderCode(code);
   }
 
-  public static OrderCode forEngine(Found code) {
+  public static OrderCode toOrderCode(CodeMatch code) {
     CodeTerms terms = code.terms();
     return new OrderCode(
         code.name(),
-        code.mostOrders(),
+        code.maxOrders(),
         terms.percent() == null ? 0 : terms.percent(),
         terms.amount() == null ? 0 : terms.amount(),
-        terms.cheaper());
+        terms.discountedTypes());
   }
 
-  private static boolean isFor(CodeTerms terms, String ticketType) {
-    return terms.opened().contains(ticketType)
-        || (terms.takesOff()
-            && (terms.cheaper().isEmpty() || terms.cheaper().contains(ticketType)));
+  private static boolean appliesToType(CodeTerms terms, String ticketType) {
+    return terms.unlockedTypes().contains(ticketType)
+        || (terms.givesDiscount()
+            && (terms.discountedTypes().isEmpty() || terms.discountedTypes().contains(ticketType)));
   }
 
-  private void permit(EventMetadata event, Wanted ticket, @Nullable Found code) {
+  private void requireUnlocked(
+      EventMetadata event, RequestedTicket ticket, @Nullable CodeMatch code) {
     boolean own = ticket.event() == event.number();
-    List<String> hidden = own ? store.of(event).hidden() : hiddenOf(event, ticket.event());
-    boolean opened = own && code != null && code.terms().opened().contains(ticket.ticketType());
+    List<String> hidden = own ? store.get(event).hidden() : hiddenTypesOf(event, ticket.event());
+    boolean opened =
+        own && code != null && code.terms().unlockedTypes().contains(ticket.ticketType());
     if (hidden.contains(ticket.ticketType()) && !opened) {
       throw Problem.of(
               ProblemCode.TICKET_TYPE_NEEDS_CODE,
@@ -191,12 +196,12 @@ public final class PromoCodeValidator {
                   + ticket.ticketType()
                   + " requires a promo code that unlocks it. Provide the code, or choose another"
                   + " type.")
-          .thrown();
+          .toException();
     }
   }
 
   /** Returns the hidden ticket types of another event in the order. */
-  private List<String> hiddenOf(EventMetadata event, int other) {
+  private List<String> hiddenTypesOf(EventMetadata event, int other) {
     String key =
         event
             .shard()
@@ -205,10 +210,11 @@ public final class PromoCodeValidator {
                   EventView seen = view.event(other);
                   return seen == null ? "" : seen.key();
                 });
-    return store.of(event.workspace(), key).hidden();
+    return store.get(event.workspace(), key).hidden();
   }
 
-  private static List<Wanted> wanted(ShardView view, HoldToken token, List<OrderItem> items) {
+  private static List<RequestedTicket> requestedTickets(
+      ShardView view, HoldToken token, List<OrderItem> items) {
     List<OrderItem> wanted = new ArrayList<>(items);
     TokenView held = items.isEmpty() ? view.token(token.lease().token()) : null;
     for (Selection selection : held == null ? List.<Selection>of() : held.selections()) {
@@ -228,14 +234,16 @@ public final class PromoCodeValidator {
             (number, type) -> events.apply(number).ticketsOrdered(type),
             view.wallMillis())
         .items().stream()
-            .map(item -> wanted(view, item.event(), item.ticketType(), item.quantity()))
+            .map(item -> requestedTicket(view, item.event(), item.ticketType(), item.quantity()))
             .toList();
   }
 
   /** An empty ticket type means the event's first. */
-  private static Wanted wanted(ShardView view, int event, String ticketType, int quantity) {
+  private static RequestedTicket requestedTicket(
+      ShardView view, int event, String ticketType, int quantity) {
     EventView seen = ticketType.isEmpty() ? view.event(event) : null;
     List<Prices.TicketType> types = seen == null ? List.of() : seen.prices().ticketTypes();
-    return new Wanted(event, types.isEmpty() ? ticketType : types.getFirst().key(), quantity);
+    return new RequestedTicket(
+        event, types.isEmpty() ? ticketType : types.getFirst().key(), quantity);
   }
 }

@@ -34,10 +34,10 @@ public final class SaleBodies {
 
   /** The status of a sale. */
   @io.avaje.jsonb.Json
-  @ResponseSchema(as = "EventSale", nulls = true)
+  @ResponseSchema(schemaName = "EventSale", writesNulls = true)
   public record Sale(
       @ApiDoc("The state of the sale.")
-          @FieldLimits(words = {"draft", "scheduled", "on-sale", "paused", "closed"})
+          @FieldLimits(allowed = {"draft", "scheduled", "on-sale", "paused", "closed"})
           String state,
       @ApiDoc("Whether it has ever been on general sale.") boolean opened,
       @ApiDoc(
@@ -55,12 +55,12 @@ public final class SaleBodies {
               value =
                   "Notes on the change made by this request, such as a presale whose channel has no"
                       + " seats.",
-              each = "A sentence.")
+              itemDescription = "A sentence.")
           List<String> notes) {}
 
   /** The status of a presale. */
   @io.avaje.jsonb.Json
-  @ResponseSchema(as = "PresaleState")
+  @ResponseSchema(schemaName = "PresaleState")
   record Presale(
       @ApiDoc("The channel that its code unlocks; empty for seats without a channel.")
           String channel,
@@ -83,7 +83,7 @@ public final class SaleBodies {
         (view, event) -> {
           EventSale sale = event.sale();
           long applied = view.wallMillis();
-          return () -> json(sale, applied, List.of());
+          return () -> toJson(sale, applied, List.of());
         });
   }
 
@@ -93,8 +93,8 @@ public final class SaleBodies {
    * @param appliedWallMillis the wall time that the sale's shard has reached
    * @param notes warnings for the organiser
    */
-  public byte[] json(EventSale sale, long appliedWallMillis, List<String> notes) {
-    Sale document = document(sale, Math.max(appliedWallMillis, now()), notes);
+  public byte[] toJson(EventSale sale, long appliedWallMillis, List<String> notes) {
+    Sale document = describeSale(sale, Math.max(appliedWallMillis, now()), notes);
     return Json.write(
         EXPECTED_BYTES,
         writer -> {
@@ -111,40 +111,40 @@ public final class SaleBodies {
     return schedule.timeZone().isEmpty() ? UTC : schedule.timeZone();
   }
 
-  private static Sale document(EventSale sale, long now, List<String> notes) {
+  private static Sale describeSale(EventSale sale, long now, List<String> notes) {
     SaleSchedule schedule = sale.schedule();
     long opensAt = sale.opensAtWallMillis();
     return new Sale(
-        word(sale.state()),
+        formatState(sale.state()),
         sale.opened(),
-        schedule.onSaleWallMillis() == 0 ? null : at(schedule.onSaleWallMillis()),
+        schedule.onSaleWallMillis() == 0 ? null : formatTime(schedule.onSaleWallMillis()),
         opensAt == Long.MAX_VALUE ? null : Math.max(0, opensAt - now),
         timeZone(schedule),
-        schedule.presales().stream().map(window -> presale(window, now)).toList(),
-        at(now),
+        schedule.presales().stream().map(window -> describePresale(window, now)).toList(),
+        formatTime(now),
         sale.stopped(),
         notes);
   }
 
-  private static Presale presale(PresaleWindow window, long now) {
+  private static Presale describePresale(PresaleWindow window, long now) {
     return new Presale(
         window.channel(),
-        at(window.fromWallMillis()),
-        at(window.untilWallMillis()),
+        formatTime(window.fromWallMillis()),
+        formatTime(window.untilWallMillis()),
         window.fromWallMillis() <= now && now < window.untilWallMillis(),
         Math.max(0, window.fromWallMillis() - now),
         Math.max(0, window.untilWallMillis() - now));
   }
 
-  private static String at(long millis) {
+  private static String formatTime(long millis) {
     return Instant.ofEpochMilli(millis).toString();
   }
 
-  public static String word(SaleState state) {
+  public static String formatState(SaleState state) {
     return state.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  public static SaleState state(String word) {
+  public static SaleState parseState(String word) {
     return SaleState.valueOf(word.toUpperCase(Locale.ROOT).replace('-', '_'));
   }
 }

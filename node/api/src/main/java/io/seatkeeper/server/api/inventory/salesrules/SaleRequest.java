@@ -90,7 +90,7 @@ public final class SaleRequest {
     return addStage(
         _ -> {
           access =
-              support.access(
+              support.channelAccess(
                   exchange, events, body.channels(), body.ignoreChannels(), body.presaleCode());
           return null;
         });
@@ -99,11 +99,11 @@ public final class SaleRequest {
   public SaleRequest resolveLabels(RequestedObjects requested) {
     return addStage(
         _ -> {
-          if (!requested.isExact(events)) {
+          if (!requested.hasExactLabels(events)) {
             // The first inexact label makes the resolver index the whole venue.
-            return () -> selections = requested.select(events);
+            return () -> selections = requested.resolveLabels(events);
           }
-          selections = requested.select(events);
+          selections = requested.resolveLabels(events);
           return null;
         });
   }
@@ -127,7 +127,7 @@ public final class SaleRequest {
     WorkspaceScope scope = WorkspaceScope.of(exchange);
     List<EventMetadata> cached = new ArrayList<>(eventKeys.size());
     for (String eventKey : eventKeys) {
-      EventMetadata event = directory.known(scope, eventKey);
+      EventMetadata event = directory.findCached(scope, eventKey);
       if (event == null) {
         return () ->
             events =

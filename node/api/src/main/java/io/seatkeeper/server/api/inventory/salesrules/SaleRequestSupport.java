@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
 public final class SaleRequestSupport {
   private final EventDirectory events;
   private final CommandDispatcher dispatcher;
-  private final PromoCodeValidator codes;
+  private final PromoCodeValidator codeValidator;
 
   public SaleRequestSupport(
-      EventDirectory events, CommandDispatcher dispatcher, PromoCodeValidator codes) {
+      EventDirectory events, CommandDispatcher dispatcher, PromoCodeValidator codeValidator) {
     this.events = events;
     this.dispatcher = dispatcher;
-    this.codes = codes;
+    this.codeValidator = codeValidator;
   }
 
   EventDirectory events() {
@@ -42,8 +42,8 @@ public final class SaleRequestSupport {
   /** Begins a request for specific objects. */
   public SaleRequest begin(
       Exchange exchange, RequestedObjects requested, @Nullable HoldToken token) {
-    requested.check();
-    return begin(exchange, requested.events(), token);
+    requested.checkCount();
+    return begin(exchange, requested.eventKeys(), token);
   }
 
   public SaleRequest begin(Exchange exchange, List<String> eventKeys, @Nullable HoldToken token) {
@@ -56,13 +56,13 @@ public final class SaleRequestSupport {
    * Returns the caller and the channels that it may use. Only the secret key may name channels:
    * unlike presale codes, their names are not secret.
    */
-  ChannelAccess access(
+  ChannelAccess channelAccess(
       Exchange exchange,
-      List<EventMetadata> about,
+      List<EventMetadata> targets,
       @Nullable List<String> channels,
       @Nullable Boolean ignoreChannels,
       @Nullable String presaleCode) {
-    Caller caller = codes.caller(exchange, about, presaleCode);
+    Caller caller = codeValidator.resolveCaller(exchange, targets, presaleCode);
     List<String> named = channels == null ? List.of() : channels;
     boolean every = Boolean.TRUE.equals(ignoreChannels);
     if ((every || !named.isEmpty()) && !exchange.credential().secret()) {
@@ -70,7 +70,7 @@ public final class SaleRequestSupport {
     }
     if (every) {
       if (!named.isEmpty()) {
-        throw conflict("channels", "ignoreChannels");
+        throw fieldConflict("channels", "ignoreChannels");
       }
       return ChannelAccess.EVERY;
     }
@@ -80,15 +80,15 @@ public final class SaleRequestSupport {
   }
 
   /** The hold token that a request names; null when it names none. */
-  public static @Nullable HoldToken token(Exchange exchange, @Nullable String text) {
-    return text == null ? null : exchange.holdToken(text);
+  public static @Nullable HoldToken optionalToken(Exchange exchange, @Nullable String text) {
+    return text == null ? null : exchange.verifyHoldToken(text);
   }
 
-  public static RuntimeException conflict(String field, String other) {
+  public static RuntimeException fieldConflict(String field, String other) {
     return Problem.of(
             ProblemCode.FIELDS_IN_CONFLICT,
             "The fields " + field + " and " + other + " are mutually exclusive. Provide only one.")
-        .at("/" + field)
-        .thrown();
+        .withPointer("/" + field)
+        .toException();
   }
 }

@@ -8,23 +8,23 @@ import org.jspecify.annotations.Nullable;
 
 /** The request bodies that control when an event is on sale. */
 public final class SaleRequests {
-  public static final int TIME = 40;
-  public static final int LEAST_CODE = 4;
-  public static final int CODE = 64;
+  public static final int MAX_TIME = 40;
+  public static final int MIN_CODE = 4;
+  public static final int MAX_CODE = 64;
 
   private SaleRequests() {}
 
   /** A sale schedule, which replaces the previous one. */
   @Json
-  @ApiDoc(value = "An on-sale time, presales, or both.", as = "SaleSchedule")
+  @ApiDoc(value = "An on-sale time, presales, or both.", schemaName = "SaleSchedule")
   public record Schedule(
       @ApiDoc("When the general sale starts, in ISO 8601; null if no time is scheduled.")
-          @FieldLimits(least = 1, most = TIME)
+          @FieldLimits(min = 1, max = MAX_TIME)
           @Nullable String onSaleAt,
-      @ApiDoc("The venue's IANA time zone; defaults to UTC.") @FieldLimits(most = 64)
+      @ApiDoc("The venue's IANA time zone; defaults to UTC.") @FieldLimits(max = 64)
           @Nullable String timeZone,
       @ApiDoc("The presales. A presale may continue after the general sale starts.")
-          @FieldLimits(most = 32)
+          @FieldLimits(max = 32)
           @Nullable List<Presale> presales) {}
 
   /**
@@ -33,23 +33,23 @@ public final class SaleRequests {
    * @param code null to keep the existing code
    */
   @Json
-  @ApiDoc(as = "SalePresale")
+  @ApiDoc(schemaName = "SalePresale")
   public record Presale(
       @ApiDoc("The channel that the code unlocks; empty for seats without a channel.")
-          @FieldLimits(most = 64)
+          @FieldLimits(max = 64)
           String channel,
       @ApiDoc("The code that buyers enter; defaults to the code of the channel's existing presale.")
-          @FieldLimits(least = LEAST_CODE, most = CODE)
+          @FieldLimits(min = MIN_CODE, max = MAX_CODE)
           @Nullable String code,
-      @ApiDoc("When the presale starts, in ISO 8601.") @FieldLimits(least = 1, most = TIME)
+      @ApiDoc("When the presale starts, in ISO 8601.") @FieldLimits(min = 1, max = MAX_TIME)
           String from,
-      @ApiDoc("When the presale ends.") @FieldLimits(least = 1, most = TIME) String until) {}
+      @ApiDoc("When the presale ends.") @FieldLimits(min = 1, max = MAX_TIME) String until) {}
 
   /** A change of a sale's state. */
   @Json
-  @ApiDoc(as = "SaleStep")
+  @ApiDoc(schemaName = "SaleStep")
   public record State(
       @ApiDoc("The new state. paused stops buyers; stopped stops everyone.")
-          @FieldLimits(words = {"draft", "scheduled", "on-sale", "paused", "stopped", "closed"})
+          @FieldLimits(allowed = {"draft", "scheduled", "on-sale", "paused", "stopped", "closed"})
           String state) {}
 }

@@ -27,31 +27,31 @@ public final class SaleScheduleBuilder {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when a time, the zone or a code is wrong
    */
-  public static SaleSchedule of(SaleRequests.Schedule body, SaleSchedule before) {
+  public static SaleSchedule build(SaleRequests.Schedule body, SaleSchedule before) {
     List<PresaleWindow> windows = new ArrayList<>();
     if (body.presales() != null) {
       for (SaleRequests.Presale presale : body.presales()) {
         String place = "/presales/" + windows.size();
-        long from = millis(presale.from(), place + "/from");
-        long until = millis(presale.until(), place + "/until");
+        long from = parseMillis(presale.from(), place + "/from");
+        long until = parseMillis(presale.until(), place + "/until");
         String hash =
             presale.code() == null
-                ? keptHash(before, presale.channel(), from, until, place + "/code")
+                ? existingCodeHash(before, presale.channel(), from, until, place + "/code")
                 : PresaleCode.of(presale.code(), place + "/code").hash();
         windows.add(new PresaleWindow(presale.channel(), hash, from, until));
       }
     }
-    long onSale = body.onSaleAt() == null ? 0 : millis(body.onSaleAt(), "/onSaleAt");
-    return new SaleSchedule(onSale, timeZone(body.timeZone()), windows);
+    long onSale = body.onSaleAt() == null ? 0 : parseMillis(body.onSaleAt(), "/onSaleAt");
+    return new SaleSchedule(onSale, parseTimeZone(body.timeZone()), windows);
   }
 
   /** Returns a channel's code hash; of several, that of the presale with the same start or end. */
-  private static String keptHash(
+  private static String existingCodeHash(
       SaleSchedule before, String channel, long from, long until, String place) {
-    List<String> hashes = hashes(before, window -> window.channel().equals(channel));
+    List<String> hashes = codeHashes(before, window -> window.channel().equals(channel));
     if (hashes.size() > 1) {
       hashes =
-          hashes(
+          codeHashes(
               before,
               window ->
                   window.channel().equals(channel)
@@ -64,7 +64,7 @@ public final class SaleScheduleBuilder {
         place, "This presale needs a code: its channel has no existing code, or more than one.");
   }
 
-  private static List<String> hashes(SaleSchedule schedule, Predicate<PresaleWindow> wanted) {
+  private static List<String> codeHashes(SaleSchedule schedule, Predicate<PresaleWindow> wanted) {
     return schedule.presales().stream()
         .filter(wanted)
         .map(PresaleWindow::codeHash)
@@ -77,7 +77,7 @@ public final class SaleScheduleBuilder {
    *
    * @throws io.seatkeeper.server.problem.ProblemException if it is invalid
    */
-  public static long millis(String time, String place) {
+  public static long parseMillis(String time, String place) {
     try {
       Instant instant = Instant.parse(time);
       if (instant.isAfter(Instant.EPOCH) && !instant.isAfter(LATEST)) {
@@ -97,7 +97,7 @@ public final class SaleScheduleBuilder {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when there is none of that name
    */
-  public static String timeZone(@Nullable String name) {
+  public static String parseTimeZone(@Nullable String name) {
     if (name == null || name.isEmpty() || name.equals(SaleBodies.UTC)) {
       return "";
     }

@@ -27,8 +27,8 @@ public final class SaleWarnings {
     EventSale sale = event.sale();
     List<String> notes = new ArrayList<>();
     if (command instanceof ScheduleSale) {
-      emptyChannels(event).forEach(channel -> notes.add(emptyChannel(channel)));
-      if (losesCode(before.schedule(), sale, now)) {
+      emptyChannels(event).forEach(channel -> notes.add(emptyChannelWarning(channel)));
+      if (removesActiveCode(before.schedule(), sale, now)) {
         notes.add(
             "A presale code that was in use has been removed. Buyers who hold places with it cannot"
                 + " order them until the sale opens.");
@@ -38,32 +38,32 @@ public final class SaleWarnings {
       notes.add("Holds remain until they expire, and open orders can still be paid.");
     }
     WaitingRoomView room = event.room();
-    if (room != null && room.plan().on()) {
-      noteRoom(room, sale, command instanceof ScheduleSale, now, notes);
+    if (room != null && room.settings().on()) {
+      addQueueWarnings(room, sale, command instanceof ScheduleSale, now, notes);
     }
     return notes;
   }
 
-  private static void noteRoom(
+  private static void addQueueWarnings(
       WaitingRoomView room, EventSale sale, boolean announced, long now, List<String> notes) {
-    if (sale.state() == SaleState.PAUSED && room.people() > 0) {
+    if (sale.state() == SaleState.PAUSED && room.joinedCount() > 0) {
       notes.add(
           "The pause affects "
-              + (room.people() - room.called())
+              + (room.joinedCount() - room.calledCount())
               + " people in the queue. They keep their positions, and the timers of those already"
               + " admitted are paused.");
     } else if (announced
-        && !room.draw().closed()
+        && !room.latestDraw().closed()
         && room.drawClosesAtWallMillis(sale.opensAtWallMillis()) <= now) {
       notes.add("The waiting room's draw closes now. Later arrivals join the back of the queue.");
-    } else if (announced && !room.draw().closed() && room.draws().size() > 1) {
+    } else if (announced && !room.latestDraw().closed() && room.draws().size() > 1) {
       notes.add(
           "People in the queue keep their positions. Those who join from now on enter a separate"
               + " draw and queue behind them.");
     }
   }
 
-  private static String emptyChannel(String channel) {
+  private static String emptyChannelWarning(String channel) {
     return channel.isEmpty()
         ? "Every seat belongs to a channel, so the presale without a channel has nothing to sell."
         : "No seat belongs to the channel "
@@ -77,7 +77,7 @@ public final class SaleWarnings {
     event.sale().schedule().presales().forEach(window -> empty.add(window.channel()));
     Venue venue = event.venue();
     for (int object = 0; object < venue.objectCount() && !empty.isEmpty(); object++) {
-      if (venue.object(object).isGone()) {
+      if (venue.object(object).isRemoved()) {
         continue;
       }
       if (venue.areaOf(object) < 0) {
@@ -91,7 +91,7 @@ public final class SaleWarnings {
     return empty;
   }
 
-  private static boolean losesCode(SaleSchedule before, EventSale sale, long now) {
+  private static boolean removesActiveCode(SaleSchedule before, EventSale sale, long now) {
     List<String> hashes = sale.schedule().presales().stream().map(PresaleWindow::codeHash).toList();
     return sale.state() == SaleState.SCHEDULED
         && before.presales().stream()

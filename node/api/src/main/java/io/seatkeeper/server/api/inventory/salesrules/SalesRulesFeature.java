@@ -23,8 +23,8 @@ public final class SalesRulesFeature extends ApiFeature {
     saleRequests = new SaleRequestSupport(context.events(), context.dispatcher(), codeValidator);
     checkoutSettings = context.stores().of(CheckoutBodies.SETTINGS);
     onlineSale = new OnlineSaleGate(context.time());
-    announce(saleBodies.announcement());
-    announce(PriceBodies.announcement(promoCodes, context.time()));
+    addAnnouncement(saleBodies.announcement());
+    addAnnouncement(PriceBodies.announcement(promoCodes, context.time()));
   }
 
   public SaleBodies saleBodies() {

@@ -32,15 +32,16 @@ public record TierAvailability(
     TierAvailability unsold = new TierAvailability(prices, ordered, Map.of(), wallMillis);
     Map<String, Integer> returned = new HashMap<>();
     for (ReturnIndex.Offer offer :
-        prices.hasTiers() ? event.returns() : List.<ReturnIndex.Offer>of()) {
-      if (offer.ticket().buyerOrder().isEmpty() && !unsold.sells(event, offer.ticket().object())) {
+        prices.hasTiers() ? event.returnOffers() : List.<ReturnIndex.Offer>of()) {
+      if (offer.ticket().buyerOrder().isEmpty()
+          && !unsold.hasTypeOnSale(event, offer.ticket().object())) {
         returned.merge(offer.ticket().ticketType(), 1, Integer::sum);
       }
     }
     return new TierAvailability(prices, ordered, returned, wallMillis);
   }
 
-  private boolean sells(EventView event, int object) {
+  private boolean hasTypeOnSale(EventView event, int object) {
     String category = event.venue().categories().get(event.venue().object(object).category()).key();
     return prices.ticketTypes().stream()
         .anyMatch(
@@ -77,8 +78,8 @@ public record TierAvailability(
   }
 
   /** The prices to advertise: the visible types on sale, or all visible types if none is. */
-  public Prices advertised(List<String> hidden) {
-    Prices visible = PromoCodeStore.without(prices, hidden);
+  public Prices advertisedPrices(List<String> hidden) {
+    Prices visible = PromoCodeStore.withoutTypes(prices, hidden);
     List<String> closed =
         visible.ticketTypes().stream()
             .filter(type -> status(type) != TierStatus.ON_SALE)
@@ -86,6 +87,6 @@ public record TierAvailability(
             .toList();
     return closed.size() == visible.ticketTypes().size()
         ? visible
-        : PromoCodeStore.without(visible, closed);
+        : PromoCodeStore.withoutTypes(visible, closed);
   }
 }

@@ -24,15 +24,15 @@ public final class TierBodies {
           + " limits.")
   public record PriceTier(
       @ApiDoc("The most tickets of this type in open and booked orders.")
-          @FieldLimits(least = 1, most = Limits.CHART_PEOPLE)
+          @FieldLimits(min = 1, max = Limits.CHART_CAPACITY)
           @Nullable Integer quantity,
       @ApiDoc("When its sale starts, in ISO 8601 with an offset.")
-          @FieldLimits(least = 1, most = SaleRequests.TIME)
+          @FieldLimits(min = 1, max = SaleRequests.MAX_TIME)
           @Nullable String from,
-      @ApiDoc("When its sale ends.") @FieldLimits(least = 1, most = SaleRequests.TIME)
+      @ApiDoc("When its sale ends.") @FieldLimits(min = 1, max = SaleRequests.MAX_TIME)
           @Nullable String until,
       @ApiDoc("The key of an earlier ticket type that must first sell out or end.")
-          @FieldLimits(least = 1, most = 64)
+          @FieldLimits(min = 1, max = 64)
           @Nullable String after) {
 
     static @Nullable PriceTier of(Tier tier) {
@@ -40,12 +40,12 @@ public final class TierBodies {
           ? null
           : new PriceTier(
               tier.quantity() == 0 ? null : tier.quantity(),
-              time(tier.fromWallMillis()),
-              time(tier.untilWallMillis()),
+              formatTime(tier.fromWallMillis()),
+              formatTime(tier.untilWallMillis()),
               tier.after().isEmpty() ? null : tier.after());
     }
 
-    private static @Nullable String time(long wallMillis) {
+    private static @Nullable String formatTime(long wallMillis) {
       return wallMillis == 0 ? null : Instant.ofEpochMilli(wallMillis).toString();
     }
 
@@ -53,9 +53,9 @@ public final class TierBodies {
      * @param place where it is in the request
      * @param earlier the ticket types listed before its own
      */
-    Tier checked(String place, List<TicketType> earlier) {
-      long starts = from == null ? 0 : SaleScheduleBuilder.millis(from, place + "/from");
-      long ends = until == null ? 0 : SaleScheduleBuilder.millis(until, place + "/until");
+    Tier toTier(String place, List<TicketType> earlier) {
+      long starts = from == null ? 0 : SaleScheduleBuilder.parseMillis(from, place + "/from");
+      long ends = until == null ? 0 : SaleScheduleBuilder.parseMillis(until, place + "/until");
       if (until != null && ends <= starts) {
         throw Problems.invalidValue(place + "/until", "A tier must end after it starts.");
       }
@@ -88,7 +88,7 @@ public final class TierBodies {
       @ApiDoc(
               "Only `on-sale` can be ordered, or `upcoming` together with the last tickets of the"
                   + " tier before it.")
-          @FieldLimits(words = {"on-sale", "upcoming", "sold-out", "ended"})
+          @FieldLimits(allowed = {"on-sale", "upcoming", "sold-out", "ended"})
           String status,
       @ApiDoc("The tickets left in the tier; absent if it has no quantity.")
           @Nullable Integer remaining) {

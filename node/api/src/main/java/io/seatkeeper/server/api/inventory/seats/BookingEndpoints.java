@@ -49,12 +49,12 @@ public final class BookingEndpoints {
             .replaying(Route.Replay.BY_ENDPOINT)
             .accepting(SeatRequests.BookAcross.class)
             .returning(201, Booked.class)
-            .handleOnLoop(this::bookAcross));
+            .handleOnLoop(this::bookAcrossEvents));
   }
 
   private void book(Exchange exchange) {
     SeatRequests.Book body = exchange.body(SeatRequests.Book.class);
-    bookChosen(
+    bookObjects(
         exchange,
         new SeatRequests.BookAcross(
             List.of(),
@@ -67,25 +67,25 @@ public final class BookingEndpoints {
         RequestedObjects.of(exchange, body.objects()));
   }
 
-  private void bookAcross(Exchange exchange) {
+  private void bookAcrossEvents(Exchange exchange) {
     SeatRequests.BookAcross body = exchange.body(SeatRequests.BookAcross.class);
-    bookChosen(exchange, body, RequestedObjects.across(body.selections()));
+    bookObjects(exchange, body, RequestedObjects.acrossEvents(body.selections()));
   }
 
-  private void bookChosen(
+  private void bookObjects(
       Exchange exchange, SeatRequests.BookAcross body, RequestedObjects requested) {
-    HoldToken token = SaleRequestSupport.token(exchange, body.holdToken());
+    HoldToken token = SaleRequestSupport.optionalToken(exchange, body.holdToken());
     if (!exchange.credential().secret()) {
-      PublicKeyRestrictions.permitBooking(exchange.credential(), token, body.buyer());
+      PublicKeyRestrictions.checkBooking(exchange.credential(), token, body.buyer());
     }
     if (token != null && body.buyer() != null) {
-      throw SaleRequestSupport.conflict("buyer", "holdToken");
+      throw SaleRequestSupport.fieldConflict("buyer", "holdToken");
     }
     if (body.buyer() != null) {
       PublicKeyRestrictions.checkBuyer(body.buyer());
     }
     SaleRequest request = sale.begin(exchange, requested, token);
-    String order = body.order() == null ? orderOf(request.key()) : body.order();
+    String order = body.order() == null ? defaultOrderReference(request.key()) : body.order();
     String buyer = body.buyer() == null ? "" : body.buyer();
     long number = token == null ? 0 : token.lease().token();
     request
@@ -94,7 +94,7 @@ public final class BookingEndpoints {
         .resolveLabels(requested)
         .submit(
             _ -> new BookObjects(number, order, buyer, request.selections(), request.access()),
-            reply -> bookedResponse(requested.named(request.events()), reply));
+            reply -> bookedResponse(requested.describeRequested(request.events()), reply));
   }
 
   private static ApiResponse bookedResponse(List<TakenObject> objects, Reply reply) {
@@ -103,7 +103,7 @@ public final class BookingEndpoints {
   }
 
   /** Derives a reference from the idempotency key, so that retries get the same one. */
-  private static String orderOf(RequestKey key) {
+  private static String defaultOrderReference(RequestKey key) {
     HexFormat hex = HexFormat.of();
     return "o-" + hex.toHexDigits(key.identityHigh()) + hex.toHexDigits(key.identityLow());
   }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * they change, so bookings need no read.
  */
 public final class FreeEventGuard implements ChangeListener, AutoCloseable {
-  private final Set<Integer> free = ConcurrentHashMap.newKeySet();
+  private final Set<Integer> freeEvents = ConcurrentHashMap.newKeySet();
   private final AtomicLong changes = new AtomicLong();
   private final Shard.Subscription subscription;
 
@@ -36,7 +36,7 @@ public final class FreeEventGuard implements ChangeListener, AutoCloseable {
     for (Change change : entry) {
       if (change instanceof EventChanged event) {
         changes.incrementAndGet();
-        free.remove(event.event());
+        freeEvents.remove(event.event());
       }
     }
   }
@@ -44,18 +44,18 @@ public final class FreeEventGuard implements ChangeListener, AutoCloseable {
   @Override
   public void onReplaced(long index) {
     changes.incrementAndGet();
-    free.clear();
+    freeEvents.clear();
   }
 
   /** A {@link SaleRequest.Stage} that rejects public keys unless the events cost nothing. */
   @Nullable Runnable requireFree(SaleRequest request) {
     boolean allowed =
         request.exchange().credential().secret()
-            || request.events().stream().allMatch(event -> free.contains(event.number()));
-    return allowed ? null : () -> request.events().forEach(this::check);
+            || request.events().stream().allMatch(event -> freeEvents.contains(event.number()));
+    return allowed ? null : () -> request.events().forEach(this::checkFree);
   }
 
-  private void check(EventMetadata event) {
+  private void checkFree(EventMetadata event) {
     long before = changes.get();
     Prices prices =
         event
@@ -66,7 +66,7 @@ public final class FreeEventGuard implements ChangeListener, AutoCloseable {
                   return seen == null ? null : seen.prices();
                 });
     if (prices == null) {
-      throw Problems.eventUnknown(event.key()).thrown();
+      throw Problems.eventUnknown(event.key()).toException();
     }
     if (!prices.isFree()) {
       throw Problem.of(
@@ -75,12 +75,12 @@ public final class FreeEventGuard implements ChangeListener, AutoCloseable {
                   + event.key()
                   + " cost money. Order the held places with POST /v1/events/{event}/orders, then"
                   + " pay for the order. Only the secret key can book directly.")
-          .naming(List.of(event.key()))
-          .thrown();
+          .withObjects(List.of(event.key()))
+          .toException();
     }
-    free.add(event.number());
+    freeEvents.add(event.number());
     if (changes.get() != before) {
-      free.remove(event.number());
+      freeEvents.remove(event.number());
     }
   }
 

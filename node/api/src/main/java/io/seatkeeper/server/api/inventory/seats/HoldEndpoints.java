@@ -36,7 +36,7 @@ public final class HoldEndpoints {
   private final SaleRequestSupport sale;
   private final OnlineSaleGate gate;
   private final TokenLeaseConverter leases;
-  private final IdempotencyCacheHeadroom reserve = new IdempotencyCacheHeadroom();
+  private final IdempotencyCacheHeadroom headroom = new IdempotencyCacheHeadroom();
 
   public HoldEndpoints(SaleRequestSupport sale, OnlineSaleGate gate, TokenLeaseConverter leases) {
     this.sale = sale;
@@ -61,15 +61,15 @@ public final class HoldEndpoints {
             .purchaseStep(Step.BEGINS)
             .accepting(SeatRequests.HoldAcross.class)
             .returning(201, Held.class)
-            .handleOnLoop(this::holdAcross));
+            .handleOnLoop(this::holdAcrossEvents));
   }
 
   private void hold(Exchange exchange) {
     SeatRequests.Hold body = exchange.body(SeatRequests.Hold.class);
-    HoldToken token = exchange.holdToken(body.holdToken());
+    HoldToken token = exchange.verifyHoldToken(body.holdToken());
     BestAvailable best = body.bestAvailable();
     if (best != null && body.objects() != null) {
-      throw SaleRequestSupport.conflict("objects", "bestAvailable");
+      throw SaleRequestSupport.fieldConflict("objects", "bestAvailable");
     } else if (best != null) {
       holdBestAvailable(exchange, token, best, body);
     } else if (body.objects() != null) {
@@ -79,10 +79,10 @@ public final class HoldEndpoints {
     }
   }
 
-  private void holdAcross(Exchange exchange) {
+  private void holdAcrossEvents(Exchange exchange) {
     SeatRequests.HoldAcross body = exchange.body(SeatRequests.HoldAcross.class);
-    HoldToken token = exchange.holdToken(body.holdToken());
-    holdObjects(exchange, token, RequestedObjects.across(body.selections()), body);
+    HoldToken token = exchange.verifyHoldToken(body.holdToken());
+    holdObjects(exchange, token, RequestedObjects.acrossEvents(body.selections()), body);
   }
 
   private void holdObjects(
@@ -94,12 +94,13 @@ public final class HoldEndpoints {
     request
         .addStage(gate::requireOpen)
         .resolveChannels(body)
-        .addStage(reserve::requireHeadroom)
+        .addStage(headroom::requireHeadroom)
         .resolveLabels(requested)
         .submit(
             shard ->
-                new HoldObjects(leases.in(shard, token), request.selections(), request.access()),
-            reply -> held(token, request.events(), requested.across(), reply));
+                new HoldObjects(
+                    leases.toLease(shard, token), request.selections(), request.access()),
+            reply -> heldResponse(token, request.events(), requested.multiEvent(), reply));
   }
 
   private void holdBestAvailable(
@@ -108,15 +109,18 @@ public final class HoldEndpoints {
     request
         .addStage(gate::requireOpen)
         .resolveChannels(body)
-        .addStage(reserve::requireHeadroom)
+        .addStage(headroom::requireHeadroom)
         .submit(
             shard ->
-                bestAvailable(
-                    leases.in(shard, token), request.events().getFirst(), best, request.access()),
-            reply -> held(token, request.events(), false, reply));
+                bestAvailableCommand(
+                    leases.toLease(shard, token),
+                    request.events().getFirst(),
+                    best,
+                    request.access()),
+            reply -> heldResponse(token, request.events(), false, reply));
   }
 
-  private static Command bestAvailable(
+  private static Command bestAvailableCommand(
       TokenLease lease, EventMetadata event, BestAvailable best, ChannelAccess access) {
     List<String> fallbacks = best.fallbacks() == null ? List.of() : best.fallbacks();
     return new HoldBestAvailable(
@@ -133,12 +137,15 @@ public final class HoldEndpoints {
         access);
   }
 
-  private static ApiResponse held(
-      HoldToken token, List<EventMetadata> about, boolean across, Reply reply) {
+  private static ApiResponse heldResponse(
+      HoldToken token, List<EventMetadata> events, boolean across, Reply reply) {
     ObjectsHeld held = (ObjectsHeld) reply.outcome();
     long remaining = Math.max(0, held.deadlineLogMillis() - reply.logMillis());
     Held answer =
-        new Held(token.text(), remaining, RequestedObjects.taken(about, held.selections(), across));
+        new Held(
+            token.text(),
+            remaining,
+            RequestedObjects.describeTaken(events, held.selections(), across));
     return ApiResponse.json(201, answer);
   }
 }

@@ -55,41 +55,42 @@ public final class HoldExtensionEndpoint {
 
   private ApiResponse extend(Exchange exchange) throws InterruptedException {
     SeatRequests.Extension body = exchange.body(SeatRequests.Extension.class);
-    HoldToken token = exchange.holdToken(exchange.param("holdToken"));
+    HoldToken token = exchange.verifyHoldToken(exchange.param("holdToken"));
     long wanted = body.extendMillis() == null ? token.holdMillis() : body.extendMillis();
     RequestKey key = exchange.keys().requestKey("", token);
-    return dispatcher.whileMoving(() -> extend(token, wanted, key));
+    return dispatcher.retryWhileMoving(() -> extend(token, wanted, key));
   }
 
   private ApiResponse extend(HoldToken token, long wantedMillis, RequestKey key)
       throws InterruptedException {
     long number = token.lease().token();
-    List<HoldTokenState> lives = HoldTokenState.of(shards, number, key);
-    checkAlive(token, lives);
-    List<HoldTokenState> deciding = HoldTokenState.deciding(lives);
+    List<HoldTokenState> states = HoldTokenState.readAll(shards, number, key);
+    checkAlive(token, states);
+    List<HoldTokenState> deciding = HoldTokenState.governingStates(states);
     long millis = wantedMillis;
     for (HoldTokenState state : deciding) {
-      if (!state.asked()) {
+      if (!state.isRetry()) {
         state.checkExtensible();
-        millis = Math.min(millis, state.longestMillis());
+        millis = Math.min(millis, state.maxExtensionMillis());
       }
     }
     ApiResponse response = ApiResponse.empty(200);
-    for (HoldTokenState state : lives) {
-      long more = Math.min(millis, state.longestMillis());
-      if (state.asked() || more > 0) {
+    for (HoldTokenState state : states) {
+      long more = Math.min(millis, state.maxExtensionMillis());
+      if (state.isRetry() || more > 0) {
         ExtendToken command =
             new ExtendToken(number, state.deadlineLogMillis() + Math.max(0, more));
         Reply reply = dispatcher.submit(state.shard(), new Request(command, key));
-        response = CommandDispatcher.stamped(response, reply);
+        response = CommandDispatcher.withCausalToken(response, reply);
       }
     }
-    return extended(response, HoldTokenState.deciding(HoldTokenState.of(shards, number, null)));
+    return extendedResponse(
+        response, HoldTokenState.governingStates(HoldTokenState.readAll(shards, number, null)));
   }
 
   /** No shard lists a token whose holds are moving, but the source shard's rejection reveals it. */
   private void checkNotMoving(long token) throws InterruptedException {
-    for (Shard shard : shards.ofEvents()) {
+    for (Shard shard : shards.eventShards()) {
       try {
         dispatcher.submit(shard, Request.unkeyed(new ExtendToken(token, 0)));
       } catch (ProblemException refused) {
@@ -101,29 +102,30 @@ public final class HoldExtensionEndpoint {
     }
   }
 
-  private void checkAlive(HoldToken token, List<HoldTokenState> lives) throws InterruptedException {
-    boolean ended = lives.stream().anyMatch(HoldTokenState::ended);
+  private void checkAlive(HoldToken token, List<HoldTokenState> states)
+      throws InterruptedException {
+    boolean ended = states.stream().anyMatch(HoldTokenState::ended);
     if (ended
-        || (lives.isEmpty()
+        || (states.isEmpty()
             && token.lease().deadlineLogMillis() <= tokenLeaseConverter.nowMillis())) {
-      throw Problem.of(Rejection.TOKEN_EXPIRED, "").thrown();
+      throw Problem.of(Rejection.TOKEN_EXPIRED, "").toException();
     }
-    if (lives.isEmpty()) {
+    if (states.isEmpty()) {
       checkNotMoving(token.lease().token());
       throw Problem.of(
               ProblemCode.HOLD_TOKEN_UNUSED,
               "The hold token has not held anything yet, so there is nothing to extend. Hold"
                   + " something first, or create a new token when this one expires.")
-          .about("holdToken")
-          .thrown();
+          .withField("holdToken")
+          .toException();
     }
   }
 
-  private static ApiResponse extended(ApiResponse response, List<HoldTokenState> deciding) {
+  private static ApiResponse extendedResponse(ApiResponse response, List<HoldTokenState> deciding) {
     long remaining = deciding.stream().mapToLong(HoldTokenState::remainingMillis).min().orElse(0);
     int left = deciding.stream().mapToInt(HoldTokenState::extensionsLeft).min().orElse(0);
     if (remaining <= 0) {
-      throw Problem.of(Rejection.TOKEN_EXPIRED, "").thrown();
+      throw Problem.of(Rejection.TOKEN_EXPIRED, "").toException();
     }
     long pay =
         deciding.stream().mapToLong(HoldTokenState::payWithinMillis).min().orElse(Long.MAX_VALUE);

@@ -16,7 +16,7 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.HoldTokenState;
-import io.seatkeeper.server.api.inventory.context.HoldTokenState.HeldIn;
+import io.seatkeeper.server.api.inventory.context.HoldTokenState.EventHold;
 import io.seatkeeper.server.api.inventory.context.PublicKeyRestrictions;
 import io.seatkeeper.server.api.inventory.context.TokenLeaseConverter;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
@@ -67,11 +67,11 @@ public final class HoldTokenEndpoints {
             .purchaseStep(Step.PREPARES)
             .accepting(SeatRequests.NewHoldToken.class)
             .returning(201, NewToken.class)
-            .handleOnLoop(this::make),
+            .handleOnLoop(this::create),
         Route.read("/v1/hold-tokens/{holdToken}", WORKSPACE, PUBLIC)
             .allowing(READER, BOX_OFFICE)
             .returning(200, TokenState.class)
-            .handle(this::look),
+            .handle(this::read),
         Route.delete("/v1/hold-tokens/{holdToken}", WORKSPACE, PUBLIC)
             .allowing(BOX_OFFICE)
             .with(RETURNS_TOKEN)
@@ -81,7 +81,7 @@ public final class HoldTokenEndpoints {
         Route.read(OF_EVENT, EVENT, PUBLIC)
             .allowing(READER, BOX_OFFICE)
             .returning(200, TokenState.class)
-            .handle(this::look),
+            .handle(this::read),
         Route.delete(OF_EVENT, EVENT, PUBLIC)
             .allowing(BOX_OFFICE)
             .with(RETURNS_TOKEN)
@@ -94,36 +94,37 @@ public final class HoldTokenEndpoints {
   private List<Shard> shardsOf(Exchange exchange) {
     String key = exchange.paramOr("event", "");
     return key.isEmpty()
-        ? shards.ofEvents()
-        : List.of(events.findKept(WorkspaceScope.of(exchange), key).shard());
+        ? shards.eventShards()
+        : List.of(events.findIncludingDeleted(WorkspaceScope.of(exchange), key).shard());
   }
 
-  private void make(Exchange exchange) {
-    exchange.credential().tokens().requireUse();
+  private void create(Exchange exchange) {
+    exchange.credential().tokens().rejectQueuePageKey();
     SeatRequests.NewHoldToken body = exchange.body(SeatRequests.NewHoldToken.class);
     if (signedBuyers) {
       PublicKeyRestrictions.requireSignature(
           exchange.credential(), exchange.credential().mode(), body.buyerSignature());
     }
     String buyer =
-        PublicKeyRestrictions.buyer(exchange.credential(), body.buyer(), body.buyerSignature());
+        PublicKeyRestrictions.verifyBuyer(
+            exchange.credential(), body.buyer(), body.buyerSignature());
     long holdMillis = body.holdMillis() == null ? HOLD_MILLIS : body.holdMillis();
-    if (holdMillis > PublicKeyRestrictions.LONGEST_HOLD_MILLIS && !exchange.credential().secret()) {
-      throw PublicKeyRestrictions.tooLong();
+    if (holdMillis > PublicKeyRestrictions.MAX_HOLD_MILLIS && !exchange.credential().secret()) {
+      throw PublicKeyRestrictions.holdTooLong();
     }
     long now = tokenLeaseConverter.nowMillis();
-    HoldToken token = exchange.credential().tokens().make(random, now, holdMillis, buyer);
-    exchange.answer(ApiResponse.json(201, new NewToken(token.text(), holdMillis)));
+    HoldToken token = exchange.credential().tokens().issue(random, now, holdMillis, buyer);
+    exchange.respond(ApiResponse.json(201, new NewToken(token.text(), holdMillis)));
   }
 
-  private ApiResponse look(Exchange exchange) {
+  private ApiResponse read(Exchange exchange) {
     // Rejects an unknown event.
     var _ = shardsOf(exchange);
-    HoldToken token = exchange.holdToken(exchange.param("holdToken"));
-    List<HoldTokenState> lives = HoldTokenState.of(shards, token.lease().token(), null);
-    List<HoldTokenState> deciding = HoldTokenState.deciding(lives);
+    HoldToken token = exchange.verifyHoldToken(exchange.param("holdToken"));
+    List<HoldTokenState> states = HoldTokenState.readAll(shards, token.lease().token(), null);
+    List<HoldTokenState> deciding = HoldTokenState.governingStates(states);
     long remainingMillis =
-        lives.stream().anyMatch(HoldTokenState::ended)
+        states.stream().anyMatch(HoldTokenState::ended)
             ? 0
             : deciding.stream()
                 .mapToLong(HoldTokenState::remainingMillis)
@@ -131,7 +132,7 @@ public final class HoldTokenEndpoints {
                 .orElseGet(
                     () -> token.lease().deadlineLogMillis() - tokenLeaseConverter.nowMillis());
     if (remainingMillis <= 0) {
-      throw Problem.of(Rejection.TOKEN_EXPIRED, "").thrown();
+      throw Problem.of(Rejection.TOKEN_EXPIRED, "").toException();
     }
     int extensionsLeft =
         deciding.stream()
@@ -139,8 +140,8 @@ public final class HoldTokenEndpoints {
             .min()
             .orElse(EventSettings.DEFAULT.maxExtensions());
     List<HeldObject> objects = new ArrayList<>();
-    for (HoldTokenState state : lives) {
-      for (HeldIn held : state.held()) {
+    for (HoldTokenState state : states) {
+      for (EventHold held : state.held()) {
         for (int position = 0; position < held.selection().size(); position++) {
           String label = held.venue().object(held.selection().object(position)).label();
           objects.add(new HeldObject(held.event(), label, held.selection().quantity(position)));
@@ -152,27 +153,28 @@ public final class HoldTokenEndpoints {
 
   private ApiResponse end(Exchange exchange) throws InterruptedException {
     List<Shard> named = shardsOf(exchange);
-    HoldToken token = exchange.holdToken(exchange.param("holdToken"));
+    HoldToken token = exchange.verifyHoldToken(exchange.param("holdToken"));
     Set<Shard> awaited = new LinkedHashSet<>();
     // These come first, so that another shard's failure does not keep the seats.
-    HoldTokenState.of(shards, token.lease().token(), null).stream()
+    HoldTokenState.readAll(shards, token.lease().token(), null).stream()
         .filter(state -> !state.held().isEmpty())
         .forEach(state -> awaited.add(state.shard()));
     awaited.addAll(named);
     ApiResponse response = ApiResponse.empty(204);
     for (Shard shard : awaited) {
       response =
-          CommandDispatcher.stamped(response, dispatcher.submit(shard, ending(shard, token)));
+          CommandDispatcher.withCausalToken(
+              response, dispatcher.submit(shard, endTokenRequest(shard, token)));
     }
-    for (Shard shard : shards.ofEvents()) {
+    for (Shard shard : shards.eventShards()) {
       if (!awaited.contains(shard)) {
-        var _ = shard.submit(ending(shard, token));
+        var _ = shard.submit(endTokenRequest(shard, token));
       }
     }
     return response;
   }
 
-  private Request ending(Shard shard, HoldToken token) {
-    return Request.unkeyed(new EndToken(tokenLeaseConverter.in(shard, token)));
+  private Request endTokenRequest(Shard shard, HoldToken token) {
+    return Request.unkeyed(new EndToken(tokenLeaseConverter.toLease(shard, token)));
   }
 }

@@ -53,24 +53,24 @@ public final class ObjectPropertyUpdateEndpoint {
   private ApiResponse update(Exchange exchange) throws InterruptedException {
     SeatRequests.ObjectsPatch body = exchange.body(SeatRequests.ObjectsPatch.class);
     if (body.updates().size() > MAX_UPDATES) {
-      throw Problem.of(Rejection.TOO_MANY_OBJECTS, Integer.toString(MAX_UPDATES)).thrown();
+      throw Problem.of(Rejection.TOO_MANY_OBJECTS, Integer.toString(MAX_UPDATES)).toException();
     }
     EventMetadata metadata = events.find(exchange);
     List<ObjectUpdate> updates =
-        body.updates().stream().map(patch -> update(metadata, patch)).toList();
+        body.updates().stream().map(patch -> toUpdate(metadata, patch)).toList();
     RequestKey key = exchange.keys().requestKey(metadata.group(), null);
     Request request = new Request(new UpdateObjects(metadata.number(), updates), key);
-    return dispatcher.whileMoving(
+    return dispatcher.retryWhileMoving(
         () -> {
           EventMetadata there = events.find(exchange);
           Reply reply = dispatcher.submit(there, request);
           int updated = ((ObjectsUpdated) reply.outcome()).objects();
-          Updated answer = new Updated(updated, objects(there, updates));
-          return CommandDispatcher.stamped(ApiResponse.json(200, answer), reply);
+          Updated answer = new Updated(updated, describeUpdates(there, updates));
+          return CommandDispatcher.withCausalToken(ApiResponse.json(200, answer), reply);
         });
   }
 
-  private static ObjectUpdate update(EventMetadata metadata, ObjectPatch patch) {
+  private static ObjectUpdate toUpdate(EventMetadata metadata, ObjectPatch patch) {
     List<ChannelCapacity> capacities = null;
     if (patch.channelCapacities() != null) {
       capacities =
@@ -79,7 +79,7 @@ public final class ObjectPropertyUpdateEndpoint {
               .toList();
     }
     return new ObjectUpdate(
-        metadata.object(patch.label()),
+        metadata.objectIndex(patch.label()),
         patch.forSale(),
         patch.blockReason(),
         patch.channel(),
@@ -87,7 +87,8 @@ public final class ObjectPropertyUpdateEndpoint {
         patch.extraData());
   }
 
-  private static List<UpdatedObject> objects(EventMetadata metadata, List<ObjectUpdate> updates) {
+  private static List<UpdatedObject> describeUpdates(
+      EventMetadata metadata, List<ObjectUpdate> updates) {
     List<UpdatedObject> objects =
         metadata
             .shard()
@@ -96,10 +97,12 @@ public final class ObjectPropertyUpdateEndpoint {
                   EventView seen = shard.event(metadata.number());
                   return seen == null
                       ? null
-                      : updates.stream().map(each -> Taken.describe(shard, seen, each)).toList();
+                      : updates.stream()
+                          .map(each -> Taken.describeUpdate(shard, seen, each))
+                          .toList();
                 });
     if (objects == null) {
-      throw Problems.eventUnknown(metadata.key()).thrown();
+      throw Problems.eventUnknown(metadata.key()).toException();
     }
     return objects;
   }

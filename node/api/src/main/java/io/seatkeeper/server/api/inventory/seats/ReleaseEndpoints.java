@@ -44,32 +44,32 @@ public final class ReleaseEndpoints {
             .replaying(Route.Replay.BY_ENDPOINT)
             .accepting(SeatRequests.ReleaseAcross.class)
             .returning(200, Released.class)
-            .handleOnLoop(this::releaseAcross));
+            .handleOnLoop(this::releaseAcrossEvents));
   }
 
   private void release(Exchange exchange) {
     SeatRequests.Release body = exchange.body(SeatRequests.Release.class);
-    releaseChosen(
+    releaseObjects(
         exchange, body.holdToken(), body.order(), RequestedObjects.of(exchange, body.objects()));
   }
 
-  private void releaseAcross(Exchange exchange) {
+  private void releaseAcrossEvents(Exchange exchange) {
     SeatRequests.ReleaseAcross body = exchange.body(SeatRequests.ReleaseAcross.class);
-    releaseChosen(
-        exchange, body.holdToken(), body.order(), RequestedObjects.across(body.selections()));
+    releaseObjects(
+        exchange, body.holdToken(), body.order(), RequestedObjects.acrossEvents(body.selections()));
   }
 
-  private void releaseChosen(
+  private void releaseObjects(
       Exchange exchange,
       @Nullable String holdToken,
       @Nullable String order,
       RequestedObjects requested) {
-    HoldToken token = SaleRequestSupport.token(exchange, holdToken);
+    HoldToken token = SaleRequestSupport.optionalToken(exchange, holdToken);
     if (token != null && order != null) {
-      throw SaleRequestSupport.conflict("order", "holdToken");
+      throw SaleRequestSupport.fieldConflict("order", "holdToken");
     }
     if (!exchange.credential().secret()) {
-      PublicKeyRestrictions.permitRelease(token);
+      PublicKeyRestrictions.checkRelease(token);
     }
     SaleRequest request = sale.begin(exchange, requested, token);
     long number = token == null ? 0 : token.lease().token();

@@ -36,10 +36,10 @@ public final class SeatAllocationEndpoint {
         Route.read("/v1/events/{event}/plan", EVENT, SECRET)
             .allowing(READER, BOX_OFFICE)
             .returning(200, Plan.class)
-            .handle(this::plan));
+            .handle(this::read));
   }
 
-  private ApiResponse plan(Exchange exchange) {
+  private ApiResponse read(Exchange exchange) {
     EventMetadata event = events.find(exchange);
     Plan plan =
         event
@@ -47,23 +47,23 @@ public final class SeatAllocationEndpoint {
             .read(
                 view -> {
                   EventView seen = view.event(event.number());
-                  return seen == null ? null : planOf(seen);
+                  return seen == null ? null : describeAllocations(seen);
                 });
     if (plan == null) {
-      throw Problems.eventUnknown(event.key()).thrown();
+      throw Problems.eventUnknown(event.key()).toException();
     }
     return ApiResponse.json(200, plan);
   }
 
-  private static Plan planOf(EventView event) {
+  private static Plan describeAllocations(EventView event) {
     Venue venue = event.venue();
     Map<String, List<String>> channels = new TreeMap<>();
     Map<String, List<String>> blocks = new TreeMap<>();
     List<AreaShares> areas = new ArrayList<>();
     for (int object = 0; object < venue.objectCount(); object++) {
       String label = venue.object(object).label();
-      put(channels, event.channel(object), label);
-      put(blocks, event.blockReason(object), label);
+      addToGroup(channels, event.channel(object), label);
+      addToGroup(blocks, event.blockReason(object), label);
       if (venue.areaOf(object) >= 0 && venue.spotOf(object) >= 0) {
         areas.add(new AreaShares(label, allotments(event, object)));
       }
@@ -86,7 +86,7 @@ public final class SeatAllocationEndpoint {
         .toList();
   }
 
-  private static void put(Map<String, List<String>> groups, String name, String label) {
+  private static void addToGroup(Map<String, List<String>> groups, String name, String label) {
     if (!name.isEmpty()) {
       groups.computeIfAbsent(name, _ -> new ArrayList<>()).add(label);
     }

@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 /** Endpoints for the details and owners of individual objects. */
 public final class SeatDetailsEndpoints {
   private static final int PAGE = 1000;
-  private static final int LARGEST_PAGE = 10_000;
-  private static final int LARGEST_INDEX = 1_000_000_000;
+  private static final int MAX_PAGE = 10_000;
+  private static final int MAX_INDEX = 1_000_000_000;
 
   private final EventDirectory events;
 
@@ -49,27 +49,28 @@ public final class SeatDetailsEndpoints {
         Route.read("/v1/events/{event}/objects/{label}", EVENT, OPTIONAL)
             .allowing(READER, BOX_OFFICE)
             .returning(200, ObjectState.class)
-            .handle(this::details),
+            .handle(this::readDetails),
         Route.read("/v1/events/{event}/owners", EVENT, SECRET)
             .allowing(READER, BOX_OFFICE)
             .integerQuery("after", "limit")
             .returning(200, Owners.class)
-            .handle(this::owners));
+            .handle(this::listOwners));
   }
 
-  private ApiResponse details(Exchange exchange) {
+  private ApiResponse readDetails(Exchange exchange) {
     EventMetadata event = events.find(exchange);
-    int object = event.object(exchange.param("label"));
-    Credential credential = exchange.credentialAt(event.workspace());
+    int object = event.objectIndex(exchange.param("label"));
+    Credential credential = exchange.credentialFor(event.workspace());
     if (credential != null) {
-      event.permit(credential);
+      event.checkAccess(credential);
     }
     boolean secret = credential != null && credential.secret();
     ObjectState state =
-        read(
+        readEvent(
             event,
             (shard, view) -> {
-              String order = secret ? Taken.keptByOrder(shard, event.number(), view, object) : null;
+              String order =
+                  secret ? Taken.reservingOrder(shard, event.number(), view, object) : null;
               return describe(view, object, secret, order);
             });
     return ApiResponse.json(200, state);
@@ -93,14 +94,14 @@ public final class SeatDetailsEndpoints {
         drawn.restrictedView(),
         drawn.capacity(),
         area ? areaState(event, object, drawn.capacity()) : null,
-        secret ? orNull(event.order(object)) : null,
+        secret ? emptyToNull(event.order(object)) : null,
         keptByOrder,
         secret ? tokenText(event.token(object)) : null,
-        secret ? orNull(event.blockReason(object)) : null,
-        secret ? orNull(event.channel(object)) : null,
-        secret ? orNull(event.extraData(object)) : null,
+        secret ? emptyToNull(event.blockReason(object)) : null,
+        secret ? emptyToNull(event.channel(object)) : null,
+        secret ? emptyToNull(event.extraData(object)) : null,
         secret && area ? allotments(event, object) : null,
-        secret && area ? shares(event, object) : null);
+        secret && area ? areaOwners(event, object) : null);
   }
 
   private static AreaState areaState(EventView event, int object, int capacity) {
@@ -116,7 +117,7 @@ public final class SeatDetailsEndpoints {
         .toList();
   }
 
-  private static List<Owner> shares(EventView event, int object) {
+  private static List<Owner> areaOwners(EventView event, int object) {
     String label = event.venue().object(object).label();
     List<Owner> owners = new ArrayList<>();
     for (AreaShareView share : event.areaShares(object)) {
@@ -126,18 +127,18 @@ public final class SeatDetailsEndpoints {
               label,
               event.statusName(booked ? EventView.BOOKED : EventView.HELD),
               share.quantity(),
-              orNull(share.order()),
+              emptyToNull(share.order()),
               tokenText(share.token()),
-              orNull(share.channel())));
+              emptyToNull(share.channel())));
     }
     return owners;
   }
 
-  private ApiResponse owners(Exchange exchange) {
+  private ApiResponse listOwners(Exchange exchange) {
     EventMetadata event = events.find(exchange);
-    int limit = (int) exchange.query("limit", 1, LARGEST_PAGE, PAGE);
-    int after = (int) exchange.query("after", 0, LARGEST_INDEX, -1);
-    Owners page = read(event, (_, view) -> ownersAfter(view, after, limit));
+    int limit = (int) exchange.query("limit", 1, MAX_PAGE, PAGE);
+    int after = (int) exchange.query("after", 0, MAX_INDEX, -1);
+    Owners page = readEvent(event, (_, view) -> ownersAfter(view, after, limit));
     return ApiResponse.json(200, page);
   }
 
@@ -149,14 +150,14 @@ public final class SeatDetailsEndpoints {
     while (object < venue.objectCount() && items.size() < limit) {
       int status = event.statusCode(object);
       if (venue.areaOf(object) >= 0) {
-        items.addAll(shares(event, object));
+        items.addAll(areaOwners(event, object));
       } else if (status == EventView.HELD || status == EventView.BOOKED) {
         items.add(
             new Owner(
                 venue.object(object).label(),
                 event.statusName(status),
                 1,
-                orNull(event.order(object)),
+                emptyToNull(event.order(object)),
                 tokenText(event.token(object)),
                 null));
       }
@@ -166,7 +167,7 @@ public final class SeatDetailsEndpoints {
     return new Owners(event.version(), items, next);
   }
 
-  private <T> T read(EventMetadata event, BiFunction<ShardView, EventView, T> reader) {
+  private <T> T readEvent(EventMetadata event, BiFunction<ShardView, EventView, T> reader) {
     T found =
         event
             .shard()
@@ -176,7 +177,7 @@ public final class SeatDetailsEndpoints {
                   return seen == null ? null : reader.apply(view, seen);
                 });
     if (found == null) {
-      throw Problems.eventUnknown(event.key()).thrown();
+      throw Problems.eventUnknown(event.key()).toException();
     }
     return found;
   }
@@ -186,7 +187,7 @@ public final class SeatDetailsEndpoints {
     return token == 0 ? null : HexFormat.of().toHexDigits(token);
   }
 
-  public static @Nullable String orNull(String text) {
+  public static @Nullable String emptyToNull(String text) {
     return text.isEmpty() ? null : text;
   }
 }

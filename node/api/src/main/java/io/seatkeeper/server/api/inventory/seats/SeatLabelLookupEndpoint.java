@@ -41,13 +41,13 @@ public final class SeatLabelLookupEndpoint {
     Set<String> found = new LinkedHashSet<>();
     List<String> unknown = new ArrayList<>();
     for (String line : body.lines()) {
-      unknown.addAll(missing(metadata, line, SEPARATORS, found));
+      unknown.addAll(matchLabels(metadata, line, SEPARATORS, found));
     }
     return ApiResponse.json(200, new Found(List.copyOf(found), unknown));
   }
 
   /** Adds the matching labels to {@code found}, and returns the unmatched parts. */
-  private static List<String> missing(
+  private static List<String> matchLabels(
       EventMetadata metadata, String text, List<String> separators, Set<String> found) {
     if (text.isBlank()) {
       return List.of();
@@ -63,7 +63,7 @@ public final class SeatLabelLookupEndpoint {
     Set<String> parts = new LinkedHashSet<>();
     List<String> unknown = new ArrayList<>();
     for (String part : text.split(separators.getFirst(), -1)) {
-      unknown.addAll(missing(metadata, part, separators.subList(1, separators.size()), parts));
+      unknown.addAll(matchLabels(metadata, part, separators.subList(1, separators.size()), parts));
     }
     // Split at spaces only if every part is a label, so that "row 5" is reported as written.
     if (separators.size() == 1 && !unknown.isEmpty()) {

@@ -26,16 +26,17 @@ public final class SeatRequests {
   @ApiDoc("Either objects or bestAvailable.")
   public record Hold(
       @ApiDoc("A hold token from POST /v1/hold-tokens.")
-          @FieldLimits(least = 1, most = CommonRequests.TOKEN)
+          @FieldLimits(min = 1, max = CommonRequests.MAX_TOKEN)
           String holdToken,
-      @ApiDoc(CommonRequests.OBJECTS) @FieldLimits(most = Limits.OBJECTS_PER_COMMAND, later = true)
+      @ApiDoc(CommonRequests.OBJECTS)
+          @FieldLimits(max = Limits.OBJECTS_PER_COMMAND, deferMax = true)
           @Nullable List<ObjectRef> objects,
       @Nullable BestAvailable bestAvailable,
-      @ApiDoc(value = CHANNELS, each = "A channel's key.")
-          @FieldLimits(most = 32, each = CommonRequests.CHANNEL)
+      @ApiDoc(value = CHANNELS, itemDescription = "A channel's key.")
+          @FieldLimits(max = 32, maxItemLength = CommonRequests.MAX_CHANNEL)
           @Nullable List<String> channels,
       @ApiDoc(IGNORE_CHANNELS) @Nullable Boolean ignoreChannels,
-      @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(least = 1, most = 64)
+      @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(min = 1, max = 64)
           @Nullable String presaleCode)
       implements SaleRequest.ChannelFields {}
 
@@ -43,8 +44,8 @@ public final class SeatRequests {
   @Json
   @ApiDoc
   public record Pasted(
-      @ApiDoc(value = "The list's lines.", each = "One label or several.")
-          @FieldLimits(most = FieldLimits.MAX_ITEMS)
+      @ApiDoc(value = "The list's lines.", itemDescription = "One label or several.")
+          @FieldLimits(max = FieldLimits.MAX_ITEMS)
           List<String> lines) {}
 
   /** A buyer's additional access: channels or a presale code. */
@@ -55,20 +56,20 @@ public final class SeatRequests {
               value =
                   "Channels whose objects the buyer may take, in addition to objects without a"
                       + " channel.",
-              each = "A channel's key.")
-          @FieldLimits(most = 32, each = CommonRequests.CHANNEL)
+              itemDescription = "A channel's key.")
+          @FieldLimits(max = 32, maxItemLength = CommonRequests.MAX_CHANNEL)
           @Nullable List<String> channels,
-      @ApiDoc("A presale code.") @FieldLimits(least = 1, most = 64) @Nullable String presaleCode) {}
+      @ApiDoc("A presale code.") @FieldLimits(min = 1, max = 64) @Nullable String presaleCode) {}
 
   /** The criteria for best available places. */
   @Json
   @ApiDoc
   public record BestAvailable(
-      @ApiDoc("The number of places.") @FieldLimits(least = 1, most = 50) int count,
+      @ApiDoc("The number of places.") @FieldLimits(min = 1, max = 50) int count,
       @ApiDoc(
               value = "Category keys in order of preference; defaults to any category.",
-              each = "A category's key.")
-          @FieldLimits(most = 64)
+              itemDescription = "A category's key.")
+          @FieldLimits(max = 64)
           @Nullable List<String> categories,
       @ApiDoc("Only this section.") @Nullable String section,
       @ApiDoc("Only this zone.") @Nullable String zone,
@@ -78,8 +79,8 @@ public final class SeatRequests {
           @Nullable Boolean accessible,
       @ApiDoc("The fallbacks allowed when no adjacent seats are left.")
           @FieldLimits(
-              most = 3,
-              words = {"scattered", "acrossSections", "area"})
+              max = 3,
+              allowed = {"scattered", "acrossSections", "area"})
           @Nullable List<String> fallbacks) {}
 
   /** Objects of several events to hold. */
@@ -87,14 +88,14 @@ public final class SeatRequests {
   @ApiDoc
   public record HoldAcross(
       @ApiDoc("A hold token from POST /v1/hold-tokens.")
-          @FieldLimits(least = 1, most = CommonRequests.TOKEN)
+          @FieldLimits(min = 1, max = CommonRequests.MAX_TOKEN)
           String holdToken,
-      @ApiDoc(SELECTIONS) @FieldLimits(most = 100) List<EventObjects> selections,
-      @ApiDoc(value = CHANNELS, each = "A channel's key.")
-          @FieldLimits(most = 32, each = CommonRequests.CHANNEL)
+      @ApiDoc(SELECTIONS) @FieldLimits(max = 100) List<EventObjects> selections,
+      @ApiDoc(value = CHANNELS, itemDescription = "A channel's key.")
+          @FieldLimits(max = 32, maxItemLength = CommonRequests.MAX_CHANNEL)
           @Nullable List<String> channels,
       @ApiDoc(IGNORE_CHANNELS) @Nullable Boolean ignoreChannels,
-      @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(least = 1, most = 64)
+      @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(min = 1, max = 64)
           @Nullable String presaleCode)
       implements SaleRequest.ChannelFields {}
 
@@ -102,51 +103,52 @@ public final class SeatRequests {
   @Json
   @ApiDoc
   public record Book(
-      @ApiDoc(CommonRequests.OBJECTS) @FieldLimits(most = Limits.OBJECTS_PER_COMMAND, later = true)
+      @ApiDoc(CommonRequests.OBJECTS)
+          @FieldLimits(max = Limits.OBJECTS_PER_COMMAND, deferMax = true)
           List<ObjectRef> objects,
       @ApiDoc("Books objects held by this token. Without it, available objects are booked.")
-          @FieldLimits(least = 1, most = CommonRequests.TOKEN)
+          @FieldLimits(min = 1, max = CommonRequests.MAX_TOKEN)
           @Nullable String holdToken,
       @ApiDoc(
               "The order's reference. Booking the same objects with it again never has any effect."
                   + " Defaults to a reference derived from the idempotency key.")
-          @FieldLimits(least = 1, most = CommonRequests.ORDER)
+          @FieldLimits(min = 1, max = CommonRequests.MAX_ORDER)
           @Nullable String order,
       @ApiDoc(
               "The shop's pseudonym for the buyer, counted against purchase limits; no personal"
                   + " data.")
-          @FieldLimits(least = 1, most = 64)
+          @FieldLimits(min = 1, max = 64)
           @Nullable String buyer,
-      @ApiDoc(value = CHANNELS, each = "A channel's key.")
-          @FieldLimits(most = 32, each = CommonRequests.CHANNEL)
+      @ApiDoc(value = CHANNELS, itemDescription = "A channel's key.")
+          @FieldLimits(max = 32, maxItemLength = CommonRequests.MAX_CHANNEL)
           @Nullable List<String> channels,
       @ApiDoc(IGNORE_CHANNELS) @Nullable Boolean ignoreChannels,
-      @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(least = 1, most = 64)
+      @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(min = 1, max = 64)
           @Nullable String presaleCode) {}
 
   /** Objects of several events to sell. */
   @Json
   @ApiDoc
   public record BookAcross(
-      @ApiDoc(SELECTIONS) @FieldLimits(most = 100) List<EventObjects> selections,
+      @ApiDoc(SELECTIONS) @FieldLimits(max = 100) List<EventObjects> selections,
       @ApiDoc("Books objects held by this token. Without it, available objects are booked.")
-          @FieldLimits(least = 1, most = CommonRequests.TOKEN)
+          @FieldLimits(min = 1, max = CommonRequests.MAX_TOKEN)
           @Nullable String holdToken,
       @ApiDoc(
               "The order's reference. Booking the same objects with it again never has any effect."
                   + " Defaults to a reference derived from the idempotency key.")
-          @FieldLimits(least = 1, most = CommonRequests.ORDER)
+          @FieldLimits(min = 1, max = CommonRequests.MAX_ORDER)
           @Nullable String order,
       @ApiDoc(
               "The shop's pseudonym for the buyer, counted against purchase limits; no personal"
                   + " data.")
-          @FieldLimits(least = 1, most = 64)
+          @FieldLimits(min = 1, max = 64)
           @Nullable String buyer,
-      @ApiDoc(value = CHANNELS, each = "A channel's key.")
-          @FieldLimits(most = 32, each = CommonRequests.CHANNEL)
+      @ApiDoc(value = CHANNELS, itemDescription = "A channel's key.")
+          @FieldLimits(max = 32, maxItemLength = CommonRequests.MAX_CHANNEL)
           @Nullable List<String> channels,
       @ApiDoc(IGNORE_CHANNELS) @Nullable Boolean ignoreChannels,
-      @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(least = 1, most = 64)
+      @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(min = 1, max = 64)
           @Nullable String presaleCode)
       implements SaleRequest.ChannelFields {}
 
@@ -156,56 +158,62 @@ public final class SeatRequests {
       "Without a token or order, the object is released whoever has it (secret key only). Areas"
           + " require one of the two.")
   public record Release(
-      @ApiDoc(CommonRequests.OBJECTS) @FieldLimits(most = Limits.OBJECTS_PER_COMMAND, later = true)
+      @ApiDoc(CommonRequests.OBJECTS)
+          @FieldLimits(max = Limits.OBJECTS_PER_COMMAND, deferMax = true)
           List<ObjectRef> objects,
       @ApiDoc("Release only what this token holds.")
-          @FieldLimits(least = 1, most = CommonRequests.TOKEN)
+          @FieldLimits(min = 1, max = CommonRequests.MAX_TOKEN)
           @Nullable String holdToken,
       @ApiDoc("Release only what this order booked.")
-          @FieldLimits(least = 1, most = CommonRequests.ORDER)
+          @FieldLimits(min = 1, max = CommonRequests.MAX_ORDER)
           @Nullable String order) {}
 
   /** Objects of several events to free. */
   @Json
   @ApiDoc
   public record ReleaseAcross(
-      @ApiDoc(SELECTIONS) @FieldLimits(most = 100) List<EventObjects> selections,
+      @ApiDoc(SELECTIONS) @FieldLimits(max = 100) List<EventObjects> selections,
       @ApiDoc("Release only what this token holds.")
-          @FieldLimits(least = 1, most = CommonRequests.TOKEN)
+          @FieldLimits(min = 1, max = CommonRequests.MAX_TOKEN)
           @Nullable String holdToken,
       @ApiDoc("Release only what this order booked.")
-          @FieldLimits(least = 1, most = CommonRequests.ORDER)
+          @FieldLimits(min = 1, max = CommonRequests.MAX_ORDER)
           @Nullable String order) {}
 
   /** A status for objects of one event. */
   @Json
   @ApiDoc
   public record ChangeStatus(
-      @ApiDoc(CommonRequests.OBJECTS) @FieldLimits(most = Limits.OBJECTS_PER_COMMAND, later = true)
+      @ApiDoc(CommonRequests.OBJECTS)
+          @FieldLimits(max = Limits.OBJECTS_PER_COMMAND, deferMax = true)
           List<ObjectRef> objects,
       @ApiDoc("free or a custom status, [A-Za-z0-9_-]{1,32}; not held or booked.")
-          @FieldLimits(least = 1, most = CommonRequests.STATUS)
+          @FieldLimits(min = 1, max = CommonRequests.MAX_STATUS)
           String status,
-      @ApiDoc(value = "If not empty, rejects objects in any other status.", each = "A status.")
-          @FieldLimits(most = 64, each = CommonRequests.STATUS)
+      @ApiDoc(
+              value = "If not empty, rejects objects in any other status.",
+              itemDescription = "A status.")
+          @FieldLimits(max = 64, maxItemLength = CommonRequests.MAX_STATUS)
           @Nullable List<String> allowedPrevious,
-      @ApiDoc(value = "Rejects objects in any of these statuses.", each = "A status.")
-          @FieldLimits(most = 64, each = CommonRequests.STATUS)
+      @ApiDoc(value = "Rejects objects in any of these statuses.", itemDescription = "A status.")
+          @FieldLimits(max = 64, maxItemLength = CommonRequests.MAX_STATUS)
           @Nullable List<String> rejectedPrevious) {}
 
   /** A status for objects of several events. */
   @Json
   @ApiDoc
   public record ChangeStatusAcross(
-      @ApiDoc(SELECTIONS) @FieldLimits(most = 100) List<EventObjects> selections,
+      @ApiDoc(SELECTIONS) @FieldLimits(max = 100) List<EventObjects> selections,
       @ApiDoc("free or a custom status, [A-Za-z0-9_-]{1,32}; not held or booked.")
-          @FieldLimits(least = 1, most = CommonRequests.STATUS)
+          @FieldLimits(min = 1, max = CommonRequests.MAX_STATUS)
           String status,
-      @ApiDoc(value = "If not empty, rejects objects in any other status.", each = "A status.")
-          @FieldLimits(most = 64, each = CommonRequests.STATUS)
+      @ApiDoc(
+              value = "If not empty, rejects objects in any other status.",
+              itemDescription = "A status.")
+          @FieldLimits(max = 64, maxItemLength = CommonRequests.MAX_STATUS)
           @Nullable List<String> allowedPrevious,
-      @ApiDoc(value = "Rejects objects in any of these statuses.", each = "A status.")
-          @FieldLimits(most = 64, each = CommonRequests.STATUS)
+      @ApiDoc(value = "Rejects objects in any of these statuses.", itemDescription = "A status.")
+          @FieldLimits(max = 64, maxItemLength = CommonRequests.MAX_STATUS)
           @Nullable List<String> rejectedPrevious) {}
 
   /** A hold token to make. */
@@ -213,18 +221,18 @@ public final class SeatRequests {
   @ApiDoc
   public record NewHoldToken(
       @ApiDoc("The token's lifetime; defaults to 900000. At most an hour with a public key.")
-          @FieldLimits(least = 1000, most = 86_400_000)
+          @FieldLimits(min = 1000, max = 86_400_000)
           @Nullable Long holdMillis,
       @ApiDoc(
               "The shop's pseudonym for the buyer, counted against purchase limits. If omitted,"
                   + " limits apply to the token itself.")
-          @FieldLimits(least = 1, most = 64)
+          @FieldLimits(min = 1, max = 64)
           @Nullable String buyer,
       @ApiDoc(
               "With a public key, the shop's signature of buyer: HMAC-SHA-256, hexadecimal, whose"
                   + " key is the SHA-256 of the secret key as 64 lower-case hexadecimal"
                   + " characters.")
-          @FieldLimits(least = 64, most = 64)
+          @FieldLimits(min = 64, max = 64)
           @Nullable String buyerSignature) {}
 
   /** A hold token extension. */
@@ -232,7 +240,7 @@ public final class SeatRequests {
   @ApiDoc
   public record Extension(
       @ApiDoc("The duration to add; defaults to the token's original lifetime.")
-          @FieldLimits(least = 1000, most = 86_400_000)
+          @FieldLimits(min = 1000, max = 86_400_000)
           @Nullable Long extendMillis) {}
 
   /** Properties of objects to change. */
@@ -240,7 +248,7 @@ public final class SeatRequests {
   @ApiDoc
   public record ObjectsPatch(
       @ApiDoc("One update per object.")
-          @FieldLimits(least = 1, most = Limits.OBJECTS_PER_COMMAND, later = true)
+          @FieldLimits(min = 1, max = Limits.OBJECTS_PER_COMMAND, deferMax = true)
           List<ObjectPatch> updates) {}
 
   /** Properties of one object; what is left out stays as it is. */
@@ -248,14 +256,14 @@ public final class SeatRequests {
   @ApiDoc("Omitted fields are unchanged.")
   public record ObjectPatch(
       @ApiDoc("An object's label, such as Stalls-A-1.")
-          @FieldLimits(least = 1, most = CommonRequests.LABEL)
+          @FieldLimits(min = 1, max = CommonRequests.MAX_LABEL)
           String label,
       @ApiDoc("Whether it may be held and booked.") @Nullable Boolean forSale,
-      @ApiDoc("The reason for blocking it; empty to unblock.") @FieldLimits(most = 256)
+      @ApiDoc("The reason for blocking it; empty to unblock.") @FieldLimits(max = 256)
           @Nullable String blockReason,
-      @ApiDoc("The channel it belongs to; empty for none; not for areas.") @FieldLimits(most = 64)
+      @ApiDoc("The channel it belongs to; empty for none; not for areas.") @FieldLimits(max = 64)
           @Nullable String channel,
-      @ApiDoc("An area's allotments, replacing all existing ones.") @FieldLimits(most = 64)
+      @ApiDoc("An area's allotments, replacing all existing ones.") @FieldLimits(max = 64)
           @Nullable List<Allotment> channelCapacities,
       @ApiDoc("The organiser's own text, up to 1 KiB; empty to clear.")
           @Nullable String extraData) {}
@@ -264,6 +272,6 @@ public final class SeatRequests {
   @Json
   @ApiDoc
   public record Allotment(
-      @ApiDoc("The channel's key.") @FieldLimits(least = 1, most = 64) String channel,
+      @ApiDoc("The channel's key.") @FieldLimits(min = 1, max = 64) String channel,
       @ApiDoc("The number of places.") int capacity) {}
 }

@@ -135,7 +135,7 @@ public final class SeatResponses {
   @ResponseSchema
   public record ObjectState(
       @ApiDoc("The label.") String label,
-      @ApiDoc("The kind of object.") @FieldLimits(words = {"seat", "table", "booth", "area"})
+      @ApiDoc("The kind of object.") @FieldLimits(allowed = {"seat", "table", "booth", "area"})
           String kind,
       @ApiDoc("The category's key.") String category,
       @ApiDoc("The section's label; empty for none.") String section,
@@ -184,7 +184,7 @@ public final class SeatResponses {
   @ResponseSchema
   public record Owner(
       @ApiDoc("The object's label.") String label,
-      @ApiDoc("Whether it is held or booked.") @FieldLimits(words = {"held", "booked"})
+      @ApiDoc("Whether it is held or booked.") @FieldLimits(allowed = {"held", "booked"})
           String status,
       @ApiDoc("The quantity.") int quantity,
       @ApiDoc("The order that booked it.") @Nullable String order,

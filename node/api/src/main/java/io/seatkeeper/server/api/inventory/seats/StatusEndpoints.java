@@ -46,7 +46,7 @@ public final class StatusEndpoints {
 
   private void changeStatus(Exchange exchange) {
     SeatRequests.ChangeStatus body = exchange.body(SeatRequests.ChangeStatus.class);
-    changeChosen(
+    submitStatusChange(
         exchange,
         RequestedObjects.of(exchange, body.objects()),
         body.status(),
@@ -56,15 +56,15 @@ public final class StatusEndpoints {
 
   private void changeStatusAcross(Exchange exchange) {
     SeatRequests.ChangeStatusAcross body = exchange.body(SeatRequests.ChangeStatusAcross.class);
-    changeChosen(
+    submitStatusChange(
         exchange,
-        RequestedObjects.across(body.selections()),
+        RequestedObjects.acrossEvents(body.selections()),
         body.status(),
         body.allowedPrevious(),
         body.rejectedPrevious());
   }
 
-  private void changeChosen(
+  private void submitStatusChange(
       Exchange exchange,
       RequestedObjects requested,
       String status,

@@ -40,17 +40,18 @@ import org.jspecify.annotations.Nullable;
 public final class WithheldSeatEndpoints {
   private static final String PATH = "/v1/events/{event}/kept";
   private static final String NO_CHANNEL = "";
-  private static final int MAX_KNOWN = 256;
+  private static final int MAX_CACHED = 256;
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final TimeSource time;
   private final EventDirectory events;
-  private final PromoCodeValidator codes;
-  private final Map<Reach, Known> known = new ConcurrentHashMap<>();
+  private final PromoCodeValidator codeValidator;
+  private final Map<BuyerAccess, CacheEntry> cache = new ConcurrentHashMap<>();
 
-  public WithheldSeatEndpoints(EventDirectory events, PromoCodeValidator codes, TimeSource time) {
+  public WithheldSeatEndpoints(
+      EventDirectory events, PromoCodeValidator codeValidator, TimeSource time) {
     this.events = events;
-    this.codes = codes;
+    this.codeValidator = codeValidator;
     this.time = time;
   }
 
@@ -60,9 +61,9 @@ public final class WithheldSeatEndpoints {
    * @param channels channel keys; the empty key stands for objects without a channel
    * @param codeOpens whether the submitted code unlocks a presale now; null if none was sent
    */
-  private record Reach(int event, Set<String> channels, @Nullable Boolean codeOpens) {}
+  private record BuyerAccess(int event, Set<String> channels, @Nullable Boolean codeOpens) {}
 
-  private record Known(ApiResponse answer, long madeNanos) {}
+  private record CacheEntry(ApiResponse response, long createdNanos) {}
 
   public List<Route> routes() {
     return List.of(
@@ -71,45 +72,47 @@ public final class WithheldSeatEndpoints {
             .allowing(BOX_OFFICE)
             .accepting(SeatRequests.Means.class)
             .returning(200, Kept.class)
-            .handle(this::readWithMeans));
+            .handle(this::readWithAccess));
   }
 
   private ApiResponse read(Exchange exchange) {
     EventMetadata event = events.find(exchange);
-    return answer(event, PresaleCode.NONE, List.of()).forEverybody();
+    return cachedResponse(event, PresaleCode.NONE, List.of()).publiclyCacheable();
   }
 
-  private ApiResponse readWithMeans(Exchange exchange) {
+  private ApiResponse readWithAccess(Exchange exchange) {
     SeatRequests.Means means = exchange.body(SeatRequests.Means.class);
     List<String> channels = means.channels();
     EventMetadata event = events.find(exchange);
-    PresaleCode code = codes.presaleCode(exchange, List.of(event), means.presaleCode());
-    return answer(event, code, channels == null ? List.of() : channels);
+    PresaleCode code =
+        codeValidator.parsePresaleCode(exchange, List.of(event), means.presaleCode());
+    return cachedResponse(event, code, channels == null ? List.of() : channels);
   }
 
-  private ApiResponse answer(EventMetadata event, PresaleCode code, List<String> channels) {
-    Reach reach = event.shard().read(view -> reach(view, event.number(), code, channels));
-    if (reach == null) {
-      throw Problems.eventUnknown(event.key()).thrown();
+  private ApiResponse cachedResponse(EventMetadata event, PresaleCode code, List<String> channels) {
+    BuyerAccess access =
+        event.shard().read(view -> buyerAccess(view, event.number(), code, channels));
+    if (access == null) {
+      throw Problems.eventUnknown(event.key()).toException();
     }
-    if (known.size() >= MAX_KNOWN) {
-      known.clear();
+    if (cache.size() >= MAX_CACHED) {
+      cache.clear();
     }
-    Known found =
-        known.compute(
-            reach,
+    CacheEntry found =
+        cache.compute(
+            access,
             (_, before) ->
-                before != null && time.nanos() - before.madeNanos() < FRESH_NANOS
+                before != null && time.nanos() - before.createdNanos() < FRESH_NANOS
                     ? before
-                    : make(event, reach));
-    return found.answer();
+                    : computeResponse(event, access));
+    return found.response();
   }
 
   /**
    * Returns a buyer's access. Seats on general sale count as available even before the sale and
    * during a pause, unless the buyer is in a presale.
    */
-  private static @Nullable Reach reach(
+  private static @Nullable BuyerAccess buyerAccess(
       ShardView view, int number, PresaleCode code, List<String> named) {
     EventView event = view.event(number);
     if (event == null) {
@@ -118,7 +121,7 @@ public final class WithheldSeatEndpoints {
     EventSale sale = event.sale();
     Set<String> channels = new HashSet<>();
     for (PresaleWindow window : sale.schedule().presales()) {
-      if (code.opens(window)
+      if (code.unlocks(window)
           && window.fromWallMillis() <= view.wallMillis()
           && view.wallMillis() < window.untilWallMillis()) {
         channels.add(window.channel());
@@ -130,10 +133,10 @@ public final class WithheldSeatEndpoints {
       // Each unknown channel name would cause another scan of the venue.
       named.stream().filter(event::hasChannel).forEach(channels::add);
     }
-    return new Reach(number, Set.copyOf(channels), codeOpens);
+    return new BuyerAccess(number, Set.copyOf(channels), codeOpens);
   }
 
-  private Known make(EventMetadata event, Reach reach) {
+  private CacheEntry computeResponse(EventMetadata event, BuyerAccess access) {
     long now = time.nanos();
     List<Integer> ranges =
         event
@@ -141,17 +144,17 @@ public final class WithheldSeatEndpoints {
             .read(
                 view -> {
                   EventView seen = view.event(event.number());
-                  return seen == null ? List.of() : ranges(seen, reach.channels());
+                  return seen == null ? List.of() : withheldRanges(seen, access.channels());
                 });
-    return new Known(ApiResponse.json(200, new Kept(ranges, reach.codeOpens())), now);
+    return new CacheEntry(ApiResponse.json(200, new Kept(ranges, access.codeOpens())), now);
   }
 
-  private static List<Integer> ranges(EventView event, Set<String> channels) {
+  private static List<Integer> withheldRanges(EventView event, Set<String> channels) {
     Venue venue = event.venue();
     List<Integer> ranges = new ArrayList<>();
     int first = -1;
     for (int spot = 0; spot <= venue.spotCount(); spot++) {
-      boolean kept = spot < venue.spotCount() && isKept(event, venue.objectAt(spot), channels);
+      boolean kept = spot < venue.spotCount() && isWithheld(event, venue.objectAt(spot), channels);
       if (kept && first < 0) {
         first = spot;
       } else if (!kept && first >= 0) {
@@ -164,7 +167,7 @@ public final class WithheldSeatEndpoints {
   }
 
   /** An area is withheld if none of its places are in these channels. */
-  private static boolean isKept(EventView event, int object, Set<String> channels) {
+  private static boolean isWithheld(EventView event, int object, Set<String> channels) {
     return event.venue().areaOf(object) < 0
         ? !channels.contains(event.channel(object))
         : event.allotments(object).stream()

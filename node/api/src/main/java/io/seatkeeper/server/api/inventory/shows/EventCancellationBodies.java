@@ -16,7 +16,7 @@ public final class EventCancellationBodies {
   @Json
   @ApiDoc("Cancels the event. This cannot be undone.")
   public record CallOff(
-      @ApiDoc("Shown to buyers on the event's page.") @FieldLimits(most = NOTE)
+      @ApiDoc("Shown to buyers on the event's page.") @FieldLimits(max = NOTE)
           @Nullable String note,
       @ApiDoc(
               "Whether to refund automatically through the node's payment provider; defaults to"

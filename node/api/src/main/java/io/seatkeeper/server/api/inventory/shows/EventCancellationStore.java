@@ -3,7 +3,7 @@ package io.seatkeeper.server.api.inventory.shows;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.lifecycle.DocumentKind;
@@ -44,30 +44,30 @@ public final class EventCancellationStore {
   }
 
   /** Returns null if the event is not cancelled. */
-  public @Nullable CalledOff of(String workspace, String event) {
-    Kept<CalledOff> kept = documents.of(workspace, event);
+  public @Nullable CalledOff find(String workspace, String event) {
+    Versioned<CalledOff> kept = documents.get(workspace, event);
     return kept.revision() == 0 ? null : kept.record();
   }
 
   /** Returns {@link Long#MAX_VALUE} if the event is not cancelled. */
-  public long wallMillis(EventMetadata event) {
-    CalledOff said = of(event.workspace(), event.key());
-    return said == null ? Long.MAX_VALUE : Instant.parse(said.at()).toEpochMilli();
+  public long cancelledAtMillis(EventMetadata event) {
+    CalledOff cancellation = find(event.workspace(), event.key());
+    return cancellation == null ? Long.MAX_VALUE : Instant.parse(cancellation.at()).toEpochMilli();
   }
 
   /** The cancellations of all workspaces, each named by its event's key. */
-  public List<Kept<CalledOff>> all() {
-    return documents.all();
+  public List<Versioned<CalledOff>> list() {
+    return documents.list();
   }
 
   /** Cancels an event, and returns the stored record. The first cancellation wins. */
-  public CalledOff callOff(String workspace, String event, CalledOff said)
+  public CalledOff cancel(String workspace, String event, CalledOff cancellation)
       throws InterruptedException {
     try {
-      documents.store(workspace, event, 0, said);
-      return said;
+      documents.store(workspace, event, 0, cancellation);
+      return cancellation;
     } catch (ProblemException refused) {
-      CalledOff before = of(workspace, event);
+      CalledOff before = find(workspace, event);
       if (refused.problem().is(Rejection.PAPER_CHANGED) && before != null) {
         return before;
       }
@@ -76,7 +76,7 @@ public final class EventCancellationStore {
   }
 
   /** Returns the number of cancellations stored through this node. */
-  long stores() {
-    return documents.stores();
+  long writeCount() {
+    return documents.writeCount();
   }
 }

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The request and response bodies of event details. */
 public final class EventDetailsBodies {
-  static final int TIME = SaleRequests.TIME;
-  public static final int LINE = 200;
-  public static final int NOTES = 1000;
-  public static final int ADDRESS = 500;
+  static final int MAX_TIME = SaleRequests.MAX_TIME;
+  public static final int MAX_LINE = 200;
+  public static final int MAX_NOTES = 1000;
+  public static final int MAX_URL = 500;
 
   private EventDetailsBodies() {}
 
@@ -22,38 +22,40 @@ public final class EventDetailsBodies {
   @Json
   @ApiDoc("All fields are optional.")
   public record Show(
-      @ApiDoc("The subtitle.") @FieldLimits(most = LINE) @Nullable String subtitle,
-      @ApiDoc("The start time, in ISO 8601 with an offset.") @FieldLimits(least = 1, most = TIME)
+      @ApiDoc("The subtitle.") @FieldLimits(max = MAX_LINE) @Nullable String subtitle,
+      @ApiDoc("The start time, in ISO 8601 with an offset.") @FieldLimits(min = 1, max = MAX_TIME)
           @Nullable String startsAt,
-      @ApiDoc("The end time.") @FieldLimits(least = 1, most = TIME) @Nullable String endsAt,
-      @ApiDoc("When the doors open.") @FieldLimits(least = 1, most = TIME) @Nullable String doorsAt,
+      @ApiDoc("The end time.") @FieldLimits(min = 1, max = MAX_TIME) @Nullable String endsAt,
+      @ApiDoc("When the doors open.") @FieldLimits(min = 1, max = MAX_TIME)
+          @Nullable String doorsAt,
       @ApiDoc(
               "The venue's IANA time zone; defaults to that of the sale schedule, or else to the"
                   + " offset of startsAt.")
-          @FieldLimits(most = 64)
+          @FieldLimits(max = 64)
           @Nullable String timeZone,
       @Nullable Place place,
       @ApiDoc("The description. A blank line starts a new paragraph.") @Nullable String text,
-      @ApiDoc("The organiser's name.") @FieldLimits(most = LINE) @Nullable String organiser,
-      @ApiDoc("The organiser's website, with https://.") @FieldLimits(most = ADDRESS)
+      @ApiDoc("The organiser's name.") @FieldLimits(max = MAX_LINE) @Nullable String organiser,
+      @ApiDoc("The organiser's website, with https://.") @FieldLimits(max = MAX_URL)
           @Nullable String website,
-      @ApiDoc("The minimum age.") @FieldLimits(most = 99) @Nullable Integer ageLimit,
-      @ApiDoc("Access information and a contact for disabled visitors.") @FieldLimits(most = NOTES)
+      @ApiDoc("The minimum age.") @FieldLimits(max = 99) @Nullable Integer ageLimit,
+      @ApiDoc("Access information and a contact for disabled visitors.")
+          @FieldLimits(max = MAX_NOTES)
           @Nullable String access,
-      @ApiDoc("A picture name returned by POST /v1/pictures.") @FieldLimits(most = 80)
+      @ApiDoc("A picture name returned by POST /v1/pictures.") @FieldLimits(max = 80)
           @Nullable String picture,
       @ApiDoc("Whether the event is listed on the home page (/).") @Nullable Boolean listed,
-      @ApiDoc("When the sale ends automatically.") @FieldLimits(least = 1, most = TIME)
+      @ApiDoc("When the sale ends automatically.") @FieldLimits(min = 1, max = MAX_TIME)
           @Nullable String saleEndsAt) {
     public static final Show NONE =
         new Show(
             null, null, null, null, null, null, null, null, null, null, null, null, null, null);
 
-    Show in(String zone) {
-      return at(startsAt, endsAt, doorsAt, zone, saleEndsAt);
+    Show withZone(String zone) {
+      return withTimes(startsAt, endsAt, doorsAt, zone, saleEndsAt);
     }
 
-    Show at(
+    Show withTimes(
         @Nullable String starts,
         @Nullable String ends,
         @Nullable String doors,
@@ -69,23 +71,23 @@ public final class EventDetailsBodies {
   @Json
   @ApiDoc
   public record Place(
-      @ApiDoc("The venue's name.") @FieldLimits(least = 1, most = LINE) String name,
-      @ApiDoc("Street and number.") @FieldLimits(most = LINE) @Nullable String street,
-      @ApiDoc("The postal code.") @FieldLimits(most = 20) @Nullable String postalCode,
-      @ApiDoc("The town.") @FieldLimits(most = LINE) @Nullable String town,
-      @ApiDoc("The two-letter ISO 3166 country code.") @FieldLimits(most = 2)
+      @ApiDoc("The venue's name.") @FieldLimits(min = 1, max = MAX_LINE) String name,
+      @ApiDoc("Street and number.") @FieldLimits(max = MAX_LINE) @Nullable String street,
+      @ApiDoc("The postal code.") @FieldLimits(max = 20) @Nullable String postalCode,
+      @ApiDoc("The town.") @FieldLimits(max = MAX_LINE) @Nullable String town,
+      @ApiDoc("The two-letter ISO 3166 country code.") @FieldLimits(max = 2)
           @Nullable String country) {}
 
   /** An organiser's public profile. */
   @Json
   @ApiDoc("All fields are optional.")
   public record Profile(
-      @ApiDoc("The organiser's name in listings, tickets and emails.") @FieldLimits(most = LINE)
+      @ApiDoc("The organiser's name in listings, tickets and emails.") @FieldLimits(max = MAX_LINE)
           @Nullable String name,
       @ApiDoc("A JPEG or PNG of up to 200 KB, by the name that POST /v1/pictures returned.")
-          @FieldLimits(most = 80)
+          @FieldLimits(max = 80)
           @Nullable String logo,
-      @ApiDoc("The two-letter ISO 3166 country code.") @FieldLimits(most = 2)
+      @ApiDoc("The two-letter ISO 3166 country code.") @FieldLimits(max = 2)
           @Nullable String country) {
     public static final Profile NONE = new Profile(null, null, null);
   }
@@ -94,7 +96,7 @@ public final class EventDetailsBodies {
   @Json
   @ApiDoc("Each date becomes an event with the same chart, prices, channels, blocks and rules.")
   public record Copies(
-      @ApiDoc("One event per date, at most 100 per request.") @FieldLimits(least = 1, most = 100)
+      @ApiDoc("One event per date, at most 100 per request.") @FieldLimits(min = 1, max = 100)
           List<CopyDate> dates,
       @ApiDoc(
               "Whether the copies are on sale or scheduled like the original event. By default they"
@@ -109,10 +111,10 @@ public final class EventDetailsBodies {
   @Json
   @ApiDoc
   public record CopyDate(
-      @ApiDoc("The start time, in ISO 8601 with an offset.") @FieldLimits(least = 1, most = TIME)
+      @ApiDoc("The start time, in ISO 8601 with an offset.") @FieldLimits(min = 1, max = MAX_TIME)
           String startsAt,
       @ApiDoc("The new event's key; defaults to one derived from the original key and the date.")
-          @FieldLimits(least = 1, most = CommonRequests.KEY)
+          @FieldLimits(min = 1, max = CommonRequests.MAX_KEY)
           @Nullable String key) {}
 
   /** Another date of the same show. */

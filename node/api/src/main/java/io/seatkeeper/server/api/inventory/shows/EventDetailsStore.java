@@ -3,7 +3,7 @@ package io.seatkeeper.server.api.inventory.shows;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
@@ -38,26 +38,26 @@ public final class EventDetailsStore {
     this.documents = documents;
   }
 
-  public DocumentStore<Show> papers() {
+  public DocumentStore<Show> documents() {
     return documents;
   }
 
-  public Kept<Show> of(String workspace, String event) {
-    return documents.of(workspace, event);
+  public Versioned<Show> get(String workspace, String event) {
+    return documents.get(workspace, event);
   }
 
-  public Show ofDeleted(String workspace, int event) {
-    return documents.ofDeleted(workspace, event);
+  public Show getDeleted(String workspace, int event) {
+    return documents.getDeleted(workspace, event);
   }
 
   /** Copies an event's details to a new key, shifting its times to a new start. */
   public void copyToDate(EventMetadata event, String newKey, Instant starts)
       throws InterruptedException {
-    Show show = of(event.workspace(), event.key()).record();
+    Show show = get(event.workspace(), event.key()).record();
     documents.store(
         event.workspace(),
         newKey,
         PaperCommand.ANY_REVISION,
-        ShowTimeParser.of(show).moved(show, starts));
+        ShowTimeParser.of(show).shiftToStart(show, starts));
   }
 }

@@ -14,7 +14,7 @@ import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
 import io.seatkeeper.server.api.inventory.salesrules.OnlineSaleGate;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
@@ -59,15 +59,15 @@ public final class EventListingCache implements EventListingSource {
   private final EventDirectory events;
   private final EventDetailsStore store;
   private final EventSchedule schedule;
-  private final EventCancellationStore calledOff;
+  private final EventCancellationStore cancellations;
   private final PromoCodeStore codes;
   private final OnlineSaleGate onlineSale;
   private final OrganiserProfileStore profiles;
   private final Shard catalogue;
   private final DocumentStore<LegalPages> sellers;
-  private @Nullable CompletableFuture<List<PublicEventListing>> read;
-  private long readNanos;
-  private long readStores;
+  private @Nullable CompletableFuture<List<PublicEventListing>> cached;
+  private long cachedNanos;
+  private long cachedWriteCount;
 
   EventListingCache(
       Shard catalogue,
@@ -76,7 +76,7 @@ public final class EventListingCache implements EventListingSource {
       TimeSource time,
       EventDetailsStore store,
       EventSchedule schedule,
-      EventCancellationStore calledOff,
+      EventCancellationStore cancellations,
       PromoCodeStore codes,
       OnlineSaleGate onlineSale,
       OrganiserProfileStore profiles) {
@@ -87,40 +87,40 @@ public final class EventListingCache implements EventListingSource {
         documentStores.of(SellerRequests.SELLER.withType(LegalPages.class, LegalPages.NONE));
     this.store = store;
     this.schedule = schedule;
-    this.calledOff = calledOff;
+    this.cancellations = cancellations;
     this.codes = codes;
     this.onlineSale = onlineSale;
     this.profiles = profiles;
   }
 
   @Override
-  public synchronized CompletionStage<List<PublicEventListing>> shows() {
-    CompletableFuture<List<PublicEventListing>> last = read;
-    long stores = store.papers().stores() + calledOff.stores();
+  public synchronized CompletionStage<List<PublicEventListing>> listings() {
+    CompletableFuture<List<PublicEventListing>> last = cached;
+    long stores = store.documents().writeCount() + cancellations.writeCount();
     if (last == null
-        || stores != readStores
-        || (last.isDone() && time.nanos() - readNanos > FRESH_NANOS)) {
-      readStores = stores;
-      readNanos = time.nanos();
+        || stores != cachedWriteCount
+        || (last.isDone() && time.nanos() - cachedNanos > FRESH_NANOS)) {
+      cachedWriteCount = stores;
+      cachedNanos = time.nanos();
       last = CompletableFuture.supplyAsync(this::readAll, Thread::startVirtualThread);
-      read = last;
+      cached = last;
     }
     return last;
   }
 
   private List<PublicEventListing> readAll() {
     List<PublicEventListing> shows = new ArrayList<>();
-    boolean real =
+    boolean hasLive =
         catalogue.read(ShardView::workspaces).stream().anyMatch(each -> each.mode() == Mode.LIVE);
-    for (Kept<Show> told : schedule.notEnded(time.instant())) {
+    for (Versioned<Show> details : schedule.eventsNotEnded(time.instant())) {
       try {
-        PublicEventListing show = read(told.name(), told, real);
+        PublicEventListing show = readListing(details.name(), details, hasLive);
         if (show != null) {
           shows.add(show);
         }
       } catch (ProblemException | ShardException e) {
         // Its event is deleted, or on its way to another shard.
-        LOG.debug("Omitting event {} from the listing: {}", told.name(), e.getMessage());
+        LOG.debug("Omitting event {} from the listing: {}", details.name(), e.getMessage());
       }
     }
     shows.sort(NEXT_FIRST);
@@ -130,7 +130,7 @@ public final class EventListingCache implements EventListingSource {
   /** Returns the other listed dates of a show; may block. */
   public List<FurtherDate> otherDates(String event, String name) {
     List<FurtherDate> others = new ArrayList<>();
-    for (PublicEventListing show : shows().toCompletableFuture().join()) {
+    for (PublicEventListing show : listings().toCompletableFuture().join()) {
       Instant starts = show.starts();
       boolean toBeHad =
           show.sale() != PublicEventListing.Sale.CALLED_OFF
@@ -154,16 +154,17 @@ public final class EventListingCache implements EventListingSource {
   /**
    * Returns an event's listing; null for a draft.
    *
-   * @param real whether a live workspace exists, in which case test events are unlisted
+   * @param hasLive whether a live workspace exists, in which case test events are unlisted
    */
-  private @Nullable PublicEventListing read(String key, Kept<Show> told, boolean real) {
-    EventMetadata event = events.find(WorkspaceScope.of(told.workspace()), key);
+  private @Nullable PublicEventListing readListing(
+      String key, Versioned<Show> details, boolean hasLive) {
+    EventMetadata event = events.find(WorkspaceScope.of(details.workspace()), key);
     boolean listed =
-        Boolean.TRUE.equals(told.record().listed()) && (!real || event.mode() == Mode.LIVE);
-    Letterhead house = profiles.letterhead(event.workspace());
-    List<String> hidden = codes.of(event).hidden();
-    CalledOff off = calledOff.of(event.workspace(), key);
-    LegalPages legal = sellers.of(event.workspace(), "workspace").record();
+        Boolean.TRUE.equals(details.record().listed()) && (!hasLive || event.mode() == Mode.LIVE);
+    Letterhead letterhead = profiles.letterhead(event.workspace());
+    List<String> hidden = codes.get(event).hidden();
+    CalledOff cancellation = cancellations.find(event.workspace(), key);
+    LegalPages legal = sellers.get(event.workspace(), "workspace").record();
     boolean closed = onlineSale.isClosed(event);
     return event
         .shard()
@@ -172,65 +173,66 @@ public final class EventListingCache implements EventListingSource {
               EventView seen = view.event(event.number());
               return seen == null || seen.sale().state() == SaleState.DRAFT
                   ? null
-                  : listed(
+                  : toListing(
                       seen,
-                      told,
-                      off,
+                      details,
+                      cancellation,
                       closed,
-                      TierAvailability.of(seen, time.millis()).advertised(hidden),
+                      TierAvailability.of(seen, time.millis()).advertisedPrices(hidden),
                       listed,
-                      house,
+                      letterhead,
                       legal);
             });
   }
 
-  private static PublicEventListing listed(
+  private static PublicEventListing toListing(
       EventView event,
-      Kept<Show> told,
-      @Nullable CalledOff off,
+      Versioned<Show> details,
+      @Nullable CalledOff cancellation,
       boolean closed,
       Prices prices,
       boolean listed,
-      Letterhead house,
+      Letterhead letterhead,
       LegalPages legal) {
-    Show show = told.record();
+    Show show = details.record();
     ShowTimeParser parser = ShowTimeParser.of(show);
     EventSale sale = event.sale();
     long opensAt = sale.opensAtWallMillis();
     return new PublicEventListing(
         event.key(),
         event.name(),
-        text(show.subtitle()),
+        nullToEmpty(show.subtitle()),
         parser.starts(),
         parser.ends(),
         parser.doors(),
         parser.zone(),
-        place(show.place()),
-        text(show.text()),
-        text(show.organiser()),
-        text(show.website()),
-        text(show.picture()),
-        off != null
+        toPlace(show.place()),
+        nullToEmpty(show.text()),
+        nullToEmpty(show.organiser()),
+        nullToEmpty(show.website()),
+        nullToEmpty(show.picture()),
+        cancellation != null
             ? PublicEventListing.Sale.CALLED_OFF
-            : closed ? PublicEventListing.Sale.OVER : state(event),
+            : closed ? PublicEventListing.Sale.OVER : saleStatus(event),
         opensAt == Long.MAX_VALUE ? null : Instant.ofEpochMilli(opensAt),
-        least(prices),
+        minPriceWithFees(prices),
         event.prices().currency(),
         listed,
         Instant.ofEpochMilli(event.createdWallMillis()),
-        changed(event, told, off),
-        house,
+        lastModified(event, details, cancellation),
+        letterhead,
         legal);
   }
 
-  private static Instant changed(EventView event, Kept<Show> told, @Nullable CalledOff off) {
+  private static Instant lastModified(
+      EventView event, Versioned<Show> details, @Nullable CalledOff cancellation) {
     Instant changed =
-        Instant.ofEpochMilli(Math.max(event.createdWallMillis(), told.storedWallMillis()));
-    Instant calledOff = off == null ? changed : Instant.parse(off.at());
+        Instant.ofEpochMilli(Math.max(event.createdWallMillis(), details.storedWallMillis()));
+    Instant calledOff = cancellation == null ? changed : Instant.parse(cancellation.at());
     return calledOff.isAfter(changed) ? calledOff : changed;
   }
 
-  private static PublicEventListing.Sale state(EventView event) {
+  private static PublicEventListing.Sale saleStatus(EventView event) {
     return switch (event.sale().state()) {
       case DRAFT -> PublicEventListing.Sale.NOT_YET;
       case SCHEDULED ->
@@ -251,23 +253,23 @@ public final class EventListingCache implements EventListingSource {
   }
 
   /** Includes mandatory fees, as the law of many countries requires. */
-  private static long least(Prices prices) {
+  private static long minPriceWithFees(Prices prices) {
     long least = prices.prices().stream().mapToLong(Prices.Price::amount).min().orElse(-1);
     return prices.withFees(least);
   }
 
-  private static PublicEventListing.Place place(EventDetailsBodies.@Nullable Place place) {
+  private static PublicEventListing.Place toPlace(EventDetailsBodies.@Nullable Place place) {
     return place == null
         ? PublicEventListing.Place.NONE
         : new PublicEventListing.Place(
             place.name(),
-            text(place.street()),
-            text(place.postalCode()),
-            text(place.town()),
-            text(place.country()));
+            nullToEmpty(place.street()),
+            nullToEmpty(place.postalCode()),
+            nullToEmpty(place.town()),
+            nullToEmpty(place.country()));
   }
 
-  private static String text(@Nullable String text) {
+  private static String nullToEmpty(@Nullable String text) {
     return Objects.requireNonNullElse(text, "");
   }
 }

@@ -6,7 +6,7 @@ import io.seatkeeper.core.state.ShardView.DocumentKey;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.inventory.index.DocumentMirror;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import java.time.Duration;
@@ -49,9 +49,9 @@ public final class EventSchedule {
   }
 
   /** The details of the events that have not ended at a time, or have no date. */
-  public List<Kept<Show>> notEnded(Instant time) {
+  public List<Versioned<Show>> eventsNotEnded(Instant time) {
     return keysNotEnded(time).stream()
-        .map(event -> documents.of(event.workspace(), event.name()))
+        .map(event -> documents.get(event.workspace(), event.name()))
         .filter(kept -> kept.revision() != 0)
         .toList();
   }
@@ -71,14 +71,14 @@ public final class EventSchedule {
     Changes<DocumentKey> changes = catalogue.read(view -> view.indexes().changedDocuments(cursor));
     List<DocumentKey> changed = changes.keys();
     Set<DocumentKey> events = new HashSet<>(changed == null ? endByEvent.keySet() : Set.of());
-    String folder = documents.kind().prefix();
+    String prefix = documents.kind().prefix();
     (changed == null
-            ? DocumentMirror.list(catalogue, folder).stream().map(DocumentKey::of)
-            : changed.stream().filter(key -> key.name().startsWith(folder)))
+            ? DocumentMirror.listResident(catalogue, prefix).stream().map(DocumentKey::of)
+            : changed.stream().filter(key -> key.name().startsWith(prefix)))
         .forEach(
             key ->
                 events.add(
-                    new DocumentKey(key.workspace(), key.name().substring(folder.length()))));
+                    new DocumentKey(key.workspace(), key.name().substring(prefix.length()))));
     events.forEach(this::update);
     cursor = changes.next();
   }
@@ -97,14 +97,14 @@ public final class EventSchedule {
     String saleEndsAt = show.saleEndsAt();
     saleEnds.compute(event, (_, _) -> saleEndsAt == null ? null : Instant.parse(saleEndsAt));
     if (document != null) {
-      End end = new End(end(show), event);
+      End end = new End(endTime(show), event);
       endByEvent.put(event, end);
       ends.add(end);
     }
   }
 
   /** Returns {@link Instant#MAX} if the event has no date. */
-  public static Instant end(Show show) {
+  public static Instant endTime(Show show) {
     if (show.endsAt() != null) {
       return Instant.parse(show.endsAt());
     }

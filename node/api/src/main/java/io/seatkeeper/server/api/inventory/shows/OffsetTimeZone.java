@@ -15,7 +15,7 @@ public final class OffsetTimeZone {
   private static final int HOUR_SECONDS = 3600;
 
   /** Zones whose UTC offset is not a whole number of hours. */
-  private static final List<String> BETWEEN_HOURS =
+  private static final List<String> FRACTIONAL_ZONES =
       List.of(
           "Asia/Kolkata",
           "Asia/Kathmandu",
@@ -37,7 +37,7 @@ public final class OffsetTimeZone {
    *
    * @param scheduled the zone of the sale schedule; empty for none
    */
-  public static Show told(Show show, String scheduled) {
+  public static Show withInferredZone(Show show, String scheduled) {
     if (show.timeZone() != null || show.startsAt() == null) {
       return show;
     }
@@ -50,17 +50,21 @@ public final class OffsetTimeZone {
     }
     int seconds = starts.getOffset().getTotalSeconds();
     String zone;
-    if (isAt(scheduled, starts)) {
+    if (matchesOffset(scheduled, starts)) {
       zone = scheduled;
     } else if (seconds % HOUR_SECONDS == 0) {
       zone = ofHours(seconds / HOUR_SECONDS);
     } else {
-      zone = BETWEEN_HOURS.stream().filter(each -> isAt(each, starts)).findFirst().orElse(null);
+      zone =
+          FRACTIONAL_ZONES.stream()
+              .filter(each -> matchesOffset(each, starts))
+              .findFirst()
+              .orElse(null);
     }
-    return zone == null ? show : show.in(zone);
+    return zone == null ? show : show.withZone(zone);
   }
 
-  private static boolean isAt(String zone, OffsetDateTime time) {
+  private static boolean matchesOffset(String zone, OffsetDateTime time) {
     return !zone.isEmpty()
         && ZoneId.of(zone).getRules().getOffset(time.toInstant()).equals(time.getOffset());
   }

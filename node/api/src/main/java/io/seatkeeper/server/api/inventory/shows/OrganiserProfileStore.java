@@ -47,13 +47,13 @@ public final class OrganiserProfileStore {
   /** A logo goes with every mail, and into every PDF. */
   private static final int MAX_LOGO_BYTES = 200_000;
 
-  private static final int MAX_LOGO_POINTS = 2000;
+  private static final int MAX_LOGO_PIXELS = 2000;
 
-  private final DocumentStore<Profile> folder;
+  private final DocumentStore<Profile> documents;
   private final PictureStore pictures;
 
-  OrganiserProfileStore(DocumentStore<Profile> folder, PictureStore pictures) {
-    this.folder = folder;
+  OrganiserProfileStore(DocumentStore<Profile> documents, PictureStore pictures) {
+    this.documents = documents;
     this.pictures = pictures;
   }
 
@@ -70,11 +70,11 @@ public final class OrganiserProfileStore {
   }
 
   public Letterhead letterhead(String workspace) {
-    Profile profile = folder.of(workspace, NAME).record();
+    Profile profile = documents.get(workspace, NAME).record();
     String logo = Objects.requireNonNullElse(profile.logo(), "");
     String name = Objects.requireNonNullElse(profile.name(), "");
     try {
-      return new Letterhead(name, logo, pictures.bytes(logo));
+      return new Letterhead(name, logo, pictures.readBytes(logo));
     } catch (ArchiveDamagedException _) {
       // A ticket matters more than its logo.
       return new Letterhead(name, logo, null);
@@ -82,7 +82,7 @@ public final class OrganiserProfileStore {
   }
 
   private ApiResponse read(Exchange exchange) {
-    Profile profile = folder.of(exchange.credential().workspace(), NAME).record();
+    Profile profile = documents.get(exchange.credential().workspace(), NAME).record();
     return ApiResponse.json(200, profile);
   }
 
@@ -94,9 +94,9 @@ public final class OrganiserProfileStore {
     if (logo != null && !logo.isEmpty()) {
       checkLogo(workspace, logo);
     }
-    return CommandDispatcher.stamped(
+    return CommandDispatcher.withCausalToken(
         ApiResponse.json(200, profile),
-        folder.store(workspace, NAME, PaperCommand.ANY_REVISION, profile));
+        documents.store(workspace, NAME, PaperCommand.ANY_REVISION, profile));
   }
 
   /**
@@ -114,25 +114,25 @@ public final class OrganiserProfileStore {
   }
 
   private void checkLogo(String workspace, String logo) {
-    Bytes bytes = pictures.has(workspace, logo) ? pictures.bytes(logo) : null;
+    Bytes bytes = pictures.contains(workspace, logo) ? pictures.readBytes(logo) : null;
     if (bytes == null) {
-      throw wrongLogo("There is no such picture. Upload it with POST /v1/pictures first.");
+      throw invalidLogo("There is no such picture. Upload it with POST /v1/pictures first.");
     }
     PictureSize size =
         logo.endsWith(".png")
             ? PictureSize.ofPng(bytes.toArray())
             : logo.endsWith(".jpeg") ? PictureSize.ofJpeg(bytes.toArray()) : null;
     if (size == null) {
-      throw wrongLogo(
+      throw invalidLogo(
           "Tickets support only JPEG and PNG pictures. Save it in one of these formats.");
     }
     if (bytes.length() > MAX_LOGO_BYTES
-        || Math.max(size.width(), size.height()) > MAX_LOGO_POINTS) {
-      throw wrongLogo("A logo can be at most 200 KB and 2,000 pixels per side. Make it smaller.");
+        || Math.max(size.width(), size.height()) > MAX_LOGO_PIXELS) {
+      throw invalidLogo("A logo can be at most 200 KB and 2,000 pixels per side. Make it smaller.");
     }
   }
 
-  private static RuntimeException wrongLogo(String sentence) {
+  private static RuntimeException invalidLogo(String sentence) {
     return Problems.invalidValue("/logo", sentence);
   }
 }

@@ -41,7 +41,7 @@ public final class PictureEndpoints {
       bytes = body.readAllBytes();
     }
     if (bytes.length == 0) {
-      throw Problem.of(ProblemCode.BODY_EMPTY, "The body is empty. Send a picture.").thrown();
+      throw Problem.of(ProblemCode.BODY_EMPTY, "The body is empty. Send a picture.").toException();
     }
     String picture = pictures.store(exchange.credential().workspace(), bytes);
     return ApiResponse.json(201, new StoredPicture(picture, bytes.length));
@@ -49,12 +49,12 @@ public final class PictureEndpoints {
 
   private ApiResponse read(Exchange exchange) {
     String picture = exchange.param("picture");
-    Bytes bytes = pictures.bytes(picture);
+    Bytes bytes = pictures.readBytes(picture);
     if (bytes == null) {
-      throw Problem.of(ProblemCode.PATH_UNKNOWN, "There is no such picture.").thrown();
+      throw Problem.of(ProblemCode.PATH_UNKNOWN, "There is no such picture.").toException();
     }
-    return ApiResponse.of(200, PictureStore.typeOf(picture), bytes.toArray())
-        .with("cache-control", "public, max-age=31536000, immutable")
-        .with("content-security-policy", "default-src 'none'");
+    return ApiResponse.of(200, PictureStore.contentTypeOf(picture), bytes.toArray())
+        .withHeader("cache-control", "public, max-age=31536000, immutable")
+        .withHeader("content-security-policy", "default-src 'none'");
   }
 }

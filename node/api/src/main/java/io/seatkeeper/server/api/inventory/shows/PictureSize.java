@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  */
 record PictureSize(int width, int height) {
   /** About a hundred megabytes in a phone's memory. */
-  private static final long MAX_POINTS = 25_000_000;
+  private static final long MAX_PIXELS = 25_000_000;
 
   private static final int VP8_BITS = 0x3FFF;
 
   boolean isTooLarge() {
-    return (long) width * height > MAX_POINTS;
+    return (long) width * height > MAX_PIXELS;
   }
 
   @Override
@@ -26,7 +26,9 @@ record PictureSize(int width, int height) {
 
   /** Returns null if the header is truncated. */
   static @Nullable PictureSize ofPng(byte[] bytes) {
-    return bytes.length < 24 ? null : new PictureSize(big(bytes).getInt(16), big(bytes).getInt(20));
+    return bytes.length < 24
+        ? null
+        : new PictureSize(bigEndian(bytes).getInt(16), bigEndian(bytes).getInt(20));
   }
 
   /** Reads the first frame header; null if there is none. */
@@ -39,11 +41,11 @@ record PictureSize(int width, int height) {
       }
       if (marker == 0xFF) {
         at++;
-      } else if (isFrame(marker)) {
+      } else if (isFrameMarker(marker)) {
         return new PictureSize(
-            big(bytes).getShort(at + 7) & 0xFFFF, big(bytes).getShort(at + 5) & 0xFFFF);
+            bigEndian(bytes).getShort(at + 7) & 0xFFFF, bigEndian(bytes).getShort(at + 5) & 0xFFFF);
       } else {
-        at += 2 + (isAlone(marker) ? 0 : big(bytes).getShort(at + 2) & 0xFFFF);
+        at += 2 + (isStandaloneMarker(marker) ? 0 : bigEndian(bytes).getShort(at + 2) & 0xFFFF);
       }
     }
     return null;
@@ -66,17 +68,17 @@ record PictureSize(int width, int height) {
     };
   }
 
-  private static ByteBuffer big(byte[] bytes) {
+  private static ByteBuffer bigEndian(byte[] bytes) {
     return ByteBuffer.wrap(bytes);
   }
 
   /** Whether a marker starts a frame. Three markers in that range mean something else. */
-  private static boolean isFrame(int marker) {
+  private static boolean isFrameMarker(int marker) {
     return marker >= 0xC0 && marker <= 0xCF && marker != 0xC4 && marker != 0xC8 && marker != 0xCC;
   }
 
   /** Whether a marker has no length field. */
-  private static boolean isAlone(int marker) {
+  private static boolean isStandaloneMarker(int marker) {
     return marker == 0x01 || (marker >= 0xD0 && marker <= 0xD8);
   }
 }

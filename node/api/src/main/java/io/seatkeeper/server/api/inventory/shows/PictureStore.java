@@ -71,18 +71,18 @@ public final class PictureStore {
     WEBP;
 
     static @Nullable Kind of(byte[] bytes) {
-      if (begins(bytes, 0, 0xFF, 0xD8, 0xFF)) {
+      if (matchesAt(bytes, 0, 0xFF, 0xD8, 0xFF)) {
         return JPEG;
       }
-      if (begins(bytes, 0, 0x89, 'P', 'N', 'G')) {
+      if (matchesAt(bytes, 0, 0x89, 'P', 'N', 'G')) {
         return PNG;
       }
-      return begins(bytes, 0, 'R', 'I', 'F', 'F') && begins(bytes, 8, 'W', 'E', 'B', 'P')
+      return matchesAt(bytes, 0, 'R', 'I', 'F', 'F') && matchesAt(bytes, 8, 'W', 'E', 'B', 'P')
           ? WEBP
           : null;
     }
 
-    @Nullable PictureSize size(byte[] bytes) {
+    @Nullable PictureSize readSize(byte[] bytes) {
       return switch (this) {
         case JPEG -> PictureSize.ofJpeg(bytes);
         case PNG -> PictureSize.ofPng(bytes);
@@ -90,7 +90,7 @@ public final class PictureStore {
       };
     }
 
-    private static boolean begins(byte[] bytes, int at, int... values) {
+    private static boolean matchesAt(byte[] bytes, int at, int... values) {
       boolean same = bytes.length >= at + values.length;
       for (int value = 0; same && value < values.length; value++) {
         same = (bytes[at + value] & 0xFF) == values[value];
@@ -110,9 +110,9 @@ public final class PictureStore {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
               "This is not a JPEG, PNG or WebP picture. Save it in one of these formats.")
-          .thrown();
+          .toException();
     }
-    PictureSize size = kind.size(bytes);
+    PictureSize size = kind.readSize(bytes);
     if (size != null && size.isTooLarge()) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
@@ -120,11 +120,12 @@ public final class PictureStore {
                   + size
                   + " pixels, more than a phone can display. Make it smaller: a width of 2,000"
                   + " pixels is enough.")
-          .thrown();
+          .toException();
     }
     String hash = HexFormat.of().formatHex(WorkspaceKeys.sha256().digest(bytes), 0, NAME_BYTES);
     String picture = hash + "." + kind.name().toLowerCase(Locale.ROOT);
-    StoredDocument stored = catalogue.read(view -> view.paper(workspace, KIND.prefix() + picture));
+    StoredDocument stored =
+        catalogue.read(view -> view.document(workspace, KIND.prefix() + picture));
     if (stored == null || time.millis() - stored.storedWallMillis() > FRESH_MILLIS) {
       dispatcher.submit(
           catalogue,
@@ -138,30 +139,30 @@ public final class PictureStore {
     return picture;
   }
 
-  public boolean has(String workspace, String picture) {
+  public boolean contains(String workspace, String picture) {
     return NAME.matcher(picture).matches()
-        && catalogue.read(view -> names(view, workspace, picture).contains(picture));
+        && catalogue.read(view -> listNames(view, workspace, picture).contains(picture));
   }
 
   /** The names of a workspace's pictures that begin with a text. Reads no file. */
-  static Set<String> names(ShardView view, String workspace, String beginning) {
+  static Set<String> listNames(ShardView view, String workspace, String prefix) {
     return Stream.concat(
-            view.indexes().residentDocuments(workspace, KIND.prefix() + beginning).stream()
+            view.indexes().residentDocuments(workspace, KIND.prefix() + prefix).stream()
                 .map(document -> KIND.stripPrefix(document.name())),
-            view.indexes().documentArchives(workspace, KIND.prefix() + beginning).stream()
+            view.indexes().documentArchives(workspace, KIND.prefix() + prefix).stream()
                 .map(ArchivedDocuments::subject))
         .collect(Collectors.toSet());
   }
 
   /** Returns a picture from any workspace; null if none has it. */
-  @Nullable Bytes bytes(String picture) {
+  @Nullable Bytes readBytes(String picture) {
     StoredDocument found =
         NAME.matcher(picture).matches()
             ? catalogue.read(
                 view -> {
                   for (WorkspaceView workspace : view.workspaces()) {
                     StoredDocument document =
-                        view.paper(workspace.workspace(), KIND.prefix() + picture);
+                        view.document(workspace.workspace(), KIND.prefix() + picture);
                     if (document != null) {
                       return document;
                     }
@@ -172,7 +173,7 @@ public final class PictureStore {
     return found == null ? null : found.bytes();
   }
 
-  static String typeOf(String picture) {
+  static String contentTypeOf(String picture) {
     return "image/" + picture.substring(picture.indexOf('.') + 1);
   }
 }

@@ -37,14 +37,14 @@ public final class SaleClosingTask {
   }
 
   public ScheduledTask start(Scheduler scheduler) {
-    return PeriodicTask.every(scheduler, EVERY_MILLIS, "sale-ender", this::endWhatIsDue);
+    return PeriodicTask.every(scheduler, EVERY_MILLIS, "sale-ender", this::closeDueSales);
   }
 
-  private void endWhatIsDue() {
+  private void closeDueSales() {
     Map<DocumentKey, Instant> saleEnds = schedule.saleEnds();
-    for (Shard shard : saleEnds.isEmpty() ? List.<Shard>of() : shards.ofEvents()) {
+    for (Shard shard : saleEnds.isEmpty() ? List.<Shard>of() : shards.eventShards()) {
       if (shard.status().leader()) {
-        for (Command end : shard.read(view -> due(view, saleEnds))) {
+        for (Command end : shard.read(view -> dueCommands(view, saleEnds))) {
           var _ = shard.submit(Request.unkeyed(end));
         }
       }
@@ -55,7 +55,7 @@ public final class SaleClosingTask {
    * Returns commands for the sales that are due by the log's time. An idle log's time stands still,
    * so if a sale is due only by the local clock, a tick advances it to the voters' agreed time.
    */
-  private List<Command> due(ShardView view, Map<DocumentKey, Instant> saleEnds) {
+  private List<Command> dueCommands(ShardView view, Map<DocumentKey, Instant> saleEnds) {
     Instant logged = Instant.ofEpochMilli(view.wallMillis());
     Instant own = time.instant();
     List<Command> ends = new ArrayList<>();

@@ -31,25 +31,25 @@ public final class SellerRequests {
   @Json
   @ApiDoc("The seller's details, shown to buyers before they pay. All fields are optional.")
   public record Seller(
-      @ApiDoc("The company or person.") @FieldLimits(most = EventDetailsBodies.LINE)
+      @ApiDoc("The company or person.") @FieldLimits(max = EventDetailsBodies.MAX_LINE)
           @Nullable String name,
       @ApiDoc("The URL of the terms of sale, with https://.")
-          @FieldLimits(most = EventDetailsBodies.ADDRESS)
+          @FieldLimits(max = EventDetailsBodies.MAX_URL)
           @Nullable String terms,
       @ApiDoc("The URL of the privacy policy, with https://.")
-          @FieldLimits(most = EventDetailsBodies.ADDRESS)
+          @FieldLimits(max = EventDetailsBodies.MAX_URL)
           @Nullable String privacy,
       @ApiDoc("The URL of the legal notice, with https://.")
-          @FieldLimits(most = EventDetailsBodies.ADDRESS)
+          @FieldLimits(max = EventDetailsBodies.MAX_URL)
           @Nullable String imprint,
       @ApiDoc("Street, town and country, on separate lines. Printed on receipts.")
-          @FieldLimits(most = 400)
+          @FieldLimits(max = 400)
           @Nullable String address,
-      @ApiDoc("The seller's tax number, for receipts.") @FieldLimits(most = 40)
+      @ApiDoc("The seller's tax number, for receipts.") @FieldLimits(max = 40)
           @Nullable String taxNumber,
-      @ApiDoc("The VAT number, for receipts.") @FieldLimits(most = 40) @Nullable String vatNumber,
+      @ApiDoc("The VAT number, for receipts.") @FieldLimits(max = 40) @Nullable String vatNumber,
       @ApiDoc("An email address or phone number for buyers' questions.")
-          @FieldLimits(most = EventDetailsBodies.LINE)
+          @FieldLimits(max = EventDetailsBodies.MAX_LINE)
           @Nullable String contact) {
     public static final Seller NONE = new Seller(null, null, null, null, null, null, null, null);
   }

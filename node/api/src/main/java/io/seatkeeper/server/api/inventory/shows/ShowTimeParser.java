@@ -26,12 +26,12 @@ public record ShowTimeParser(
   public static ShowTimeParser of(EventDetailsBodies.Show show) {
     ShowTimeParser parser =
         new ShowTimeParser(
-            instant(show.startsAt(), "/startsAt"),
-            instant(show.endsAt(), "/endsAt"),
-            instant(show.doorsAt(), "/doorsAt"),
-            instant(show.saleEndsAt(), "/saleEndsAt"),
+            parseInstant(show.startsAt(), "/startsAt"),
+            parseInstant(show.endsAt(), "/endsAt"),
+            parseInstant(show.doorsAt(), "/doorsAt"),
+            parseInstant(show.saleEndsAt(), "/saleEndsAt"),
             ZoneId.of(
-                SaleScheduleBuilder.timeZone(show.timeZone()).isEmpty()
+                SaleScheduleBuilder.parseTimeZone(show.timeZone()).isEmpty()
                     ? SaleBodies.UTC
                     : String.valueOf(show.timeZone())));
     if (parser.starts != null && parser.ends != null && parser.ends.isBefore(parser.starts)) {
@@ -43,34 +43,39 @@ public record ShowTimeParser(
     return parser;
   }
 
-  private static @Nullable Instant instant(@Nullable String time, String place) {
-    return time == null ? null : Instant.ofEpochMilli(SaleScheduleBuilder.millis(time, place));
+  private static @Nullable Instant parseInstant(@Nullable String time, String place) {
+    return time == null ? null : Instant.ofEpochMilli(SaleScheduleBuilder.parseMillis(time, place));
   }
 
   /** Shifts all times to a new start, keeping their distances in the venue's local time. */
-  public EventDetailsBodies.Show moved(EventDetailsBodies.Show show, Instant to) {
-    return show.at(to.toString(), at(ends, to), at(doors, to), show.timeZone(), at(saleEnds, to));
+  public EventDetailsBodies.Show shiftToStart(EventDetailsBodies.Show show, Instant to) {
+    return show.withTimes(
+        to.toString(),
+        shiftTime(ends, to),
+        shiftTime(doors, to),
+        show.timeZone(),
+        shiftTime(saleEnds, to));
   }
 
   /** Shifts a time to a new start; unchanged if this event has no start. */
-  public @Nullable String moved(@Nullable String time, Instant to) {
-    String moved = time == null ? null : at(Instant.parse(time), to);
+  public @Nullable String shiftToStart(@Nullable String time, Instant to) {
+    String moved = time == null ? null : shiftTime(Instant.parse(time), to);
     return moved == null ? time : moved;
   }
 
-  private @Nullable String at(@Nullable Instant time, Instant to) {
+  private @Nullable String shiftTime(@Nullable Instant time, Instant to) {
     if (time == null || starts == null) {
       return null;
     }
     try {
-      Duration after = Duration.between(local(starts), local(time));
-      return local(to).plus(after).atZone(zone).toInstant().toString();
+      Duration after = Duration.between(toLocalTime(starts), toLocalTime(time));
+      return toLocalTime(to).plus(after).atZone(zone).toInstant().toString();
     } catch (DateTimeException _) {
       return null;
     }
   }
 
-  private LocalDateTime local(Instant time) {
+  private LocalDateTime toLocalTime(Instant time) {
     return LocalDateTime.ofInstant(time, zone);
   }
 }

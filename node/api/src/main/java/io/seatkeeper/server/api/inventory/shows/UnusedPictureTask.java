@@ -47,7 +47,7 @@ final class UnusedPictureTask {
   private final CommandDispatcher dispatcher;
   private final TimeSource time;
   private final OrderIndex index;
-  private final List<DocumentKind<?>> binary;
+  private final List<DocumentKind<?>> binaryKinds;
 
   UnusedPictureTask(
       Shard catalogue,
@@ -56,14 +56,14 @@ final class UnusedPictureTask {
       TimeSource time,
       DataKinds kinds) {
     // The documents of deleted events are still JSON.
-    this.binary =
+    this.binaryKinds =
         kinds.filter(kind -> kind.type() == Bytes.class && !kind.equals(DocumentStore.DELETED));
     this.catalogue = catalogue;
     this.index = index;
     this.dispatcher = dispatcher;
     this.time = time;
     // Event details are the only archived documents that name pictures.
-    index.add(
+    index.register(
         new DocumentProjection(
             EventDetailsStore.KIND.prefix(),
             """
@@ -72,7 +72,7 @@ final class UnusedPictureTask {
               workspace TEXT, picture TEXT, PRIMARY KEY (document_id, picture)) WITHOUT ROWID;
             """,
             (sql, id, _, document) -> {
-              for (String picture : namedIn(document).distinct().toList()) {
+              for (String picture : picturesIn(document).distinct().toList()) {
                 sql.update(
                     "INSERT INTO posters VALUES (?, ?, ?)", id, document.workspace(), picture);
               }
@@ -86,15 +86,15 @@ final class UnusedPictureTask {
   private void run() throws InterruptedException {
     if (catalogue.isLedHere()) {
       for (WorkspaceView workspace : catalogue.read(ShardView::workspaces)) {
-        clean(workspace.workspace());
+        removeUnused(workspace.workspace());
       }
     }
   }
 
-  private void clean(String workspace) throws InterruptedException {
+  private void removeUnused(String workspace) throws InterruptedException {
     long uploadedBefore = time.millis() - GRACE.toMillis();
-    Set<String> stored = catalogue.read(view -> PictureStore.names(view, workspace, ""));
-    Set<String> used = stored.isEmpty() ? Set.of() : used(workspace);
+    Set<String> stored = catalogue.read(view -> PictureStore.listNames(view, workspace, ""));
+    Set<String> used = stored.isEmpty() ? Set.of() : usedPictures(workspace);
     // The details in a damaged archive may name any of them.
     if (catalogue.damagedArchives() > 0) {
       return;
@@ -106,7 +106,7 @@ final class UnusedPictureTask {
           batch.stream()
               .map(name -> PictureStore.KIND.prefix() + name)
               .flatMap(
-                  name -> Stream.ofNullable(catalogue.read(view -> view.paper(workspace, name))))
+                  name -> Stream.ofNullable(catalogue.read(view -> view.document(workspace, name))))
               .filter(picture -> picture.storedWallMillis() < uploadedBefore)
               .toList());
     }
@@ -115,18 +115,18 @@ final class UnusedPictureTask {
   private void remove(String workspace, List<StoredDocument> unused) throws InterruptedException {
     for (StoredDocument picture : unused) {
       // Refused if it was uploaded again meanwhile.
-      send(new RemovePaper(workspace, picture.name(), picture.revision()));
+      submit(new RemovePaper(workspace, picture.name(), picture.revision()));
     }
     // An event may have been saved with one of them since the search.
-    Set<String> usedNow = unused.isEmpty() ? Set.of() : used(workspace);
+    Set<String> usedNow = unused.isEmpty() ? Set.of() : usedPictures(workspace);
     for (StoredDocument picture : unused) {
       if (usedNow.contains(PictureStore.KIND.stripPrefix(picture.name()))) {
-        send(new StorePaper(workspace, picture.name(), 0, picture.bytes()));
+        submit(new StorePaper(workspace, picture.name(), 0, picture.bytes()));
       }
     }
   }
 
-  private Set<String> used(String workspace) {
+  private Set<String> usedPictures(String workspace) {
     Set<String> used =
         new HashSet<>(
             index.query(
@@ -136,18 +136,18 @@ final class UnusedPictureTask {
                         row -> row.getString(1),
                         workspace)));
     catalogue.read(view -> view.indexes().residentDocuments(workspace, "")).stream()
-        .filter(document -> binary.stream().noneMatch(kind -> kind.matches(document.name())))
-        .flatMap(UnusedPictureTask::namedIn)
+        .filter(document -> binaryKinds.stream().noneMatch(kind -> kind.matches(document.name())))
+        .flatMap(UnusedPictureTask::picturesIn)
         .forEach(used::add);
     return used;
   }
 
-  private static Stream<String> namedIn(StoredDocument document) {
+  private static Stream<String> picturesIn(StoredDocument document) {
     String text = new String(document.bytes().toArray(), ISO_8859_1);
     return PictureStore.NAME.matcher(text).results().map(MatchResult::group);
   }
 
-  private void send(Command command) throws InterruptedException {
+  private void submit(Command command) throws InterruptedException {
     var _ = allowRejection(() -> dispatcher.submit(catalogue, Request.unkeyed(command)));
   }
 }

@@ -16,49 +16,49 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks that a custom text can replace the built-in one wherever that is used. */
 final class CustomTextCheck {
-  private static final Pattern PLACE = Pattern.compile("\\{\\w+}");
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\w+}");
   private static final String ONE = "one";
   private static final String OTHER = "other";
 
   private CustomTextCheck() {}
 
   /** A wording by its plural forms. */
-  static Map<String, String> forms(Wording wording) {
+  static Map<String, String> pluralForms(Wording wording) {
     Map<String, String> forms = new LinkedHashMap<>();
-    put(forms, TranslationFiles.ONLY, wording.text());
-    put(forms, ONE, wording.one());
-    put(forms, OTHER, wording.other());
+    putIfNotNull(forms, TranslationFiles.ONLY, wording.text());
+    putIfNotNull(forms, ONE, wording.one());
+    putIfNotNull(forms, OTHER, wording.other());
     return forms;
   }
 
-  private static void put(Map<String, String> forms, String form, @Nullable String text) {
+  private static void putIfNotNull(Map<String, String> forms, String form, @Nullable String text) {
     if (text != null) {
       forms.put(form, text);
     }
   }
 
-  static Wording wording(Map<String, String> forms) {
+  static Wording toWording(Map<String, String> forms) {
     return new Wording(forms.get(TranslationFiles.ONLY), forms.get(ONE), forms.get(OTHER));
   }
 
   /** Rejects a text with other plural forms than the original, or unknown placeholders. */
   static void check(Wording own, Map<String, String> original) {
-    Map<String, String> forms = forms(own);
+    Map<String, String> forms = pluralForms(own);
     if (!forms.keySet().equals(original.keySet())) {
-      throw refused(
+      throw invalidText(
           original.containsKey(TranslationFiles.ONLY)
               ? "This text has no plural forms. Send it as \"text\", without \"one\" and \"other\"."
               : "This text has singular and plural forms. Send \"one\" and \"other\", without"
                   + " \"text\".");
     }
     if (forms.values().stream().anyMatch(String::isBlank)) {
-      throw refused(
+      throw invalidText(
           "The text must not be blank. To restore the original, delete your custom text.");
     }
-    Set<String> known = places(original);
-    for (String place : places(forms)) {
+    Set<String> known = placeholders(original);
+    for (String place : placeholders(forms)) {
       if (!known.contains(place)) {
-        throw refused(
+        throw invalidText(
             "Unknown placeholder "
                 + place
                 + ". "
@@ -69,15 +69,15 @@ final class CustomTextCheck {
     }
   }
 
-  private static Set<String> places(Map<String, String> forms) {
-    return PLACE
+  private static Set<String> placeholders(Map<String, String> forms) {
+    return PLACEHOLDER
         .matcher(String.join("\n", forms.values()))
         .results()
         .map(MatchResult::group)
         .collect(toCollection(TreeSet::new));
   }
 
-  private static RuntimeException refused(String detail) {
-    return Problem.of(ProblemCode.VALUE_INVALID, detail).thrown();
+  private static RuntimeException invalidText(String detail) {
+    return Problem.of(ProblemCode.VALUE_INVALID, detail).toException();
   }
 }

@@ -6,7 +6,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.inventory.texts.TextRequests.OwnText;
 import io.seatkeeper.server.api.inventory.texts.TextRequests.OwnTexts;
 import io.seatkeeper.server.api.inventory.texts.TextRequests.Wording;
@@ -44,7 +44,7 @@ public final class CustomTextStore {
   private final DocumentStore<OwnTexts> documents;
   private final Shard catalogue;
   private final PageTexts pages = new PageTexts();
-  private List<Long> told = List.of();
+  private List<Long> appliedRevisions = List.of();
 
   CustomTextStore(DocumentStore<OwnTexts> documents, Shard catalogue) {
     this.documents = documents;
@@ -52,7 +52,7 @@ public final class CustomTextStore {
   }
 
   /** Returns the page texts with the organisers' overrides. */
-  public PageTexts pages() {
+  public PageTexts pageTexts() {
     return pages;
   }
 
@@ -64,29 +64,30 @@ public final class CustomTextStore {
             .filter(workspace -> workspace.mode() == Mode.LIVE)
             .map(WorkspaceView::workspace)
             .toList();
-    List<Kept<OwnTexts>> all =
-        documents.all().stream()
+    List<Versioned<OwnTexts>> all =
+        documents.list().stream()
             .filter(kept -> real.isEmpty() || real.contains(kept.workspace()))
             .toList();
-    List<Long> revisions = all.stream().map(Kept::revision).toList();
-    if (!revisions.equals(told)) {
+    List<Long> revisions = all.stream().map(Versioned::revision).toList();
+    if (!revisions.equals(appliedRevisions)) {
       Map<String, Map<String, Map<String, String>>> own = new HashMap<>();
-      for (Kept<OwnTexts> kept : all) {
+      for (Versioned<OwnTexts> kept : all) {
         Map<String, Map<String, String>> texts =
             own.computeIfAbsent(kept.name(), _ -> new HashMap<>());
-        byName(kept).forEach((name, wording) -> texts.put(name, CustomTextCheck.forms(wording)));
+        indexByName(kept)
+            .forEach((name, wording) -> texts.put(name, CustomTextCheck.pluralForms(wording)));
       }
-      pages.reword(own);
-      told = revisions;
+      pages.setOverrides(own);
+      appliedRevisions = revisions;
     }
   }
 
   /** An organiser's own texts in a language, by their names. */
-  NavigableMap<String, Wording> own(String workspace, String language) {
-    return byName(documents.of(workspace, language));
+  NavigableMap<String, Wording> overrides(String workspace, String language) {
+    return indexByName(documents.get(workspace, language));
   }
 
-  private static NavigableMap<String, Wording> byName(Kept<OwnTexts> kept) {
+  private static NavigableMap<String, Wording> indexByName(Versioned<OwnTexts> kept) {
     NavigableMap<String, Wording> own = new TreeMap<>();
     kept.record().texts().forEach(text -> own.put(text.name(), text.wording()));
     return own;
@@ -97,18 +98,19 @@ public final class CustomTextStore {
    *
    * @param wording null to restore the original
    */
-  void word(String workspace, String language, String name, @Nullable Wording wording)
+  void setOverride(String workspace, String language, String name, @Nullable Wording wording)
       throws InterruptedException {
-    while (!isKept(workspace, language, name, wording)) {
+    while (!tryStore(workspace, language, name, wording)) {
       // Somebody else has changed another text meanwhile: theirs stays.
     }
     refresh();
   }
 
-  private boolean isKept(String workspace, String language, String name, @Nullable Wording wording)
+  private boolean tryStore(
+      String workspace, String language, String name, @Nullable Wording wording)
       throws InterruptedException {
-    Kept<OwnTexts> there = documents.of(workspace, language);
-    NavigableMap<String, Wording> own = byName(there);
+    Versioned<OwnTexts> there = documents.get(workspace, language);
+    NavigableMap<String, Wording> own = indexByName(there);
     Wording before = wording == null ? own.remove(name) : own.put(name, wording);
     if (wording == null ? before == null : wording.equals(before)) {
       return true;

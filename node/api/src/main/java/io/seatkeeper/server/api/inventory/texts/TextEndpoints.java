@@ -39,14 +39,15 @@ public final class TextEndpoints {
         Route.put(PATH, WORKSPACE, SECRET)
             .accepting(Wording.class)
             .returning(200, PageText.class)
-            .handle(this::word),
-        Route.delete(PATH, WORKSPACE, SECRET).returning(204).handle(this::forget));
+            .handle(this::setOverride),
+        Route.delete(PATH, WORKSPACE, SECRET).returning(204).handle(this::deleteOverride));
   }
 
   private ApiResponse list(Exchange exchange) {
     String language = exchange.param("language");
-    NavigableMap<String, Map<String, String>> originals = originals(language);
-    NavigableMap<String, Wording> own = store.own(exchange.credential().workspace(), language);
+    NavigableMap<String, Map<String, String>> originals = originalTexts(language);
+    NavigableMap<String, Wording> own =
+        store.overrides(exchange.credential().workspace(), language);
     return ApiResponse.json(
         200,
         new PageTextItems(
@@ -56,48 +57,49 @@ public final class TextEndpoints {
                     text ->
                         new PageText(
                             text.getKey(),
-                            CustomTextCheck.wording(text.getValue()),
+                            CustomTextCheck.toWording(text.getValue()),
                             own.get(text.getKey())))
                 .toList()));
   }
 
-  private ApiResponse word(Exchange exchange) throws InterruptedException {
+  private ApiResponse setOverride(Exchange exchange) throws InterruptedException {
     Wording wording = exchange.body(Wording.class);
-    Map<String, String> original = original(exchange);
+    Map<String, String> original = requireOriginal(exchange);
     CustomTextCheck.check(wording, original);
-    keep(exchange, wording);
+    storeOverride(exchange, wording);
     return ApiResponse.json(
-        200, new PageText(exchange.param("text"), CustomTextCheck.wording(original), wording));
+        200, new PageText(exchange.param("text"), CustomTextCheck.toWording(original), wording));
   }
 
-  private ApiResponse forget(Exchange exchange) throws InterruptedException {
-    original(exchange);
-    keep(exchange, null);
+  private ApiResponse deleteOverride(Exchange exchange) throws InterruptedException {
+    requireOriginal(exchange);
+    storeOverride(exchange, null);
     return ApiResponse.empty(204);
   }
 
-  private void keep(Exchange exchange, @Nullable Wording wording) throws InterruptedException {
-    store.word(
+  private void storeOverride(Exchange exchange, @Nullable Wording wording)
+      throws InterruptedException {
+    store.setOverride(
         exchange.credential().workspace(),
         exchange.param("language"),
         exchange.param("text"),
         wording);
   }
 
-  private static Map<String, String> original(Exchange exchange) {
+  private static Map<String, String> requireOriginal(Exchange exchange) {
     String language = exchange.param("language");
     String name = exchange.param("text");
-    Map<String, String> original = originals(language).get(name);
+    Map<String, String> original = originalTexts(language).get(name);
     if (original == null) {
       throw Problem.of(
               ProblemCode.PATH_UNKNOWN,
               "The pages have no text " + name + ". GET /v1/texts/" + language + " lists them.")
-          .thrown();
+          .toException();
     }
     return original;
   }
 
-  private static NavigableMap<String, Map<String, String>> originals(String language) {
+  private static NavigableMap<String, Map<String, String>> originalTexts(String language) {
     if (!Languages.SUPPORTED.contains(language)) {
       throw Problem.of(
               ProblemCode.PATH_UNKNOWN,
@@ -106,7 +108,7 @@ public final class TextEndpoints {
                   + ". Supported languages are "
                   + String.join(", ", Languages.SUPPORTED)
                   + ".")
-          .thrown();
+          .toException();
     }
     return PageTexts.forBuyers(language);
   }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The request and response bodies of custom page texts. */
 public final class TextRequests {
-  static final int LONGEST = 2000;
+  static final int MAX_LENGTH = 2000;
 
   private TextRequests() {}
 
@@ -17,9 +17,9 @@ public final class TextRequests {
   @Json
   @ApiDoc("Either `text`, or `one` and `other` if the text has singular and plural forms.")
   public record Wording(
-      @ApiDoc("The text.") @FieldLimits(least = 1, most = LONGEST) @Nullable String text,
-      @ApiDoc("The singular form.") @FieldLimits(least = 1, most = LONGEST) @Nullable String one,
-      @ApiDoc("The form for any other number.") @FieldLimits(least = 1, most = LONGEST)
+      @ApiDoc("The text.") @FieldLimits(min = 1, max = MAX_LENGTH) @Nullable String text,
+      @ApiDoc("The singular form.") @FieldLimits(min = 1, max = MAX_LENGTH) @Nullable String one,
+      @ApiDoc("The form for any other number.") @FieldLimits(min = 1, max = MAX_LENGTH)
           @Nullable String other) {}
 
   /** A page text with the organiser's override. */

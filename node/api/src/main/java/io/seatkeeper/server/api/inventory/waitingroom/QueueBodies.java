@@ -37,7 +37,7 @@ public final class QueueBodies {
               "soon: the queue is not open yet. open: people who join now enter a draw. drawn: the"
                   + " sale opens soon.")
           @FieldLimits(
-              words = {
+              allowed = {
                 "off",
                 "soon",
                 "open",
@@ -77,16 +77,19 @@ public final class QueueBodies {
           boolean presale,
       @ApiDoc(
               value = "The registration methods; absent if anyone may join.",
-              each = "mail, phone or code.")
+              itemDescription = "mail, phone or code.")
           @Nullable List<String> registration) {}
 
   /**
    * The event's data from the catalogue.
    *
-   * @param hidden the ticket types that need a promo code
-   * @param calledOff the cancellation message; null if the event is not cancelled
+   * @param hiddenTypes the ticket types that need a promo code
+   * @param cancellationNote the cancellation message; null if the event is not cancelled
    */
-  record Beside(List<String> hidden, QueueSupplementalSettings notes, @Nullable String calledOff) {}
+  record CatalogueData(
+      List<String> hiddenTypes,
+      QueueSupplementalSettings settings,
+      @Nullable String cancellationNote) {}
 
   /** A proof of work. */
   @Json
@@ -115,13 +118,13 @@ public final class QueueBodies {
    *
    * @param pace estimates the admission rate from the number called so far; yields null if unknown
    */
-  static Line of(
+  static Line describeQueue(
       EventView event,
-      Beside beside,
+      CatalogueData data,
       long nowMillis,
       LongFunction<QueueSpeedEstimator.@Nullable Range> pace) {
     WaitingRoomView room = event.room();
-    if (room == null || !room.plan().on()) {
+    if (room == null || !room.settings().on()) {
       return new Line(
           "off",
           0,
@@ -132,47 +135,54 @@ public final class QueueBodies {
           null,
           null,
           null,
-          event.freeToAll(),
+          event.freeToPublic(),
           "",
           List.of(),
           event.counts().held(),
           event.name(),
           null,
           null,
-          beside.calledOff(),
+          data.cancellationNote(),
           false,
           null);
     }
-    long doorsAt = event.sale().opensAtWallMillis();
-    long free = event.freeToAll();
-    WaitingRoomSettings settings = room.plan();
+    long opensAt = event.sale().opensAtWallMillis();
+    long free = event.freeToPublic();
+    WaitingRoomSettings settings = room.settings();
     List<Draw> draws =
-        room.draws().stream().filter(QueueDraw::closed).map(draw -> draw(draw, room)).toList();
-    QueueSupplementalSettings notes = beside.notes();
+        room.draws().stream()
+            .filter(QueueDraw::closed)
+            .map(draw -> describeDraw(draw, room))
+            .toList();
+    QueueSupplementalSettings notes = data.settings();
     return new Line(
-        beside.calledOff() == null ? state(event, room, nowMillis, free) : "over",
-        room.people(),
-        room.called(),
-        until(doorsAt, settings.opensBeforeMillis(), nowMillis),
-        room.draw().closed() ? null : until(doorsAt, settings.drawBeforeMillis(), nowMillis),
-        until(doorsAt, 0, nowMillis),
-        settings.puzzleBits() == 0 ? null : puzzle(settings),
+        data.cancellationNote() == null ? queueState(event, room, nowMillis, free) : "over",
+        room.joinedCount(),
+        room.calledCount(),
+        millisUntil(opensAt, settings.opensBeforeMillis(), nowMillis),
+        room.latestDraw().closed()
+            ? null
+            : millisUntil(opensAt, settings.drawBeforeMillis(), nowMillis),
+        millisUntil(opensAt, 0, nowMillis),
+        settings.puzzleBits() == 0 ? null : describePuzzle(settings),
         draws.isEmpty() ? null : draws.getFirst(),
-        pace.apply(room.called()),
+        pace.apply(room.calledCount()),
         free,
         event.prices().currency(),
-        left(event, TierAvailability.of(event, nowMillis).advertised(beside.hidden())),
+        availableByCategory(
+            event, TierAvailability.of(event, nowMillis).advertisedPrices(data.hiddenTypes())),
         event.counts().held(),
         event.name(),
         draws.size() < 2 ? null : draws.subList(1, draws.size()),
         notes.message().isEmpty() ? null : notes.message(),
-        beside.calledOff(),
+        data.cancellationNote(),
         event.sale().schedule().presales().stream()
             .anyMatch(window -> window.untilWallMillis() > nowMillis),
-        notes.ways().isEmpty() ? null : notes.ways());
+        notes.registrationMethods().isEmpty() ? null : notes.registrationMethods());
   }
 
-  private static String state(EventView event, WaitingRoomView room, long nowMillis, long free) {
+  private static String queueState(
+      EventView event, WaitingRoomView room, long nowMillis, long free) {
     SaleState sale = event.sale().state();
     if (sale == SaleState.CLOSED) {
       return "over";
@@ -183,11 +193,12 @@ public final class QueueBodies {
     if (sale == SaleState.PAUSED || event.sale().stopped()) {
       return "paused";
     }
-    if (until(event.sale().opensAtWallMillis(), room.plan().opensBeforeMillis(), nowMillis)
+    if (millisUntil(
+            event.sale().opensAtWallMillis(), room.settings().opensBeforeMillis(), nowMillis)
         != null) {
       return "soon";
     }
-    if (!room.draw().closed()) {
+    if (!room.latestDraw().closed()) {
       return "open";
     }
     if (!room.isDrawn()) {
@@ -196,45 +207,47 @@ public final class QueueBodies {
     if (sale == SaleState.SCHEDULED) {
       return "drawn";
     }
-    return free == 0 ? "sold-out" : room.rule().paused() ? "paused" : "moving";
+    return free == 0 ? "sold-out" : room.policy().paused() ? "paused" : "moving";
   }
 
-  private static @Nullable Long until(long doorsAt, long beforeMillis, long nowMillis) {
-    return doorsAt == Long.MAX_VALUE || doorsAt - beforeMillis <= nowMillis
+  private static @Nullable Long millisUntil(long opensAt, long beforeMillis, long nowMillis) {
+    return opensAt == Long.MAX_VALUE || opensAt - beforeMillis <= nowMillis
         ? null
-        : Long.valueOf(doorsAt - beforeMillis - nowMillis);
+        : Long.valueOf(opensAt - beforeMillis - nowMillis);
   }
 
-  private static PuzzleToSolve puzzle(WaitingRoomSettings settings) {
+  private static PuzzleToSolve describePuzzle(WaitingRoomSettings settings) {
     return new PuzzleToSolve(
         Base64Url.of(settings.puzzle()), settings.puzzleBits(), ProofOfWork.ANSWERS);
   }
 
-  private static Draw draw(QueueDraw draw, WaitingRoomView room) {
+  private static Draw describeDraw(QueueDraw draw, WaitingRoomView room) {
     byte[] milestones = draw.milestones().toArray();
     return new Draw(
         draw.people(),
         draw.batches(),
-        draw.line().toString(),
+        draw.queueHash().toString(),
         milestones.length == 0 ? null : HexFormat.of().formatHex(DrawSeedChain.seed(milestones)),
         draw.firstBatch(),
-        draw.firstBatch() < room.batches() ? room.peopleBefore(draw.firstBatch()) : room.people());
+        draw.firstBatch() < room.batchCount()
+            ? room.joinedBefore(draw.firstBatch())
+            : room.joinedCount());
   }
 
   /** Counts the generally available places by category. Scans every object. */
-  private static List<Left> left(EventView event, Prices prices) {
+  private static List<Left> availableByCategory(EventView event, Prices prices) {
     List<Category> categories = event.venue().categories();
     if (categories.size() > MAX_RANGES) {
       return List.of();
     }
     long[] free = new long[categories.size()];
     for (int object = 0; object < event.venue().objectCount(); object++) {
-      free[event.venue().object(object).category()] += event.freeToAll(object);
+      free[event.venue().object(object).category()] += event.freeToPublic(object);
     }
     List<Left> left = new ArrayList<>();
     for (int category = 0; category < free.length; category++) {
       Category about = categories.get(category);
-      Long price = lowest(prices, about.key());
+      Long price = lowestPrice(prices, about.key());
       left.add(
           new Left(
               about.label(), price, free[category], price == null ? null : prices.withFees(price)));
@@ -242,7 +255,7 @@ public final class QueueBodies {
     return left;
   }
 
-  private static @Nullable Long lowest(Prices prices, String category) {
+  private static @Nullable Long lowestPrice(Prices prices, String category) {
     return prices.prices().stream()
         .filter(price -> price.category().equals(category))
         .map(Price::amount)

@@ -47,15 +47,15 @@ public final class QueueDrawEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.get(PATH + "/draw", EVENT, OPEN).returning(200, Draw.class).handle(this::draw),
+        Route.get(PATH + "/draw", EVENT, OPEN).returning(200, Draw.class).handle(this::readDraw),
         Route.get(PATH + "/batches", EVENT, OPEN)
             .integerQuery(LIMIT, Route.AFTER)
             .returning(200, Batches.class)
-            .handle(this::batches),
+            .handle(this::listBatches),
         Route.get(PATH + "/entries", EVENT, OPEN)
             .integerQuery(LIMIT, Route.AFTER)
             .returning(200, Entries.class)
-            .handle(this::entries));
+            .handle(this::listAdmissions));
   }
 
   /** A queue's first draw, and the parameters of all its draws. */
@@ -94,10 +94,11 @@ public final class QueueDrawEndpoints {
           @Nullable String value) {
 
     static @Nullable Mixed of(QueueDraw draw) {
-      DrandBeacon beacon = DrandBeacon.named(draw.beacon());
+      DrandBeacon beacon = DrandBeacon.parse(draw.beacon());
       return beacon == null
           ? null
-          : new Mixed(beacon, beacon.roundAfter(draw.closedWallMillis()), text(draw.beaconValue()));
+          : new Mixed(
+              beacon, beacon.roundAfter(draw.closedWallMillis()), base64OrNull(draw.beaconValue()));
     }
   }
 
@@ -117,40 +118,40 @@ public final class QueueDrawEndpoints {
           draw.firstBatch(),
           draw.batches(),
           draw.people(),
-          Base64Url.of(draw.line()),
-          text(draw.milestones()),
+          Base64Url.of(draw.queueHash()),
+          base64OrNull(draw.milestones()),
           draw.closedWallMillis(),
           Mixed.of(draw));
     }
   }
 
-  private ApiResponse draw(Exchange exchange) {
+  private ApiResponse readDraw(Exchange exchange) {
     EventMetadata metadata = events.find(exchange);
-    String key = Base64Url.of(keys.signing(metadata).publicKey().getEncoded());
-    return answer(WaitingRoomLookup.read(metadata, room -> drawOf(room, key)));
+    String key = Base64Url.of(keys.signingKey(metadata).publicKey().getEncoded());
+    return cacheableResponse(WaitingRoomLookup.read(metadata, room -> describeDraw(room, key)));
   }
 
-  private static Draw drawOf(WaitingRoomView room, String key) {
+  private static Draw describeDraw(WaitingRoomView room, String key) {
     QueueDraw draw = room.draws().getFirst();
     return new Draw(
-        Base64Url.of(room.plan().puzzle()),
-        room.plan().chainSteps(),
-        room.batches(),
-        room.people(),
+        Base64Url.of(room.settings().puzzle()),
+        room.settings().chainSteps(),
+        room.batchCount(),
+        room.joinedCount(),
         draw.closed() ? Integer.valueOf(draw.batches()) : null,
         draw.closed() ? Long.valueOf(draw.people()) : null,
-        text(draw.line()),
-        text(draw.milestones()),
-        room.called(),
+        base64OrNull(draw.queueHash()),
+        base64OrNull(draw.milestones()),
+        room.calledCount(),
         key,
-        !room.draw().closed(),
-        DrandBeacon.named(room.plan().beacon()),
+        !room.latestDraw().closed(),
+        DrandBeacon.parse(room.settings().beacon()),
         draw.closedWallMillis() == 0 ? null : Long.valueOf(draw.closedWallMillis()),
         Mixed.of(draw),
         room.draws().stream().skip(1).filter(QueueDraw::closed).map(LaterDraw::of).toList());
   }
 
-  private static @Nullable String text(Bytes bytes) {
+  private static @Nullable String base64OrNull(Bytes bytes) {
     return bytes.length() == 0 ? null : Base64Url.of(bytes);
   }
 
@@ -164,19 +165,19 @@ public final class QueueDrawEndpoints {
 
   /** Batches in the order in which they joined. */
   @io.avaje.jsonb.Json
-  @ResponseSchema(as = "LineBatches")
+  @ResponseSchema(schemaName = "LineBatches")
   record Batches(
       List<Batch> items,
       @ApiDoc(NEXT) @Nullable Long next,
       @ApiDoc("When this page was signed, in Unix time.") long atMillis,
       @ApiDoc("This page's signature, made with the draw's key.") String signature) {}
 
-  private ApiResponse batches(Exchange exchange) {
-    Window window = Window.asked(exchange, MAX_BATCHES);
+  private ApiResponse listBatches(Exchange exchange) {
+    Window window = Window.fromQuery(exchange, MAX_BATCHES);
     EventMetadata metadata = events.find(exchange);
-    Part<JoinBatch> seen =
-        WaitingRoomLookup.read(metadata, room -> window.of(room.batches(), room::batch));
-    Bytes puzzle = WaitingRoomLookup.read(metadata, room -> room.plan().puzzle());
+    Page<JoinBatch> seen =
+        WaitingRoomLookup.read(metadata, room -> window.slice(room.batchCount(), room::batch));
+    Bytes puzzle = WaitingRoomLookup.read(metadata, room -> room.settings().puzzle());
     long now = time.millis();
     String signature =
         new JoinBatchReceipt(
@@ -186,8 +187,8 @@ public final class QueueDrawEndpoints {
                 now,
                 JoinBatchReceipt.Kind.LISTED,
                 seen.items())
-            .signedWith(keys.signing(metadata));
-    return answer(
+            .sign(keys.signingKey(metadata));
+    return cacheableResponse(
         new Batches(seen.items().stream().map(Batch::of).toList(), seen.next(), now, signature));
   }
 
@@ -203,7 +204,7 @@ public final class QueueDrawEndpoints {
       return visitor.isGuest()
           ? new Entry(null, null, null, null, true)
           : new Entry(
-              Base64Url.of(visitor.slip()),
+              Base64Url.of(visitor.queueEntry()),
               visitor.proof().batch(),
               visitor.proof().leaf(),
               Base64Url.of(visitor.proof().path()),
@@ -213,39 +214,39 @@ public final class QueueDrawEndpoints {
 
   /** A page of visitors in order of admission. */
   @io.avaje.jsonb.Json
-  @ResponseSchema(as = "LineEntries")
+  @ResponseSchema(schemaName = "LineEntries")
   record Entries(List<Entry> items, @ApiDoc(NEXT) @Nullable Long next) {}
 
-  private ApiResponse entries(Exchange exchange) {
-    Window window = Window.asked(exchange, MAX_ENTRIES);
-    Part<AdmittedVisitor> seen =
+  private ApiResponse listAdmissions(Exchange exchange) {
+    Window window = Window.fromQuery(exchange, MAX_ENTRIES);
+    Page<AdmittedVisitor> seen =
         WaitingRoomLookup.read(
-            events.find(exchange), room -> window.of(room.entries(), room::entry));
-    return answer(new Entries(seen.items().stream().map(Entry::of).toList(), seen.next()));
+            events.find(exchange), room -> window.slice(room.admissionCount(), room::admission));
+    return cacheableResponse(
+        new Entries(seen.items().stream().map(Entry::of).toList(), seen.next()));
   }
 
   /** A requested range of an append-only list. */
   private record Window(long after, long limit) {
-    static Window asked(Exchange exchange, long most) {
+    static Window fromQuery(Exchange exchange, long max) {
       return new Window(
-          exchange.query(Route.AFTER, 0, Integer.MAX_VALUE, 0),
-          exchange.query(LIMIT, 1, most, most));
+          exchange.query(Route.AFTER, 0, Integer.MAX_VALUE, 0), exchange.query(LIMIT, 1, max, max));
     }
 
-    <T> Part<T> of(int size, IntFunction<T> item) {
+    <T> Page<T> slice(int size, IntFunction<T> item) {
       long until = Math.min(size, after + limit);
       List<T> items = new ArrayList<>();
       for (long number = after; number < until; number++) {
         items.add(item.apply((int) number));
       }
-      return new Part<>(items, until < size ? Long.valueOf(until) : null);
+      return new Page<>(items, until < size ? Long.valueOf(until) : null);
     }
   }
 
   /** A page, with the next offset or null at the end. */
-  private record Part<T>(List<T> items, @Nullable Long next) {}
+  private record Page<T>(List<T> items, @Nullable Long next) {}
 
-  private static ApiResponse answer(Record document) {
-    return ApiResponse.json(200, document).forEverybody(CacheHeaders.CROWDS);
+  private static ApiResponse cacheableResponse(Record document) {
+    return ApiResponse.json(200, document).publiclyCacheable(CacheHeaders.CROWDS);
   }
 }

@@ -61,16 +61,16 @@ public final class QueueEndpoints {
             .returning(200, Line.class)
             .handleOnLoop(
                 exchange ->
-                    cache.with(
+                    cache.withStatus(
                         exchange,
                         exchange.param("event"),
-                        notice -> exchange.answer(notice.answer()))),
+                        status -> exchange.respond(status.response()))),
         Route.postUnkeyed(PATH + "/entries", EVENT, PUBLIC)
             .allowing(BOX_OFFICE)
             .with(RETURNS_TOKEN)
             .accepting(QueueRequests.Entry.class)
             .returning(201, LetIn.class)
-            .handleOnLoop(this::enter));
+            .handleOnLoop(this::admit));
   }
 
   /** An admission to the sale. */
@@ -83,49 +83,53 @@ public final class QueueEndpoints {
     static LetIn of(
         Credential credential, String event, HoldToken token, long leftMillis, long nowMillis) {
       long until = Math.ceilDiv(nowMillis + leftMillis, 1000);
-      return new LetIn(token.text(), leftMillis, credential.buyers().pass(event, until));
+      return new LetIn(
+          token.text(), leftMillis, credential.buyers().issueAdmissionJwt(event, until));
     }
   }
 
-  private void enter(Exchange exchange) {
+  private void admit(Exchange exchange) {
     QueueRequests.Entry body = exchange.body(QueueRequests.Entry.class);
     String key = exchange.param("event");
-    Bytes path = Bytes.copyOf(QueueRequests.bytes(body.path(), "/path"));
-    byte[] secret = QueueRequests.bytes(body.secret(), "/secret");
-    Bytes slip = Bytes.copyOf(new QueueDrawHasher().slip(key, secret));
+    Bytes path = Bytes.copyOf(QueueRequests.decodeBase64Url(body.path(), "/path"));
+    byte[] secret = QueueRequests.decodeBase64Url(body.secret(), "/secret");
+    Bytes slip = Bytes.copyOf(new QueueDrawHasher().entryHash(key, secret));
     MerkleProof proof = new MerkleProof(body.batch(), body.leaf(), path);
     String signed =
-        PublicKeyRestrictions.buyer(exchange.credential(), body.buyer(), body.buyerSignature());
-    cache.with(
+        PublicKeyRestrictions.verifyBuyer(
+            exchange.credential(), body.buyer(), body.buyerSignature());
+    cache.withStatus(
         exchange,
         key,
-        notice -> {
-          EventMetadata event = notice.event();
-          event.permit(exchange.credential());
-          String registered = notice.registrations().buyerOf(secret);
+        status -> {
+          EventMetadata event = status.event();
+          event.checkAccess(exchange.credential());
+          String registered = status.registrations().buyerOf(secret);
           if (signedBuyers && registered == null) {
             PublicKeyRestrictions.requireSignature(
                 exchange.credential(), event.mode(), body.buyerSignature());
           }
           String buyer = signed.isEmpty() && registered != null ? registered : signed;
-          long inside = notice.insideMillis();
+          long inside = status.insideMillis();
           HoldToken token =
               exchange
                   .credential()
                   .tokens()
-                  .make(random, tokenLeaseConverter.nowMillis(), Math.max(1, inside), buyer);
+                  .issue(random, tokenLeaseConverter.nowMillis(), Math.max(1, inside), buyer);
           dispatcher.submitAsync(
               exchange,
               List.of(event),
               shard ->
                   Request.unkeyed(
-                      new Enter(event.number(), tokenLeaseConverter.in(shard, token), slip, proof)),
-              reply -> entered(exchange, token, buyer, reply));
+                      new Enter(
+                          event.number(), tokenLeaseConverter.toLease(shard, token), slip, proof)),
+              reply -> admissionResponse(exchange, token, buyer, reply));
         });
   }
 
   /** A visitor who enters again gets the token of the first admission. */
-  private ApiResponse entered(Exchange exchange, HoldToken token, String buyer, Reply reply) {
+  private ApiResponse admissionResponse(
+      Exchange exchange, HoldToken token, String buyer, Reply reply) {
     Entered entered = (Entered) reply.outcome();
     long left = Math.max(1, entered.deadlineLogMillis() - reply.logMillis());
     HoldToken first =
@@ -134,7 +138,7 @@ public final class QueueEndpoints {
             : exchange
                 .credential()
                 .tokens()
-                .again(entered.token(), tokenLeaseConverter.nowMillis(), left, buyer);
+                .reissue(entered.token(), tokenLeaseConverter.nowMillis(), left, buyer);
     return ApiResponse.json(
         201, LetIn.of(exchange.credential(), exchange.param("event"), first, left, time.millis()));
   }

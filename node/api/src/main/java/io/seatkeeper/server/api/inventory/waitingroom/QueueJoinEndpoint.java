@@ -66,7 +66,7 @@ public final class QueueJoinEndpoint {
 
   /** A queue position. */
   @io.avaje.jsonb.Json
-  @ResponseSchema(as = "PlaceInLine")
+  @ResponseSchema(schemaName = "PlaceInLine")
   record Joined(
       int batch,
       int leaf,
@@ -81,34 +81,36 @@ public final class QueueJoinEndpoint {
   private void join(Exchange exchange) {
     QueueRequests.Join body = exchange.body(QueueRequests.Join.class);
     String key = exchange.param("event");
-    cache.with(exchange, key, notice -> join(exchange, key, notice, body));
+    cache.withStatus(exchange, key, status -> join(exchange, key, status, body));
   }
 
   private void join(
-      Exchange exchange, String key, QueueStatusCache.Notice notice, QueueRequests.Join body) {
-    if (!notice.plan().on() || notice.over()) {
-      throw Problem.of(Rejection.ROOM_NOT_OPEN, key).thrown();
+      Exchange exchange, String key, QueueStatusCache.Status status, QueueRequests.Join body) {
+    if (!status.settings().on() || status.saleClosed()) {
+      throw Problem.of(Rejection.ROOM_NOT_OPEN, key).toException();
     }
     byte[] secret =
         body.buyer() != null
-            ? secretOf(exchange, notice.event(), body.buyer(), body.buyerSignature())
-            : body.registration() != null ? registered(notice, body.registration()) : null;
+            ? signedBuyerSecret(exchange, status.event(), body.buyer(), body.buyerSignature())
+            : body.registration() != null ? verifyRegistration(status, body.registration()) : null;
     byte[] slip =
-        secret == null ? solved(exchange, notice, body) : new QueueDrawHasher().slip(key, secret);
+        secret == null
+            ? verifyAnonymousEntry(exchange, status, body)
+            : new QueueDrawHasher().entryHash(key, secret);
     String own = secret == null ? null : Base64Url.of(secret);
-    int event = notice.event().number();
-    long leftMillis = notice.drawAtWallMillis() - time.millis();
-    if (leftMillis >= 0 && leftMillis < quietMillis(notice.plan())) {
-      RecentJoins.Told told = recent.of(event, slip);
+    int event = status.event().number();
+    long leftMillis = status.drawAtWallMillis() - time.millis();
+    if (leftMillis >= 0 && leftMillis < joinCutoffMillis(status.settings())) {
+      RecentJoins.JoinResult told = recent.find(event, slip);
       if (told == null) {
-        throw closing(leftMillis);
+        throw drawClosingError(leftMillis);
       }
       if (told.place() != null) {
-        joined(exchange, told.place(), own, null);
+        respondToJoin(exchange, told.place(), own, null);
         return;
       }
     }
-    exchange.waitToJoin();
+    exchange.countAsQueueJoin();
     boolean taken =
         batcher.join(
             key,
@@ -117,37 +119,37 @@ public final class QueueJoinEndpoint {
               if (leftMillis >= 0 && leftMillis < RecentJoins.BEFORE_MILLIS) {
                 recent.remember(event, slip, place);
               }
-              exchange.loop().post(() -> joined(exchange, place, own, failure));
+              exchange.loop().post(() -> respondToJoin(exchange, place, own, failure));
             });
     if (!taken) {
-      throw Problems.overloaded(1).thrown();
+      throw Problems.overloaded(1).toException();
     }
   }
 
-  private static byte[] registered(QueueStatusCache.Notice notice, String registration) {
-    byte[] secret = QueueRequests.bytes(registration, "/registration");
-    if (notice.registrations().buyerOf(secret) == null) {
+  private static byte[] verifyRegistration(QueueStatusCache.Status status, String registration) {
+    byte[] secret = QueueRequests.decodeBase64Url(registration, "/registration");
+    if (status.registrations().buyerOf(secret) == null) {
       throw Problem.of(
               ProblemCode.REGISTRATION_NEEDED,
               "This registration is not valid for this event. Open the full link, or register"
                   + " again.")
-          .at("/registration")
-          .thrown();
+          .withPointer("/registration")
+          .toException();
     }
     return secret;
   }
 
-  private static void joined(
+  private static void respondToJoin(
       Exchange exchange,
       @Nullable Supplier<PlaceInLine> given,
       @Nullable String secret,
       @Nullable Throwable why) {
     if (given == null) {
-      exchange.refuse(why == null ? new IllegalStateException("no queue position") : why);
+      exchange.reject(why == null ? new IllegalStateException("no queue position") : why);
       return;
     }
     PlaceInLine place = given.get();
-    exchange.answer(
+    exchange.respond(
         ApiResponse.json(
             201,
             new Joined(
@@ -161,20 +163,20 @@ public final class QueueJoinEndpoint {
   }
 
   /** Returns an anonymous visitor's queue entry after verifying its proof of work. */
-  private byte[] solved(
-      Exchange exchange, QueueStatusCache.Notice notice, QueueRequests.Join body) {
-    EventMetadata event = notice.event();
-    Credential credential = exchange.credentialAt(event.workspace());
-    if (credential != null && (signedBuyers || notice.mustRegister())) {
-      event.permit(credential);
+  private byte[] verifyAnonymousEntry(
+      Exchange exchange, QueueStatusCache.Status status, QueueRequests.Join body) {
+    EventMetadata event = status.event();
+    Credential credential = exchange.credentialFor(event.workspace());
+    if (credential != null && (signedBuyers || status.mustRegister())) {
+      event.checkAccess(credential);
     }
-    if (notice.mustRegister() && (credential == null || !credential.secret())) {
+    if (status.mustRegister() && (credential == null || !credential.secret())) {
       throw Problem.of(
               ProblemCode.REGISTRATION_NEEDED,
               "Register first, at POST /v1/events/{event}/line/registrations, and send the"
                   + " registration.")
-          .at("/registration")
-          .thrown();
+          .withPointer("/registration")
+          .toException();
     }
     if (signedBuyers) {
       // A signature without its buyer vouches for nobody.
@@ -183,46 +185,46 @@ public final class QueueJoinEndpoint {
     if (body.slip() == null) {
       throw Problems.missingField("/slip", "Send a slip, or a buyer signed by your shop.");
     }
-    byte[] slip = QueueRequests.bytes(body.slip(), "/slip");
+    byte[] slip = QueueRequests.decodeBase64Url(body.slip(), "/slip");
     List<Long> answers = body.answers() == null ? List.of() : body.answers();
-    if (!ProofOfWork.isSolved(notice.plan(), slip, answers)) {
+    if (!ProofOfWork.isSolved(status.settings(), slip, answers)) {
       throw Problem.of(
               ProblemCode.PUZZLE_NOT_SOLVED,
               "These answers are not a valid proof of work for this slip. Read the queue's puzzle"
                   + " again and solve it.")
-          .at("/answers")
-          .thrown();
+          .withPointer("/answers")
+          .toException();
     }
     return slip;
   }
 
-  private static long quietMillis(WaitingRoomSettings settings) {
+  private static long joinCutoffMillis(WaitingRoomSettings settings) {
     return Math.min(QUIET_MILLIS, settings.drawBeforeMillis() / QUIET_PART);
   }
 
-  private static RuntimeException closing(long leftMillis) {
+  private static RuntimeException drawClosingError(long leftMillis) {
     return Problem.of(
             ProblemCode.DRAW_CLOSING,
             "The draw is about to close. Retry once it has closed; you will queue behind those in"
                 + " the draw.")
         .retryAfter((int) Math.ceilDiv(leftMillis, 1000) + 1)
-        .thrown();
+        .toException();
   }
 
   /** Deterministic, so that a signed buyer has only one queue position. */
-  private static byte[] secretOf(
+  private static byte[] signedBuyerSecret(
       Exchange exchange, EventMetadata event, String buyer, @Nullable String signature) {
-    Credential credential = exchange.credentialAt(event.workspace());
+    Credential credential = exchange.credentialFor(event.workspace());
     if (credential == null) {
       throw Problem.of(
               ProblemCode.KEY_MISSING,
               "Send the key of the event's workspace with the buyer's signature.")
-          .about("Authorization")
-          .thrown();
+          .withField("Authorization")
+          .toException();
     }
-    event.permit(credential);
-    PublicKeyRestrictions.buyer(credential, buyer, signature);
-    byte[] mac = credential.tokens().derive("line\n" + event.key() + "\n" + buyer);
+    event.checkAccess(credential);
+    PublicKeyRestrictions.verifyBuyer(credential, buyer, signature);
+    byte[] mac = credential.tokens().deriveSecret("line\n" + event.key() + "\n" + buyer);
     return Arrays.copyOf(mac, QueueDrawHasher.SECRET_BYTES);
   }
 }

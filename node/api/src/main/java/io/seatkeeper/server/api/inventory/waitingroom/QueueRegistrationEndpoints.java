@@ -57,7 +57,7 @@ public final class QueueRegistrationEndpoints {
   private final TrustedProxies proxies;
   private final AllowedOrigins origins;
   private final TimeSource time;
-  private final EventCancellationStore cancelled;
+  private final EventCancellationStore cancellations;
   private final QueueSupplementalSettingsStore store;
   private final QueueSigningKeys keys;
   private final RegistrationLinkSender links;
@@ -69,7 +69,7 @@ public final class QueueRegistrationEndpoints {
       TrustedProxies proxies,
       AllowedOrigins origins,
       TimeSource time,
-      EventCancellationStore cancelled,
+      EventCancellationStore cancellations,
       QueueSupplementalSettingsStore store,
       QueueSigningKeys keys,
       RegistrationLinkSender links,
@@ -78,7 +78,7 @@ public final class QueueRegistrationEndpoints {
     this.proxies = proxies;
     this.origins = origins;
     this.time = time;
-    this.cancelled = cancelled;
+    this.cancellations = cancellations;
     this.store = store;
     this.keys = keys;
     this.links = links;
@@ -91,13 +91,13 @@ public final class QueueRegistrationEndpoints {
             .with(RETURNS_TOKEN)
             .accepting(QueueRequests.RegistrationWays.class)
             .returning(200, Ways.class)
-            .handle(this::set),
+            .handle(this::setMethods),
         Route.postUnkeyed(ROOM + "/codes", EVENT, SECRET)
             .with(RETURNS_TOKEN)
             .replaying(Route.Replay.CACHED)
             .accepting(QueueRequests.NewLineCodes.class)
             .returning(201, LineCodes.class)
-            .handle(this::makeCodes),
+            .handle(this::generateCodes),
         Route.postUnkeyed("/v1/events/{event}/line/registrations", EVENT, OPEN)
             .accepting(QueueRequests.Registering.class)
             .returning(201, Registered.class)
@@ -106,7 +106,7 @@ public final class QueueRegistrationEndpoints {
 
   /** The enabled registration methods. */
   @io.avaje.jsonb.Json
-  @ResponseSchema(as = "RegistrationState")
+  @ResponseSchema(schemaName = "RegistrationState")
   record Ways(
       boolean mail,
       @ApiDoc("Whether links are sent by text message.") boolean phone,
@@ -119,43 +119,43 @@ public final class QueueRegistrationEndpoints {
       boolean code,
       @ApiDoc("The number of codes generated.") int codes) {
 
-    static Ways of(QueueSupplementalSettings notes, @Nullable String smsSecret) {
-      boolean phone = !notes.smsUrl().isEmpty();
+    static Ways of(QueueSupplementalSettings settings, @Nullable String smsSecret) {
+      boolean phone = !settings.smsUrl().isEmpty();
       return new Ways(
-          notes.byMail(),
+          settings.byMail(),
           phone,
-          phone && smsSecret != null ? notes.smsUrl() : null,
+          phone && smsSecret != null ? settings.smsUrl() : null,
           phone ? smsSecret : null,
-          notes.byCode(),
-          notes.codes());
+          settings.byCode(),
+          settings.codes());
     }
   }
 
-  private ApiResponse set(Exchange exchange) throws InterruptedException {
-    QueueRequests.RegistrationWays wish = exchange.body(QueueRequests.RegistrationWays.class);
-    EventMetadata metadata = own(exchange);
-    if (Boolean.TRUE.equals(wish.mail())) {
+  private ApiResponse setMethods(Exchange exchange) throws InterruptedException {
+    QueueRequests.RegistrationWays body = exchange.body(QueueRequests.RegistrationWays.class);
+    EventMetadata metadata = findEvent(exchange);
+    if (Boolean.TRUE.equals(body.mail())) {
       links.requireMail(exchange.credential().workspace());
     }
-    if (wish.smsUrl() != null && !wish.smsUrl().isEmpty()) {
-      links.requirePages();
+    if (body.smsUrl() != null && !body.smsUrl().isEmpty()) {
+      links.requirePagesOrigin();
     }
     String smsUrl =
-        wish.smsUrl() == null || wish.smsUrl().isEmpty()
-            ? wish.smsUrl()
-            : reachable(wish.smsUrl(), "", webhookUrlPolicy, "/smsUrl");
-    DocumentStore.Changed<QueueSupplementalSettings> changed =
-        store.change(
+        body.smsUrl() == null || body.smsUrl().isEmpty()
+            ? body.smsUrl()
+            : validateUrl(body.smsUrl(), "", webhookUrlPolicy, "/smsUrl");
+    DocumentStore.UpdateResult<QueueSupplementalSettings> changed =
+        store.update(
             metadata,
             was ->
                 new QueueSupplementalSettings(
                     was.message(),
-                    requireNonNullElse(wish.mail(), was.byMail()),
+                    requireNonNullElse(body.mail(), was.byMail()),
                     requireNonNullElse(smsUrl, was.smsUrl()),
-                    requireNonNullElse(wish.code(), was.byCode()),
+                    requireNonNullElse(body.code(), was.byCode()),
                     was.codes()));
-    return CommandDispatcher.stamped(
-        ApiResponse.json(200, Ways.of(changed.record(), keys.ofTexts(metadata).text())),
+    return CommandDispatcher.withCausalToken(
+        ApiResponse.json(200, Ways.of(changed.record(), keys.smsSecret(metadata).text())),
         changed.reply());
   }
 
@@ -164,15 +164,15 @@ public final class QueueRegistrationEndpoints {
    *
    * @param trusted a URL that is accepted without resolving it
    */
-  static String reachable(
+  static String validateUrl(
       String url, String trusted, WebhookUrlPolicy webhookUrlPolicy, String at) {
     try {
-      URI address = WebhookUrlPolicy.parsed(url);
+      URI address = WebhookUrlPolicy.parseUrl(url);
       if (!url.equals(trusted)) {
         webhookUrlPolicy.resolve(address);
       }
       return address.toASCIIString();
-    } catch (WebhookUrlPolicy.Closed e) {
+    } catch (WebhookUrlPolicy.RejectedUrlException e) {
       throw Problems.invalidValue(at, String.valueOf(e.getMessage()));
     }
   }
@@ -183,24 +183,25 @@ public final class QueueRegistrationEndpoints {
   record LineCodes(
       @ApiDoc(
               value = "Each code is valid for one queue position. The codes are not shown again.",
-              each = "A code.")
+              itemDescription = "A code.")
           List<String> codes) {}
 
-  private ApiResponse makeCodes(Exchange exchange) throws InterruptedException {
+  private ApiResponse generateCodes(Exchange exchange) throws InterruptedException {
     int count = exchange.body(QueueRequests.NewLineCodes.class).count();
-    EventMetadata metadata = own(exchange);
-    DocumentStore.Changed<QueueSupplementalSettings> changed =
-        store.change(metadata, was -> withCodes(was, count));
+    EventMetadata metadata = findEvent(exchange);
+    DocumentStore.UpdateResult<QueueSupplementalSettings> changed =
+        store.update(metadata, was -> withCodes(was, count));
     int made = changed.record().codes();
     List<String> codes =
         IntStream.range(made - count, made)
-            .mapToObj(keys.registrations(metadata).codes()::code)
+            .mapToObj(keys.registrationSecrets(metadata).codes()::code)
             .toList();
-    return CommandDispatcher.stamped(ApiResponse.json(201, new LineCodes(codes)), changed.reply());
+    return CommandDispatcher.withCausalToken(
+        ApiResponse.json(201, new LineCodes(codes)), changed.reply());
   }
 
   private static QueueSupplementalSettings withCodes(QueueSupplementalSettings was, int more) {
-    int left = SignedPromoCodes.NUMBERS - was.codes();
+    int left = SignedPromoCodes.MAX_CODES - was.codes();
     if (more > left) {
       throw Problems.invalidValue(
           "/count", "This queue can have at most " + left + " more codes. Request fewer.");
@@ -209,7 +210,7 @@ public final class QueueRegistrationEndpoints {
         was.message(), was.byMail(), was.smsUrl(), was.byCode(), was.codes() + more);
   }
 
-  private EventMetadata own(Exchange exchange) {
+  private EventMetadata findEvent(Exchange exchange) {
     EventMetadata metadata = events.find(exchange);
     return metadata;
   }
@@ -229,53 +230,54 @@ public final class QueueRegistrationEndpoints {
         != 1) {
       throw Problem.of(
               ProblemCode.FIELDS_IN_CONFLICT, "Provide exactly one of mail, phone and code.")
-          .at("/mail")
-          .thrown();
+          .withPointer("/mail")
+          .toException();
     }
     EventMetadata metadata = events.find(exchange);
-    if (cancelled.of(metadata.workspace(), metadata.key()) != null) {
-      throw Problem.of(Rejection.SALE_CLOSED, metadata.key()).thrown();
+    if (cancellations.find(metadata.workspace(), metadata.key()) != null) {
+      throw Problem.of(Rejection.SALE_CLOSED, metadata.key()).toException();
     }
-    QueueSupplementalSettings notes = store.of(metadata);
+    QueueSupplementalSettings settings = store.get(metadata);
     String way = person.mail() != null ? "mail" : person.phone() != null ? "phone" : "code";
-    if (!notes.ways().contains(way)) {
+    if (!settings.registrationMethods().contains(way)) {
       throw Problem.of(
               ProblemCode.REGISTRATION_NOT_OFFERED,
               "Registration by "
                   + way
                   + " is not enabled. The queue's status lists the available methods.")
-          .at("/" + way)
-          .thrown();
+          .withPointer("/" + way)
+          .toException();
     }
-    String caller = callerOf(exchange);
-    QueueRegistrationSecrets registrations = keys.registrations(metadata);
+    String caller = checkRateLimit(exchange);
+    QueueRegistrationSecrets registrations = keys.registrationSecrets(metadata);
     if (person.code() != null) {
-      return registered(Base64Url.of(ofCode(person.code(), notes, registrations, caller)));
+      return registeredResponse(
+          Base64Url.of(secretForCode(person.code(), settings, registrations, caller)));
     }
-    limiter.wrong(caller, time.nanos());
-    String pages = links.requirePages();
+    limiter.recordFailure(caller, time.nanos());
+    String pages = links.requirePagesOrigin();
     RegistrationLinkSender.Link link =
         new RegistrationLinkSender.Link(
             metadata,
             pages,
-            ShopPageUrl.forLink(requireNonNullElse(person.shop(), ""), origins, pages),
+            ShopPageUrl.sanitiseForLink(requireNonNullElse(person.shop(), ""), origins, pages),
             requireNonNullElse(person.language(), ""));
     if (person.mail() != null) {
-      String mail = NormalizedText.clean(person.mail());
-      links.mail(link, mail, ofMail(mail, registrations));
+      String mail = NormalizedText.stripInvisible(person.mail());
+      links.sendByMail(link, mail, secretForMail(mail, registrations));
     } else {
-      String phone = phone(requireNonNullElse(person.phone(), ""));
-      links.text(link, phone, registrations.ofPhone(phone), notes.smsUrl());
+      String phone = normalisePhone(requireNonNullElse(person.phone(), ""));
+      links.sendBySms(link, phone, registrations.secretForPhone(phone), settings.smsUrl());
     }
-    return registered(null);
+    return registeredResponse(null);
   }
 
-  private static ApiResponse registered(@Nullable String registration) {
+  private static ApiResponse registeredResponse(@Nullable String registration) {
     return ApiResponse.json(201, new Registered(registration));
   }
 
-  private String callerOf(Exchange exchange) {
-    ClientConnection connection = proxies.connection(exchange.request());
+  private String checkRateLimit(Exchange exchange) {
+    ClientConnection connection = proxies.clientConnection(exchange.request());
     String caller = connection == null ? "nobody" : Long.toHexString(connection.network());
     int waitSeconds = limiter.waitSeconds(caller, time.nanos());
     if (waitSeconds > 0) {
@@ -285,40 +287,40 @@ public final class QueueRegistrationEndpoints {
                   + waitSeconds
                   + " seconds.")
           .retryAfter(waitSeconds)
-          .thrown();
+          .toException();
     }
     return caller;
   }
 
-  private byte[] ofCode(
+  private byte[] secretForCode(
       String typed,
-      QueueSupplementalSettings notes,
+      QueueSupplementalSettings settings,
       QueueRegistrationSecrets registrations,
       String caller) {
     String plain = NormalizedText.fold(typed).replaceAll("[- ]", "");
-    int number = SignedPromoCodes.number(plain);
-    if (number < 0 || number >= notes.codes() || !registrations.codes().isCode(plain)) {
-      limiter.wrong(caller, time.nanos());
+    int number = SignedPromoCodes.parseNumber(plain);
+    if (number < 0 || number >= settings.codes() || !registrations.codes().isValid(plain)) {
+      limiter.recordFailure(caller, time.nanos());
       throw Problem.of(ProblemCode.CODE_UNKNOWN, "This queue has no such code. Check the spelling.")
-          .at("/code")
-          .thrown();
+          .withPointer("/code")
+          .toException();
     }
-    return registrations.ofCode(number);
+    return registrations.secretForCode(number);
   }
 
-  private static byte[] ofMail(String mail, QueueRegistrationSecrets registrations) {
+  private static byte[] secretForMail(String mail, QueueRegistrationSecrets registrations) {
     try {
       if (MAIL.matcher(mail).matches()) {
-        return registrations.ofMail(mail);
+        return registrations.secretForMail(mail);
       }
     } catch (IllegalArgumentException _) {
       // An invalid domain is reported like any other invalid address.
     }
-    throw RegistrationLinkSender.noAddress();
+    throw RegistrationLinkSender.invalidAddress();
   }
 
   /** Normalises to E.164: +49 (0)170 123-456 and 0049 170 123456 are the same number. */
-  private static String phone(String typed) {
+  private static String normalisePhone(String typed) {
     String phone =
         NormalizedText.fold(typed)
             .replace("(0)", "")

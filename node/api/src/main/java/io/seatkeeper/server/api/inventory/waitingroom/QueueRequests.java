@@ -25,7 +25,7 @@ public final class QueueRequests {
 
   private QueueRequests() {}
 
-  public static byte[] bytes(String text, String at) {
+  public static byte[] decodeBase64Url(String text, String at) {
     try {
       return Base64.getUrlDecoder().decode(text.getBytes(UTF_8));
     } catch (IllegalArgumentException e) {
@@ -40,18 +40,18 @@ public final class QueueRequests {
   public record WaitingRoom(
       @ApiDoc("Whether buyers must go through the waiting room.") boolean on,
       @ApiDoc("How long before the sale the queue opens; defaults to an hour.")
-          @FieldLimits(most = MONTH_MILLIS)
+          @FieldLimits(max = MONTH_MILLIS)
           @Nullable Long opensBeforeMillis,
       @ApiDoc("How long before the sale the draw closes; defaults to two minutes.")
-          @FieldLimits(most = MONTH_MILLIS)
+          @FieldLimits(max = MONTH_MILLIS)
           @Nullable Long drawBeforeMillis,
       @ApiDoc("How long admitted buyers have to choose places; defaults to ten minutes.")
-          @FieldLimits(least = 10_000, most = 86_400_000)
+          @FieldLimits(min = 10_000, max = 86_400_000)
           @Nullable Long insideMillis,
       @ApiDoc(
               "The difficulty of the proof of work needed to join. Each additional bit doubles it;"
                   + " 0 for none.")
-          @FieldLimits(most = 24)
+          @FieldLimits(max = 24)
           @Nullable Integer puzzleBits,
       @ApiDoc("A public randomness beacon that is mixed into the seed; none by default.")
           @Nullable BeaconWish beacon) {}
@@ -63,32 +63,31 @@ public final class QueueRequests {
           + " quicknet.")
   public record BeaconWish(
       @ApiDoc("The base URL of its rounds, without /public/ and the round number.")
-          @FieldLimits(least = 1, most = 500)
+          @FieldLimits(min = 1, max = 500)
           @Nullable String url,
-      @ApiDoc("Hexadecimal.") @FieldLimits(least = 192, most = 192) @Nullable String publicKey,
-      @ApiDoc("The time of its first round, in Unix time.") @FieldLimits(most = 10_000_000_000L)
+      @ApiDoc("Hexadecimal.") @FieldLimits(min = 192, max = 192) @Nullable String publicKey,
+      @ApiDoc("The time of its first round, in Unix time.") @FieldLimits(max = 10_000_000_000L)
           @Nullable Long genesisSeconds,
-      @ApiDoc("The interval between rounds.") @FieldLimits(least = 1, most = 60)
+      @ApiDoc("The interval between rounds.") @FieldLimits(min = 1, max = 60)
           @Nullable Integer periodSeconds) {}
 
   /** A message to everyone in the queue. */
   @Json
   @ApiDoc
   public record LineMessage(
-      @ApiDoc("Plain text; empty for none.") @FieldLimits(most = 500) String text) {}
+      @ApiDoc("Plain text; empty for none.") @FieldLimits(max = 500) String text) {}
 
   /** Extra time for all admitted visitors. */
   @Json
   @ApiDoc
   public record MoreTime(
-      @ApiDoc("The time to add.") @FieldLimits(least = 1000, most = 86_400_000) long millis) {}
+      @ApiDoc("The time to add.") @FieldLimits(min = 1000, max = 86_400_000) long millis) {}
 
   /** A request to admit more visitors. */
   @Json
   @ApiDoc
   public record MorePeople(
-      @ApiDoc("The number of people to admit.") @FieldLimits(least = 1, most = 100_000)
-          int people) {}
+      @ApiDoc("The number of people to admit.") @FieldLimits(min = 1, max = 100_000) int people) {}
 
   /** The registration methods to enable. */
   @Json
@@ -100,7 +99,7 @@ public final class QueueRequests {
       @ApiDoc(
               "Registration by a link in a text message, sent by your service at this URL; empty to"
                   + " disable.")
-          @FieldLimits(most = 500)
+          @FieldLimits(max = 500)
           @Nullable String smsUrl,
       @ApiDoc("Registration with a code that you distribute.") @Nullable Boolean code) {}
 
@@ -108,26 +107,26 @@ public final class QueueRequests {
   @Json
   @ApiDoc
   public record NewLineCodes(
-      @ApiDoc("The number of codes.") @FieldLimits(least = 1, most = 100_000) int count) {}
+      @ApiDoc("The number of codes.") @FieldLimits(min = 1, max = 100_000) int count) {}
 
   /** A registration for a queue. */
   @Json
   @ApiDoc("One of mail, phone and code.")
   public record Registering(
-      @ApiDoc("The email address to send the link to.") @FieldLimits(least = 1, most = 254)
+      @ApiDoc("The email address to send the link to.") @FieldLimits(min = 1, max = 254)
           @Nullable String mail,
       @ApiDoc("The phone number to send the link to, with its country code: +49 170 1234567.")
-          @FieldLimits(least = 1, most = 40)
+          @FieldLimits(min = 1, max = 40)
           @Nullable String phone,
-      @ApiDoc("A registration code from the organiser.") @FieldLimits(least = 1, most = 40)
+      @ApiDoc("A registration code from the organiser.") @FieldLimits(min = 1, max = 40)
           @Nullable String code,
-      @ApiDoc("The two-letter language code for the message.") @FieldLimits(most = 35)
+      @ApiDoc("The two-letter language code for the message.") @FieldLimits(max = 35)
           @Nullable String language,
       @ApiDoc(
               "The shop page that the link leads to after the queue. Ignored unless"
                   + " http.allowed-origins lists its origin; above 200 characters, only the origin"
                   + " is kept.")
-          @FieldLimits(most = 1000)
+          @FieldLimits(max = 1000)
           @Nullable String shop) {}
 
   /** The admission policy. */
@@ -138,7 +137,7 @@ public final class QueueRequests {
       @ApiDoc(
               "The maximum number of people admitted per minute; defaults to as many as the sale"
                   + " can serve.")
-          @FieldLimits(least = 1, most = 1_000_000)
+          @FieldLimits(min = 1, max = 1_000_000)
           @Nullable Integer perMinute) {}
 
   /** A request to join a queue. */
@@ -148,17 +147,19 @@ public final class QueueRequests {
       @ApiDoc(
               "The hashed queue entry, in base64url: the SHA-256 of the line \"seatkeeper slip\", a"
                   + " line with the event's key, and 16 bytes that only you know.")
-          @FieldLimits(least = HASH, most = HASH)
+          @FieldLimits(min = HASH, max = HASH)
           @Nullable String slip,
-      @ApiDoc(value = "The solutions to the proof of work.", each = "A number.")
-          @FieldLimits(most = ProofOfWork.ANSWERS)
+      @ApiDoc(value = "The solutions to the proof of work.", itemDescription = "A number.")
+          @FieldLimits(max = ProofOfWork.ANSWERS)
           @Nullable List<Long> answers,
       @ApiDoc("Whether this is a retry of a slip whose response was lost.") @Nullable Boolean again,
-      @ApiDoc(BUYER) @FieldLimits(least = 1, most = 64) @Nullable String buyer,
+      @ApiDoc(BUYER) @FieldLimits(min = 1, max = 64) @Nullable String buyer,
       @ApiDoc(SIGNATURE)
-          @FieldLimits(least = BuyerSignatures.CHARACTERS, most = BuyerSignatures.CHARACTERS)
+          @FieldLimits(
+              min = BuyerSignatures.SIGNATURE_LENGTH,
+              max = BuyerSignatures.SIGNATURE_LENGTH)
           @Nullable String buyerSignature,
-      @ApiDoc("The secret of a registered buyer.") @FieldLimits(least = SECRET, most = SECRET)
+      @ApiDoc("The secret of a registered buyer.") @FieldLimits(min = SECRET, max = SECRET)
           @Nullable String registration) {}
 
   /** A request for admission from the queue. */
@@ -166,18 +167,20 @@ public final class QueueRequests {
   @ApiDoc("The queue entry as returned on joining, with the secret behind its slip.")
   public record Entry(
       @ApiDoc("The 16 bytes behind the slip, in base64url.")
-          @FieldLimits(least = SECRET, most = SECRET)
+          @FieldLimits(min = SECRET, max = SECRET)
           String secret,
       @ApiDoc("The entry's batch.") int batch,
       @ApiDoc("The entry's leaf.") int leaf,
-      @ApiDoc("The entry's Merkle path.") @FieldLimits(most = PATH) String path,
-      @ApiDoc(BUYER) @FieldLimits(least = 1, most = 64) @Nullable String buyer,
+      @ApiDoc("The entry's Merkle path.") @FieldLimits(max = PATH) String path,
+      @ApiDoc(BUYER) @FieldLimits(min = 1, max = 64) @Nullable String buyer,
       @ApiDoc(SIGNATURE)
-          @FieldLimits(least = BuyerSignatures.CHARACTERS, most = BuyerSignatures.CHARACTERS)
+          @FieldLimits(
+              min = BuyerSignatures.SIGNATURE_LENGTH,
+              max = BuyerSignatures.SIGNATURE_LENGTH)
           @Nullable String buyerSignature) {}
 
   /** A request to admit a guest. */
   @Json
   @ApiDoc
-  public record Guest(@ApiDoc(BUYER) @FieldLimits(least = 1, most = 64) @Nullable String buyer) {}
+  public record Guest(@ApiDoc(BUYER) @FieldLimits(min = 1, max = 64) @Nullable String buyer) {}
 }

@@ -38,24 +38,24 @@ final class QueueSigningKeys {
   }
 
   /** May block. */
-  SigningKey signing(EventMetadata metadata) {
-    return of(metadata).signing();
+  SigningKey signingKey(EventMetadata metadata) {
+    return workspaceKeys(metadata).signing();
   }
 
   /** May block. */
-  QueueRegistrationSecrets registrations(EventMetadata metadata) {
-    return new QueueRegistrationSecrets(of(metadata).tokens(), metadata.key());
+  QueueRegistrationSecrets registrationSecrets(EventMetadata metadata) {
+    return new QueueRegistrationSecrets(workspaceKeys(metadata).tokens(), metadata.key());
   }
 
   /** Returns the secret that signs requests to the organiser's SMS service. */
-  WebhookSecret ofTexts(EventMetadata metadata) {
-    return new WebhookSecret(of(metadata).tokens().derive("line texts"));
+  WebhookSecret smsSecret(EventMetadata metadata) {
+    return new WebhookSecret(workspaceKeys(metadata).tokens().deriveSecret("line texts"));
   }
 
   /** Signs the receipt for a committed batch. */
-  PlaceInLine.Receipt sign(String key, SlipsLogged logged, JoinBatch batch) {
+  PlaceInLine.Receipt signReceipt(String key, SlipsLogged logged, JoinBatch batch) {
     EventMetadata metadata = events.find(WorkspaceScope.any(), key);
-    Bytes puzzle = WaitingRoomLookup.read(metadata, room -> room.plan().puzzle());
+    Bytes puzzle = WaitingRoomLookup.read(metadata, room -> room.settings().puzzle());
     long now = time.millis();
     JoinBatchReceipt receipt =
         new JoinBatchReceipt(
@@ -66,25 +66,26 @@ final class QueueSigningKeys {
             JoinBatchReceipt.Kind.of(logged.late()),
             List.of(batch));
     return new PlaceInLine.Receipt(
-        Base64Url.of(batch.root()), batch.people(), now, receipt.signedWith(signing(metadata)));
+        Base64Url.of(batch.root()), batch.people(), now, receipt.sign(signingKey(metadata)));
   }
 
-  private Keys of(EventMetadata metadata) {
+  private Keys workspaceKeys(EventMetadata metadata) {
     Keys known = workspaces.get(metadata.workspace());
     if (known == null) {
       HoldTokenSigner tokens =
-          new HoldTokenSigner(metadata.workspace(), catalogue.read(view -> secret(view, metadata)));
-      known = new Keys(tokens, SigningKey.ofLines(tokens));
+          new HoldTokenSigner(
+              metadata.workspace(), catalogue.read(view -> workspaceSecret(view, metadata)));
+      known = new Keys(tokens, SigningKey.ofQueues(tokens));
       workspaces.put(metadata.workspace(), known);
     }
     return known;
   }
 
-  private static byte[] secret(ShardView view, EventMetadata metadata) {
+  private static byte[] workspaceSecret(ShardView view, EventMetadata metadata) {
     return view.workspaces().stream()
         .filter(each -> each.workspace().equals(metadata.workspace()))
         .findFirst()
-        .orElseThrow(() -> Problems.eventUnknown(metadata.key()).thrown())
+        .orElseThrow(() -> Problems.eventUnknown(metadata.key()).toException())
         .tokenSecret()
         .toArray();
   }

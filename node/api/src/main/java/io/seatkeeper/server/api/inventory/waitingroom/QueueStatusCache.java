@@ -31,141 +31,142 @@ public final class QueueStatusCache {
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** The maximum age of a status that is served while it is being refreshed. */
-  private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(5);
+  private static final long MAX_STALE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  private static final int MAX_KEPT = 1000;
+  private static final int MAX_ENTRIES = 1000;
 
   private final TimeSource time;
   private final EventDirectory events;
-  private final Function<EventMetadata, QueueBodies.Beside> besides;
+  private final Function<EventMetadata, QueueBodies.CatalogueData> catalogueData;
   private final QueueSigningKeys keys;
   private final Map<String, Slot> slots = new ConcurrentHashMap<>();
 
   QueueStatusCache(
       EventDirectory events,
-      Function<EventMetadata, QueueBodies.Beside> besides,
+      Function<EventMetadata, QueueBodies.CatalogueData> catalogueData,
       QueueSigningKeys keys,
       TimeSource time) {
     this.events = events;
-    this.besides = besides;
+    this.catalogueData = catalogueData;
     this.keys = keys;
     this.time = time;
   }
 
   private final class Slot {
     private final QueueSpeedEstimator estimator = new QueueSpeedEstimator();
-    private volatile @Nullable Notice notice;
-    private @Nullable CompletableFuture<Notice> making;
+    private volatile @Nullable Status status;
+    private @Nullable CompletableFuture<Status> refreshing;
 
     /** Starts a refresh, or returns the one in progress. */
-    synchronized CompletableFuture<Notice> make(Supplier<Notice> maker) {
-      CompletableFuture<Notice> underWay = making;
+    synchronized CompletableFuture<Status> refresh(Supplier<Status> maker) {
+      CompletableFuture<Status> underWay = refreshing;
       if (underWay == null) {
         underWay = CompletableFuture.supplyAsync(maker, Thread::startVirtualThread);
-        making = underWay;
-        var _ = underWay.whenComplete((made, _) -> made(made));
+        refreshing = underWay;
+        var _ = underWay.whenComplete((made, _) -> onRefreshed(made));
       }
       return underWay;
     }
 
-    QueueSpeedEstimator.@Nullable Range pace(long called) {
-      return estimator.tell(TimeUnit.NANOSECONDS.toMillis(time.nanos()), called);
+    QueueSpeedEstimator.@Nullable Range admissionRate(long called) {
+      return estimator.recordAndEstimate(TimeUnit.NANOSECONDS.toMillis(time.nanos()), called);
     }
 
-    private synchronized void made(@Nullable Notice fresh) {
-      notice = fresh;
-      making = null;
+    private synchronized void onRefreshed(@Nullable Status fresh) {
+      status = fresh;
+      refreshing = null;
     }
   }
 
   /**
    * A queue's cached status.
    *
-   * @param answer the public response
+   * @param response the public response
    * @param drawAtWallMillis the draw's closing time; {@link Long#MAX_VALUE} if it is closed or
    *     unscheduled
    * @param insideMillis the time for which an admitted visitor may hold places
-   * @param over whether the sale is closed for good
+   * @param saleClosed whether the sale is closed for good
    * @param mustRegister whether only registered or signed buyers may join
    */
-  record Notice(
+  record Status(
       EventMetadata event,
-      ApiResponse answer,
-      WaitingRoomSettings plan,
+      ApiResponse response,
+      WaitingRoomSettings settings,
       long drawAtWallMillis,
       long insideMillis,
-      boolean over,
+      boolean saleClosed,
       boolean mustRegister,
       QueueRegistrationSecrets registrations,
-      long madeNanos) {}
+      long createdNanos) {}
 
   /** Passes a queue's status to a callback, at once or after a refresh. Call on the event loop. */
-  void with(Exchange exchange, String key, Consumer<Notice> then) {
-    if (slots.size() > MAX_KEPT) {
+  void withStatus(Exchange exchange, String key, Consumer<Status> callback) {
+    if (slots.size() > MAX_ENTRIES) {
       slots.clear();
     }
     Slot slot = slots.computeIfAbsent(key, _ -> new Slot());
-    Notice known = slot.notice;
-    long ageNanos = known == null ? Long.MAX_VALUE : time.nanos() - known.madeNanos();
+    Status known = slot.status;
+    long ageNanos = known == null ? Long.MAX_VALUE : time.nanos() - known.createdNanos();
     if (known != null && ageNanos < FRESH_NANOS) {
-      then.accept(known);
+      callback.accept(known);
       return;
     }
-    CompletableFuture<Notice> making = slot.make(() -> make(key, slot));
-    if (known != null && ageNanos < LONGEST_NANOS) {
-      then.accept(known);
+    CompletableFuture<Status> making = slot.refresh(() -> loadStatus(key, slot));
+    if (known != null && ageNanos < MAX_STALE_NANOS) {
+      callback.accept(known);
       return;
     }
     var _ =
         making.whenComplete(
             (made, failure) ->
-                exchange.loop().post(() -> finish(exchange, key, made, failure, then)));
+                exchange.loop().post(() -> deliverStatus(exchange, key, made, failure, callback)));
   }
 
-  private void finish(
+  private void deliverStatus(
       Exchange exchange,
       String key,
-      @Nullable Notice made,
+      @Nullable Status made,
       @Nullable Throwable failure,
-      Consumer<Notice> then) {
+      Consumer<Status> callback) {
     try {
       if (made == null) {
         slots.remove(key);
-        exchange.refuse(failure == null ? new IllegalStateException("no queue status") : failure);
+        exchange.reject(failure == null ? new IllegalStateException("no queue status") : failure);
       } else {
-        then.accept(made);
+        callback.accept(made);
       }
     } catch (RuntimeException e) {
-      exchange.refuse(e);
+      exchange.reject(e);
     }
   }
 
   /** The values read under the shard's lock. */
-  private record Seen(
-      QueueBodies.Line line,
-      WaitingRoomSettings plan,
+  private record ShardSnapshot(
+      QueueBodies.Line queue,
+      WaitingRoomSettings settings,
       long drawAtWallMillis,
       long insideMillis,
-      boolean over) {
-    static Seen of(EventView event, QueueBodies.Beside beside, long nowMillis, Slot slot) {
+      boolean saleClosed) {
+    static ShardSnapshot of(
+        EventView event, QueueBodies.CatalogueData data, long nowMillis, Slot slot) {
       WaitingRoomView room = event.room();
-      WaitingRoomSettings plan = room == null ? WaitingRoomSettings.NONE : room.plan();
-      return new Seen(
-          QueueBodies.of(event, beside, nowMillis, slot::pace),
+      WaitingRoomSettings plan = room == null ? WaitingRoomSettings.NONE : room.settings();
+      return new ShardSnapshot(
+          QueueBodies.describeQueue(event, data, nowMillis, slot::admissionRate),
           plan,
           room == null
               ? Long.MAX_VALUE
               : room.drawClosesAtWallMillis(event.sale().opensAtWallMillis()),
           Math.min(plan.insideMillis(), event.settings().maxHoldMillis()),
-          event.sale().state() == SaleState.CLOSED || beside.calledOff() != null);
+          event.sale().state() == SaleState.CLOSED || data.cancellationNote() != null);
     }
   }
 
-  private Notice make(String key, Slot slot) {
+  private Status loadStatus(String key, Slot slot) {
     EventMetadata event = events.find(WorkspaceScope.any(), key);
-    QueueBodies.Beside beside = besides.apply(event);
+    QueueBodies.CatalogueData data = catalogueData.apply(event);
     long now = time.millis();
-    Seen seen =
+    ShardSnapshot seen =
         event
             .shard()
             .read(
@@ -173,21 +174,21 @@ public final class QueueStatusCache {
                   EventView found = view.event(event.number());
                   return found == null
                       ? null
-                      : Seen.of(found, beside, Math.max(now, view.wallMillis()), slot);
+                      : ShardSnapshot.of(found, data, Math.max(now, view.wallMillis()), slot);
                 });
     if (seen == null) {
-      events.forget(event);
-      throw Problems.eventUnknown(key).thrown();
+      events.evict(event);
+      throw Problems.eventUnknown(key).toException();
     }
-    return new Notice(
+    return new Status(
         event,
-        ApiResponse.json(200, seen.line()).forEverybody(CacheHeaders.CROWDS),
-        seen.plan(),
+        ApiResponse.json(200, seen.queue()).publiclyCacheable(CacheHeaders.CROWDS),
+        seen.settings(),
         seen.drawAtWallMillis(),
         seen.insideMillis(),
-        seen.over(),
-        !beside.notes().ways().isEmpty(),
-        keys.registrations(event),
+        seen.saleClosed(),
+        !data.settings().registrationMethods().isEmpty(),
+        keys.registrationSecrets(event),
         time.nanos());
   }
 }

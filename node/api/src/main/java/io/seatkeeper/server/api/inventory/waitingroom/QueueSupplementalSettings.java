@@ -21,7 +21,7 @@ record QueueSupplementalSettings(
       new QueueSupplementalSettings("", false, "", false, 0);
 
   /** Returns the enabled methods; empty if no registration is needed. */
-  List<String> ways() {
+  List<String> registrationMethods() {
     return Stream.of(byMail ? "mail" : "", smsUrl.isEmpty() ? "" : "phone", byCode ? "code" : "")
         .filter(way -> !way.isEmpty())
         .toList();

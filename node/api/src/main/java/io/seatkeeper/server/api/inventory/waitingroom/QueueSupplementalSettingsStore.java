@@ -35,13 +35,13 @@ public final class QueueSupplementalSettingsStore {
     this.documents = stores.of(KIND);
   }
 
-  QueueSupplementalSettings of(EventMetadata metadata) {
-    return documents.of(metadata.workspace(), metadata.key()).record();
+  QueueSupplementalSettings get(EventMetadata metadata) {
+    return documents.get(metadata.workspace(), metadata.key()).record();
   }
 
-  DocumentStore.Changed<QueueSupplementalSettings> change(
+  DocumentStore.UpdateResult<QueueSupplementalSettings> update(
       EventMetadata metadata, UnaryOperator<QueueSupplementalSettings> change)
       throws InterruptedException {
-    return documents.change(metadata.workspace(), metadata.key(), change);
+    return documents.update(metadata.workspace(), metadata.key(), change);
   }
 }

@@ -45,10 +45,10 @@ import org.jspecify.annotations.Nullable;
 final class RegistrationLinkSender implements AutoCloseable {
 
   /** Shorter than the browser's request timeout. */
-  private static final Duration PATIENCE = Duration.ofSeconds(12);
+  private static final Duration SEND_TIMEOUT = Duration.ofSeconds(12);
 
   /** Nobody can flood somebody else's inbox or phone. */
-  private static final long PAUSE_NANOS = Duration.ofMinutes(10).toNanos();
+  private static final long COOLDOWN_NANOS = Duration.ofMinutes(10).toNanos();
 
   static final String KIND = "registration-link";
   private static final int MAX_REMEMBERED = 100_000;
@@ -94,7 +94,7 @@ final class RegistrationLinkSender implements AutoCloseable {
    */
   record Link(EventMetadata event, String origin, String shop, String language) {
 
-    String with(byte[] secret) {
+    String toUrl(byte[] secret) {
       String query = shop.isEmpty() ? "" : "?shop=" + URLEncoder.encode(shop, UTF_8);
       return origin + "/e/" + event.key() + query + "#registration=" + Base64Url.of(secret);
     }
@@ -111,30 +111,30 @@ final class RegistrationLinkSender implements AutoCloseable {
   }
 
   /** Returns the configured origin. One taken from the request could point links anywhere. */
-  String requirePages() {
-    if (activeMailServer.pages().isEmpty()) {
+  String requirePagesOrigin() {
+    if (activeMailServer.pagesUrl().isEmpty()) {
       throw Problem.of(
               ProblemCode.REGISTRATION_NOT_OFFERED,
               "A link needs the address of your pages. Set it in the box office's settings, or as"
                   + " mail.pages in the configuration.")
-          .thrown();
+          .toException();
     }
-    return activeMailServer.pages();
+    return activeMailServer.pagesUrl();
   }
 
   /** Rejects the request if the workspace cannot send email. */
   MailSettings requireMail(String workspace) {
-    if (!activeMailServer.serves(workspace)) {
+    if (!activeMailServer.isAllowedFor(workspace)) {
       throw Problem.of(
               ProblemCode.MAIL_NOT_POSSIBLE,
               "This test workspace has ended and no longer sends email.")
-          .thrown();
+          .toException();
     }
     MailSettings now = activeMailServer.settings();
     if (now == null) {
       throw Problem.of(
               ProblemCode.MAIL_NOT_POSSIBLE, "No mail server is configured. Set one up first.")
-          .thrown();
+          .toException();
     }
     return now;
   }
@@ -146,12 +146,12 @@ final class RegistrationLinkSender implements AutoCloseable {
     FAILED
   }
 
-  void mail(Link link, String to, byte[] secret) throws InterruptedException {
+  void sendByMail(Link link, String to, byte[] secret) throws InterruptedException {
     requireMail(link.event().workspace());
     requireSent(send(link, to, secret, ""));
   }
 
-  void text(Link link, String phone, byte[] secret, String url) throws InterruptedException {
+  void sendBySms(Link link, String phone, byte[] secret, String url) throws InterruptedException {
     requireSent(send(link, phone, secret, url));
   }
 
@@ -161,7 +161,7 @@ final class RegistrationLinkSender implements AutoCloseable {
   private Result send(Link link, String to, byte[] secret, String url) throws InterruptedException {
     WorkerPool.Worker coordinator = workers.leaderOf(NodeIdentity.PEOPLE, KIND).orElse(null);
     if (coordinator == null) {
-      return sendHere(link, to, secret, url);
+      return sendLocally(link, to, secret, url);
     }
     PeerWriter request = new PeerWriter();
     List.of(link.event.workspace(), link.event.key(), link.origin, link.shop, link.language, to)
@@ -170,7 +170,7 @@ final class RegistrationLinkSender implements AutoCloseable {
       return Result.valueOf(
           new String(coordinator.call(request.bytes(secret).text(url).toBytes()), UTF_8));
     } catch (PeerRefusedException _) {
-      return sendHere(link, to, secret, url);
+      return sendLocally(link, to, secret, url);
     } catch (PeerUnreachableException _) {
       return Result.FAILED;
     }
@@ -182,47 +182,49 @@ final class RegistrationLinkSender implements AutoCloseable {
     try {
       EventMetadata event = events.find(WorkspaceScope.of(request.text()), request.text());
       Link link = new Link(event, request.text(), request.text(), request.text());
-      return sendHere(link, request.text(), request.bytes(), request.text()).name().getBytes(UTF_8);
+      return sendLocally(link, request.text(), request.bytes(), request.text())
+          .name()
+          .getBytes(UTF_8);
     } catch (ProblemException e) {
       throw new PeerRefusedException(e.problem().detail());
     }
   }
 
-  private Result sendMail(Link link, String to, byte[] secret) throws InterruptedException {
+  private Result deliverMail(Link link, String to, byte[] secret) throws InterruptedException {
     MailSettings now = requireMail(link.event().workspace());
     EmailTexts emailTexts = new EmailTexts(texts, link.language());
     String name = link.eventName();
     EmailBody emailBody =
         new EmailBody()
-            .from(profiles.letterhead(link.event().workspace()))
+            .withLetterhead(profiles.letterhead(link.event().workspace()))
             .paragraph(emailTexts.greeting(""))
-            .paragraph(emailTexts.line(name))
-            .link(emailTexts.lineOpen(), link.with(secret))
-            .paragraph(emailTexts.lineNot());
+            .paragraph(emailTexts.queueIntro(name))
+            .link(emailTexts.queueLinkLabel(), link.toUrl(secret))
+            .paragraph(emailTexts.queueIgnoreHint());
     String id = UUID.randomUUID() + now.from().substring(now.from().lastIndexOf('@'));
     EmailMessage email =
         new EmailMessage(
             id,
             to,
-            emailTexts.lineSubject(name),
+            emailTexts.queueSubject(name),
             emailBody,
             emailTexts.language(),
             null,
             "",
             null,
             List.of());
-    return switch (serverFor(now).send(email, PATIENCE).delivery()) {
+    return switch (smtpClientFor(now).send(email, SEND_TIMEOUT).delivery()) {
       case SENT -> Result.SENT;
       case REFUSED -> Result.INVALID_ADDRESS;
       case LATER, AWAY -> Result.FAILED;
     };
   }
 
-  private Result sendText(Link link, String phone, byte[] secret, String url)
+  private Result deliverSms(Link link, String phone, byte[] secret, String url)
       throws InterruptedException {
-    String address = link.with(secret);
+    String address = link.toUrl(secret);
     String said =
-        new EmailTexts(texts, link.language()).lineSubject(link.eventName()) + " " + address;
+        new EmailTexts(texts, link.language()).queueSubject(link.eventName()) + " " + address;
     byte[] body =
         new JsonObject()
             .put("event", link.event().key())
@@ -232,18 +234,18 @@ final class RegistrationLinkSender implements AutoCloseable {
             .toBuffer()
             .getBytes();
     String id = "sms_" + UUID.randomUUID();
-    return webhookClient.send(url, keys.ofTexts(link.event()), id, body).isDelivered()
+    return webhookClient.send(url, keys.smsSecret(link.event()), id, body).isDelivered()
         ? Result.SENT
         : Result.FAILED;
   }
 
-  static RuntimeException noAddress() {
+  static RuntimeException invalidAddress() {
     return Problems.invalidValue(
         "/mail", "Email cannot be delivered to this address. Check the spelling.");
   }
 
   /** A recent recipient gets the usual response, but no second link. */
-  private Result sendHere(Link link, String to, byte[] secret, String url)
+  private Result sendLocally(Link link, String to, byte[] secret, String url)
       throws InterruptedException {
     String person = Base64Url.of(secret);
     if (!waiting.tryAcquire()) {
@@ -251,8 +253,8 @@ final class RegistrationLinkSender implements AutoCloseable {
     }
     Result result = Result.FAILED;
     try {
-      if (begin(person)) {
-        result = url.isEmpty() ? sendMail(link, to, secret) : sendText(link, to, secret, url);
+      if (tryStartCooldown(person)) {
+        result = url.isEmpty() ? deliverMail(link, to, secret) : deliverSms(link, to, secret, url);
       } else {
         result = Result.SENT;
       }
@@ -260,7 +262,7 @@ final class RegistrationLinkSender implements AutoCloseable {
     } finally {
       waiting.release();
       if (result != Result.SENT) {
-        forget(person);
+        clearCooldown(person);
       }
     }
   }
@@ -268,32 +270,32 @@ final class RegistrationLinkSender implements AutoCloseable {
   private static void requireSent(Result result) {
     switch (result) {
       case SENT -> {}
-      case INVALID_ADDRESS -> throw noAddress();
-      case OVERLOADED -> throw Problems.overloaded(2).thrown();
+      case INVALID_ADDRESS -> throw invalidAddress();
+      case OVERLOADED -> throw Problems.overloaded(2).toException();
       case FAILED ->
           throw Problem.of(
                   ProblemCode.UNAVAILABLE, "The link could not be sent. Try again in a minute.")
               .retryAfter(60)
-              .thrown();
+              .toException();
     }
   }
 
-  private synchronized boolean begin(String person) {
+  private synchronized boolean tryStartCooldown(String person) {
     long now = time.nanos();
     while (!sentNanos.isEmpty()
         && (sentNanos.size() >= MAX_REMEMBERED
-            || now - sentNanos.firstEntry().getValue() > PAUSE_NANOS)) {
+            || now - sentNanos.firstEntry().getValue() > COOLDOWN_NANOS)) {
       sentNanos.pollFirstEntry();
     }
     return sentNanos.putIfAbsent(person, now) == null;
   }
 
-  private synchronized void forget(String person) {
+  private synchronized void clearCooldown(String person) {
     sentNanos.remove(person);
   }
 
   /** These mails have connections of their own: tickets do not wait behind them. */
-  private synchronized SmtpClient serverFor(MailSettings now) {
+  private synchronized SmtpClient smtpClientFor(MailSettings now) {
     if (client == null || !now.equals(settings)) {
       close();
       client = new SmtpClient(now);

@@ -12,7 +12,7 @@ import java.time.Duration;
 /** Issues the keys and passes that lead buyers from the built-in pages to a shop. */
 public final class ShopRedirectPasses implements ShopRedirectKeys {
   /** The default time that an admitted visitor has. */
-  private static final Duration LASTS = Duration.ofMinutes(10);
+  private static final Duration PASS_LIFETIME = Duration.ofMinutes(10);
 
   private final TimeSource time;
   private final EventDirectory events;
@@ -25,15 +25,15 @@ public final class ShopRedirectPasses implements ShopRedirectKeys {
   }
 
   @Override
-  public String lineKey(String event) {
-    EventMetadata known = events.known(WorkspaceScope.any(), event);
-    return known == null ? "" : known.lineKey();
+  public String queueKey(String event) {
+    EventMetadata known = events.findCached(WorkspaceScope.any(), event);
+    return known == null ? "" : known.queueKey();
   }
 
   @Override
   public String freePass(String event) {
-    Credential credential = keys.known(lineKey(event));
-    long until = time.millis() / 1000 + LASTS.toSeconds();
-    return credential == null ? "" : credential.buyers().pass(event, until);
+    Credential credential = keys.lookUp(queueKey(event));
+    long until = time.millis() / 1000 + PASS_LIFETIME.toSeconds();
+    return credential == null ? "" : credential.buyers().issueAdmissionJwt(event, until);
   }
 }

@@ -92,12 +92,12 @@ public final class WaitingRoomEndpoints {
             .with(RETURNS_TOKEN)
             .accepting(QueueRequests.Door.class)
             .returning(200, Room.class)
-            .handle(this::setDoor),
+            .handle(this::setAdmissionPolicy),
         Route.put(PATH + "/message", EVENT, SECRET)
             .with(RETURNS_TOKEN)
             .accepting(QueueRequests.LineMessage.class)
             .returning(200, Room.class)
-            .handle(this::say),
+            .handle(this::setMessage),
         Route.post(PATH + "/extensions", EVENT, SECRET)
             .with(RETURNS_TOKEN)
             .accepting(QueueRequests.MoreTime.class)
@@ -107,14 +107,14 @@ public final class WaitingRoomEndpoints {
             .with(RETURNS_TOKEN)
             .accepting(QueueRequests.MorePeople.class)
             .returning(200, Room.class)
-            .handle(this::callMore),
+            .handle(this::admitMore),
         Route.postUnkeyed(PATH + "/guests", EVENT, SECRET)
             .allowing(BOX_OFFICE)
             .with(RETURNS_TOKEN)
             .replaying(Route.Replay.CACHED)
             .accepting(QueueRequests.Guest.class)
             .returning(201, QueueEndpoints.LetIn.class)
-            .handle(this::letIn));
+            .handle(this::admitGuest));
   }
 
   /**
@@ -123,7 +123,7 @@ public final class WaitingRoomEndpoints {
    * @param figures null when nobody ever joined it
    */
   @io.avaje.jsonb.Json
-  @ResponseSchema(as = "WaitingRoomState")
+  @ResponseSchema(schemaName = "WaitingRoomState")
   record Room(
       boolean on,
       long opensBeforeMillis,
@@ -144,21 +144,21 @@ public final class WaitingRoomEndpoints {
         WaitingRoomStatistics figures,
         QueueSupplementalSettings notes,
         long stepsAMilli) {
-      WaitingRoomSettings plan = room.plan();
-      int perMinute = room.rule().perMinute();
+      WaitingRoomSettings plan = room.settings();
+      int perMinute = room.policy().perMinute();
       return new Room(
           plan.on(),
           plan.opensBeforeMillis(),
           plan.drawBeforeMillis(),
           plan.insideMillis(),
           plan.puzzleBits(),
-          room.rule().paused(),
+          room.policy().paused(),
           perMinute == 0 ? null : Integer.valueOf(perMinute),
           room.isDrawn(),
           figures,
-          !room.draw().closed(),
+          !room.latestDraw().closed(),
           plan.chainSteps() / stepsAMilli,
-          DrandBeacon.named(plan.beacon()),
+          DrandBeacon.parse(plan.beacon()),
           notes.message(),
           QueueRegistrationEndpoints.Ways.of(notes, null));
     }
@@ -184,11 +184,11 @@ public final class WaitingRoomEndpoints {
 
   private ApiResponse read(Exchange exchange) {
     EventMetadata metadata = events.find(exchange);
-    return shown(metadata);
+    return stateResponse(metadata);
   }
 
-  private ApiResponse shown(EventMetadata metadata) {
-    QueueSupplementalSettings notes = store.of(metadata);
+  private ApiResponse stateResponse(EventMetadata metadata) {
+    QueueSupplementalSettings notes = store.get(metadata);
     long stepsAMilli = SeedDifficulty.stepsFor(1);
     Room room =
         metadata
@@ -208,35 +208,36 @@ public final class WaitingRoomEndpoints {
                               stepsAMilli);
                 });
     if (room == null) {
-      throw Problems.eventUnknown(metadata.key()).thrown();
+      throw Problems.eventUnknown(metadata.key()).toException();
     }
     return ApiResponse.json(200, room);
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
     QueueRequests.WaitingRoom body = exchange.body(QueueRequests.WaitingRoom.class);
-    String beacon = body.beacon() == null ? "" : beacon(body.beacon()).name();
-    return change(
+    String beacon = body.beacon() == null ? "" : parseBeacon(body.beacon()).encode();
+    return submitAndRespond(
         exchange,
         metadata ->
             Request.unkeyed(
-                new SetRoom(metadata.number(), plan(body, beacon, Standing.of(metadata)))));
+                new SetRoom(
+                    metadata.number(), buildSettings(body, beacon, CurrentState.of(metadata)))));
   }
 
-  private DrandBeacon beacon(QueueRequests.BeaconWish wish) {
+  private DrandBeacon parseBeacon(QueueRequests.BeaconWish wish) {
     DrandBeacon usual = DrandBeacon.QUICKNET;
     DrandBeacon beacon =
         new DrandBeacon(
             wish.url() == null
                 ? usual.url()
-                : QueueRegistrationEndpoints.reachable(
+                : QueueRegistrationEndpoints.validateUrl(
                         wish.url(), usual.url(), webhookUrlPolicy, "/beacon/url")
                     .replaceFirst("/+$", ""),
             Objects.requireNonNullElse(wish.publicKey(), usual.publicKey())
                 .toLowerCase(Locale.ROOT),
-            or(wish.genesisSeconds(), usual.genesisSeconds()),
+            orDefault(wish.genesisSeconds(), usual.genesisSeconds()),
             Objects.requireNonNullElse(wish.periodSeconds(), usual.periodSeconds()));
-    if (!beacon.hasKey()) {
+    if (!beacon.hasValidKey()) {
       throw Problems.invalidValue(
           "/beacon/publicKey",
           "This is not a valid public key for such a drand network. Use public_key from its"
@@ -251,10 +252,10 @@ public final class WaitingRoomEndpoints {
    * @param isEmpty whether nobody has joined it
    * @param maxHoldMillis the event's maximum hold time
    */
-  private record Standing(WaitingRoomSettings plan, boolean isEmpty, long maxHoldMillis) {
-    static final Standing NONE = new Standing(WaitingRoomSettings.NONE, true, 1);
+  private record CurrentState(WaitingRoomSettings settings, boolean isEmpty, long maxHoldMillis) {
+    static final CurrentState NONE = new CurrentState(WaitingRoomSettings.NONE, true, 1);
 
-    static Standing of(EventMetadata metadata) {
+    static CurrentState of(EventMetadata metadata) {
       return metadata
           .shard()
           .read(
@@ -263,61 +264,63 @@ public final class WaitingRoomEndpoints {
                 WaitingRoomView room = seen == null ? null : seen.room();
                 return seen == null || room == null
                     ? NONE
-                    : new Standing(
-                        room.plan(), room.people() == 0, seen.settings().maxHoldMillis());
+                    : new CurrentState(
+                        room.settings(), room.joinedCount() == 0, seen.settings().maxHoldMillis());
               });
     }
   }
 
   /** Keeps the puzzle and, while the queue is not empty, the length of the seed chain. */
-  private WaitingRoomSettings plan(QueueRequests.WaitingRoom body, String beacon, Standing before) {
-    long draw = or(body.drawBeforeMillis(), DRAW_BEFORE_MILLIS);
-    boolean isNew = before.plan().puzzle().length() == 0;
-    boolean hasMoved = before.isEmpty() && draw != before.plan().drawBeforeMillis();
+  private WaitingRoomSettings buildSettings(
+      QueueRequests.WaitingRoom body, String beacon, CurrentState before) {
+    long draw = orDefault(body.drawBeforeMillis(), DRAW_BEFORE_MILLIS);
+    boolean isNew = before.settings().puzzle().length() == 0;
+    boolean hasMoved = before.isEmpty() && draw != before.settings().drawBeforeMillis();
     byte[] puzzle = new byte[QueueDrawHasher.SECRET_BYTES];
     random.nextBytes(puzzle);
     return new WaitingRoomSettings(
         body.on(),
-        Math.max(draw, or(body.opensBeforeMillis(), OPENS_BEFORE_MILLIS)),
+        Math.max(draw, orDefault(body.opensBeforeMillis(), OPENS_BEFORE_MILLIS)),
         draw,
-        or(body.insideMillis(), INSIDE_MILLIS),
-        isNew ? Bytes.copyOf(puzzle) : before.plan().puzzle(),
+        orDefault(body.insideMillis(), INSIDE_MILLIS),
+        isNew ? Bytes.copyOf(puzzle) : before.settings().puzzle(),
         body.puzzleBits() == null ? PUZZLE_BITS : body.puzzleBits(),
-        isNew || hasMoved ? SeedDifficulty.stepsFor(draw / 2) : before.plan().chainSteps(),
+        isNew || hasMoved ? SeedDifficulty.stepsFor(draw / 2) : before.settings().chainSteps(),
         beacon);
   }
 
-  private static long or(@Nullable Long value, long otherwise) {
+  private static long orDefault(@Nullable Long value, long otherwise) {
     return value == null ? otherwise : value;
   }
 
-  private ApiResponse setDoor(Exchange exchange) throws InterruptedException {
+  private ApiResponse setAdmissionPolicy(Exchange exchange) throws InterruptedException {
     QueueRequests.Door body = exchange.body(QueueRequests.Door.class);
     int perMinute = body.perMinute() == null ? 0 : body.perMinute();
-    return change(
+    return submitAndRespond(
         exchange,
         metadata ->
             Request.unkeyed(
                 new SetDoor(metadata.number(), new AdmissionPolicy(body.paused(), perMinute))));
   }
 
-  private ApiResponse say(Exchange exchange) throws InterruptedException {
-    String text = NormalizedText.clean(exchange.body(QueueRequests.LineMessage.class).text());
+  private ApiResponse setMessage(Exchange exchange) throws InterruptedException {
+    String text =
+        NormalizedText.stripInvisible(exchange.body(QueueRequests.LineMessage.class).text());
     EventMetadata metadata = events.find(exchange);
     Reply reply =
         store
-            .change(
+            .update(
                 metadata,
                 was ->
                     new QueueSupplementalSettings(
                         text, was.byMail(), was.smsUrl(), was.byCode(), was.codes()))
             .reply();
-    return CommandDispatcher.stamped(shown(metadata), reply);
+    return CommandDispatcher.withCausalToken(stateResponse(metadata), reply);
   }
 
   private ApiResponse addTime(Exchange exchange) throws InterruptedException {
     long millis = exchange.body(QueueRequests.MoreTime.class).millis();
-    return change(
+    return submitAndRespond(
         exchange,
         metadata ->
             new Request(
@@ -325,9 +328,9 @@ public final class WaitingRoomEndpoints {
                 exchange.keys().requestKey(metadata.group(), null)));
   }
 
-  private ApiResponse callMore(Exchange exchange) throws InterruptedException {
+  private ApiResponse admitMore(Exchange exchange) throws InterruptedException {
     int people = exchange.body(QueueRequests.MorePeople.class).people();
-    return change(
+    return submitAndRespond(
         exchange,
         metadata ->
             new Request(
@@ -335,37 +338,37 @@ public final class WaitingRoomEndpoints {
                 exchange.keys().requestKey(metadata.group(), null)));
   }
 
-  private ApiResponse change(Exchange exchange, Function<EventMetadata, Request> request)
+  private ApiResponse submitAndRespond(Exchange exchange, Function<EventMetadata, Request> request)
       throws InterruptedException {
-    return dispatcher.whileMoving(
+    return dispatcher.retryWhileMoving(
         () -> {
           EventMetadata metadata = events.find(exchange);
           Reply reply = dispatcher.submit(metadata, request.apply(metadata));
-          return CommandDispatcher.stamped(shown(metadata), reply);
+          return CommandDispatcher.withCausalToken(stateResponse(metadata), reply);
         });
   }
 
-  private ApiResponse letIn(Exchange exchange) throws InterruptedException {
+  private ApiResponse admitGuest(Exchange exchange) throws InterruptedException {
     QueueRequests.Guest body = exchange.body(QueueRequests.Guest.class);
-    String buyer = PublicKeyRestrictions.buyer(exchange.credential(), body.buyer(), null);
-    return dispatcher.whileMoving(
+    String buyer = PublicKeyRestrictions.verifyBuyer(exchange.credential(), body.buyer(), null);
+    return dispatcher.retryWhileMoving(
         () -> {
           EventMetadata metadata = events.find(exchange);
-          Standing standing = Standing.of(metadata);
+          CurrentState standing = CurrentState.of(metadata);
           long inside =
-              Math.max(1, Math.min(standing.plan().insideMillis(), standing.maxHoldMillis()));
+              Math.max(1, Math.min(standing.settings().insideMillis(), standing.maxHoldMillis()));
           HoldToken token =
               exchange
                   .credential()
                   .tokens()
-                  .make(random, tokenLeaseConverter.nowMillis(), inside, buyer);
+                  .issue(random, tokenLeaseConverter.nowMillis(), inside, buyer);
           LetIn command =
-              new LetIn(metadata.number(), tokenLeaseConverter.in(metadata.shard(), token));
+              new LetIn(metadata.number(), tokenLeaseConverter.toLease(metadata.shard(), token));
           Reply reply = dispatcher.submit(metadata, Request.unkeyed(command));
           QueueEndpoints.LetIn answer =
               QueueEndpoints.LetIn.of(
                   exchange.credential(), metadata.key(), token, inside, time.millis());
-          return CommandDispatcher.stamped(ApiResponse.json(201, answer), reply);
+          return CommandDispatcher.withCausalToken(ApiResponse.json(201, answer), reply);
         });
   }
 }

@@ -37,14 +37,17 @@ public final class WaitingRoomFeature extends ApiFeature {
     QueueSigningKeys keys =
         new QueueSigningKeys(context.events(), context.catalogue(), context.time());
     QueueSupplementalSettingsStore store = new QueueSupplementalSettingsStore(context.stores());
-    QueueJoinBatcher slips =
+    QueueJoinBatcher batcher =
         new QueueJoinBatcher(
-            (event, command) -> logged(context, event, command), keys::sign, context.time());
-    onClose(slips::close);
+            (event, command) -> submitCommand(context, event, command),
+            keys::signReceipt,
+            context.time());
+    onClose(batcher::close);
     RecentJoins recent = new RecentJoins(context.time());
     schedule(
         scheduler ->
-            PeriodicTask.every(scheduler, RecentJoins.BEFORE_MILLIS, "recent-slips", recent::tidy));
+            PeriodicTask.every(
+                scheduler, RecentJoins.BEFORE_MILLIS, "recent-slips", recent::evictExpired));
     WebhookClient webhookClient = new WebhookClient(webhookUrlPolicy, context.time());
     onClose(webhookClient::close);
     RegistrationLinkSender links =
@@ -57,16 +60,18 @@ public final class WaitingRoomFeature extends ApiFeature {
             keys,
             texts,
             profiles);
-    context.workers().handle(RegistrationLinkSender.KIND, links::sendForPeer);
+    context.workers().registerHandler(RegistrationLinkSender.KIND, links::sendForPeer);
     onClose(links::close);
 
     QueueStatusCache cache =
         new QueueStatusCache(
             context.events(),
             event -> {
-              CalledOff off = cancellations.of(event.workspace(), event.key());
-              return new QueueBodies.Beside(
-                  promoCodes.of(event).hidden(), store.of(event), off == null ? null : off.note());
+              CalledOff off = cancellations.find(event.workspace(), event.key());
+              return new QueueBodies.CatalogueData(
+                  promoCodes.get(event).hidden(),
+                  store.get(event),
+                  off == null ? null : off.note());
             },
             keys,
             context.time());
@@ -79,7 +84,7 @@ public final class WaitingRoomFeature extends ApiFeature {
                 context.time())
             .routes());
     addRoutes(
-        new QueueJoinEndpoint(cache, slips, recent, context.signedBuyers(), context.time())
+        new QueueJoinEndpoint(cache, batcher, recent, context.signedBuyers(), context.time())
             .route());
     addRoutes(
         new WaitingRoomEndpoints(
@@ -107,14 +112,14 @@ public final class WaitingRoomFeature extends ApiFeature {
     WaitingRoomTask rooms =
         new WaitingRoomTask(
             context.shards(),
-            () -> isQuick(context.metrics().commandRates()),
+            () -> meetsLatencyGoal(context.metrics().commandRates()),
             new DrandClient(webhookClient, context.time()),
             context.time());
     onStart(rooms::start);
     onClose(rooms::close);
   }
 
-  private static Outcome logged(
+  private static Outcome submitCommand(
       ApiContext context, String eventKey, IntFunction<RoomCommand> command)
       throws InterruptedException {
     EventMetadata event = context.events().find(WorkspaceScope.any(), eventKey);
@@ -125,7 +130,7 @@ public final class WaitingRoomFeature extends ApiFeature {
   }
 
   /** Whether nearly all commands of the last second were answered in time. */
-  private static boolean isQuick(CommandRates rates) {
-    return rates.series(1).slowMicros().getFirst() <= GOAL_MICROS;
+  private static boolean meetsLatencyGoal(CommandRates rates) {
+    return rates.series(1).p99Micros().getFirst() <= GOAL_MICROS;
   }
 }

@@ -28,7 +28,7 @@ final class WaitingRoomLookup {
                   return room == null ? null : found.apply(room);
                 });
     if (seen == null) {
-      throw Problem.of(Rejection.ROOM_NOT_OPEN, metadata.key()).thrown();
+      throw Problem.of(Rejection.ROOM_NOT_OPEN, metadata.key()).toException();
     }
     return seen;
   }

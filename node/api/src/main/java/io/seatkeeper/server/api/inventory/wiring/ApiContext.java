@@ -39,7 +39,7 @@ public record ApiContext(
     OrderIndex orderIndex,
     PersonalDataStore personalData,
     MetricRegistry metrics,
-    SetupListener setups,
+    SetupListener setupListener,
     PaymentSettings payments,
     ActiveMailServer mail,
     PageSalePolicy pageSale,
@@ -57,7 +57,7 @@ public record ApiContext(
     WorkerPool workers,
     Scheduler scheduler) {
 
-  public static ApiContext over(
+  public static ApiContext create(
       Node node,
       Path dataDirectory,
       MetricRegistry metrics,
@@ -72,19 +72,19 @@ public record ApiContext(
     PageSalePolicy pageSale = new PageSalePolicy(payments.providers(), signedBuyers);
     EventDirectory events = new EventDirectory(shards, pageSale);
     BackgroundBudget background = new BackgroundBudget(scheduler.time(), metrics);
-    node.placement().ifPresent(placement -> placement.restDuring(background::hadRushWithin));
+    node.placement().ifPresent(placement -> placement.pauseDuringRush(background::hadRushWithin));
     ReadModel readModel =
         new ReadModel(
             dataDirectory,
             () -> shards.catalogue().status().incarnation(),
-            background.share("index"),
+            background.newShare("index"),
             scheduler.time());
     CommandDispatcher dispatcher = new CommandDispatcher(events, metrics, scheduler.time());
     return new ApiContext(
         shards,
         readModel,
         new OrderIndex(readModel, shards),
-        new PersonalDataStore(node.people(), readModel, scheduler.time()),
+        new PersonalDataStore(node.personalData(), readModel, scheduler.time()),
         metrics,
         setups,
         payments,

@@ -16,8 +16,8 @@ import java.util.function.Function;
 public abstract class ApiFeature implements AutoCloseable {
   private final List<Route> routes = new ArrayList<>();
   private final List<LiveAnnouncement> announcements = new ArrayList<>();
-  private final List<Consumer<Scheduler>> starts = new ArrayList<>();
-  private final List<Runnable> ends = new ArrayList<>();
+  private final List<Consumer<Scheduler>> startActions = new ArrayList<>();
+  private final List<Runnable> closeActions = new ArrayList<>();
 
   protected final void addRoutes(Route route) {
     routes.add(route);
@@ -28,22 +28,22 @@ public abstract class ApiFeature implements AutoCloseable {
   }
 
   /** Adds a message to events' live feeds. */
-  protected final void announce(LiveAnnouncement announcement) {
+  protected final void addAnnouncement(LiveAnnouncement announcement) {
     announcements.add(announcement);
   }
 
   /** Registers a periodic task, which starts once all features exist. */
   protected final void schedule(Function<Scheduler, ScheduledTask> work) {
-    starts.add(scheduler -> onClose(work.apply(scheduler)::close));
+    startActions.add(scheduler -> onClose(work.apply(scheduler)::close));
   }
 
   protected final void onStart(Consumer<Scheduler> start) {
-    starts.add(start);
+    startActions.add(start);
   }
 
   /** Registers a clean-up action. They run in reverse order. */
   protected final void onClose(Runnable end) {
-    ends.add(end);
+    closeActions.add(end);
   }
 
   public final List<Route> routes() {
@@ -56,11 +56,11 @@ public abstract class ApiFeature implements AutoCloseable {
 
   /** Starts the feature's background tasks. */
   public final void start(Scheduler scheduler) {
-    starts.forEach(start -> start.accept(scheduler));
+    startActions.forEach(start -> start.accept(scheduler));
   }
 
   @Override
   public final void close() {
-    ends.reversed().forEach(Runnable::run);
+    closeActions.reversed().forEach(Runnable::run);
   }
 }

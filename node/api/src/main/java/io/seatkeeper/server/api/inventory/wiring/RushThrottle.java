@@ -14,19 +14,20 @@ public final class RushThrottle implements AutoCloseable {
   private final BackgroundBudget.Share reports;
 
   public RushThrottle(ShardRouter shards, MetricRegistry metrics, BackgroundBudget budget) {
-    subscription = shards.subscribe(_ -> (_, _, _, changes) -> budget.count(changes.size()));
-    reports = budget.share("report");
+    subscription =
+        shards.subscribe(_ -> (_, _, _, changes) -> budget.recordChanges(changes.size()));
+    reports = budget.newShare("report");
     metrics.gauge(
         "reports.waiting", "Reports and exports queued during peak load", reports::waiting);
   }
 
-  public Route around(Route route) {
+  public Route wrapRoute(Route route) {
     if (!route.has(RouteTrait.BACKGROUND)) {
       return route;
     }
     return route.withEndpoint(
         exchange -> {
-          exchange.runWithin(reports);
+          exchange.useBackgroundBudget(reports);
           route.endpoint().handle(exchange);
         });
   }

@@ -22,7 +22,7 @@ import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
@@ -43,7 +43,7 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.NewBuyer
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Person;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Search;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
 import io.seatkeeper.server.ticketing.personaldata.ReceiptRecipientStore;
 import java.time.Instant;
 import java.util.List;
@@ -60,34 +60,34 @@ public final class BuyerEndpoints {
   private static final int MAX_ATTEMPTS = 10;
   private static final int MAX_FOUND = 100;
 
-  private final MailGuard guard;
+  private final MailGuard mailGuard;
   private final OrderService orders;
-  private final PersonalDataStore people;
+  private final PersonalDataStore personalData;
   private final ReceiptRecipientStore recipients;
-  private final BuyerRetentionPolicy policy;
-  private final NotificationService service;
+  private final BuyerRetentionPolicy retention;
+  private final NotificationService notifications;
   private final CheckoutForm form;
-  private final CheckoutGuard limits;
+  private final CheckoutGuard checkoutGuard;
   private final MarketingConsents consents;
 
   public BuyerEndpoints(
       OrderService orders,
-      PersonalDataStore people,
-      BuyerRetentionPolicy policy,
-      NotificationService service,
+      PersonalDataStore personalData,
+      BuyerRetentionPolicy retention,
+      NotificationService notifications,
       CheckoutForm form,
-      CheckoutGuard limits,
+      CheckoutGuard checkoutGuard,
       MarketingConsents consents,
-      MailGuard guard) {
+      MailGuard mailGuard) {
     this.orders = orders;
-    this.people = people;
-    this.policy = policy;
-    this.service = service;
+    this.personalData = personalData;
+    this.retention = retention;
+    this.notifications = notifications;
     this.form = form;
-    this.limits = limits;
+    this.checkoutGuard = checkoutGuard;
     this.consents = consents;
-    this.guard = guard;
-    this.recipients = new ReceiptRecipientStore(people);
+    this.mailGuard = mailGuard;
+    this.recipients = new ReceiptRecipientStore(personalData);
   }
 
   public List<Route> routes() {
@@ -105,7 +105,10 @@ public final class BuyerEndpoints {
             .accepting(NewBuyer.class)
             .returning(200, KeptBuyer.class)
             .handle(this::set),
-        Route.delete(BUYER, ORDER, SECRET).allowing(BOX_OFFICE).returning(204).handle(this::forget),
+        Route.delete(BUYER, ORDER, SECRET)
+            .allowing(BOX_OFFICE)
+            .returning(204)
+            .handle(this::eraseBuyer),
         Route.postUnkeyed("/v1/people/search", WORKSPACE, SECRET)
             .allowing(BOX_OFFICE)
             .accepting(Search.class)
@@ -114,25 +117,26 @@ public final class BuyerEndpoints {
         Route.post("/v1/people/removal", WORKSPACE, SECRET)
             .accepting(Person.class)
             .returning(200, Forgotten.class)
-            .handle(this::forgetPerson),
+            .handle(this::erasePerson),
         Route.get(RULE, WORKSPACE, SECRET)
             .allowing(BOX_OFFICE)
             .returning(200, KeepingRule.class)
-            .handle(this::rule),
+            .handle(this::readRetentionRule),
         Route.put(RULE, WORKSPACE, SECRET)
             .accepting(KeepingRule.class)
             .returning(200, KeepingRule.class)
-            .handle(this::setRule));
+            .handle(this::setRetentionRule));
   }
 
   private ApiResponse read(Exchange exchange) {
-    String order = OrderEndpoints.reference(exchange);
-    return shown(exchange, place(exchange, order, exchange.query("key")), order);
+    String order = OrderEndpoints.pathReference(exchange);
+    return buyerResponse(
+        exchange, authoriseAndLocate(exchange, order, exchange.query("key")), order);
   }
 
-  private record Place(String workspace, String group, String event) {
-    static Place of(EventMetadata event) {
-      return new Place(event.workspace(), event.group(), event.key());
+  private record BuyerLocation(String workspace, String group, String event) {
+    static BuyerLocation of(EventMetadata event) {
+      return new BuyerLocation(event.workspace(), event.group(), event.key());
     }
   }
 
@@ -140,75 +144,75 @@ public final class BuyerEndpoints {
    * Authorises the caller and locates an order's buyer. A secret key finds a stored buyer even
    * after the event or order was purged.
    */
-  private Place place(Exchange exchange, String order, @Nullable String key) {
+  private BuyerLocation authoriseAndLocate(Exchange exchange, String order, @Nullable String key) {
     String name = exchange.param("event");
     Credential credential = exchange.credentialOrNull();
     try {
-      EventMetadata event = orders.event(exchange, order);
-      orders.permit(event, order, exchange, key);
-      return Place.of(event);
+      EventMetadata event = orders.findEvent(exchange, order);
+      orders.authorise(event, order, exchange, key);
+      return BuyerLocation.of(event);
     } catch (ProblemException e) {
       String event = EventDirectory.keyOf(name);
       String group = EventDirectory.groupOf(event);
       if (key == null
           && credential != null
           && credential.secret()
-          && isKept(new Place(credential.workspace(), group, event), order)) {
-        return new Place(credential.workspace(), group, event);
+          && isStored(new BuyerLocation(credential.workspace(), group, event), order)) {
+        return new BuyerLocation(credential.workspace(), group, event);
       }
       throw e;
     }
   }
 
-  private boolean isKept(Place place, String order) {
-    return people.buyer(place.workspace, place.group, order) != null
-        || recipients.of(place.workspace, place.group, order) != null;
+  private boolean isStored(BuyerLocation location, String order) {
+    return personalData.buyer(location.workspace, location.group, order) != null
+        || recipients.find(location.workspace, location.group, order) != null;
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
     NewBuyer body = exchange.body(NewBuyer.class);
-    String order = OrderEndpoints.reference(exchange);
-    EventMetadata event = orders.event(exchange, order);
-    orders.permit(event, order, exchange.credential(), body.key());
+    String order = OrderEndpoints.pathReference(exchange);
+    EventMetadata event = orders.findEvent(exchange, order);
+    orders.authorise(event, order, exchange.credential(), body.key());
     CommandDispatcher.noteShard(exchange, event.shard());
     // The outbox records each email in the buyer's record, which can change after it was read.
     for (int attempt = 1; attempt < MAX_ATTEMPTS; attempt++) {
-      if (OrderOperations.tolerating(
+      if (OrderOperations.tryRun(
           () -> save(exchange, body, event, order), Rejection.PAPER_CHANGED)) {
-        return shown(exchange, Place.of(event), order);
+        return buyerResponse(exchange, BuyerLocation.of(event), order);
       }
-      people.catchUp(event.workspace());
+      personalData.catchUp(event.workspace());
     }
     var _ = save(exchange, body, event, order);
-    return shown(exchange, Place.of(event), order);
+    return buyerResponse(exchange, BuyerLocation.of(event), order);
   }
 
   /** Returns whether the order has a buyer now. */
   private boolean save(Exchange exchange, NewBuyer body, EventMetadata event, String order)
       throws InterruptedException {
-    Found found = orders.find(event, order);
-    String name = NormalizedText.clean(text(body.name()));
-    String mail = MailAddress.checked(text(body.mail()), "/mail");
+    LoadedOrder found = orders.find(event, order);
+    String name = NormalizedText.stripInvisible(stripOrEmpty(body.name()));
+    String mail = MailAddress.parseOptional(stripOrEmpty(body.mail()), "/mail");
     if (NormalizedText.hasControls(name)) {
       throw Problems.invalidValue(
           "/name", "Enter the name on one line, without control characters.");
     }
-    Kept before = people.buyer(event.workspace(), event.group(), order);
+    StoredBuyer before = personalData.buyer(event.workspace(), event.group(), order);
     boolean anonymous = name.isEmpty() && mail.isEmpty();
     CheckoutRecord checkout =
-        form.apply(
+        form.applyRequest(
             found,
             body,
             before == null || anonymous ? CheckoutRecord.NONE : before.buyer().checkoutOrNone());
     if (anonymous && checkout.equals(CheckoutRecord.NONE)) {
-      forget(Place.of(event), order);
+      eraseBuyer(BuyerLocation.of(event), order);
       return false;
     }
     boolean bought = found.isBought();
     boolean byBuyer = !exchange.credential().secret();
     String earlier = before == null ? "" : before.buyer().mail();
     if (!earlier.equalsIgnoreCase(mail) && (bought || !earlier.isEmpty())) {
-      limits.readdress(found, earlier, mail, byBuyer);
+      checkoutGuard.changeAddress(found, earlier, mail, byBuyer);
     }
     Buyer buyer =
         new Buyer(
@@ -216,108 +220,108 @@ public final class BuyerEndpoints {
             order,
             name,
             mail,
-            text(body.language()),
+            stripOrEmpty(body.language()),
             bought,
-            mails(before, mail),
-            byBuyer && !isKnown(before, mail),
+            retainedMails(before, mail),
+            byBuyer && !isTrustedAddress(before, mail),
             before == null ? null : before.buyer().told(),
             checkout.equals(CheckoutRecord.NONE) ? null : checkout,
-            guard.networkOf(exchange));
-    people.keep(
+            mailGuard.networkOf(exchange));
+    personalData.saveBuyer(
         event.workspace(),
         event.group(),
         before == null ? 0 : before.revision(),
-        policy.endWallMillis(found, bought),
+        retention.endWallMillis(found, bought),
         buyer);
     consents.update(event, buyer, body.marketingConsent(), byBuyer);
-    recipients.follow(event.workspace(), event.group(), order, mail);
+    recipients.updateBuyerAddress(event.workspace(), event.group(), order, mail);
     // The order may have been paid since it was read.
-    service.look(orders.find(event, order));
+    notifications.queueDueMails(orders.find(event, order));
     return true;
   }
 
   /** Whether the shop entered this address, or its owner confirmed it. */
-  private static boolean isKnown(@Nullable Kept before, String mail) {
+  private static boolean isTrustedAddress(@Nullable StoredBuyer before, String mail) {
     return before != null && !before.buyer().unconfirmed() && before.buyer().mail().equals(mail);
   }
 
   /** A changed address starts without emails: the previous one was mistyped, or somebody else's. */
-  private static List<BuyerMail> mails(@Nullable Kept before, String mail) {
+  private static List<BuyerMail> retainedMails(@Nullable StoredBuyer before, String mail) {
     return before == null || !before.buyer().mail().equalsIgnoreCase(mail)
         ? List.of()
         : before.buyer().mails();
   }
 
-  private static String text(@Nullable String said) {
-    return Objects.requireNonNullElse(said, "").strip();
+  private static String stripOrEmpty(@Nullable String text) {
+    return Objects.requireNonNullElse(text, "").strip();
   }
 
-  private ApiResponse forget(Exchange exchange) throws InterruptedException {
-    String order = OrderEndpoints.reference(exchange);
-    Place place = place(exchange, order, null);
-    if (!isKept(place, order)) {
-      orders.find(WorkspaceScope.of(place.workspace), place.event, order);
+  private ApiResponse eraseBuyer(Exchange exchange) throws InterruptedException {
+    String order = OrderEndpoints.pathReference(exchange);
+    BuyerLocation location = authoriseAndLocate(exchange, order, null);
+    if (!isStored(location, order)) {
+      orders.find(WorkspaceScope.of(location.workspace), location.event, order);
     }
-    forget(place, order);
+    eraseBuyer(location, order);
     return ApiResponse.empty(204);
   }
 
-  private void forget(Place place, String order) throws InterruptedException {
-    Kept kept = people.buyer(place.workspace, place.group, order);
+  private void eraseBuyer(BuyerLocation location, String order) throws InterruptedException {
+    StoredBuyer kept = personalData.buyer(location.workspace, location.group, order);
     if (kept != null) {
-      limits.forget(place.workspace, order, kept.buyer().mail());
+      checkoutGuard.erasePurchases(location.workspace, order, kept.buyer().mail());
     }
-    people.forgetBuyer(place.workspace, place.group, order);
-    recipients.forget(place.workspace, place.group, order);
-    consents.forget(place.workspace, place.group, order);
+    personalData.eraseBuyer(location.workspace, location.group, order);
+    recipients.erase(location.workspace, location.group, order);
+    consents.erase(location.workspace, location.group, order);
   }
 
   private ApiResponse search(Exchange exchange) {
     String text = exchange.body(Search.class).text();
     List<PersonalDataIndex.Match> found =
-        people.index().search(exchange.credential().workspace(), text, MAX_FOUND + 1);
+        personalData.index().search(exchange.credential().workspace(), text, MAX_FOUND + 1);
     List<KeptBuyer> items =
         found.stream()
             .limit(MAX_FOUND)
             .map(
                 match ->
                     match.recipient()
-                        ? recipient(match.person())
-                        : document(exchange.credential().workspace(), match.person(), true))
+                        ? toRecipientBody(match.person())
+                        : toBuyerBody(exchange.credential().workspace(), match.person(), true))
             .distinct()
             .toList();
     FoundBuyers buyers = new FoundBuyers(items, found.size() > MAX_FOUND ? true : null);
     return ApiResponse.json(200, buyers);
   }
 
-  private ApiResponse forgetPerson(Exchange exchange) throws InterruptedException {
+  private ApiResponse erasePerson(Exchange exchange) throws InterruptedException {
     String mail = exchange.body(Person.class).mail();
-    int records = people.forgetAll(exchange.credential().workspace(), mail);
+    int records = personalData.eraseByAddress(exchange.credential().workspace(), mail);
     return ApiResponse.json(200, new Forgotten(records));
   }
 
-  private ApiResponse rule(Exchange exchange) {
-    return ApiResponse.json(200, policy.rule(exchange.credential().workspace()));
+  private ApiResponse readRetentionRule(Exchange exchange) {
+    return ApiResponse.json(200, retention.rule(exchange.credential().workspace()));
   }
 
-  private ApiResponse setRule(Exchange exchange) throws InterruptedException {
+  private ApiResponse setRetentionRule(Exchange exchange) throws InterruptedException {
     KeepingRule rule = exchange.body(KeepingRule.class);
-    policy.setRule(exchange.credential().workspace(), rule);
+    retention.setRule(exchange.credential().workspace(), rule);
     return ApiResponse.json(200, rule);
   }
 
-  private ApiResponse shown(Exchange exchange, Place place, String order) {
+  private ApiResponse buyerResponse(Exchange exchange, BuyerLocation location, String order) {
     Credential credential = exchange.credentialOrNull();
-    boolean shop = credential != null && credential.secret() && service.sends();
-    Kept kept = people.buyer(place.workspace, place.group, order);
+    boolean shop = credential != null && credential.secret() && notifications.isMailEnabled();
+    StoredBuyer kept = personalData.buyer(location.workspace, location.group, order);
     KeptBuyer document =
         kept == null
-            ? new KeptBuyer(place.event, order, "", "", "", null, null, null, null, null)
-            : document(place.workspace, kept, shop);
+            ? new KeptBuyer(location.event, order, "", "", "", null, null, null, null, null)
+            : toBuyerBody(location.workspace, kept, shop);
     return ApiResponse.json(200, document);
   }
 
-  private KeptBuyer document(String workspace, Kept kept, boolean shop) {
+  private KeptBuyer toBuyerBody(String workspace, StoredBuyer kept, boolean shop) {
     Buyer buyer = kept.buyer();
     return new KeptBuyer(
         buyer.event(),
@@ -325,14 +329,14 @@ public final class BuyerEndpoints {
         buyer.name(),
         buyer.mail(),
         buyer.language(),
-        instant(kept.endsWallMillis()),
+        formatExpiry(kept.endsWallMillis()),
         shop ? buyer.mails() : null,
         buyer.checkout(),
         consents.givenAt(workspace, kept.group(), buyer.order()),
         null);
   }
 
-  private static KeptBuyer recipient(Kept kept) {
+  private static KeptBuyer toRecipientBody(StoredBuyer kept) {
     Buyer person = kept.buyer();
     return new KeptBuyer(
         person.event(),
@@ -340,7 +344,7 @@ public final class BuyerEndpoints {
         person.name(),
         person.mail(),
         person.language(),
-        instant(kept.endsWallMillis()),
+        formatExpiry(kept.endsWallMillis()),
         null,
         null,
         null,
@@ -348,7 +352,7 @@ public final class BuyerEndpoints {
   }
 
   /** Returns the end of a retention period in ISO 8601; null if it never ends. */
-  static @Nullable String instant(long wallMillis) {
+  static @Nullable String formatExpiry(long wallMillis) {
     return wallMillis == Long.MAX_VALUE ? null : Instant.ofEpochMilli(wallMillis).toString();
   }
 }

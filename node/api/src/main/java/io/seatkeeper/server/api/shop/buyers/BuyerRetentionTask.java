@@ -17,12 +17,12 @@ import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataIndex;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.KeepingRule;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
 import io.seatkeeper.server.ticketing.personaldata.ReceiptRecipientStore;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,113 +41,115 @@ import org.jspecify.annotations.Nullable;
  * adjusts it when their event is rescheduled. Runs on one node of a cluster.
  */
 public final class BuyerRetentionTask {
-  private static final long EVERY_MILLIS = 60_000;
-  private static final long SAME_MILLIS = Duration.ofMinutes(1).toMillis();
+  private static final long INTERVAL_MILLIS = 60_000;
+  private static final long TOLERANCE_MILLIS = Duration.ofMinutes(1).toMillis();
 
   private final TimeSource time;
   private final ShardRouter shards;
   private final OrderService orders;
-  private final PersonalDataStore people;
+  private final PersonalDataStore personalData;
   private final ReceiptRecipientStore recipients;
-  private final BuyerRetentionPolicy policy;
-  private final CheckoutGuard limits;
-  private final Map<String, Checked> checked = new HashMap<>();
-  private @Nullable Cursor documents;
+  private final BuyerRetentionPolicy retention;
+  private final CheckoutGuard checkoutGuard;
+  private final Map<String, Checkpoint> checkpoints = new HashMap<>();
+  private @Nullable Cursor documentCursor;
 
   /** The last round in a workspace: later ones check only what has changed since. */
-  private record Checked(long revision, KeepingRule rule) {}
+  private record Checkpoint(long revision, KeepingRule rule) {}
 
   public BuyerRetentionTask(
       ShardRouter shards,
       OrderService orders,
-      PersonalDataStore people,
-      BuyerRetentionPolicy policy,
-      CheckoutGuard limits,
+      PersonalDataStore personalData,
+      BuyerRetentionPolicy retention,
+      CheckoutGuard checkoutGuard,
       TimeSource time) {
     this.shards = shards;
     this.orders = orders;
-    this.people = people;
-    this.policy = policy;
-    this.limits = limits;
+    this.personalData = personalData;
+    this.retention = retention;
+    this.checkoutGuard = checkoutGuard;
     this.time = time;
-    this.recipients = new ReceiptRecipientStore(people);
+    this.recipients = new ReceiptRecipientStore(personalData);
   }
 
   public ScheduledTask start(Scheduler scheduler) {
-    return PeriodicTask.every(scheduler, EVERY_MILLIS, "buyer-upkeep", this::look);
+    return PeriodicTask.every(scheduler, INTERVAL_MILLIS, "buyer-upkeep", this::runRound);
   }
 
-  private void look() throws InterruptedException {
-    if (!people.isLeader()) {
-      documents = null;
+  private void runRound() throws InterruptedException {
+    if (!personalData.isLeader()) {
+      documentCursor = null;
       return;
     }
     Changes<DocumentKey> changes =
-        shards.catalogue().read(view -> view.indexes().changedDocuments(documents));
+        shards.catalogue().read(view -> view.indexes().changedDocuments(documentCursor));
     List<DocumentKey> changed = changes.keys();
     if (changed == null) {
-      checked.clear();
+      checkpoints.clear();
     }
     for (WorkspaceView workspace : shards.catalogue().read(ShardView::workspaces)) {
-      look(workspace.workspace(), Objects.requireNonNullElse(changed, List.of()));
+      updateWorkspace(workspace.workspace(), Objects.requireNonNullElse(changed, List.of()));
     }
-    documents = changes.next();
+    documentCursor = changes.next();
   }
 
-  private void look(String workspace, List<DocumentKey> changed) throws InterruptedException {
-    Checked now = new Checked(people.latestRevision(), policy.rule(workspace));
-    for (Kept kept : people.index().unpaidBuyers(workspace)) {
-      Found found = orders.findOrNull(workspace, kept.buyer().event(), kept.buyer().order());
+  private void updateWorkspace(String workspace, List<DocumentKey> changed)
+      throws InterruptedException {
+    Checkpoint now = new Checkpoint(personalData.latestRevision(), retention.rule(workspace));
+    for (StoredBuyer kept : personalData.index().unpaidBuyers(workspace)) {
+      LoadedOrder found = orders.findOrNull(workspace, kept.buyer().event(), kept.buyer().order());
       if (found != null && found.isBought()) {
-        keep(workspace, kept, policy.endWallMillis(found, true));
+        retainBuyerUntil(workspace, kept, retention.endWallMillis(found, true));
       }
     }
-    Checked before = checked.get(workspace);
+    Checkpoint before = checkpoints.get(workspace);
     long revision = before == null || !before.rule.equals(now.rule) ? 0 : before.revision;
-    Set<String> events = new TreeSet<>(people.index().eventsStoredAfter(workspace, revision));
+    Set<String> events = new TreeSet<>(personalData.index().eventsStoredAfter(workspace, revision));
     for (DocumentKey key : changed) {
       if (key.workspace().equals(workspace) && EventDetailsStore.KIND.matches(key.name())) {
         events.add(EventDetailsStore.KIND.stripPrefix(key.name()));
       }
     }
     for (String event : events) {
-      Instant end = policy.end(workspace, event);
+      Instant end = retention.retentionEnd(workspace, event);
       if (end != null && end.isAfter(time.instant())) {
-        keepUntil(workspace, event, end.toEpochMilli());
+        updateEventRetention(workspace, event, end.toEpochMilli());
       }
     }
-    checked.put(workspace, now);
+    checkpoints.put(workspace, now);
   }
 
-  private void keepUntil(String workspace, String event, long endMillis)
+  private void updateEventRetention(String workspace, String event, long endMillis)
       throws InterruptedException {
-    PersonalDataIndex.OfEvent others =
-        people
+    PersonalDataIndex.EventRecords others =
+        personalData
             .index()
-            .endingOutside(workspace, event, endMillis - SAME_MILLIS, endMillis + SAME_MILLIS);
-    Set<Kept> buyers = new LinkedHashSet<>(others.buyers());
+            .expiringOutside(
+                workspace, event, endMillis - TOLERANCE_MILLIS, endMillis + TOLERANCE_MILLIS);
+    Set<StoredBuyer> buyers = new LinkedHashSet<>(others.buyers());
     String group = EventDirectory.groupOf(event);
     for (String reference : ordersWithOtherDates(workspace, event)) {
-      Optional.ofNullable(people.buyer(workspace, group, reference)).ifPresent(buyers::add);
+      Optional.ofNullable(personalData.buyer(workspace, group, reference)).ifPresent(buyers::add);
     }
-    for (Kept kept : buyers) {
-      Found order = orders.findOrNull(workspace, event, kept.buyer().order());
-      long end = endOf(order, endMillis, kept.endsWallMillis());
-      if (kept.buyer().bought() && Math.abs(end - kept.endsWallMillis()) > SAME_MILLIS) {
+    for (StoredBuyer kept : buyers) {
+      LoadedOrder order = orders.findOrNull(workspace, event, kept.buyer().order());
+      long end = retentionEndMillis(order, endMillis, kept.endsWallMillis());
+      if (kept.buyer().bought() && Math.abs(end - kept.endsWallMillis()) > TOLERANCE_MILLIS) {
         if (order != null) {
-          limits.renew(order);
+          checkoutGuard.renewRetention(order);
         }
-        keep(workspace, kept, end);
+        retainBuyerUntil(workspace, kept, end);
       }
     }
-    for (ReceiptRecipientStore.Found found : others.recipients()) {
+    for (ReceiptRecipientStore.RecipientRecord found : others.recipients()) {
       long end =
-          endOf(
+          retentionEndMillis(
               orders.findOrNull(workspace, event, found.recipient().order()),
               endMillis,
               found.endsWallMillis());
       if (end != found.endsWallMillis()) {
-        recipients.keepUntil(workspace, found, end);
+        recipients.retainUntil(workspace, found, end);
       }
     }
   }
@@ -174,19 +176,21 @@ public final class BuyerRetentionTask {
    * Returns the end of retention for the last of an order's events. An event that has no date, or
    * is long over, leaves the stored end unchanged.
    */
-  private long endOf(@Nullable Found order, long eventEnd, long stored) {
+  private long retentionEndMillis(@Nullable LoadedOrder order, long eventEnd, long stored) {
     long end =
         order == null
             ? eventEnd
             : order.eventKeys().stream()
-                .map(key -> policy.end(order.event().workspace(), key))
+                .map(key -> retention.retentionEnd(order.event().workspace(), key))
                 .mapToLong(each -> each == null ? stored : each.toEpochMilli())
                 .max()
                 .orElse(eventEnd);
     return end > time.millis() ? end : stored;
   }
 
-  private void keep(String workspace, Kept kept, long endWallMillis) throws InterruptedException {
-    people.keep(workspace, kept.group(), kept.revision(), endWallMillis, kept.buyer().whoBought());
+  private void retainBuyerUntil(String workspace, StoredBuyer kept, long endWallMillis)
+      throws InterruptedException {
+    personalData.saveBuyer(
+        workspace, kept.group(), kept.revision(), endWallMillis, kept.buyer().asPaid());
   }
 }

@@ -28,11 +28,11 @@ public final class BuyersFeature extends ApiFeature {
       CheckoutForm checkoutForm,
       CheckoutGuard checkoutGuard,
       MarketingConsents consents) {
-    PersonalDataStore people = context.personalData();
+    PersonalDataStore personalData = context.personalData();
     addRoutes(
         new BuyerEndpoints(
                 orders,
-                people,
+                personalData,
                 retention,
                 notifications,
                 checkoutForm,
@@ -40,16 +40,16 @@ public final class BuyersFeature extends ApiFeature {
                 consents,
                 mailGuard)
             .routes());
-    addRoutes(new EmailVerificationEndpoint(orders, people, notifications).route());
+    addRoutes(new EmailVerificationEndpoint(orders, personalData, notifications).route());
     addRoutes(
         new LostOrderEndpoint(
                 linkRecovery, notifications, context.proxies(), context.time(), mailGuard)
             .route());
-    OrderCheckIns ins = new OrderCheckIns(context.archive(), scans);
-    addRoutes(new PersonalDataExportEndpoint(people, orders, receipts, ins).route());
+    OrderCheckIns checkIns = new OrderCheckIns(context.archive(), scans);
+    addRoutes(new PersonalDataExportEndpoint(personalData, orders, receipts, checkIns).route());
     schedule(
         new BuyerRetentionTask(
-                context.shards(), orders, people, retention, checkoutGuard, context.time())
+                context.shards(), orders, personalData, retention, checkoutGuard, context.time())
             ::start);
   }
 }

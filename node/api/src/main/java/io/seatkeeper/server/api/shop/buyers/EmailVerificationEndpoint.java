@@ -15,7 +15,7 @@ import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.ticketing.personaldata.MailRequests.Confirmation;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
 
 /**
  * Confirms the email address of a free order's buyer, using a code sent to that address. The order
@@ -24,14 +24,14 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
 public final class EmailVerificationEndpoint {
 
   private final OrderService orders;
-  private final PersonalDataStore people;
-  private final NotificationService service;
+  private final PersonalDataStore personalData;
+  private final NotificationService notifications;
 
   public EmailVerificationEndpoint(
-      OrderService orders, PersonalDataStore people, NotificationService service) {
+      OrderService orders, PersonalDataStore personalData, NotificationService notifications) {
     this.orders = orders;
-    this.people = people;
-    this.service = service;
+    this.personalData = personalData;
+    this.notifications = notifications;
   }
 
   public Route route() {
@@ -44,20 +44,20 @@ public final class EmailVerificationEndpoint {
 
   private ApiResponse confirm(Exchange exchange) throws InterruptedException {
     String code = exchange.body(Confirmation.class).code();
-    String order = OrderEndpoints.reference(exchange);
-    EventMetadata metadata = orders.event(exchange, order);
+    String order = OrderEndpoints.pathReference(exchange);
+    EventMetadata metadata = orders.findEvent(exchange, order);
     boolean done = false;
     while (!done) {
-      done = isConfirmed(metadata, order, code);
+      done = tryConfirm(metadata, order, code);
     }
-    service.look(orders.find(metadata, order));
+    notifications.queueDueMails(orders.find(metadata, order));
     return ApiResponse.empty(204);
   }
 
   /** Returns false, and changes nothing, if the buyer was modified concurrently. */
-  private boolean isConfirmed(EventMetadata metadata, String order, String code)
+  private boolean tryConfirm(EventMetadata metadata, String order, String code)
       throws InterruptedException {
-    Kept kept = people.buyer(metadata.workspace(), metadata.group(), order);
+    StoredBuyer kept = personalData.buyer(metadata.workspace(), metadata.group(), order);
     if (kept == null
         || !orders
             .keysOf(metadata)
@@ -71,18 +71,18 @@ public final class EmailVerificationEndpoint {
       return true;
     }
     try {
-      people.keep(
+      personalData.saveBuyer(
           metadata.workspace(),
           metadata.group(),
           kept.revision(),
           kept.endsWallMillis(),
-          kept.buyer().whoConfirmed());
+          kept.buyer().asConfirmed());
       return true;
-    } catch (ProblemException refused) {
-      if (refused.problem().is(Rejection.PAPER_CHANGED)) {
+    } catch (ProblemException rejected) {
+      if (rejected.problem().is(Rejection.PAPER_CHANGED)) {
         return false;
       }
-      throw refused;
+      throw rejected;
     }
   }
 }

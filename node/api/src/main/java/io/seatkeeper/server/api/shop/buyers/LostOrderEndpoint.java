@@ -22,42 +22,42 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Person;
 /** Lets buyers request an email with links to their orders. */
 public final class LostOrderEndpoint {
   /** Per network and minute. A whole school may share one network. */
-  static final int MAX_ASKED = 10;
+  static final int MAX_REQUESTS = 10;
 
-  private final MailGuard guard;
+  private final MailGuard mailGuard;
   private final TimeSource time;
-  private final OrderLinkRecovery lost;
-  private final NotificationService service;
+  private final OrderLinkRecovery linkRecovery;
+  private final NotificationService notifications;
   private final TrustedProxies proxies;
-  private final FailedAttemptLimiter limiter = new FailedAttemptLimiter(MAX_ASKED);
+  private final FailedAttemptLimiter limiter = new FailedAttemptLimiter(MAX_REQUESTS);
 
   public LostOrderEndpoint(
-      OrderLinkRecovery lost,
-      NotificationService service,
+      OrderLinkRecovery linkRecovery,
+      NotificationService notifications,
       TrustedProxies proxies,
       TimeSource time,
-      MailGuard guard) {
-    this.lost = lost;
-    this.service = service;
+      MailGuard mailGuard) {
+    this.linkRecovery = linkRecovery;
+    this.notifications = notifications;
     this.proxies = proxies;
     this.time = time;
-    this.guard = guard;
+    this.mailGuard = mailGuard;
   }
 
   public Route route() {
     return Route.postUnkeyed("/v1/mails/orders", WORKSPACE, OPEN)
         .accepting(Person.class)
         .returning(204)
-        .handle(this::ask);
+        .handle(this::requestLinks);
   }
 
-  private ApiResponse ask(Exchange exchange) {
-    String address = MailAddress.typed(exchange.body(Person.class).mail());
-    service.requireServer();
-    ClientConnection connection = proxies.connection(exchange.request());
+  private ApiResponse requestLinks(Exchange exchange) {
+    String address = MailAddress.normalise(exchange.body(Person.class).mail());
+    notifications.requireMailServer();
+    ClientConnection connection = proxies.clientConnection(exchange.request());
     String caller = connection == null ? "nobody" : Long.toHexString(connection.network());
     int waitSeconds = limiter.waitSeconds(caller, time.nanos());
-    boolean outsider = guard.networkOf(exchange) != null;
+    boolean outsider = mailGuard.networkOf(exchange) != null;
     if (outsider && waitSeconds > 0) {
       throw Problem.of(
               ProblemCode.TOO_MANY_REQUESTS,
@@ -65,14 +65,14 @@ public final class LostOrderEndpoint {
                   + waitSeconds
                   + " seconds.")
           .retryAfter(waitSeconds)
-          .thrown();
+          .toException();
     }
     if (outsider) {
-      limiter.wrong(caller, time.nanos());
+      limiter.recordFailure(caller, time.nanos());
     }
-    guard.admit(exchange, address, null, null);
-    if (!lost.ask(address)) {
-      throw Problems.overloaded(1).thrown();
+    mailGuard.admitRequest(exchange, address, null, null);
+    if (!linkRecovery.requestLinks(address)) {
+      throw Problems.overloaded(1).toException();
     }
     return ApiResponse.empty(204);
   }

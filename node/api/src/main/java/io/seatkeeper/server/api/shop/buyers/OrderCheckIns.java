@@ -4,7 +4,7 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.shop.buyers.PersonExportBodies.DoorNote;
-import io.seatkeeper.server.api.shop.orders.OrderService.Shown;
+import io.seatkeeper.server.api.shop.orders.OrderService.AuthorisedOrder;
 import io.seatkeeper.server.api.shop.tickets.ScanStore;
 import io.seatkeeper.server.charts.SeatLabelRowSplitter;
 import io.seatkeeper.server.ticketing.ticket.PhoneScans;
@@ -26,32 +26,34 @@ public final class OrderCheckIns {
     this.scans = scans;
   }
 
-  private record House(String key, Venue venue, boolean deleted) {
-    static House of(EventView event) {
-      return new House(event.key(), event.venue(), event.deleted());
+  private record EventVenue(String key, Venue venue, boolean deleted) {
+    static EventVenue of(EventView event) {
+      return new EventVenue(event.key(), event.venue(), event.deleted());
     }
 
     String label(int object) {
-      return object < venue.objectCount() ? SeatLabelRowSplitter.label(venue.object(object)) : "";
+      return object < venue.objectCount()
+          ? SeatLabelRowSplitter.displayedLabel(venue.object(object))
+          : "";
     }
   }
 
   /** Returns an order's scans, oldest first. */
-  List<DoorNote> of(Shown shown) {
+  List<DoorNote> listScans(AuthorisedOrder shown) {
     long order = TicketCode.orderNumber(shown.order().reference());
     List<DoorNote> notes = new ArrayList<>();
     for (int event : shown.order().events()) {
-      House house = archive.living(shown.home(), event, House::of);
+      EventVenue eventVenue = archive.readUnpurged(shown.home(), event, EventVenue::of);
       // An event's scans are purged with it.
-      if (house != null) {
+      if (eventVenue != null) {
         List<PhoneScans> phones =
-            house.deleted
-                ? scans.ofDeleted(shown.workspace(), event)
-                : scans.of(shown.workspace(), house.key);
+            eventVenue.deleted
+                ? scans.scansOfDeletedEvent(shown.workspace(), event)
+                : scans.scansOf(shown.workspace(), eventVenue.key);
         for (PhoneScans phone : phones) {
           phone.scans().stream()
               .filter(scan -> scan.order() == order)
-              .map(scan -> note(house, phone, scan))
+              .map(scan -> toScanBody(eventVenue, phone, scan))
               .forEach(notes::add);
         }
       }
@@ -61,14 +63,14 @@ public final class OrderCheckIns {
     return notes;
   }
 
-  private static DoorNote note(House house, PhoneScans phone, Scan scan) {
+  private static DoorNote toScanBody(EventVenue eventVenue, PhoneScans phone, Scan scan) {
     return new DoorNote(
-        house.key,
-        house.label(scan.object()),
+        eventVenue.key,
+        eventVenue.label(scan.object()),
         phone.entrance(),
         Instant.ofEpochSecond(scan.seconds()).toString(),
         scan.step().name().toLowerCase(Locale.ROOT),
         scan.byHand(),
-        scan.unsure());
+        scan.clockSuspect());
   }
 }

@@ -40,7 +40,7 @@ public final class PersonExportBodies {
       @ApiDoc(
               "Whether the ticket holder entered or left. `undone`: the previous step was a"
                   + " mistake.")
-          @FieldLimits(words = {"in", "out", "undone"})
+          @FieldLimits(allowed = {"in", "out", "undone"})
           String step,
       @ApiDoc("Whether the person was admitted without a scan, or despite a rejection.")
           boolean byHand,

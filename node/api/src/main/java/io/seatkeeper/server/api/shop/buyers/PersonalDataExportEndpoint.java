@@ -12,7 +12,7 @@ import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.shop.buyers.PersonExportBodies.MadePayment;
 import io.seatkeeper.server.api.shop.buyers.PersonExportBodies.PersonsOrder;
 import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.orders.OrderService.Shown;
+import io.seatkeeper.server.api.shop.orders.OrderService.AuthorisedOrder;
 import io.seatkeeper.server.api.shop.receipts.ReceiptService;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
@@ -35,35 +35,38 @@ import org.jspecify.annotations.Nullable;
 /** Exports all data stored about a person: names, addresses and orders. */
 public final class PersonalDataExportEndpoint {
   private static final JsonType<PersonsOrder> ORDER = Json.type(PersonsOrder.class);
-  private static final int GONE = 404;
+  private static final int NOT_FOUND = 404;
 
-  private final PersonalDataStore people;
+  private final PersonalDataStore personalData;
   private final OrderService orders;
   private final ReceiptService receipts;
-  private final OrderCheckIns ins;
+  private final OrderCheckIns checkIns;
 
   public PersonalDataExportEndpoint(
-      PersonalDataStore people, OrderService orders, ReceiptService receipts, OrderCheckIns ins) {
-    this.people = people;
+      PersonalDataStore personalData,
+      OrderService orders,
+      ReceiptService receipts,
+      OrderCheckIns checkIns) {
+    this.personalData = personalData;
     this.orders = orders;
     this.receipts = receipts;
-    this.ins = ins;
+    this.checkIns = checkIns;
   }
 
   public Route route() {
     return Route.postUnkeyed("/v1/people/copy", WORKSPACE, SECRET)
         .accepting(Person.class)
         .returning(200, Content.schema("PersonCopy", PersonsOrder.class))
-        .handle(this::copy);
+        .handle(this::export);
   }
 
-  private ApiResponse copy(Exchange exchange) {
+  private ApiResponse export(Exchange exchange) {
     String mail = exchange.body(Person.class).mail();
     List<PersonalDataRecord> records =
-        people.index().about(exchange.credential().workspace(), mail);
+        personalData.index().recordsWithAddress(exchange.credential().workspace(), mail);
     List<PersonsOrder> theirs =
-        named(records).stream()
-            .map(name -> order(exchange, name))
+        referencedOrders(records).stream()
+            .map(name -> exportOrder(exchange, name))
             .filter(Objects::nonNull)
             .toList();
     return ApiResponse.json(
@@ -74,7 +77,7 @@ public final class PersonalDataExportEndpoint {
               writer.beginObject();
               writer.name("items");
               writer.beginArray();
-              records.forEach(record -> write(record, writer));
+              records.forEach(record -> writeRecord(record, writer));
               writer.endArray();
               writer.name("orders");
               writer.beginArray();
@@ -84,10 +87,10 @@ public final class PersonalDataExportEndpoint {
             }));
   }
 
-  private static Collection<OrderName> named(List<PersonalDataRecord> records) {
+  private static Collection<OrderName> referencedOrders(List<PersonalDataRecord> records) {
     Map<List<String>, OrderName> orders = new LinkedHashMap<>();
     for (PersonalDataRecord record : records) {
-      DataSubject about = PersonalDataStore.concerned(record);
+      DataSubject about = PersonalDataStore.subjectOf(record);
       if (about.event() != null && about.order() != null) {
         orders.putIfAbsent(
             List.of(EventDirectory.groupOf(about.event()), about.order()),
@@ -98,41 +101,40 @@ public final class PersonalDataExportEndpoint {
   }
 
   /** Writes the stored record verbatim, so that the export omits nothing. */
-  private static void write(PersonalDataRecord record, JsonWriter writer) {
+  private static void writeRecord(PersonalDataRecord record, JsonWriter writer) {
     writer.beginObject();
     writer.name("kind");
     writer.value(record.kind());
     writer.name("keptUntil");
-    writer.value(BuyerEndpoints.instant(record.endsWallMillis()));
+    writer.value(BuyerEndpoints.formatExpiry(record.endsWallMillis()));
     writer.name("content");
-    Json.copy(record.bytes().toArray(), writer);
+    Json.writeRaw(record.bytes().toArray(), writer);
     writer.endObject();
   }
 
   /** Also finds orders of deleted events. Returns null if only the buyer is still stored. */
-  private @Nullable PersonsOrder order(Exchange exchange, OrderName name) {
-    Shown shown;
+  private @Nullable PersonsOrder exportOrder(Exchange exchange, OrderName name) {
+    AuthorisedOrder shown;
     try {
-      shown = orders.show(name.event(), name.reference(), exchange.credential(), null);
+      shown = orders.findAuthorised(name.event(), name.reference(), exchange.credential(), null);
     } catch (ProblemException e) {
-      if (e.problem().status() == GONE) {
+      if (e.problem().status() == NOT_FOUND) {
         return null;
       }
       throw e;
     }
     return new PersonsOrder(
         shown
-            .words()
-            .document(
-                shown.order(), shown.keys(), shown.logMillis(), true, exchange.buyersOrigin()),
-        payments(shown.order()),
-        receipts.of(shown, exchange.buyersOrigin()),
-        ins.of(shown));
+            .mapper()
+            .toBody(shown.order(), shown.keys(), shown.logMillis(), true, exchange.buyersOrigin()),
+        capturedPayments(shown.order()),
+        receipts.receiptsOf(shown, exchange.buyersOrigin()),
+        checkIns.listScans(shown));
   }
 
-  private static List<MadePayment> payments(OrderView order) {
+  private static List<MadePayment> capturedPayments(OrderView order) {
     List<MadePayment> made = new ArrayList<>();
-    if (order.isTaken() && !order.isFree()) {
+    if (order.wasCaptured() && !order.isFree()) {
       made.add(new MadePayment(order.payment(), order.charged()));
     }
     for (String second : order.ledger().secondPayments()) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The audit logs of one shard's events, merged in log order. */
 final class AuditChangeSource implements ChangeSource {
-  private static final int AT_ONCE = 2000;
+  private static final int PAGE_SIZE = 2000;
 
   private final Shard shard;
   private final ChangeFilter filter;
@@ -27,7 +27,7 @@ final class AuditChangeSource implements ChangeSource {
   private final Map<Integer, Gap> gaps;
   private final long lastIndex;
   private final FeedIndex.@Nullable Spans unopened;
-  private final PriorityQueue<Source> sources =
+  private final PriorityQueue<EventLogReader> readers =
       new PriorityQueue<>(Comparator.comparing(source -> source.next));
   private Position position;
 
@@ -37,38 +37,38 @@ final class AuditChangeSource implements ChangeSource {
    */
   record Gap(Position after, Position next) {}
 
-  private final class Source {
+  private final class EventLogReader {
     private final ChangeFeedEvent event;
-    private final Deque<AuditRecord> read = new ArrayDeque<>();
+    private final Deque<AuditRecord> buffered = new ArrayDeque<>();
     private AuditQuery query;
     private boolean ended;
 
     /** A lower bound for the position of the next change. */
     private Position next;
 
-    Source(ChangeFeedEvent event, long firstIndex) {
+    EventLogReader(ChangeFeedEvent event, long firstIndex) {
       this.event = event;
       long afterIndex = Math.max(0, position.index() - 1);
-      this.query = AuditQuery.afterIndex(event.number(), afterIndex, AT_ONCE);
+      this.query = AuditQuery.afterIndex(event.number(), afterIndex, PAGE_SIZE);
       Gap gap = gaps.get(event.number());
       Position earliest = gap != null && !gap.after.isAfter(position) ? gap.next : position;
-      this.next = earliest.orLater(Position.before(firstIndex));
+      this.next = earliest.max(Position.before(firstIndex));
     }
 
     /** Finds its next change; false when there is none. */
     boolean advance() {
-      while (read.isEmpty() && !ended) {
+      while (buffered.isEmpty() && !ended) {
         AuditPage page = shard.audit().read(query);
         page.records().stream()
             .filter(each -> positionOf(each).isAfter(position))
-            .forEach(read::add);
+            .forEach(buffered::add);
         ended = page.next() == 0;
-        query = query.next(page);
+        query = query.nextPage(page);
       }
-      if (read.isEmpty() || read.getFirst().index() > lastIndex) {
+      if (buffered.isEmpty() || buffered.getFirst().index() > lastIndex) {
         return false;
       }
-      next = positionOf(read.getFirst());
+      next = positionOf(buffered.getFirst());
       return true;
     }
   }
@@ -91,27 +91,28 @@ final class AuditChangeSource implements ChangeSource {
     this.mapper = mapper;
     this.gaps = gaps;
     this.lastIndex = shard.read(ShardView::index);
-    this.unopened = lastIndex < after.index() ? null : index.auditLogs(shard, after.index());
+    this.unopened = lastIndex < after.index() ? null : index.auditLogSpans(shard, after.index());
   }
 
   /** The source that can have the next change. Adds those that begin no later than it. */
-  private @Nullable Source first() {
+  private @Nullable EventLogReader earliestReader() {
     while (unopened != null) {
-      Source first = sources.peek();
+      EventLogReader first = readers.peek();
       FeedIndex.Span span = unopened.takeUpTo(first == null ? lastIndex : first.next.index());
       if (span == null) {
         break;
       }
-      ChangeFeedEvent event = mapper.event(shard, Integer.parseInt(span.name()));
-      if (event != null && (isFollowed(event) || filter.isBeside(event.workspace(), event.key()))) {
-        sources.add(new Source(event, span.first()));
+      ChangeFeedEvent event = mapper.findEvent(shard, Integer.parseInt(span.name()));
+      if (event != null
+          && (isFollowed(event) || filter.canShareOrderWith(event.workspace(), event.key()))) {
+        readers.add(new EventLogReader(event, span.first()));
       }
     }
-    return sources.peek();
+    return readers.peek();
   }
 
   private boolean isFollowed(ChangeFeedEvent event) {
-    return filter.isIn(event.workspace(), event.key());
+    return filter.includesEvent(event.workspace(), event.key());
   }
 
   private static Position positionOf(AuditRecord record) {
@@ -119,43 +120,43 @@ final class AuditChangeSource implements ChangeSource {
   }
 
   /** The next change; null when there is none. */
-  @Nullable AuditRecord next() {
-    for (Source first = first(); first != null; first = first()) {
-      if (!first.read.isEmpty()) {
-        return first.read.getFirst();
+  @Nullable AuditRecord peekRecord() {
+    for (EventLogReader first = earliestReader(); first != null; first = earliestReader()) {
+      if (!first.buffered.isEmpty()) {
+        return first.buffered.getFirst();
       }
-      advanceFirst();
+      advanceEarliestReader();
     }
-    position = position.orLater(Position.before(lastIndex + 1));
+    position = position.max(Position.before(lastIndex + 1));
     return null;
   }
 
-  private void advanceFirst() {
-    Source first = sources.remove();
+  private void advanceEarliestReader() {
+    EventLogReader first = readers.remove();
     if (first.advance()) {
       gaps.put(first.event.number(), new Gap(position, first.next));
-      sources.add(first);
+      readers.add(first);
     }
   }
 
   @Override
   public long nextWallMillis() {
-    AuditRecord next = next();
+    AuditRecord next = peekRecord();
     return next == null ? NEVER : next.wallMillis();
   }
 
   @Override
-  public @Nullable WorkspaceChange take() {
-    Source first = sources.element();
-    AuditRecord record = first.read.removeFirst();
+  public @Nullable WorkspaceChange takeNext() {
+    EventLogReader first = readers.element();
+    AuditRecord record = first.buffered.removeFirst();
     position = positionOf(record);
-    advanceFirst();
+    advanceEarliestReader();
     // An order's changes are in the audit log of its first event only.
     boolean wanted =
         isFollowed(first.event)
             || (record.change() instanceof OrderChanged order
-                && mapper.eventsOf(shard, order).anyMatch(this::isFollowed));
-    return wanted ? mapper.of(shard, first.event, record, filter.types()) : null;
+                && mapper.eventsOfOrder(shard, order).anyMatch(this::isFollowed));
+    return wanted ? mapper.toChange(shard, first.event, record, filter.types()) : null;
   }
 
   @Override
@@ -164,7 +165,7 @@ final class AuditChangeSource implements ChangeSource {
   }
 
   /** Whether this shard's audit log has a version of an event after the current position. */
-  boolean owes(int event, long version) {
+  boolean hasUnreadVersion(int event, long version) {
     AuditQuery one =
         new AuditQuery(event, Direction.OLDEST_FIRST, version - 1, 0, new About.Everything(), 1);
     return shard.audit().read(one).records().stream()

@@ -42,15 +42,15 @@ final class ChangeEndpoints implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ChangeEndpoints.class);
   private static final String EVENT_STREAM = "text/event-stream";
   private static final int PAGE = 100;
-  private static final int LARGEST_PAGE = 1000;
+  private static final int MAX_PAGE_SIZE = 1000;
 
   /** Shorter than a gateway's response timeout. */
-  private static final int LONGEST_WAIT_SECONDS = 15;
+  private static final int MAX_WAIT_SECONDS = 15;
 
   private static final int MAX_WAITING = 64;
-  private static final Duration LOOK_EVERY = Duration.ofMillis(200);
-  private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(10);
-  private static final long SLOWEST_READER_SECONDS = 30;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+  private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(10);
+  private static final long WRITE_TIMEOUT_SECONDS = 30;
 
   private final TimeSource time;
   private final ChangeFeed feed;
@@ -64,14 +64,14 @@ final class ChangeEndpoints implements AutoCloseable {
     this.time = time;
   }
 
-  private record Asked(ChangeFilter interest, ChangeFeedCursor after, int limit) {}
+  private record FeedQuery(ChangeFilter filter, ChangeFeedCursor after, int limit) {}
 
-  private record Begun(Asked asked, ChangePage page) {}
+  private record FirstPage(FeedQuery query, ChangePage page) {}
 
   /** Writes the response to a long poll or stream. */
   @FunctionalInterface
-  private interface Telling {
-    void to(HttpServerResponse response)
+  private interface ResponseTask {
+    void writeTo(HttpServerResponse response)
         throws InterruptedException, ExecutionException, TimeoutException;
   }
 
@@ -91,73 +91,75 @@ final class ChangeEndpoints implements AutoCloseable {
             .handleOnLoop(this::stream));
   }
 
-  private Asked asked(Exchange exchange, @Nullable String after) {
+  private FeedQuery parseQuery(Exchange exchange, @Nullable String after) {
     String types = exchange.query("types");
     ChangeTypeFilter wanted =
-        ChangeTypeFilter.of(
+        ChangeTypeFilter.parse(
             types == null ? List.of() : List.of(types.split(",", -1)),
-            sentence -> Problem.of(ProblemCode.QUERY_INVALID, sentence).about("types"));
+            sentence -> Problem.of(ProblemCode.QUERY_INVALID, sentence).withField("types"));
     String event = exchange.query("event");
     if (event != null) {
-      var _ = events.findKept(WorkspaceScope.of(exchange), event);
+      var _ = events.findIncludingDeleted(WorkspaceScope.of(exchange), event);
     }
     ChangeFeedCursor cursor =
         after == null
-            ? feed.start()
-            : after.equals("now") ? feed.now() : ChangeFeedCursor.of(after);
-    if (!feed.knows(cursor)) {
+            ? feed.startCursor()
+            : after.equals("now") ? feed.latestCursor() : ChangeFeedCursor.parse(after);
+    if (!feed.isValidCursor(cursor)) {
       throw Problem.of(
               ProblemCode.CURSOR_FOREIGN,
               "The cursor belongs to another cluster, or predates a restore from backup. Read from"
                   + " the start, without a cursor.")
-          .about("after")
-          .thrown();
+          .withField("after")
+          .toException();
     }
     Set<String> keys = event == null ? Set.of() : Set.of(EventDirectory.keyOf(event));
-    return new Asked(
+    return new FeedQuery(
         new ChangeFilter(exchange.credential().workspace(), keys, wanted),
         cursor,
-        (int) exchange.query("limit", 1, LARGEST_PAGE, PAGE));
+        (int) exchange.query("limit", 1, MAX_PAGE_SIZE, PAGE));
   }
 
   private void list(Exchange exchange) {
-    Duration wait = Duration.ofSeconds(exchange.query("wait", 0, LONGEST_WAIT_SECONDS, 0));
+    Duration wait = Duration.ofSeconds(exchange.query("wait", 0, MAX_WAIT_SECONDS, 0));
     exchange.offload(
         () -> {
-          Asked asked = asked(exchange, exchange.query(Route.AFTER));
-          return new Begun(asked, feed.read(asked.interest, asked.after, asked.limit));
+          FeedQuery query = parseQuery(exchange, exchange.query(Route.AFTER));
+          return new FirstPage(query, feed.read(query.filter, query.after, query.limit));
         },
-        begun -> {
-          if (wait.isZero() || isNews(begun.page)) {
-            exchange.answer(ApiResponse.json(200, begun.page));
+        first -> {
+          if (wait.isZero() || hasChanges(first.page)) {
+            exchange.respond(ApiResponse.json(200, first.page));
           } else {
-            aside(
+            respondAsync(
                 exchange,
                 ApiResponse.JSON,
                 response -> {
-                  ChangePage next = await(begun.asked, begun.page, wait, response);
-                  ChangePage page = exchange.isStillAuthenticated() ? next : begun.page;
-                  sent(response.end(Buffer.buffer(Json.type(ChangePage.class).toJsonBytes(page))));
+                  ChangePage next = awaitChanges(first.query, first.page, wait, response);
+                  ChangePage page = exchange.isStillAuthenticated() ? next : first.page;
+                  awaitWrite(
+                      response.end(Buffer.buffer(Json.type(ChangePage.class).toJsonBytes(page))));
                 });
           }
         });
   }
 
-  private static boolean isNews(ChangePage page) {
+  private static boolean hasChanges(ChangePage page) {
     return page.more() || !page.items().isEmpty();
   }
 
   /** Blocks until there are changes after a page; returns an empty page on timeout. */
-  private ChangePage await(Asked asked, ChangePage last, Duration wait, HttpServerResponse response)
+  private ChangePage awaitChanges(
+      FeedQuery query, ChangePage last, Duration wait, HttpServerResponse response)
       throws InterruptedException {
     long endNanos = time.nanos() + wait.toNanos();
     ChangePage page = new ChangePage(List.of(), last.cursor(), false);
     boolean atOnce = last.more();
-    while (!isNews(page) && time.nanos() - endNanos < 0 && !response.closed()) {
-      time.sleep(atOnce ? Duration.ZERO : LOOK_EVERY);
+    while (!hasChanges(page) && time.nanos() - endNanos < 0 && !response.closed()) {
+      time.sleep(atOnce ? Duration.ZERO : POLL_INTERVAL);
       atOnce = false;
       try {
-        page = feed.read(asked.interest, ChangeFeedCursor.of(page.cursor()), asked.limit);
+        page = feed.read(query.filter, ChangeFeedCursor.parse(page.cursor()), query.limit);
       } catch (ShardException | ProblemException e) {
         LOG.debug("Could not read changes; will retry: {}", e.getMessage());
       }
@@ -167,32 +169,32 @@ final class ChangeEndpoints implements AutoCloseable {
 
   private void stream(Exchange exchange) {
     if (exchange.request().method().equals(HttpMethod.HEAD)) {
-      exchange.answer(ApiResponse.of(200, EVENT_STREAM, new byte[0]));
+      exchange.respond(ApiResponse.of(200, EVENT_STREAM, new byte[0]));
       return;
     }
     String resumed = exchange.header("last-event-id");
     exchange.offload(
-        () -> asked(exchange, resumed == null ? exchange.query(Route.AFTER) : resumed),
-        asked ->
-            aside(
+        () -> parseQuery(exchange, resumed == null ? exchange.query(Route.AFTER) : resumed),
+        query ->
+            respondAsync(
                 exchange,
                 EVENT_STREAM,
                 response -> {
-                  sent(response.setChunked(true).write("retry: 1000\n\n"));
-                  ChangePage page = new ChangePage(List.of(), asked.after.text(), true);
-                  page = await(asked, page, SIGN_OF_LIFE, response);
+                  awaitWrite(response.setChunked(true).write("retry: 1000\n\n"));
+                  ChangePage page = new ChangePage(List.of(), query.after.encode(), true);
+                  page = awaitChanges(query, page, HEARTBEAT_INTERVAL, response);
                   while (!response.closed() && exchange.isStillAuthenticated()) {
-                    sent(response.write(messages(page)));
-                    page = await(asked, page, SIGN_OF_LIFE, response);
+                    awaitWrite(response.write(toServerSentEvents(page)));
+                    page = awaitChanges(query, page, HEARTBEAT_INTERVAL, response);
                   }
-                  sent(response.end());
+                  awaitWrite(response.end());
                 }));
   }
 
   /**
    * Only the last message has the cursor, so a client that disconnects earlier gets the page again.
    */
-  private static String messages(ChangePage page) {
+  private static String toServerSentEvents(ChangePage page) {
     List<String> data =
         page.items().stream()
             .map(change -> "data: " + Json.type(WorkspaceChange.class).toJson(change) + "\n")
@@ -201,16 +203,16 @@ final class ChangeEndpoints implements AutoCloseable {
   }
 
   /** Responds from a virtual thread, so that waiting consumers take no capacity from buyers. */
-  private void aside(Exchange exchange, String contentType, Telling telling) {
+  private void respondAsync(Exchange exchange, String contentType, ResponseTask task) {
     if (!waiting.tryAcquire()) {
-      throw Problems.overloaded(2).thrown();
+      throw Problems.overloaded(2).toException();
     }
-    HttpServerResponse response = exchange.stream();
+    HttpServerResponse response = exchange.startStream();
     response.putHeader("content-type", contentType).putHeader("x-accel-buffering", "no");
     threads.execute(
         () -> {
           try {
-            telling.to(response);
+            task.writeTo(response);
           } catch (InterruptedException
               | ExecutionException
               | TimeoutException
@@ -223,9 +225,9 @@ final class ChangeEndpoints implements AutoCloseable {
         });
   }
 
-  private static void sent(Future<Void> writing)
+  private static void awaitWrite(Future<Void> writing)
       throws InterruptedException, ExecutionException, TimeoutException {
-    writing.toCompletionStage().toCompletableFuture().get(SLOWEST_READER_SECONDS, TimeUnit.SECONDS);
+    writing.toCompletionStage().toCompletableFuture().get(WRITE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   @Override

@@ -26,12 +26,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChangeFeed {
   /** The maximum number of records scanned for one page, including those filtered out. */
-  private static final int MAX_LOOKED_AT = 50_000;
+  private static final int MAX_SCANNED = 50_000;
 
-  private static final Duration CATCH_UP = Duration.ofSeconds(2);
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
 
   private final ShardRouter shards;
-  private final DocumentChangeSource.Books books;
+  private final DocumentChangeSource.FeedDocuments documents;
   private final ChangeMapper mapper;
   private final FeedIndex index;
   private final Map<Shard, Map<Integer, AuditChangeSource.Gap>> gaps = new ConcurrentHashMap<>();
@@ -39,32 +39,32 @@ final class ChangeFeed {
   ChangeFeed(
       ShardRouter shards,
       ReadModel readModel,
-      DocumentChangeSource.Books books,
+      DocumentChangeSource.FeedDocuments documents,
       ChangeMapper mapper) {
     this.shards = shards;
-    this.index = new FeedIndex(readModel, shards, books.folders());
-    this.books = books;
+    this.index = new FeedIndex(readModel, shards, documents.prefixes());
+    this.documents = documents;
     this.mapper = mapper;
   }
 
   /** Returns the cursor before the first change. */
-  ChangeFeedCursor start() {
+  ChangeFeedCursor startCursor() {
     return new ChangeFeedCursor(
-        incarnation(), Collections.nCopies(shards.ofEvents().size() + 1, Position.START));
+        incarnation(), Collections.nCopies(shards.eventShards().size() + 1, Position.START));
   }
 
   /** Returns the cursor after everything that this node has applied. */
-  ChangeFeedCursor now() {
+  ChangeFeedCursor latestCursor() {
     List<Position> positions = new ArrayList<>();
-    positions.add(Position.before(shards.catalogue().read(ShardView::paperRevision) + 1));
+    positions.add(Position.before(shards.catalogue().read(ShardView::documentRevision) + 1));
     shards
-        .ofEvents()
+        .eventShards()
         .forEach(shard -> positions.add(Position.before(shard.read(ShardView::index) + 1)));
     return new ChangeFeedCursor(incarnation(), positions);
   }
 
   /** False for a cursor of another cluster, or from before a restore. */
-  boolean knows(ChangeFeedCursor cursor) {
+  boolean isValidCursor(ChangeFeedCursor cursor) {
     return cursor.incarnation() == incarnation();
   }
 
@@ -74,43 +74,45 @@ final class ChangeFeed {
 
   ChangePage read(ChangeFilter filter, ChangeFeedCursor after, int limit) {
     // Documents first: an event is in its audit log before anything is written about it.
-    List<ChangeSource> strands =
-        new ArrayList<>(List.of(new DocumentChangeSource(books, index, after.at(0), filter)));
-    List<AuditChangeSource> trails = new ArrayList<>();
-    for (Shard shard : shards.ofEvents()) {
-      int number = trails.size();
-      trails.add(
+    List<ChangeSource> sources =
+        new ArrayList<>(
+            List.of(new DocumentChangeSource(documents, index, after.positionOfSource(0), filter)));
+    List<AuditChangeSource> auditSources = new ArrayList<>();
+    for (Shard shard : shards.eventShards()) {
+      int number = auditSources.size();
+      auditSources.add(
           new AuditChangeSource(
               shard,
-              after.at(number + 1),
+              after.positionOfSource(number + 1),
               filter,
               mapper,
               index,
               gaps.computeIfAbsent(shard, _ -> new ConcurrentHashMap<>())));
     }
-    strands.addAll(trails);
+    sources.addAll(auditSources);
     List<WorkspaceChange> items = new ArrayList<>();
-    ChangeSource next = earliest(strands, trails);
-    for (int left = MAX_LOOKED_AT; next != null && left > 0 && items.size() < limit; left--) {
-      WorkspaceChange change = next.take();
+    ChangeSource next = earliestSource(sources, auditSources);
+    for (int left = MAX_SCANNED; next != null && left > 0 && items.size() < limit; left--) {
+      WorkspaceChange change = next.takeNext();
       if (change != null) {
         items.add(change);
       }
-      next = earliest(strands, trails);
+      next = earliestSource(sources, auditSources);
     }
     ChangeFeedCursor cursor =
-        after.advancedTo(strands.stream().map(ChangeSource::position).toList());
-    return new ChangePage(items, cursor.text(), next != null);
+        after.advancedTo(sources.stream().map(ChangeSource::position).toList());
+    return new ChangePage(items, cursor.encode(), next != null);
   }
 
-  private @Nullable ChangeSource earliest(
-      List<ChangeSource> strands, List<AuditChangeSource> trails) {
+  private @Nullable ChangeSource earliestSource(
+      List<ChangeSource> sources, List<AuditChangeSource> auditSources) {
     ChangeSource earliest = null;
     long wallMillis = ChangeSource.NEVER;
-    for (ChangeSource changeSource : strands) {
+    for (ChangeSource changeSource : sources) {
       long its = changeSource.nextWallMillis();
       if (its < wallMillis
-          && !(changeSource instanceof AuditChangeSource trail && waits(trail, trails))) {
+          && !(changeSource instanceof AuditChangeSource auditSource
+              && awaitsPreviousShard(auditSource, auditSources))) {
         earliest = changeSource;
         wallMillis = its;
       }
@@ -119,20 +121,23 @@ final class ChangeFeed {
   }
 
   /** The changes of a moved event wait until those on its previous shard have been read. */
-  private boolean waits(AuditChangeSource trail, List<AuditChangeSource> trails) {
-    AuditRecord next = trail.next();
+  private boolean awaitsPreviousShard(
+      AuditChangeSource auditSource, List<AuditChangeSource> auditSources) {
+    AuditRecord next = auditSource.peekRecord();
     if (next == null
         || !(next.change() instanceof EventChanged came)
         || came.fact() != EventFact.MOVED_HERE) {
       return false;
     }
     BooleanSupplier owed =
-        () -> trails.stream().anyMatch(other -> other.owes(came.event(), came.eventVersion() - 1));
+        () ->
+            auditSources.stream()
+                .anyMatch(other -> other.hasUnreadVersion(came.event(), came.eventVersion() - 1));
     if (owed.getAsBoolean()) {
       return true;
     }
     // This node may not have caught up with the other shard yet.
-    CommandDispatcher.catchUp(shards.ofEvents(), CATCH_UP);
+    CommandDispatcher.catchUp(shards.eventShards(), CATCH_UP_TIMEOUT);
     return owed.getAsBoolean();
   }
 }

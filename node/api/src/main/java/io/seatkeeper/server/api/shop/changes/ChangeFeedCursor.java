@@ -42,7 +42,7 @@ record ChangeFeedCursor(long incarnation, List<Position> positions) {
       return compareTo(other) > 0;
     }
 
-    Position orLater(Position other) {
+    Position max(Position other) {
       return isAfter(other) ? this : other;
     }
 
@@ -52,8 +52,8 @@ record ChangeFeedCursor(long incarnation, List<Position> positions) {
     }
   }
 
-  Position at(int strand) {
-    return strand < positions.size() ? positions.get(strand) : Position.START;
+  Position positionOfSource(int source) {
+    return source < positions.size() ? positions.get(source) : Position.START;
   }
 
   /** Keeps its positions in added shards that this node has not opened yet. */
@@ -64,7 +64,7 @@ record ChangeFeedCursor(long incarnation, List<Position> positions) {
   }
 
   /** Encodes the cursor with letters, digits, dots and dashes. */
-  String text() {
+  String encode() {
     StringBuilder text = new StringBuilder(Long.toUnsignedString(incarnation, RADIX));
     for (Position position : positions) {
       text.append('.').append(Long.toString(position.index, RADIX));
@@ -77,14 +77,15 @@ record ChangeFeedCursor(long incarnation, List<Position> positions) {
   }
 
   /**
-   * Parses the output of {@link #text}.
+   * Parses the output of {@link #encode}.
    *
    * @throws io.seatkeeper.server.problem.ProblemException if it is malformed
    */
-  static ChangeFeedCursor of(String text) {
+  static ChangeFeedCursor parse(String text) {
     String[] parts = text.split("\\.", -1);
     try {
-      List<Position> positions = Stream.of(parts).skip(1).map(ChangeFeedCursor::position).toList();
+      List<Position> positions =
+          Stream.of(parts).skip(1).map(ChangeFeedCursor::parsePosition).toList();
       if (positions.size() >= 2) {
         return new ChangeFeedCursor(Long.parseUnsignedLong(parts[0], RADIX), positions);
       }
@@ -97,7 +98,7 @@ record ChangeFeedCursor(long incarnation, List<Position> positions) {
             + " no cursor.");
   }
 
-  private static Position position(String text) {
+  private static Position parsePosition(String text) {
     String[] numbers = text.split("-", 3);
     long index = Long.parseLong(numbers[0], RADIX);
     if (numbers.length == 1) {

@@ -10,30 +10,30 @@ import java.util.Set;
  * @param events their keys; none for all of the workspace
  */
 record ChangeFilter(String workspace, Set<String> events, ChangeTypeFilter types) {
-  boolean isIn(String ofWorkspace, String event) {
+  boolean includesEvent(String ofWorkspace, String event) {
     return workspace.equals(ofWorkspace) && (events.isEmpty() || events.contains(event));
   }
 
   /** Whether an event can share an order with one that is followed. */
-  boolean isBeside(String ofWorkspace, String event) {
+  boolean canShareOrderWith(String ofWorkspace, String event) {
     String group = EventDirectory.groupOf(event);
     return workspace.equals(ofWorkspace)
         && types.wanted().stream().anyMatch(type -> type.startsWith("order."))
         && events.stream().anyMatch(each -> EventDirectory.groupOf(each).equals(group));
   }
 
-  ChangeFilter of(Set<String> otherTypes) {
+  ChangeFilter withTypes(Set<String> otherTypes) {
     return new ChangeFilter(workspace, events, new ChangeTypeFilter(otherTypes));
   }
 
   /** An order's change names only the first of its events. */
-  boolean wants(WorkspaceChange change) {
+  boolean matches(WorkspaceChange change) {
     if (change.type().equals(ChangeTypeFilter.RESTORED)) {
       return true;
     }
     String event = change.data().event();
-    return types.has(change.type())
-        && (isIn(workspace, event)
-            || (change.type().startsWith("order.") && isBeside(workspace, event)));
+    return types.includes(change.type())
+        && (includesEvent(workspace, event)
+            || (change.type().startsWith("order.") && canShareOrderWith(workspace, event)));
   }
 }

@@ -34,13 +34,13 @@ import org.jspecify.annotations.Nullable;
  * Maps audit records to the changes that shops receive. The mapping is deterministic across nodes.
  */
 final class ChangeMapper {
-  private static final int KEPT_EVENTS = 16;
+  private static final int MAX_CACHED_EVENTS = 16;
 
   private final EventArchive archive;
   private final EventAuditLog auditLog;
   private final Map<Integer, ChangeFeedEvent> events = new ConcurrentHashMap<>();
   private final Map<Integer, Venue> venues = new ConcurrentHashMap<>();
-  private final SequencedMap<Integer, OrderStateHistory> turns = new LinkedHashMap<>();
+  private final SequencedMap<Integer, OrderStateHistory> histories = new LinkedHashMap<>();
 
   ChangeMapper(EventArchive archive, EventAuditLog auditLog) {
     this.archive = archive;
@@ -48,10 +48,10 @@ final class ChangeMapper {
   }
 
   /** Returns null if nothing is stored about the event any more. */
-  @Nullable ChangeFeedEvent event(Shard likely, int number) {
+  @Nullable ChangeFeedEvent findEvent(Shard likely, int number) {
     ChangeFeedEvent known = events.get(number);
     if (known == null) {
-      known = read(likely, number, ChangeFeedEvent::of);
+      known = readEvent(likely, number, ChangeFeedEvent::of);
       if (known != null) {
         events.put(number, known);
       }
@@ -59,20 +59,20 @@ final class ChangeMapper {
     return known;
   }
 
-  private <T> @Nullable T read(Shard likely, int event, Function<EventView, T> wanted) {
-    T living = archive.living(likely, event, wanted);
-    return living == null ? archive.deleted(event, wanted) : living;
+  private <T> @Nullable T readEvent(Shard likely, int event, Function<EventView, T> wanted) {
+    T living = archive.readUnpurged(likely, event, wanted);
+    return living == null ? archive.readPurged(event, wanted) : living;
   }
 
   /** Returns null if the filter excludes the record's type. */
-  @Nullable WorkspaceChange of(
+  @Nullable WorkspaceChange toChange(
       Shard shard, ChangeFeedEvent event, AuditRecord record, ChangeTypeFilter filter) {
     Change change = record.change();
-    String type = type(shard, change);
-    if (!filter.has(type)) {
+    String type = changeType(shard, change);
+    if (!filter.includes(type)) {
       return null;
     }
-    String by = orNull(change.by());
+    String by = emptyToNull(change.by());
     long version = change.eventVersion();
     ChangeData data =
         switch (change) {
@@ -82,14 +82,14 @@ final class ChangeMapper {
                   version,
                   by,
                   order.order(),
-                  reference(order(shard, change, order.order())),
-                  OrderMapper.state(order.state()),
+                  shopReference(findOrder(shard, change, order.order())),
+                  OrderMapper.formatState(order.state()),
                   order.total(),
                   null,
                   null,
                   order.action() == TicketAction.RESELL ? true : null,
                   null);
-          case ObjectChanged object -> place(shard, event, object);
+          case ObjectChanged object -> toPlaceChange(shard, event, object);
           case EventChanged fact when fact.fact() == Change.EventFact.WAITING_LIST_ENTRY -> {
             String[] idAndStatus = fact.detail().toLowerCase(Locale.ROOT).split(" ", 2);
             yield new ChangeData(
@@ -106,7 +106,8 @@ final class ChangeMapper {
                 idAndStatus[0]);
           }
           case EventChanged fact ->
-              new ChangeData(event.key(), version, by, null, null, sale(fact), null, null, null);
+              new ChangeData(
+                  event.key(), version, by, null, null, saleState(fact), null, null, null);
         };
     // With the time: after a restore from a backup, versions are given out again.
     String id =
@@ -116,15 +117,15 @@ final class ChangeMapper {
   }
 
   /** The events of which an order has or had places. */
-  Stream<ChangeFeedEvent> eventsOf(Shard shard, OrderChanged change) {
-    OrderView order = order(shard, change, change.order());
+  Stream<ChangeFeedEvent> eventsOfOrder(Shard shard, OrderChanged change) {
+    OrderView order = findOrder(shard, change, change.order());
     return order == null
         ? Stream.empty()
-        : order.events().stream().flatMap(number -> Stream.ofNullable(event(shard, number)));
+        : order.events().stream().flatMap(number -> Stream.ofNullable(findEvent(shard, number)));
   }
 
   /** Returns an empty string for changes that concern only operators. */
-  private String type(Shard shard, Change change) {
+  private String changeType(Shard shard, Change change) {
     return switch (change) {
       case OrderChanged order ->
           switch (order.action()) {
@@ -132,7 +133,8 @@ final class ChangeMapper {
             case WITHDRAW_RETURN, EXPIRE_RETURN -> "order.return-withdrawn";
             case TRANSFER -> "order.ticket-transferred";
             case NONE, RESELL, END_BY_RESALE, NUMBER ->
-                "order." + (isRepeat(shard, order) ? "changed" : step(order.state()));
+                "order."
+                    + (isStateUnchanged(shard, order) ? "changed" : orderTypeSuffix(order.state()));
           };
       case ObjectChanged object ->
           switch (object.reason()) {
@@ -159,16 +161,16 @@ final class ChangeMapper {
     };
   }
 
-  private static String step(OrderState state) {
+  private static String orderTypeSuffix(OrderState state) {
     return switch (state) {
       case OPEN -> "opened";
       case CAPTURED -> "paid";
       case CONFIRMED, FAILED, EXPIRED, CANCELLED, VOIDED, REFUND_DUE, REFUNDED ->
-          OrderMapper.state(state);
+          OrderMapper.formatState(state);
     };
   }
 
-  private static @Nullable String sale(EventChanged change) {
+  private static @Nullable String saleState(EventChanged change) {
     return switch (change.fact()) {
       case SALE_OPENED -> "on-sale";
       case SALE_CHANGED, WAITING_LIST_CHANGED ->
@@ -178,36 +180,36 @@ final class ChangeMapper {
   }
 
   /** Reads the audit log only for the few orders that can have been in a state twice. */
-  private boolean isRepeat(Shard shard, OrderChanged change) {
-    OrderView order = order(shard, change, change.order());
+  private boolean isStateUnchanged(Shard shard, OrderChanged change) {
+    OrderView order = findOrder(shard, change, change.order());
     boolean plain =
         order != null
             && order.ledger().isEmpty()
-            && !order.marks().prolonged()
-            && order.marks().extendedUntilWallMillis() == 0
-            && order.marks().failedRefunds().isEmpty();
-    return !plain && turnsOf(change.event()).isRepeat(change.eventVersion());
+            && !order.annotations().prolonged()
+            && order.annotations().extendedUntilWallMillis() == 0
+            && order.annotations().failedRefunds().isEmpty();
+    return !plain && stateHistory(change.event()).isStateUnchanged(change.eventVersion());
   }
 
-  private synchronized OrderStateHistory turnsOf(int event) {
-    OrderStateHistory known = turns.get(event);
+  private synchronized OrderStateHistory stateHistory(int event) {
+    OrderStateHistory known = histories.get(event);
     known = known == null ? new OrderStateHistory(auditLog, event) : known;
-    turns.putLast(event, known);
-    if (turns.size() > KEPT_EVENTS) {
-      turns.pollFirstEntry();
+    histories.putLast(event, known);
+    if (histories.size() > MAX_CACHED_EVENTS) {
+      histories.pollFirstEntry();
     }
     return known;
   }
 
-  private ChangeData place(Shard shard, ChangeFeedEvent event, ObjectChanged change) {
+  private ChangeData toPlaceChange(Shard shard, ChangeFeedEvent event, ObjectChanged change) {
     String named = change.order();
-    OrderView order = named.isEmpty() ? null : order(shard, change, named);
+    OrderView order = named.isEmpty() ? null : findOrder(shard, change, named);
     boolean ordered =
         order != null
             || (!named.isEmpty()
-                && archive.living(shard, event.number(), EventView::event) == null
-                && turnsOf(event.number()).isOrder(named, change.eventVersion()));
-    VenueObject drawn = drawn(shard, event.number(), change.object());
+                && archive.readUnpurged(shard, event.number(), EventView::event) == null
+                && stateHistory(event.number()).hasOrder(named, change.eventVersion()));
+    VenueObject drawn = venueObject(shard, event.number(), change.object());
     ChangedPlace place =
         new ChangedPlace(
             drawn.label(),
@@ -215,13 +217,13 @@ final class ChangeMapper {
             drawn.kind() == ObjectKind.AREA ? null : change.status(),
             change.blocked(),
             change.forSale(),
-            ordered ? null : orNull(named));
+            ordered ? null : emptyToNull(named));
     return new ChangeData(
         event.key(),
         change.eventVersion(),
-        orNull(change.by()),
+        emptyToNull(change.by()),
         ordered ? named : null,
-        reference(order),
+        shopReference(order),
         null,
         null,
         place,
@@ -229,11 +231,11 @@ final class ChangeMapper {
   }
 
   /** Places keep their indexes: a venue is read again only for a place that it does not have. */
-  private VenueObject drawn(Shard shard, int event, int object) {
+  private VenueObject venueObject(Shard shard, int event, int object) {
     Venue venue = venues.get(event);
     if (venue == null || object >= venue.objectCount()) {
-      venue = Objects.requireNonNull(read(shard, event, EventView::venue));
-      if (venues.size() > KEPT_EVENTS * KEPT_EVENTS) {
+      venue = Objects.requireNonNull(readEvent(shard, event, EventView::venue));
+      if (venues.size() > MAX_CACHED_EVENTS * MAX_CACHED_EVENTS) {
         venues.clear();
       }
       venues.put(event, venue);
@@ -242,10 +244,10 @@ final class ChangeMapper {
   }
 
   /** The order as it is now, wherever its event has moved; null when there is none any more. */
-  private @Nullable OrderView order(Shard likely, Change change, String reference) {
+  private @Nullable OrderView findOrder(Shard likely, Change change, String reference) {
     return Stream.concat(
             Stream.of(likely),
-            auditLog.shards().ofEvents().stream().filter(shard -> !shard.equals(likely)))
+            auditLog.shards().eventShards().stream().filter(shard -> !shard.equals(likely)))
         .flatMap(
             shard -> Stream.ofNullable(shard.read(view -> view.order(change.event(), reference))))
         .findFirst()
@@ -253,11 +255,11 @@ final class ChangeMapper {
   }
 
   /** The shop's own reference of an order; null for none. */
-  static @Nullable String reference(@Nullable OrderView order) {
-    return order == null ? null : orNull(order.marks().note().reference());
+  static @Nullable String shopReference(@Nullable OrderView order) {
+    return order == null ? null : emptyToNull(order.annotations().note().reference());
   }
 
-  private static @Nullable String orNull(String text) {
+  private static @Nullable String emptyToNull(String text) {
     return text.isEmpty() ? null : text;
   }
 }

@@ -13,7 +13,7 @@ interface ChangeSource {
   long nextWallMillis();
 
   /** Consumes the next change; returns null if it is filtered out. */
-  @Nullable WorkspaceChange take();
+  @Nullable WorkspaceChange takeNext();
 
   Position position();
 }

@@ -53,27 +53,27 @@ record ChangeTypeFilter(Set<String> wanted) {
    * Parses types such as {@code order.paid}, and prefixes such as {@code order}. An empty list
    * selects all but holds and waiting lists, which can change thousands of times a second.
    *
-   * @param refusal creates the problem for an unknown type from its message
+   * @param rejection creates the problem for an unknown type from its message
    */
-  static ChangeTypeFilter of(List<String> words, Function<String, Problem> refusal) {
+  static ChangeTypeFilter parse(List<String> words, Function<String, Problem> rejection) {
     Set<String> wanted = new HashSet<>();
     for (String word : words.isEmpty() ? List.of("order", "place", "event", "scan") : words) {
       List<String> meant =
           ALL.stream().filter(type -> type.equals(word) || type.startsWith(word + ".")).toList();
       if (meant.isEmpty()) {
-        throw refusal
+        throw rejection
             .apply(
                 "Each type must be one of these, or the part before its dot: "
                     + String.join(", ", ALL)
                     + ".")
-            .thrown();
+            .toException();
       }
       wanted.addAll(meant);
     }
     return new ChangeTypeFilter(Set.copyOf(wanted));
   }
 
-  boolean has(String type) {
+  boolean includes(String type) {
     return wanted.contains(type);
   }
 }

@@ -14,31 +14,31 @@ public final class ChangesFeature extends ApiFeature {
         new ChangeFeed(
             context.shards(),
             context.readModel(),
-            new DocumentChangeSource.Books(context.catalogue(), context.events()),
+            new DocumentChangeSource.FeedDocuments(context.catalogue(), context.events()),
             new ChangeMapper(context.archive(), context.auditLog()));
     ChangeEndpoints changes = new ChangeEndpoints(feed, context.events(), context.time());
     onClose(changes::close);
     addRoutes(changes.routes());
     WebhookClient webhookClient = new WebhookClient(webhookUrlPolicy, context.time());
     onClose(webhookClient::close);
-    WebhookStore book =
+    WebhookStore store =
         new WebhookStore(context.catalogue(), context.stores(), context.time(), webhookClient);
-    webhooks = new WebhookEndpoints(book, feed, webhookUrlPolicy, context.time());
+    webhooks = new WebhookEndpoints(store, feed, webhookUrlPolicy, context.time());
     addRoutes(webhooks.routes());
     WebhookDispatcher dispatcher =
         new WebhookDispatcher(
-            book,
+            store,
             feed,
             context.catalogue(),
             context.workers(),
-            context.background().share("webhook"),
+            context.background().newShare("webhook"),
             context.metrics(),
             context.time());
     onClose(dispatcher::close);
     schedule(dispatcher::start);
   }
 
-  public void carryOver(String trial, String live) throws InterruptedException {
-    webhooks.carryOver(trial, live);
+  public void copyWebhooksToLive(String test, String live) throws InterruptedException {
+    webhooks.copyToLive(test, live);
   }
 }

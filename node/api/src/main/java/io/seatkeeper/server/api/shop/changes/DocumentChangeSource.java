@@ -18,7 +18,7 @@ import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangedPlace;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
 import io.seatkeeper.server.api.shop.changes.ChangeFeedCursor.Position;
 import io.seatkeeper.server.api.shop.tickets.ScanStore;
-import io.seatkeeper.server.api.shop.tickets.ScanStore.Stored;
+import io.seatkeeper.server.api.shop.tickets.ScanStore.StoredScan;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.ticketing.ticket.TicketCode;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * cancellations.
  */
 final class DocumentChangeSource implements ChangeSource {
-  private final Books books;
+  private final FeedDocuments documents;
   private final List<FeedIndex.Spans> unopened = new ArrayList<>();
   private final ChangeFilter filter;
   private final long lastRevision;
@@ -45,8 +45,8 @@ final class DocumentChangeSource implements ChangeSource {
       new PriorityQueue<>(Comparator.comparing(Entry::position));
   private Position position;
 
-  record Books(Shard catalogue, EventDirectory events) {
-    List<String> folders() {
+  record FeedDocuments(Shard catalogue, EventDirectory events) {
+    List<String> prefixes() {
       return List.of(
           EventDetailsStore.KIND.prefix(),
           EventCancellationStore.KIND.prefix(),
@@ -54,7 +54,7 @@ final class DocumentChangeSource implements ChangeSource {
     }
 
     /** The prefix of the types of a document's changes. */
-    String type(String name) {
+    String changeTypePrefix(String name) {
       if (ScanStore.KIND.matches(name)) {
         return "scan.";
       }
@@ -63,22 +63,24 @@ final class DocumentChangeSource implements ChangeSource {
   }
 
   private record Entry(
-      Position position, long wallMillis, String event, String type, @Nullable Stored scan) {}
+      Position position, long wallMillis, String event, String type, @Nullable StoredScan scan) {}
 
-  DocumentChangeSource(Books books, FeedIndex index, Position after, ChangeFilter filter) {
-    this.books = books;
+  DocumentChangeSource(
+      FeedDocuments documents, FeedIndex index, Position after, ChangeFilter filter) {
+    this.documents = documents;
     this.position = after;
     this.filter = filter;
-    this.lastRevision = books.catalogue.read(ShardView::paperRevision);
-    for (String folder : lastRevision < after.index() ? List.<String>of() : books.folders()) {
-      if (filter.types().wanted().stream().anyMatch(type -> type.startsWith(books.type(folder)))) {
-        unopened.add(index.documents(filter.workspace(), folder, after.index()));
+    this.lastRevision = documents.catalogue.read(ShardView::documentRevision);
+    for (String prefix : lastRevision < after.index() ? List.<String>of() : documents.prefixes()) {
+      if (filter.types().wanted().stream()
+          .anyMatch(type -> type.startsWith(documents.changeTypePrefix(prefix)))) {
+        unopened.add(index.documentSpans(filter.workspace(), prefix, after.index()));
       }
     }
   }
 
   /** Reads the documents that can have a change before the next known one. */
-  private void openUpToNext(FeedIndex.Spans spans) {
+  private void readEarlierDocuments(FeedIndex.Spans spans) {
     while (true) {
       Entry next = entries.peek();
       FeedIndex.Span span = spans.takeUpTo(next == null ? lastRevision : next.position.index());
@@ -86,24 +88,25 @@ final class DocumentChangeSource implements ChangeSource {
         return;
       }
       StoredDocument document =
-          books.catalogue.read(view -> view.paper(filter.workspace(), span.name()));
+          documents.catalogue.read(view -> view.document(filter.workspace(), span.name()));
       if (document != null) {
-        open(document);
+        enqueueChanges(document);
       }
     }
   }
 
-  private void open(StoredDocument document) {
+  private void enqueueChanges(StoredDocument document) {
     String name = document.name();
-    String type = books.type(name);
+    String type = documents.changeTypePrefix(name);
     long wallMillis = document.storedWallMillis();
     if (!ScanStore.KIND.matches(name)) {
       String event = name.substring(name.indexOf('/') + 1);
-      add(new Entry(new Position(document.revision(), 0, 1), wallMillis, event, type, null));
+      enqueueIfMatching(
+          new Entry(new Position(document.revision(), 0, 1), wallMillis, event, type, null));
       return;
     }
-    for (Stored scan : ScanStore.scansIn(document)) {
-      add(
+    for (StoredScan scan : ScanStore.scansIn(document)) {
+      enqueueIfMatching(
           new Entry(
               new Position(scan.revision(), 0, scan.number() + 1L),
               wallMillis,
@@ -113,31 +116,31 @@ final class DocumentChangeSource implements ChangeSource {
     }
   }
 
-  private void add(Entry entry) {
+  private void enqueueIfMatching(Entry entry) {
     if (entry.position.isAfter(position)
         && entry.position.index() <= lastRevision
-        && filter.types().has(entry.type)
-        && filter.isIn(filter.workspace(), entry.event)) {
+        && filter.types().includes(entry.type)
+        && filter.includesEvent(filter.workspace(), entry.event)) {
       entries.add(entry);
     }
   }
 
   @Override
   public long nextWallMillis() {
-    unopened.forEach(this::openUpToNext);
+    unopened.forEach(this::readEarlierDocuments);
     Entry next = entries.peek();
     if (next == null) {
-      position = position.orLater(Position.before(lastRevision + 1));
+      position = position.max(Position.before(lastRevision + 1));
       return NEVER;
     }
     return next.wallMillis;
   }
 
   @Override
-  public WorkspaceChange take() {
+  public WorkspaceChange takeNext() {
     Entry entry = entries.remove();
     position = entry.position;
-    Stored scan = entry.scan;
+    StoredScan scan = entry.scan;
     if (scan == null) {
       return new WorkspaceChange(
           "chg_p%d_%s".formatted(position.index(), Long.toString(entry.wallMillis, 36)),
@@ -148,22 +151,28 @@ final class DocumentChangeSource implements ChangeSource {
     // By its content: a sheet of an earlier behaviour version brings its older scans again.
     String content =
         String.join(
-            "/", scan.event(), scan.phone(), Integer.toString(scan.number()), scan.scan().text());
+            "/",
+            scan.event(),
+            scan.phone(),
+            Integer.toString(scan.number()),
+            scan.scan().toBase64());
     return new WorkspaceChange(
         "chg_s"
             + HexFormat.of()
                 .formatHex(WorkspaceKeys.sha256().digest(content.getBytes(UTF_8)), 0, 12),
         entry.type,
         Instant.ofEpochSecond(scan.scan().seconds()).toString(),
-        scanned(scan));
+        toScanChange(scan));
   }
 
-  private ChangeData scanned(Stored stored) {
+  private ChangeData toScanChange(StoredScan stored) {
     ChangeData bare =
         new ChangeData(stored.event(), null, null, null, null, null, null, null, stored.entrance());
     EventMetadata event;
     try {
-      event = books.events.findKept(WorkspaceScope.of(filter.workspace()), stored.event());
+      event =
+          documents.events.findIncludingDeleted(
+              WorkspaceScope.of(filter.workspace()), stored.event());
     } catch (ProblemException e) {
       if (e.problem().status() != 404) {
         throw e;
@@ -178,12 +187,12 @@ final class DocumentChangeSource implements ChangeSource {
               // A phone can name any place.
               return seen == null || stored.scan().object() >= seen.venue().objectCount()
                   ? bare
-                  : scanned(view, seen, stored);
+                  : toScanChange(view, seen, stored);
             });
   }
 
   /** A scan has only a hash of its order, which is matched against the owners of the place. */
-  private static ChangeData scanned(ShardView view, EventView event, Stored stored) {
+  private static ChangeData toScanChange(ShardView view, EventView event, StoredScan stored) {
     int object = stored.scan().object();
     Stream<String> owners =
         event.venue().areaOf(object) < 0
@@ -208,7 +217,7 @@ final class DocumentChangeSource implements ChangeSource {
         null,
         null,
         order == null ? null : owner,
-        ChangeMapper.reference(order),
+        ChangeMapper.shopReference(order),
         null,
         null,
         place,

@@ -57,41 +57,41 @@ final class FeedIndex {
   }
 
   /**
-   * @param folders the name prefixes of the documents that produce changes
+   * @param prefixes the name prefixes of the documents that produce changes
    */
-  FeedIndex(ReadModel readModel, ShardRouter shards, List<String> folders) {
-    this.database = readModel.database("feed");
+  FeedIndex(ReadModel readModel, ShardRouter shards, List<String> prefixes) {
+    this.database = readModel.addDatabase("feed");
     DocumentMirror documents = new DocumentMirror(shards.catalogue());
-    for (String folder : folders) {
-      documents.add(
+    for (String prefix : prefixes) {
+      documents.addProjection(
           new DocumentProjection(
-              folder,
+              prefix,
               "",
               (sql, id, _, document) ->
                   sql.update(
                       "INSERT INTO spans VALUES (?, ?, ?, ?, ?)",
-                      source(document.workspace(), folder),
+                      sourceKey(document.workspace(), prefix),
                       document.name(),
                       ScanStore.firstRevision(document),
                       document.revision(),
                       id)));
     }
-    database.add(documents);
-    database.add(new AuditLogs(shards));
+    database.addMirror(documents);
+    database.addMirror(new AuditLogs(shards));
   }
 
-  private static String source(String workspace, String folder) {
-    return workspace + " " + folder;
+  private static String sourceKey(String workspace, String prefix) {
+    return workspace + " " + prefix;
   }
 
   /** A shard's audit logs that have changes at a log index or later. */
-  Spans auditLogs(Shard shard, long index) {
+  Spans auditLogSpans(Shard shard, long index) {
     return new Spans(shard.name(), index);
   }
 
   /** The documents with a prefix that have changes at a revision or later. */
-  Spans documents(String workspace, String folder, long revision) {
-    return new Spans(source(workspace, folder), revision);
+  Spans documentSpans(String workspace, String prefix, long revision) {
+    return new Spans(sourceKey(workspace, prefix), revision);
   }
 
   /** Spans in the order of their first changes, read page by page. */
@@ -110,7 +110,7 @@ final class FeedIndex {
     /** Takes the next one, unless it begins after a position; then, or at the end, null. */
     @Nullable Span takeUpTo(long position) {
       if (page.isEmpty() && !ended) {
-        List<Span> spans = database.query(this::read);
+        List<Span> spans = database.query(this::readPage);
         page.addAll(spans);
         lastRead = page.peekLast();
         ended = spans.size() < PAGE;
@@ -119,7 +119,7 @@ final class FeedIndex {
     }
 
     /** A recent cursor has few spans, found by their ends. An old one is walked from the start. */
-    private List<Span> read(Sql sql) throws SQLException {
+    private List<Span> readPage(Sql sql) throws SQLException {
       if (lastRead == null) {
         List<Span> recent =
             sql.list(
@@ -169,21 +169,22 @@ final class FeedIndex {
 
     @Override
     public void catchUp(Sql sql) throws SQLException {
-      for (Shard shard : shards.ofEvents()) {
+      for (Shard shard : shards.eventShards()) {
         long index = shard.read(ShardView::index);
         long seen = Math.min(index, seenIndexes.getOrDefault(shard, 0L));
         for (LastChange change : shard.audit().changedSince(seen + 1)) {
-          update(sql, shard, change);
+          updateSpan(sql, shard, change);
         }
         seenIndexes.put(shard, index);
       }
     }
 
     /** The stored index is monotonic, because a replica lags behind it during log replay. */
-    private static void update(Sql sql, Shard shard, LastChange change) throws SQLException {
+    private static void updateSpan(Sql sql, Shard shard, LastChange change) throws SQLException {
       String event = Integer.toString(change.event());
       long last =
-          sql.number("SELECT last FROM spans WHERE source = ? AND name = ?", shard.name(), event);
+          sql.queryLong(
+              "SELECT last FROM spans WHERE source = ? AND name = ?", shard.name(), event);
       if (last == 0) {
         sql.update(
             "INSERT INTO spans VALUES (?, ?, ?, ?, NULL)",

@@ -30,18 +30,18 @@ final class OrderStateHistory {
   }
 
   /** Whether the change with a version left its order in the state that it had. */
-  synchronized boolean isRepeat(long version) {
-    readTo(version);
+  synchronized boolean isStateUnchanged(long version) {
+    readUpToVersion(version);
     return repeats.contains(version);
   }
 
   /** Whether an order with a reference was opened up to a version. */
-  synchronized boolean isOrder(String reference, long version) {
-    readTo(version);
+  synchronized boolean hasOrder(String reference, long version) {
+    readUpToVersion(version);
     return states.containsKey(reference);
   }
 
-  private void readTo(long version) {
+  private void readUpToVersion(long version) {
     while (readVersion < version) {
       AuditPage page =
           auditLog.read(
@@ -51,7 +51,7 @@ final class OrderStateHistory {
                   readVersion,
                   0,
                   new About.Everything(),
-                  AuditQuery.LARGEST_LIMIT));
+                  AuditQuery.MAX_LIMIT));
       for (AuditRecord record : page.records()) {
         readVersion = record.change().eventVersion();
         if (record.change() instanceof OrderChanged order

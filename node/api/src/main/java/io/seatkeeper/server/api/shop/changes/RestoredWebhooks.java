@@ -18,15 +18,16 @@ import java.util.function.Consumer;
  */
 public record RestoredWebhooks(ShardView restored, ShardView later) {
   /** Gives each webhook its latest secret, and pauses those that were deleted later. */
-  public List<StorePaper> updates(String workspace, Consumer<String> notices) {
+  public List<StorePaper> documentUpdates(String workspace, Consumer<String> notices) {
     List<StorePaper> updates = new ArrayList<>();
-    for (StoredDocument document : restored.papers(workspace, WebhookStore.WEBHOOKS.prefix())) {
+    for (StoredDocument document : restored.documents(workspace, WebhookStore.WEBHOOKS.prefix())) {
       String name = document.name();
       Hook hook = Objects.requireNonNull(DocumentStore.read(restored, workspace, name, Hook.class));
       Hook last = DocumentStore.read(later, workspace, name, Hook.class);
       if (last == null) {
         notices.accept(
-            "The %s was deleted after the restore point, so it is paused.".formatted(shown(name)));
+            "The %s was deleted after the restore point, so it is paused."
+                .formatted(displayName(name)));
       }
       Hook secret = Objects.requireNonNullElse(last, hook);
       Hook updated =
@@ -38,20 +39,20 @@ public record RestoredWebhooks(ShardView restored, ShardView later) {
               secret.salt(),
               secret.previous());
       if (!updated.equals(hook)) {
-        updates.add(DocumentStore.replace(workspace, name, Hook.class, updated));
+        updates.add(DocumentStore.replaceCommand(workspace, name, Hook.class, updated));
       }
     }
-    for (StoredDocument document : later.papers(workspace, WebhookStore.WEBHOOKS.prefix())) {
-      if (restored.paper(workspace, document.name()) == null) {
+    for (StoredDocument document : later.documents(workspace, WebhookStore.WEBHOOKS.prefix())) {
+      if (restored.document(workspace, document.name()) == null) {
         notices.accept(
             "The %s was created after the restore point, and is not restored."
-                .formatted(shown(document.name())));
+                .formatted(displayName(document.name())));
       }
     }
     return updates;
   }
 
-  private static String shown(String document) {
+  private static String displayName(String document) {
     return "webhook " + document.substring(WebhookStore.WEBHOOKS.prefix().length());
   }
 }

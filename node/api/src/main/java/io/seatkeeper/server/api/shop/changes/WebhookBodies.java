@@ -18,15 +18,15 @@ public final class WebhookBodies {
       @ApiDoc(
               "The URL that changes are posted to. Must use https, unless the configuration lists"
                   + " the host.")
-          @FieldLimits(least = 1, most = 2000)
+          @FieldLimits(min = 1, max = 2000)
           String url,
       @ApiDoc(
               "Change types such as order.paid, or order for all order changes. Defaults to all"
                   + " types except holds.")
-          @FieldLimits(most = 64, each = 32)
+          @FieldLimits(max = 64, maxItemLength = 32)
           @Nullable List<String> types,
       @ApiDoc("The keys of the events to receive changes for. Defaults to all events.")
-          @FieldLimits(most = 100, each = 129)
+          @FieldLimits(max = 100, maxItemLength = 129)
           @Nullable List<String> events,
       @ApiDoc("Whether delivery is paused. Changes are queued in the meantime.")
           @Nullable Boolean paused) {}
@@ -55,10 +55,10 @@ public final class WebhookBodies {
   public record WebhookList(@ApiDoc("The webhooks, sorted by name.") List<Webhook> items) {}
 
   @Json
-  @ResponseSchema(as = "WebhookDelivery")
+  @ResponseSchema(schemaName = "WebhookDelivery")
   public record Delivery(
       WorkspaceChange change,
-      @ApiDoc("The delivery state.") @FieldLimits(words = {"delivered", "waiting", "given-up"})
+      @ApiDoc("The delivery state.") @FieldLimits(allowed = {"delivered", "waiting", "given-up"})
           String state,
       @ApiDoc("The number of delivery attempts.") int attempts,
       @ApiDoc("The HTTP status of the last attempt; 0 if there was no response.") int status,
@@ -78,7 +78,7 @@ public final class WebhookBodies {
       @ApiDoc(
               "For how many hours deliveries are also signed with the previous secret. Defaults to"
                   + " 24; 0 revokes it at once.")
-          @FieldLimits(most = 168)
+          @FieldLimits(max = 168)
           @Nullable Integer overlapHours) {}
 
   @Json
@@ -94,6 +94,6 @@ public final class WebhookBodies {
       @ApiDoc(
               "The id of a change among the webhook's deliveries. If omitted, sends a message of"
                   + " type test, which is not stored.")
-          @FieldLimits(least = 1, most = 64)
+          @FieldLimits(min = 1, max = 64)
           @Nullable String change) {}
 }

@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.shop.changes;
 
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangePage;
 import io.seatkeeper.server.api.shop.changes.WebhookProgress.Parcel;
 import io.seatkeeper.server.api.shop.changes.WebhookStore.Hook;
@@ -41,9 +41,9 @@ final class WebhookDeliveryLoop {
   private volatile long caughtUpNanos;
 
   /** The stored cursor, and the one that this node has reached from it without finding a change. */
-  private String stored = "";
+  private String storedCursor = "";
 
-  private String passed = "";
+  private String scannedCursor = "";
 
   /**
    * The outcome of a round that a full document store rejected. Nothing is sent until it is saved.
@@ -70,40 +70,45 @@ final class WebhookDeliveryLoop {
   }
 
   /** Sends due retries and new changes; returns whether more may be ready immediately. */
-  boolean goRound(Kept<Hook> hook) throws InterruptedException {
+  boolean runRound(Versioned<Hook> hook) throws InterruptedException {
     if (unsaved != null) {
-      save(hook, unsaved);
+      saveProgress(hook, unsaved);
     }
-    Kept<WebhookProgress> kept = store.progress.of(hook.workspace(), hook.name());
+    Versioned<WebhookProgress> kept = store.progress.get(hook.workspace(), hook.name());
     WebhookProgress before = kept.record();
     if (before.cursor().isEmpty() || hook.record().paused() || before.isThrottled(time.millis())) {
       return false;
     }
-    if (!feed.knows(ChangeFeedCursor.of(before.cursor()))) {
-      long since = Math.max(before.fromMillis(), before.reachedMillis() - OVERLAP_MILLIS);
-      store.note(hook, now -> now.afterRestore(feed.start(), since, time.millis()));
+    if (!feed.isValidCursor(ChangeFeedCursor.parse(before.cursor()))) {
+      long since = Math.max(before.fromMillis(), before.lastChangeMillis() - OVERLAP_MILLIS);
+      store.updateProgress(hook, now -> now.afterRestore(feed.startCursor(), since, time.millis()));
       return true;
     }
-    if (!stored.equals(before.cursor())) {
-      stored = before.cursor();
-      passed = stored;
+    if (!storedCursor.equals(before.cursor())) {
+      storedCursor = before.cursor();
+      scannedCursor = storedCursor;
     }
-    ChangeFilter filter = interest(hook);
-    if (!before.unblocked(filter).equals(before)) {
-      store.note(hook, now -> now.unblocked(filter));
+    ChangeFilter filter = filterOf(hook);
+    if (!before.unblockRetryQueue(filter).equals(before)) {
+      store.updateProgress(hook, now -> now.unblockRetryQueue(filter));
       return true;
     }
     long nowMillis = time.millis();
-    List<Parcel> parcels = new ArrayList<>(before.due(nowMillis));
+    List<Parcel> parcels = new ArrayList<>(before.dueRetries(nowMillis));
     ChangePage page =
-        read(filter.of(before.undeferred(filter.types().wanted())), passed, before, parcels);
+        readNewChanges(
+            filter.withTypes(before.undeferredTypes(filter.types().wanted())),
+            scannedCursor,
+            before,
+            parcels);
     if (!page.more()) {
       caughtUpNanos = time.nanos();
     }
     Map<String, String> deferred = new HashMap<>();
     boolean moved = false;
     for (Map.Entry<String, String> lane : before.deferred().entrySet()) {
-      ChangePage its = read(filter.of(Set.of(lane.getKey())), lane.getValue(), before, parcels);
+      ChangePage its =
+          readNewChanges(filter.withTypes(Set.of(lane.getKey())), lane.getValue(), before, parcels);
       // A type that has caught up goes by the main cursor again. That was read first, and skips
       // none.
       if (its.more() || page.more()) {
@@ -116,8 +121,8 @@ final class WebhookDeliveryLoop {
             || deferred.size() < before.deferred().size()
             || nowMillis - kept.storedWallMillis() >= STORE_EVERY_MILLIS;
     if (parcels.isEmpty() && !worthStoring) {
-      boolean advanced = !passed.equals(page.cursor());
-      passed = page.cursor();
+      boolean advanced = !scannedCursor.equals(page.cursor());
+      scannedCursor = page.cursor();
       return advanced && page.more();
     }
     List<Parcel> tried = sender.send(hook, parcels).orElse(null);
@@ -125,11 +130,11 @@ final class WebhookDeliveryLoop {
       return true;
     }
     // If another node has advanced meanwhile, its progress wins.
-    save(
+    saveProgress(
         hook,
         now ->
             now.cursor().equals(before.cursor()) && now.deferred().equals(before.deferred())
-                ? now.after(tried, page.cursor(), deferred)
+                ? now.afterRound(tried, page.cursor(), deferred)
                 : now);
     if (tried.stream().anyMatch(parcel -> parcel.status() == GONE)) {
       store.pause(hook);
@@ -138,14 +143,14 @@ final class WebhookDeliveryLoop {
     return tried.stream().anyMatch(Parcel::isDelivered);
   }
 
-  private void save(Kept<Hook> hook, UnaryOperator<WebhookProgress> outcome)
+  private void saveProgress(Versioned<Hook> hook, UnaryOperator<WebhookProgress> outcome)
       throws InterruptedException {
     unsaved = null;
     try {
-      store.note(hook, outcome);
-    } catch (ProblemException refused) {
-      unsaved = refused.problem().is(Rejection.TOO_MUCH_STATE) ? outcome : null;
-      throw refused;
+      store.updateProgress(hook, outcome);
+    } catch (ProblemException rejected) {
+      unsaved = rejected.problem().is(Rejection.TOO_MUCH_STATE) ? outcome : null;
+      throw rejected;
     }
   }
 
@@ -153,22 +158,25 @@ final class WebhookDeliveryLoop {
    * Adds new changes to a round's deliveries, up to the capacity of the round and their retry
    * queue.
    */
-  private ChangePage read(
+  private ChangePage readNewChanges(
       ChangeFilter filter, String cursor, WebhookProgress progress, List<Parcel> parcels) {
-    int room = Math.min(progress.batch() - parcels.size(), progress.room(filter.types().wanted()));
+    int room =
+        Math.min(
+            progress.batchSize() - parcels.size(),
+            progress.freeRetryCapacity(filter.types().wanted()));
     if (room <= 0) {
       return new ChangePage(List.of(), cursor, true);
     }
-    ChangePage page = budget.charge(() -> feed.read(filter, ChangeFeedCursor.of(cursor), room));
-    page.items().stream().filter(progress::isFor).map(Parcel::of).forEach(parcels::add);
+    ChangePage page = budget.charge(() -> feed.read(filter, ChangeFeedCursor.parse(cursor), room));
+    page.items().stream().filter(progress::shouldDeliver).map(Parcel::of).forEach(parcels::add);
     return page;
   }
 
-  private static ChangeFilter interest(Kept<Hook> hook) {
+  private static ChangeFilter filterOf(Versioned<Hook> hook) {
     return new ChangeFilter(
         hook.workspace(),
         Set.copyOf(hook.record().events()),
-        ChangeTypeFilter.of(
+        ChangeTypeFilter.parse(
             hook.record().types(), sentence -> Problem.of(ProblemCode.VALUE_INVALID, sentence)));
   }
 }

@@ -5,7 +5,7 @@ import io.seatkeeper.replication.coordination.WorkerPool;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.shop.changes.WebhookStore.Hook;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.scheduling.BackgroundBudget;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * the others.
  */
 final class WebhookDispatcher implements AutoCloseable {
-  private static final long EVERY_MILLIS = 250;
+  private static final long INTERVAL_MILLIS = 250;
   private static final String NAME = "webhooks";
 
   private final TimeSource time;
@@ -34,12 +34,12 @@ final class WebhookDispatcher implements AutoCloseable {
   private final WebhookSender sender;
   private final BackgroundBudget.Share budget;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-  private final Map<String, Running> runs = new HashMap<>();
+  private final Map<String, ActiveLoop> loops = new HashMap<>();
   private final LongAdder failed = new LongAdder();
   private volatile int waiting;
   private volatile long lagSeconds;
 
-  private record Running(WebhookDeliveryLoop run, Future<?> round) {}
+  private record ActiveLoop(WebhookDeliveryLoop loop, Future<?> round) {}
 
   WebhookDispatcher(
       WebhookStore store,
@@ -63,54 +63,58 @@ final class WebhookDispatcher implements AutoCloseable {
         "webhook.waiting",
         "Webhook deliveries awaiting a retry, on the sending node",
         () -> waiting);
-    metricRegistry.counter(
-        "webhook.failed",
-        "Failed webhook delivery attempts",
-        failed::sum);
+    metricRegistry.counter("webhook.failed", "Failed webhook delivery attempts", failed::sum);
   }
 
   ScheduledTask start(Scheduler scheduler) {
-    return PeriodicTask.every(scheduler, EVERY_MILLIS, NAME, this::look);
+    return PeriodicTask.every(scheduler, INTERVAL_MILLIS, NAME, this::startIdleLoops);
   }
 
-  private void look() {
-    List<Kept<Hook>> hooks = catalogue.isLedHere() ? store.hooks.all() : List.of();
-    runs.values().removeIf(running -> hooks.isEmpty() && running.round.isDone());
+  private void startIdleLoops() {
+    List<Versioned<Hook>> hooks = catalogue.isLedHere() ? store.hooks.list() : List.of();
+    loops.values().removeIf(running -> hooks.isEmpty() && running.round.isDone());
     waiting =
         hooks.stream()
             .mapToInt(
-                hook -> store.progress.of(hook.workspace(), hook.name()).record().waiting().size())
+                hook ->
+                    store
+                        .progress
+                        .get(hook.workspace(), hook.name())
+                        .record()
+                        .pendingDeliveries()
+                        .size())
             .sum();
     lagSeconds =
         hooks.stream()
             .filter(hook -> !hook.record().paused())
-            .flatMap(hook -> Stream.ofNullable(runs.get(nameOf(hook))))
-            .mapToLong(running -> running.run.lagSeconds())
+            .flatMap(hook -> Stream.ofNullable(loops.get(webhookKey(hook))))
+            .mapToLong(running -> running.loop.lagSeconds())
             .max()
             .orElse(0);
-    for (Kept<Hook> hook : hooks) {
-      String name = nameOf(hook);
-      Running last = runs.get(name);
+    for (Versioned<Hook> hook : hooks) {
+      String name = webhookKey(hook);
+      ActiveLoop last = loops.get(name);
       if (last == null || last.round.isDone()) {
         WebhookDeliveryLoop run =
-            last == null ? new WebhookDeliveryLoop(store, feed, sender, budget, time) : last.run;
-        runs.put(name, new Running(run, threads.submit(() -> keepUp(run, hook))));
+            last == null ? new WebhookDeliveryLoop(store, feed, sender, budget, time) : last.loop;
+        loops.put(name, new ActiveLoop(run, threads.submit(() -> deliverBacklog(run, hook))));
       }
     }
   }
 
-  private static String nameOf(Kept<Hook> hook) {
+  private static String webhookKey(Versioned<Hook> hook) {
     return hook.workspace() + "/" + hook.name();
   }
 
-  private boolean keepUp(WebhookDeliveryLoop run, Kept<Hook> hook) throws InterruptedException {
-    PeriodicTask.attempt(
+  private boolean deliverBacklog(WebhookDeliveryLoop run, Versioned<Hook> hook)
+      throws InterruptedException {
+    PeriodicTask.runLoggingFailure(
         NAME,
         () -> {
           boolean more = true;
           while (more && catalogue.isLedHere()) {
             budget.awaitTurn();
-            more = run.goRound(store.hooks.of(hook.workspace(), hook.name()));
+            more = run.runRound(store.hooks.get(hook.workspace(), hook.name()));
           }
         });
     return true;

@@ -7,7 +7,7 @@ import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangeData;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
 import io.seatkeeper.server.api.shop.changes.WebhookBodies.Delivery;
@@ -41,11 +41,11 @@ import java.util.regex.Pattern;
 final class WebhookEndpoints {
   private static final int OVERLAP_HOURS = 24;
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
-  private static final int MOST = 20;
-  private static final String ONE = "/v1/webhooks/{webhook}";
+  private static final int MAX_WEBHOOKS = 20;
+  private static final String WEBHOOK_PATH = "/v1/webhooks/{webhook}";
 
   /** The tolerated clock skew between nodes. */
-  private static final long EARLIER_MILLIS = Duration.ofHours(1).toMillis();
+  private static final long CLOCK_SKEW_MILLIS = Duration.ofHours(1).toMillis();
 
   private final TimeSource time;
   private final WebhookStore store;
@@ -65,26 +65,26 @@ final class WebhookEndpoints {
         Route.read("/v1/webhooks", WORKSPACE, SECRET)
             .returning(200, WebhookList.class)
             .handle(this::list),
-        Route.put(ONE, WORKSPACE, SECRET)
+        Route.put(WEBHOOK_PATH, WORKSPACE, SECRET)
             .accepting(NewWebhook.class)
             .returning(200, Webhook.class)
             .handle(this::set),
-        Route.delete(ONE, WORKSPACE, SECRET).returning(204).handle(this::remove),
-        Route.post(ONE + "/secret-rotations", WORKSPACE, SECRET)
+        Route.delete(WEBHOOK_PATH, WORKSPACE, SECRET).returning(204).handle(this::remove),
+        Route.post(WEBHOOK_PATH + "/secret-rotations", WORKSPACE, SECRET)
             .accepting(SecretRotation.class)
             .returning(200, RotatedSecret.class)
-            .handle(this::rotate),
-        Route.postUnkeyed(ONE + "/deliveries", WORKSPACE, SECRET)
+            .handle(this::rotateSecret),
+        Route.postUnkeyed(WEBHOOK_PATH + "/deliveries", WORKSPACE, SECRET)
             .replaying(Route.Replay.CACHED)
             .accepting(Redelivery.class)
             .returning(200, Delivery.class)
-            .handle(this::deliver));
+            .handle(this::redeliverOrTest));
   }
 
   private ApiResponse list(Exchange exchange) {
     List<Webhook> all =
-        store.hooks.all(exchange.credential().workspace()).values().stream()
-            .map(this::shown)
+        store.hooks.list(exchange.credential().workspace()).values().stream()
+            .map(this::toWebhookBody)
             .toList();
     return ApiResponse.json(200, new WebhookList(all));
   }
@@ -92,21 +92,21 @@ final class WebhookEndpoints {
   private ApiResponse set(Exchange exchange) throws InterruptedException {
     NewWebhook body = exchange.body(NewWebhook.class);
     String workspace = exchange.credential().workspace();
-    String name = name(exchange);
+    String name = webhookName(exchange);
     List<String> types = Objects.requireNonNullElse(body.types(), List.of());
-    ChangeTypeFilter.of(
-        types, sentence -> Problem.of(ProblemCode.VALUE_INVALID, sentence).at("/types"));
-    String url = checked(body.url());
-    Map<String, Kept<Hook>> all = store.hooks.all(workspace);
-    Kept<Hook> before = all.get(name);
+    ChangeTypeFilter.parse(
+        types, sentence -> Problem.of(ProblemCode.VALUE_INVALID, sentence).withPointer("/types"));
+    String url = validateUrl(body.url());
+    Map<String, Versioned<Hook>> all = store.hooks.list(workspace);
+    Versioned<Hook> before = all.get(name);
     if (before == null) {
-      if (all.size() >= MOST) {
+      if (all.size() >= MAX_WEBHOOKS) {
         throw Problem.of(
                 ProblemCode.VALUE_INVALID,
-                "A workspace can have at most " + MOST + " webhooks. Delete one first.")
-            .thrown();
+                "A workspace can have at most " + MAX_WEBHOOKS + " webhooks. Delete one first.")
+            .toException();
       }
-      beginNow(workspace, name);
+      resetProgress(workspace, name);
     }
     Hook hook =
         new Hook(
@@ -118,22 +118,22 @@ final class WebhookEndpoints {
             before == null ? null : before.record().previous());
     Reply reply = store.hooks.store(workspace, name, before == null ? 0 : before.revision(), hook);
     if (before != null && (before.record().paused() || !before.record().url().equals(url))) {
-      store.note(before, WebhookProgress::unthrottled);
+      store.updateProgress(before, WebhookProgress::withoutThrottle);
     }
-    return CommandDispatcher.stamped(
-        ApiResponse.json(200, shown(store.hooks.of(workspace, name))), reply);
+    return CommandDispatcher.withCausalToken(
+        ApiResponse.json(200, toWebhookBody(store.hooks.get(workspace, name))), reply);
   }
 
-  private ApiResponse rotate(Exchange exchange) throws InterruptedException {
+  private ApiResponse rotateSecret(Exchange exchange) throws InterruptedException {
     int hours =
         Objects.requireNonNullElse(
             exchange.body(SecretRotation.class).overlapHours(), OVERLAP_HOURS);
     String workspace = exchange.credential().workspace();
-    Kept<Hook> kept = store.hooks.of(workspace, name(exchange));
+    Versioned<Hook> kept = store.hooks.get(workspace, webhookName(exchange));
     if (kept.revision() == 0) {
       throw Problem.of(
               ProblemCode.WEBHOOK_UNKNOWN, "Unknown webhook. Use one that GET /v1/webhooks lists.")
-          .thrown();
+          .toException();
     }
     Hook before = kept.record();
     long untilMillis = time.millis() + Duration.ofHours(hours).toMillis();
@@ -148,78 +148,83 @@ final class WebhookEndpoints {
     Reply reply = store.hooks.store(workspace, kept.name(), kept.revision(), rotated);
     RotatedSecret response =
         new RotatedSecret(
-            store.secret(workspace, rotated).text(), Instant.ofEpochMilli(untilMillis).toString());
-    return CommandDispatcher.stamped(ApiResponse.json(200, response), reply);
+            store.deriveSecret(workspace, rotated).text(),
+            Instant.ofEpochMilli(untilMillis).toString());
+    return CommandDispatcher.withCausalToken(ApiResponse.json(200, response), reply);
   }
 
-  private void beginNow(String workspace, String name) throws InterruptedException {
-    WebhookProgress fresh = WebhookProgress.from(feed.now(), time.millis() - EARLIER_MILLIS);
+  private void resetProgress(String workspace, String name) throws InterruptedException {
+    WebhookProgress fresh =
+        WebhookProgress.startingAt(feed.latestCursor(), time.millis() - CLOCK_SKEW_MILLIS);
     store.progress.store(workspace, name, PaperCommand.ANY_REVISION, fresh);
   }
 
   /** Copies are paused: they have new secrets, which their shops do not know yet. */
-  void carryOver(String trial, String live) throws InterruptedException {
-    for (Kept<Hook> kept : store.hooks.all(trial).values()) {
+  void copyToLive(String test, String live) throws InterruptedException {
+    for (Versioned<Hook> kept : store.hooks.list(test).values()) {
       Hook hook = kept.record();
-      beginNow(live, kept.name());
+      resetProgress(live, kept.name());
       Hook paused = new Hook(hook.url(), hook.types(), hook.events(), true, hook.salt(), null);
       store.hooks.store(live, kept.name(), PaperCommand.ANY_REVISION, paused);
     }
   }
 
-  private String checked(String url) {
+  private String validateUrl(String url) {
     try {
-      URI uri = WebhookUrlPolicy.parsed(url);
+      URI uri = WebhookUrlPolicy.parseUrl(url);
       webhookUrlPolicy.resolve(uri);
       return uri.toString();
-    } catch (WebhookUrlPolicy.Closed e) {
+    } catch (WebhookUrlPolicy.RejectedUrlException e) {
       throw Problems.invalidValue("/url", String.valueOf(e.getMessage()));
     }
   }
 
-  private static String name(Exchange exchange) {
+  private static String webhookName(Exchange exchange) {
     String name = exchange.param("webhook");
     if (!NAME.matcher(name).matches()) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
               "A webhook name must be 1 to 32 lower-case letters, digits and hyphens, such as"
                   + " shop.")
-          .about("webhook")
-          .thrown();
+          .withField("webhook")
+          .toException();
     }
     return name;
   }
 
   private ApiResponse remove(Exchange exchange) throws InterruptedException {
     String workspace = exchange.credential().workspace();
-    store.hooks.forget(workspace, name(exchange));
-    store.progress.forget(workspace, name(exchange));
+    store.hooks.delete(workspace, webhookName(exchange));
+    store.progress.delete(workspace, webhookName(exchange));
     return ApiResponse.empty(204);
   }
 
-  private ApiResponse deliver(Exchange exchange) throws InterruptedException {
+  private ApiResponse redeliverOrTest(Exchange exchange) throws InterruptedException {
     String id = exchange.body(Redelivery.class).change();
-    Kept<Hook> hook = store.hooks.of(exchange.credential().workspace(), name(exchange));
+    Versioned<Hook> hook =
+        store.hooks.get(exchange.credential().workspace(), webhookName(exchange));
     Optional<Parcel> parcel =
         id == null
-            ? Optional.of(Parcel.of(test()))
-            : parcels(hook).stream().filter(each -> each.change().id().equals(id)).findFirst();
+            ? Optional.of(Parcel.of(testChange()))
+            : deliveriesOf(hook).stream().filter(each -> each.change().id().equals(id)).findFirst();
     if (hook.revision() == 0 || parcel.isEmpty()) {
       throw Problem.of(
               ProblemCode.WEBHOOK_UNKNOWN,
               "Unknown webhook or delivery. Use one that GET /v1/webhooks lists. For older changes,"
                   + " use GET /v1/changes.")
-          .thrown();
+          .toException();
     }
     Parcel tried =
-        store.send(hook.record(), store.secret(hook.workspace(), hook.record()), parcel.get());
+        store.attemptDelivery(
+            hook.record(), store.deriveSecret(hook.workspace(), hook.record()), parcel.get());
     if (id != null) {
-      store.note(hook, now -> now.after(List.of(tried), now.cursor(), now.deferred()));
+      store.updateProgress(
+          hook, now -> now.afterRound(List.of(tried), now.cursor(), now.deferred()));
     }
-    return ApiResponse.json(200, shown(tried, id != null && tried.waits()));
+    return ApiResponse.json(200, toDeliveryBody(tried, id != null && tried.isPending()));
   }
 
-  private WorkspaceChange test() {
+  private WorkspaceChange testChange() {
     return new WorkspaceChange(
         "chg_t" + UUID.randomUUID(),
         "test",
@@ -227,28 +232,30 @@ final class WebhookEndpoints {
         new ChangeData("", null, null, null, null, null, null, null, null));
   }
 
-  private List<Parcel> parcels(Kept<Hook> hook) {
-    return store.progress.of(hook.workspace(), hook.name()).record().parcels();
+  private List<Parcel> deliveriesOf(Versioned<Hook> hook) {
+    return store.progress.get(hook.workspace(), hook.name()).record().parcels();
   }
 
-  private Webhook shown(Kept<Hook> kept) {
+  private Webhook toWebhookBody(Versioned<Hook> kept) {
     Hook hook = kept.record();
     List<Delivery> deliveries =
-        parcels(kept).reversed().stream().map(each -> shown(each, each.waits())).toList();
+        deliveriesOf(kept).reversed().stream()
+            .map(each -> toDeliveryBody(each, each.isPending()))
+            .toList();
     return new Webhook(
         kept.name(),
         hook.url(),
         hook.types(),
         hook.events(),
         hook.paused(),
-        store.secret(kept.workspace(), hook).text(),
-        hook.previousAt(time.millis())
+        store.deriveSecret(kept.workspace(), hook).text(),
+        hook.validPreviousSecret(time.millis())
             .map(previous -> Instant.ofEpochMilli(previous.untilMillis()).toString())
             .orElse(null),
         deliveries);
   }
 
-  private static Delivery shown(Parcel parcel, boolean waits) {
+  private static Delivery toDeliveryBody(Parcel parcel, boolean waits) {
     return new Delivery(
         parcel.change(),
         parcel.isDelivered() ? "delivered" : waits ? "waiting" : "given-up",

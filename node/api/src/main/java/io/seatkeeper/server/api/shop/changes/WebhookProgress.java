@@ -49,11 +49,11 @@ record WebhookProgress(
   /** The capacity of a retry queue. Further changes stay in the change feed. */
   static final int MAX_WAITING = 100;
 
-  private static final int KEPT_DELIVERED = 20;
-  private static final int KEPT_GIVEN_UP = 100;
+  private static final int MAX_DELIVERED = 20;
+  private static final int MAX_ABANDONED = 100;
   private static final RetryPolicy RETRIES =
       new RetryPolicy(Duration.ofSeconds(5), Duration.ofHours(1));
-  private static final long PATIENCE_MILLIS = Duration.ofDays(3).toMillis();
+  private static final long RETRY_WINDOW_MILLIS = Duration.ofDays(3).toMillis();
   private static final long PROBE_MILLIS = Duration.ofSeconds(30).toMillis();
 
   /**
@@ -78,7 +78,7 @@ record WebhookProgress(
       return new Parcel(change, 0, 0, "", 0, 0, 0, false, false);
     }
 
-    boolean waits() {
+    boolean isPending() {
       return nextMillis != 0;
     }
 
@@ -86,10 +86,10 @@ record WebhookProgress(
       return new Receipt(status, fault).isDelivered();
     }
 
-    Parcel tried(Receipt receipt, long nowMillis) {
-      long first = attempts == 0 || !waits() ? nowMillis : firstMillis;
+    Parcel afterAttempt(Receipt receipt, long nowMillis) {
+      long first = attempts == 0 || !isPending() ? nowMillis : firstMillis;
       long pause = RETRIES.delay(attempts + 1, receipt.retryAfter()).toMillis();
-      boolean over = receipt.isDelivered() || nowMillis - first >= PATIENCE_MILLIS;
+      boolean over = receipt.isDelivered() || nowMillis - first >= RETRY_WINDOW_MILLIS;
       return new Parcel(
           change,
           attempts + 1,
@@ -103,36 +103,36 @@ record WebhookProgress(
     }
 
     /** Not sent, because the receiver has just throttled another one. */
-    Parcel postponed(Parcel cause) {
+    Parcel postponeAfter(Parcel cause) {
       long next = Math.max(cause.nextMillis, cause.triedMillis);
       return new Parcel(
           change, attempts, cause.status, "", firstMillis, cause.triedMillis, next, hurried, true);
     }
 
     private boolean isRejected() {
-      return waits() && status >= 400 && !OUTAGES.contains(status);
+      return isPending() && status >= 400 && !OUTAGES.contains(status);
     }
 
-    private Parcel givenUp() {
-      return dueAt(0, hurried);
+    private Parcel abandon() {
+      return withNextAttempt(0, hurried);
     }
 
-    private Parcel hurry() {
-      return waits() && !hurried ? dueAt(triedMillis, true) : this;
+    private Parcel expediteRetry() {
+      return isPending() && !hurried ? withNextAttempt(triedMillis, true) : this;
     }
 
-    private Parcel unthrottled() {
-      return waits() && throttled ? dueAt(triedMillis, hurried) : this;
+    private Parcel withoutThrottle() {
+      return isPending() && throttled ? withNextAttempt(triedMillis, hurried) : this;
     }
 
-    private Parcel dueAt(long millis, boolean isHurried) {
+    private Parcel withNextAttempt(long millis, boolean isHurried) {
       return new Parcel(
           change, attempts, status, fault, firstMillis, triedMillis, millis, isHurried, false);
     }
   }
 
-  static WebhookProgress from(ChangeFeedCursor cursor, long fromMillis) {
-    return new WebhookProgress(cursor.text(), fromMillis, 0, List.of(), Map.of());
+  static WebhookProgress startingAt(ChangeFeedCursor cursor, long fromMillis) {
+    return new WebhookProgress(cursor.encode(), fromMillis, 0, List.of(), Map.of());
   }
 
   /** Begins again in another history, and tells the receiver to resynchronise. */
@@ -145,11 +145,11 @@ record WebhookProgress(
             new ChangeData("", null, null, null, null, null, null, null, null));
     List<Parcel> queued = new ArrayList<>(parcels);
     queued.addFirst(new Parcel(restored, 0, 0, "", 0, 0, nowMillis, false, false));
-    return new WebhookProgress(start.text(), sinceMillis, failures, queued, Map.of());
+    return new WebhookProgress(start.encode(), sinceMillis, failures, queued, Map.of());
   }
 
   /** Returns the time of the latest delivery's change, or the start time if there is none. */
-  long reachedMillis() {
+  long lastChangeMillis() {
     return parcels.isEmpty()
         ? fromMillis
         : Instant.parse(parcels.getLast().change.timestamp()).toEpochMilli();
@@ -159,13 +159,13 @@ record WebhookProgress(
    * Scans are always included: they carry the time of a scanner that may have been offline for
    * long.
    */
-  boolean isFor(WorkspaceChange change) {
+  boolean shouldDeliver(WorkspaceChange change) {
     return change.type().startsWith("scan.")
         || Instant.parse(change.timestamp()).toEpochMilli() >= fromMillis;
   }
 
-  List<Parcel> waiting() {
-    return parcels.stream().filter(Parcel::waits).toList();
+  List<Parcel> pendingDeliveries() {
+    return parcels.stream().filter(Parcel::isPending).toList();
   }
 
   /** Whether the pause that the receiver asked for still lasts. */
@@ -173,24 +173,25 @@ record WebhookProgress(
     return parcels.stream().anyMatch(each -> each.throttled && each.nextMillis > nowMillis);
   }
 
-  WebhookProgress unthrottled() {
-    List<Parcel> freed = parcels.stream().map(Parcel::unthrottled).toList();
+  WebhookProgress withoutThrottle() {
+    List<Parcel> freed = parcels.stream().map(Parcel::withoutThrottle).toList();
     return new WebhookProgress(cursor, fromMillis, failures, freed, deferred);
   }
 
   /** Smaller after a failure, so that a failing receiver is not flooded. */
-  int batch() {
-    return failures == 0 ? MAX_WAITING : WebhookClient.AT_ONCE;
+  int batchSize() {
+    return failures == 0 ? MAX_WAITING : WebhookClient.MAX_IN_FLIGHT;
   }
 
   /** Free capacity of the retry queue that these types share. */
-  int room(Set<String> types) {
+  int freeRetryCapacity(Set<String> types) {
     return MAX_WAITING
-        - (int) waiting().stream().filter(each -> types.contains(each.change.type())).count();
+        - (int)
+            pendingDeliveries().stream().filter(each -> types.contains(each.change.type())).count();
   }
 
   /** The wanted types that go by the main cursor. */
-  Set<String> undeferred(Set<String> wanted) {
+  Set<String> undeferredTypes(Set<String> wanted) {
     return wanted.stream().filter(type -> !deferred.containsKey(type)).collect(Collectors.toSet());
   }
 
@@ -198,14 +199,14 @@ record WebhookProgress(
    * Abandons deliveries that the filter no longer matches. If the main retry queue is full, defers
    * the types that were rejected.
    */
-  WebhookProgress unblocked(ChangeFilter filter) {
+  WebhookProgress unblockRetryQueue(ChangeFilter filter) {
     Set<String> wanted = filter.types().wanted();
     Map<String, String> lanes = new HashMap<>(deferred);
     lanes.keySet().retainAll(wanted);
     List<Parcel> kept =
-        parcels.stream().map(each -> filter.wants(each.change) ? each : each.givenUp()).toList();
+        parcels.stream().map(each -> filter.matches(each.change) ? each : each.abandon()).toList();
     WebhookProgress left = new WebhookProgress(cursor, fromMillis, failures, kept, lanes);
-    if (left.room(left.undeferred(wanted)) > 0) {
+    if (left.freeRetryCapacity(left.undeferredTypes(wanted)) > 0) {
       return left;
     }
     kept.stream()
@@ -218,10 +219,10 @@ record WebhookProgress(
    * Returns the deliveries to retry now. While a full queue blocks new changes, an old one probes
    * whether the receiver has recovered.
    */
-  List<Parcel> due(long nowMillis) {
-    List<Parcel> waiting = waiting();
+  List<Parcel> dueRetries(long nowMillis) {
+    List<Parcel> waiting = pendingDeliveries();
     List<Parcel> due =
-        waiting.stream().filter(each -> each.nextMillis <= nowMillis).limit(batch()).toList();
+        waiting.stream().filter(each -> each.nextMillis <= nowMillis).limit(batchSize()).toList();
     boolean stuck =
         waiting.size() >= MAX_WAITING
             && waiting.stream().allMatch(each -> nowMillis - each.triedMillis >= PROBE_MILLIS);
@@ -230,20 +231,21 @@ record WebhookProgress(
         : due;
   }
 
-  WebhookProgress after(List<Parcel> tried, String newCursor, Map<String, String> newDeferred) {
+  WebhookProgress afterRound(
+      List<Parcel> tried, String newCursor, Map<String, String> newDeferred) {
     SequencedMap<String, Parcel> all = new LinkedHashMap<>();
     parcels.forEach(each -> all.put(each.change.id(), each));
     boolean arrived = tried.stream().anyMatch(Parcel::isDelivered);
     if (arrived && failures > 0) {
-      all.replaceAll((_, parcel) -> parcel.hurry());
+      all.replaceAll((_, parcel) -> parcel.expediteRetry());
     }
     tried.forEach(each -> all.put(each.change.id(), each));
     List<Parcel> kept = new ArrayList<>();
     int delivered = 0;
     int givenUp = 0;
     for (Parcel parcel : all.reversed().values()) {
-      if (parcel.waits()
-          || (parcel.isDelivered() ? delivered++ < KEPT_DELIVERED : givenUp++ < KEPT_GIVEN_UP)) {
+      if (parcel.isPending()
+          || (parcel.isDelivered() ? delivered++ < MAX_DELIVERED : givenUp++ < MAX_ABANDONED)) {
         kept.add(parcel);
       }
     }

@@ -5,7 +5,7 @@ import io.seatkeeper.replication.coordination.WorkerPool;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangeData;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
 import io.seatkeeper.server.api.shop.changes.WebhookProgress.Parcel;
@@ -60,24 +60,25 @@ final class WebhookSender {
     this.threads = threads;
     this.failed = failed;
     this.time = time;
-    workers.handle(KIND, this::work);
+    workers.registerHandler(KIND, this::handleDelegatedBatch);
   }
 
   /** Returns the parcels with the result of this attempt; empty if that is unknown. */
-  Optional<List<Parcel>> send(Kept<Hook> hook, List<Parcel> parcels) throws InterruptedException {
+  Optional<List<Parcel>> send(Versioned<Hook> hook, List<Parcel> parcels)
+      throws InterruptedException {
     Batch batch = new Batch(hook.workspace(), hook.record(), parcels);
     Optional<WorkerPool.Worker> worker =
-        parcels.size() > WebhookClient.AT_ONCE ? workers.leastBusy(KIND) : Optional.empty();
+        parcels.size() > WebhookClient.MAX_IN_FLIGHT ? workers.leastBusy(KIND) : Optional.empty();
     try {
-      List<Parcel> settled = worker.isPresent() ? delegate(worker.get(), batch) : List.of();
-      return Optional.of(post(batch, settled, _ -> true));
+      List<Parcel> settled = worker.isPresent() ? delegateToWorker(worker.get(), batch) : List.of();
+      return Optional.of(postBatch(batch, settled, _ -> true));
     } catch (PeerUnreachableException _) {
       time.sleep(HANDOVER);
       return Optional.empty();
     }
   }
 
-  private static List<Parcel> delegate(WorkerPool.Worker worker, Batch batch)
+  private static List<Parcel> delegateToWorker(WorkerPool.Worker worker, Batch batch)
       throws InterruptedException {
     try {
       List<Parcel> settled = BATCH.fromJson(worker.call(BATCH.toJsonBytes(batch))).parcels;
@@ -91,11 +92,12 @@ final class WebhookSender {
   }
 
   /** Leaves failures to the coordinator, because the receiver may reject only this node. */
-  private byte[] work(byte[] request) throws InterruptedException {
+  private byte[] handleDelegatedBatch(byte[] request) throws InterruptedException {
     Batch batch = BATCH.fromJson(request);
     long endNanos = time.nanos() + LEASE.toNanos();
     List<Parcel> settled =
-        post(batch, List.of(), last -> last.isDelivered() && time.nanos() - endNanos < 0).stream()
+        postBatch(batch, List.of(), last -> last.isDelivered() && time.nanos() - endNanos < 0)
+            .stream()
             .filter(parcel -> parcel.isDelivered() || parcel.throttled())
             .toList();
     return BATCH.toJsonBytes(new Batch(batch.workspace, batch.hook, settled));
@@ -108,15 +110,15 @@ final class WebhookSender {
    * @param settled the results that a worker has obtained
    * @param continues whether a lane goes on after a result
    */
-  private List<Parcel> post(Batch batch, List<Parcel> settled, Predicate<Parcel> continues)
+  private List<Parcel> postBatch(Batch batch, List<Parcel> settled, Predicate<Parcel> continues)
       throws InterruptedException {
-    WebhookSecret secret = store.secret(batch.workspace, batch.hook);
+    WebhookSecret secret = store.deriveSecret(batch.workspace, batch.hook);
     Map<String, Parcel> results = new ConcurrentHashMap<>();
     settled.forEach(parcel -> results.put(parcel.change().id(), parcel));
     Map<Integer, List<Parcel>> lanes =
         batch.parcels.stream()
             .filter(parcel -> !results.containsKey(parcel.change().id()))
-            .collect(Collectors.groupingBy(parcel -> lane(parcel.change())));
+            .collect(Collectors.groupingBy(parcel -> laneOf(parcel.change())));
     AtomicReference<@Nullable Parcel> throttled = new AtomicReference<>();
     settled.stream().filter(Parcel::throttled).forEach(throttled::set);
     List<Callable<Boolean>> work = new ArrayList<>();
@@ -126,7 +128,9 @@ final class WebhookSender {
             for (Parcel parcel : lane) {
               Parcel cause = throttled.get();
               Parcel result =
-                  cause == null ? store.send(batch.hook, secret, parcel) : parcel.postponed(cause);
+                  cause == null
+                      ? store.attemptDelivery(batch.hook, secret, parcel)
+                      : parcel.postponeAfter(cause);
               results.put(parcel.change().id(), result);
               failed.add(cause != null || result.isDelivered() ? 0 : 1);
               if (cause == null && result.throttled()) {
@@ -149,12 +153,12 @@ final class WebhookSender {
         .toList();
   }
 
-  private static int lane(WorkspaceChange change) {
+  private static int laneOf(WorkspaceChange change) {
     ChangeData data = change.data();
     String subject =
         data.place() != null
             ? data.place().label()
             : data.order() != null ? data.order() : data.event();
-    return Math.floorMod(subject.hashCode(), WebhookClient.AT_ONCE);
+    return Math.floorMod(subject.hashCode(), WebhookClient.MAX_IN_FLIGHT);
   }
 }

@@ -6,7 +6,7 @@ import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
 import io.seatkeeper.server.api.shop.changes.WebhookProgress.Parcel;
@@ -79,7 +79,7 @@ public final class WebhookStore {
     static final Hook NONE = new Hook("", List.of(), List.of(), true, "", null);
 
     /** The previous secret, while it still signs. */
-    Optional<PreviousSecret> previousAt(long nowMillis) {
+    Optional<PreviousSecret> validPreviousSecret(long nowMillis) {
       return Optional.ofNullable(previous).filter(secret -> nowMillis < secret.untilMillis);
     }
   }
@@ -98,33 +98,34 @@ public final class WebhookStore {
   }
 
   /** Derived from the workspace's secret, so that no further secret has to be stored. */
-  WebhookSecret secret(String workspace, Hook hook) {
+  WebhookSecret deriveSecret(String workspace, Hook hook) {
     WorkspaceView view =
         catalogue.read(ShardView::workspaces).stream()
             .filter(each -> each.workspace().equals(workspace))
             .findFirst()
             .orElseThrow();
     HoldTokenSigner signer = new HoldTokenSigner(workspace, view.tokenSecret().toArray());
-    Function<String, byte[]> derived = salt -> signer.derive("webhook " + salt);
+    Function<String, byte[]> derived = salt -> signer.deriveSecret("webhook " + salt);
     byte[] current = derived.apply(hook.salt());
-    return hook.previousAt(time.millis())
+    return hook.validPreviousSecret(time.millis())
         .map(previous -> new WebhookSecret(current, derived.apply(previous.salt)))
         .orElseGet(() -> new WebhookSecret(current));
   }
 
   /** Pauses a webhook, unless somebody has changed it since it was read. */
-  void pause(Kept<Hook> kept) throws InterruptedException {
+  void pause(Versioned<Hook> kept) throws InterruptedException {
     Hook hook = kept.record();
     Hook paused = new Hook(hook.url, hook.types, hook.events, true, hook.salt, hook.previous);
     var _ =
-        OrderOperations.tolerating(
+        OrderOperations.tryRun(
             () -> hooks.store(kept.workspace(), kept.name(), kept.revision(), paused),
             Rejection.PAPER_CHANGED);
   }
 
-  Parcel send(Hook hook, WebhookSecret secret, Parcel parcel) throws InterruptedException {
+  Parcel attemptDelivery(Hook hook, WebhookSecret secret, Parcel parcel)
+      throws InterruptedException {
     byte[] body = Json.type(WorkspaceChange.class).toJsonBytes(parcel.change());
-    return parcel.tried(
+    return parcel.afterAttempt(
         webhookClient.send(hook.url(), secret, parcel.change().id(), body), time.millis());
   }
 
@@ -133,9 +134,10 @@ public final class WebhookStore {
    *
    * @param change returns an equal value to store nothing
    */
-  void note(Kept<Hook> hook, UnaryOperator<WebhookProgress> change) throws InterruptedException {
+  void updateProgress(Versioned<Hook> hook, UnaryOperator<WebhookProgress> change)
+      throws InterruptedException {
     while (true) {
-      Kept<WebhookProgress> kept = progress.of(hook.workspace(), hook.name());
+      Versioned<WebhookProgress> kept = progress.get(hook.workspace(), hook.name());
       WebhookProgress next = change.apply(kept.record());
       if (kept.revision() == 0 || next.equals(kept.record())) {
         return;
@@ -143,9 +145,9 @@ public final class WebhookStore {
       try {
         progress.store(hook.workspace(), hook.name(), kept.revision(), next);
         return;
-      } catch (ProblemException refused) {
-        if (!refused.problem().is(Rejection.PAPER_CHANGED)) {
-          throw refused;
+      } catch (ProblemException rejected) {
+        if (!rejected.problem().is(Rejection.PAPER_CHANGED)) {
+          throw rejected;
         }
       }
     }

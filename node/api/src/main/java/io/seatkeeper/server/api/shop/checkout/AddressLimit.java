@@ -10,7 +10,7 @@ import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
 import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
@@ -35,7 +35,7 @@ public final class AddressLimit {
   private static final String REMOVED = "removed/";
 
   private final OrderService orders;
-  private final PersonalDataStore people;
+  private final PersonalDataStore personalData;
   private final BuyerRetentionPolicy retention;
 
   /** An order that was placed with an address. */
@@ -43,8 +43,8 @@ public final class AddressLimit {
   record Purchase(String mail, String reference) {}
 
   /** An event that has a purchase limit. */
-  record Limited(int number, String key, int limit, Venue venue) {
-    int peopleIn(OrderView order) {
+  record LimitedEvent(int number, String key, int limit, Venue venue) {
+    int quantityIn(OrderView order) {
       boolean active = order.state() == OrderState.OPEN || order.state().isBooked();
       return order.lines().stream()
           .filter(line -> active && line.event() == number)
@@ -57,13 +57,14 @@ public final class AddressLimit {
     }
   }
 
-  AddressLimit(OrderService orders, PersonalDataStore people, BuyerRetentionPolicy retention) {
+  AddressLimit(
+      OrderService orders, PersonalDataStore personalData, BuyerRetentionPolicy retention) {
     this.orders = orders;
-    this.people = people;
+    this.personalData = personalData;
     this.retention = retention;
   }
 
-  static List<Limited> limited(EventMetadata near, List<Integer> events) {
+  static List<LimitedEvent> limitedEvents(EventMetadata near, List<Integer> events) {
     return near.shard()
         .read(
             view ->
@@ -72,7 +73,7 @@ public final class AddressLimit {
                     .filter(event -> event.settings().purchaseLimit() > 0)
                     .map(
                         event ->
-                            new Limited(
+                            new LimitedEvent(
                                 event.event(),
                                 event.key(),
                                 event.settings().purchaseLimit(),
@@ -85,62 +86,64 @@ public final class AddressLimit {
    *
    * @param enforced whether an order above the limit is rejected
    */
-  void count(Found order, Limited event, String mail, boolean enforced)
+  void countOrder(LoadedOrder order, LimitedEvent event, String mail, boolean enforced)
       throws InterruptedException {
     String workspace = order.event().workspace();
     String reference = order.order().reference();
-    String prefix = prefix(order.event(), event, mail);
+    String prefix = keyPrefix(order.event(), event, mail);
     Purchase purchase = new Purchase(mail, reference);
     long ends = retention.endWallMillis(workspace, event.key, true);
     while (true) {
-      List<PersonalDataRecord> records = people.records(workspace, KIND, prefix);
+      List<PersonalDataRecord> records = personalData.records(workspace, KIND, prefix);
       PersonalDataRecord own =
           records.stream()
-              .filter(record -> referenceIn(record).equals(reference))
+              .filter(record -> orderReference(record).equals(reference))
               .findFirst()
               .orElse(null);
       if (own == null
           && enforced
-          && peopleIn(records, event) + event.peopleIn(order.order()) > event.limit) {
-        throw exceeded(event.limit);
+          && totalQuantity(records, event) + event.quantityIn(order.order()) > event.limit) {
+        throw limitExceeded(event.limit);
       }
       int next =
           records.isEmpty()
               ? 1
               : Integer.parseInt(records.getLast().key().substring(prefix.length())) + 1;
       String key = own == null ? prefix + "%07d".formatted(next) : own.key();
-      if (OrderOperations.tolerating(
+      if (OrderOperations.tryRun(
           () ->
-              people.store(workspace, KIND, key, own == null ? 0 : own.revision(), ends, purchase),
+              personalData.store(
+                  workspace, KIND, key, own == null ? 0 : own.revision(), ends, purchase),
           Rejection.PAPER_CHANGED)) {
         return;
       }
-      people.catchUp(workspace);
+      personalData.catchUp(workspace);
     }
   }
 
-  private static ProblemException exceeded(int limit) {
+  private static ProblemException limitExceeded(int limit) {
     return Problem.of(Rejection.PURCHASE_LIMIT_EXCEEDED, Integer.toString(limit))
-        .naming(List.of(Integer.toString(limit)))
-        .thrown();
+        .withObjects(List.of(Integer.toString(limit)))
+        .toException();
   }
 
   /** Returns the number of people in an address's orders. */
-  int used(EventMetadata near, Limited event, String mail) {
-    return peopleIn(people.records(near.workspace(), KIND, prefix(near, event, mail)), event);
+  int usedQuantity(EventMetadata near, LimitedEvent event, String mail) {
+    return totalQuantity(
+        personalData.records(near.workspace(), KIND, keyPrefix(near, event, mail)), event);
   }
 
-  boolean has(Found order, Limited event, String mail) {
+  boolean isOrderCounted(LoadedOrder order, LimitedEvent event, String mail) {
     return !mail.isEmpty()
-        && people
-            .records(order.event().workspace(), KIND, prefix(order.event(), event, mail))
+        && personalData
+            .records(order.event().workspace(), KIND, keyPrefix(order.event(), event, mail))
             .stream()
-            .anyMatch(record -> referenceIn(record).equals(order.order().reference()));
+            .anyMatch(record -> orderReference(record).equals(order.order().reference()));
   }
 
-  void forget(String workspace, String reference, String mail) throws InterruptedException {
-    people.change(
-        recordsOf(workspace, reference, mail).stream()
+  void erasePurchases(String workspace, String reference, String mail) throws InterruptedException {
+    personalData.apply(
+        purchaseRecords(workspace, reference, mail).stream()
             .map(record -> KIND.erase(workspace, record.key()))
             .toList());
   }
@@ -149,13 +152,14 @@ public final class AddressLimit {
    * An order still counts for an address that its buyer removes, so corrections and erasure must
    * find it.
    */
-  void noteRemoval(String workspace, String reference, String mail) throws InterruptedException {
+  void recordAddressRemoval(String workspace, String reference, String mail)
+      throws InterruptedException {
     OptionalLong ends =
-        recordsOf(workspace, reference, mail).stream()
+        purchaseRecords(workspace, reference, mail).stream()
             .mapToLong(PersonalDataRecord::endsWallMillis)
             .max();
     if (ends.isPresent()) {
-      people.store(
+      personalData.store(
           workspace,
           KIND,
           REMOVED + reference,
@@ -169,38 +173,39 @@ public final class AddressLimit {
    * Returns the address that an order counts towards: the buyer's, or else the one that was
    * removed.
    */
-  String counted(String workspace, String reference, String mail) {
+  String countedAddress(String workspace, String reference, String mail) {
     PersonalDataRecord removed =
-        mail.isEmpty() ? people.record(workspace, KIND, REMOVED + reference) : null;
+        mail.isEmpty() ? personalData.record(workspace, KIND, REMOVED + reference) : null;
     return removed == null ? mail : KIND.parse(removed).mail;
   }
 
   /** Searches by address, because the order or its limit may be gone. */
-  private List<PersonalDataRecord> recordsOf(String workspace, String reference, String mail) {
+  private List<PersonalDataRecord> purchaseRecords(
+      String workspace, String reference, String mail) {
     return mail.isEmpty()
         ? List.of()
-        : people.index().about(workspace, mail).stream()
-            .filter(record -> KIND.matches(record) && referenceIn(record).equals(reference))
+        : personalData.index().recordsWithAddress(workspace, mail).stream()
+            .filter(record -> KIND.matches(record) && orderReference(record).equals(reference))
             .toList();
   }
 
-  private String prefix(EventMetadata near, Limited event, String mail) {
+  private String keyPrefix(EventMetadata near, LimitedEvent event, String mail) {
     return orders.keysOf(near).addressId(event.number + "/" + event.key, MailAddress.mailbox(mail))
         + "/";
   }
 
-  private static String referenceIn(PersonalDataRecord record) {
+  private static String orderReference(PersonalDataRecord record) {
     return KIND.parse(record).reference;
   }
 
   /** A restore can remove an order. */
-  private int peopleIn(List<PersonalDataRecord> records, Limited event) {
+  private int totalQuantity(List<PersonalDataRecord> records, LimitedEvent event) {
     return records.stream()
         .flatMap(
             record ->
                 Stream.ofNullable(
-                    orders.findOrNull(record.workspace(), event.key, referenceIn(record))))
-        .mapToInt(found -> event.peopleIn(found.order()))
+                    orders.findOrNull(record.workspace(), event.key, orderReference(record))))
+        .mapToInt(found -> event.quantityIn(found.order()))
         .sum();
   }
 }

@@ -49,7 +49,7 @@ final class AttendeeEndpoints {
   private final PersonalDataStore personalData;
   private final EventDirectory events;
   private final EventArchive archive;
-  private final EventDetailsStore shows;
+  private final EventDetailsStore eventDetails;
   private final DocumentStore<CheckoutSettings> settings;
   private final MarketingConsents consents;
   private final TicketHolders holders;
@@ -59,14 +59,14 @@ final class AttendeeEndpoints {
       PersonalDataStore personalData,
       EventDirectory events,
       EventArchive archive,
-      EventDetailsStore shows,
+      EventDetailsStore eventDetails,
       DocumentStore<CheckoutSettings> settings,
       MarketingConsents consents,
       TicketHolders holders) {
     this.personalData = personalData;
     this.events = events;
     this.archive = archive;
-    this.shows = shows;
+    this.eventDetails = eventDetails;
     this.settings = settings;
     this.consents = consents;
     this.holders = holders;
@@ -96,9 +96,10 @@ final class AttendeeEndpoints {
                   .toList();
           TableExport table =
               format.apply(
-                  ShowTimeParser.of(shows.of(event.workspace(), event.key()).record()).zone());
+                  ShowTimeParser.of(eventDetails.get(event.workspace(), event.key()).record())
+                      .zone());
           return new StreamedRows<>(
-              table, orders.iterator(), new Rows(event, orders, table)::write);
+              table, orders.iterator(), new Rows(event, orders, table)::writeOrder);
         });
   }
 
@@ -115,7 +116,7 @@ final class AttendeeEndpoints {
       this.table = table;
       this.mapper = new OrderMapper(archive, event.shard());
       settings
-          .of(event.workspace(), event.key())
+          .get(event.workspace(), event.key())
           .record()
           .questionsAsked()
           .forEach(question -> questions.put(question.key(), question.label()));
@@ -134,25 +135,25 @@ final class AttendeeEndpoints {
               "tickets",
               "price with fee",
               "currency",
-              "ordered" + table.timesIn(),
+              "ordered" + table.timeZoneSuffix(),
               "language",
-              "marketing consent" + table.timesIn(),
-              "terms accepted" + table.timesIn());
-      table.head(Stream.concat(fixed, questions.values().stream()).toArray(String[]::new));
+              "marketing consent" + table.timeZoneSuffix(),
+              "terms accepted" + table.timeZoneSuffix());
+      table.headerRow(Stream.concat(fixed, questions.values().stream()).toArray(String[]::new));
     }
 
     private @Nullable Buyer buyerOf(OrderView order) {
-      PersonalDataStore.Kept kept =
+      PersonalDataStore.StoredBuyer kept =
           personalData.buyer(order.workspace(), order.group(), order.reference());
       return kept == null ? null : kept.buyer();
     }
 
-    void write(OrderView order) {
-      if (order.marks().tickets().transfers().isEmpty()) {
-        order.lines().forEach(line -> write(order, line, null));
+    void writeOrder(OrderView order) {
+      if (order.annotations().tickets().transfers().isEmpty()) {
+        order.lines().forEach(line -> writeRow(order, line, null));
         return;
       }
-      holders.of(event.shard(), order).stream()
+      holders.ticketsOf(event.shard(), order).stream()
           .collect(
               Collectors.groupingBy(
                   ticket -> List.of(ticket.line(), ticket.holderKey()),
@@ -161,9 +162,9 @@ final class AttendeeEndpoints {
           .values()
           .forEach(
               same ->
-                  write(
+                  writeRow(
                       order,
-                      same.getFirst().line().of(same.size()),
+                      same.getFirst().line().withQuantity(same.size()),
                       same.getFirst().transferred() ? same.getFirst() : null));
     }
 
@@ -171,11 +172,11 @@ final class AttendeeEndpoints {
      * @param received one of the tickets if a recipient holds them, to whom the buyer's answers do
      *     not apply
      */
-    private void write(OrderView order, OrderLine tickets, @Nullable HeldTicket received) {
+    private void writeRow(OrderView order, OrderLine tickets, @Nullable HeldTicket received) {
       if (tickets.event() != event.number()) {
         return;
       }
-      Line line = mapper.lines(List.of(tickets)).getFirst();
+      Line line = mapper.mapLines(List.of(tickets)).getFirst();
       Buyer buyer = received == null ? buyerOf(order) : null;
       CheckoutRecord checkout = buyer == null ? CheckoutRecord.NONE : buyer.checkoutOrNone();
       table
@@ -186,24 +187,24 @@ final class AttendeeEndpoints {
           .cell(line.ticketTypeName())
           .cell(line.displayedLabel())
           .cell(line.quantity())
-          .amount(line.price() + line.fee(), PriceBodies.digits(order.currency()))
+          .amountCell(line.price() + line.fee(), PriceBodies.currencyDecimals(order.currency()))
           .cell(order.currency())
-          .time(order.openedWallMillis())
+          .timeCell(order.openedWallMillis())
           .cell(buyer == null ? "" : buyer.language());
-      time(
+      writeTime(
           received == null && MarketingConsents.isVerified(order, buyer)
               ? consents.givenAt(order.workspace(), order.group(), order.reference())
               : null);
-      time(checkout.termsAcceptedAt());
+      writeTime(checkout.termsAcceptedAt());
       questions.keySet().forEach(key -> table.cell(checkout.answerTo(key)));
-      table.end();
+      table.endRow();
     }
 
-    private void time(@Nullable String at) {
+    private void writeTime(@Nullable String at) {
       if (at == null) {
         table.cell("");
       } else {
-        table.time(Instant.parse(at).toEpochMilli());
+        table.timeCell(Instant.parse(at).toEpochMilli());
       }
     }
   }

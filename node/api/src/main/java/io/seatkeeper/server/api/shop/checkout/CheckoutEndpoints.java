@@ -47,24 +47,24 @@ final class CheckoutEndpoints {
     return new DocumentEndpoint<>(
             events,
             store,
-            this::checked,
+            this::validateSettings,
             (_, _, kept) -> ApiResponse.json(200, kept.record()),
             time)
         .routes("/v1/events/{event}/checkout", RouteAccess.OPEN, CheckoutSettings.class);
   }
 
-  private CheckoutSettings checked(EventMetadata event, CheckoutSettings wanted) {
+  private CheckoutSettings validateSettings(EventMetadata event, CheckoutSettings wanted) {
     // Older nodes would ignore these rules, and drop the answers when they update a buyer.
-    CommandVersionGuard.require(catalogue, VersionedFeature.CHECKOUT_AND_STAFF);
+    CommandVersionGuard.requireFeature(catalogue, VersionedFeature.CHECKOUT_AND_STAFF);
     if (Boolean.TRUE.equals(wanted.ticketList()) && !hasOnlyAreas(event.venue())) {
       throw Problems.invalidValue(
           "/ticketList", "The ticket list needs a seating chart that has only standing areas.");
     }
     Set<String> keys = new HashSet<>();
     for (CheckoutQuestion question : wanted.questionsAsked()) {
-      check(question, "/questions/" + keys.size(), keys);
+      validateQuestion(question, "/questions/" + keys.size(), keys);
     }
-    Boolean before = store.of(event.workspace(), event.key()).record().shortReceiptNumbers();
+    Boolean before = store.get(event.workspace(), event.key()).record().shortReceiptNumbers();
     Boolean after = wanted.shortReceiptNumbers();
     if (after != null && after != Boolean.TRUE.equals(before) && hasReceipts(event)) {
       throw Problems.invalidValue(
@@ -76,16 +76,16 @@ final class CheckoutEndpoints {
 
   private static boolean hasOnlyAreas(Venue venue) {
     return IntStream.range(0, venue.objectCount())
-        .allMatch(object -> venue.areaOf(object) >= 0 || venue.object(object).isGone());
+        .allMatch(object -> venue.areaOf(object) >= 0 || venue.object(object).isRemoved());
   }
 
   private static boolean hasReceipts(EventMetadata event) {
     return event
         .shard()
-        .read(view -> view.orders(event.number()).stream().anyMatch(OrderView::isTaken));
+        .read(view -> view.orders(event.number()).stream().anyMatch(OrderView::wasCaptured));
   }
 
-  private static void check(CheckoutQuestion question, String place, Set<String> keys) {
+  private static void validateQuestion(CheckoutQuestion question, String place, Set<String> keys) {
     if (!KEY.matcher(question.key()).matches() || !keys.add(question.key())) {
       throw Problems.invalidValue(
           place + "/key", "Give each question its own key of letters, digits, _ and -.");

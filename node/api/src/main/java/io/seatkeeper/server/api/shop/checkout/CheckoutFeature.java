@@ -29,11 +29,14 @@ public final class CheckoutFeature extends ApiFeature {
       BuyerRetentionPolicy retention,
       SellerEndpoints sellers,
       TicketHolders holders) {
-    PersonalDataStore people = context.personalData();
+    PersonalDataStore personalData = context.personalData();
     checkoutForm = new CheckoutForm(checkoutSettings, sellers, context.time());
     checkoutGuard =
         new CheckoutGuard(
-            checkoutSettings, sellers, people, new AddressLimit(orders, people, retention));
+            checkoutSettings,
+            sellers,
+            personalData,
+            new AddressLimit(orders, personalData, retention));
     consents =
         new MarketingConsents(
             context.catalogue(),
@@ -61,7 +64,8 @@ public final class CheckoutFeature extends ApiFeature {
     schedule(consents::start);
     orders
         .hooks()
-        .onExchange((event, reference) -> checkoutGuard.recount(orders.find(event, reference)));
+        .onExchange(
+            (event, reference) -> checkoutGuard.recountOrder(orders.find(event, reference)));
   }
 
   public CheckoutForm checkoutForm() {

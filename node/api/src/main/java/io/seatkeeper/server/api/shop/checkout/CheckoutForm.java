@@ -4,7 +4,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutQuestion;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.text.NormalizedText;
@@ -34,10 +34,11 @@ public final class CheckoutForm {
   }
 
   /** The record after a request; what the request omits stays as it was. */
-  public CheckoutRecord apply(Found order, NewBuyer request, CheckoutRecord before) {
+  public CheckoutRecord applyRequest(LoadedOrder order, NewBuyer request, CheckoutRecord before) {
     Map<String, String> typed = request.answers();
-    List<CheckoutAnswer> answers = typed == null ? before.answers() : answers(order, typed);
-    String terms = Objects.requireNonNullElse(sellers.of(order.event().workspace()).terms(), "");
+    List<CheckoutAnswer> answers = typed == null ? before.answers() : validateAnswers(order, typed);
+    String terms =
+        Objects.requireNonNullElse(sellers.sellerOf(order.event().workspace()).terms(), "");
     Boolean accepts = request.acceptsTerms();
     if (accepts == null || (accepts && terms.equals(before.terms()))) {
       return new CheckoutRecord(before.terms(), before.termsAcceptedAt(), answers);
@@ -47,7 +48,7 @@ public final class CheckoutForm {
         : new CheckoutRecord(null, null, answers);
   }
 
-  private List<CheckoutAnswer> answers(Found order, Map<String, String> typed) {
+  private List<CheckoutAnswer> validateAnswers(LoadedOrder order, Map<String, String> typed) {
     // Dates that ask under the same key share the answer.
     Set<String> keys = new HashSet<>();
     List<CheckoutQuestion> questions =
@@ -56,7 +57,7 @@ public final class CheckoutForm {
             .flatMap(
                 event ->
                     settings
-                        .of(order.event().workspace(), event)
+                        .get(order.event().workspace(), event)
                         .record()
                         .questionsAsked()
                         .stream())
@@ -64,7 +65,7 @@ public final class CheckoutForm {
             .toList();
     for (String key : typed.keySet()) {
       if (questions.stream().noneMatch(question -> question.key().equals(key))) {
-        throw invalid("The event has no question " + key + ". Read its checkout settings.");
+        throw invalidAnswers("The event has no question " + key + ". Read its checkout settings.");
       }
     }
     List<CheckoutAnswer> answers = new ArrayList<>();
@@ -72,20 +73,20 @@ public final class CheckoutForm {
       String answer = typed.getOrDefault(question.key(), "");
       if (!answer.isBlank()) {
         answers.add(
-            new CheckoutAnswer(question.key(), question.label(), checked(question, answer)));
+            new CheckoutAnswer(question.key(), question.label(), validateAnswer(question, answer)));
       }
     }
     return answers;
   }
 
-  private static String checked(CheckoutQuestion question, String answer) {
+  private static String validateAnswer(CheckoutQuestion question, String answer) {
     if (question.type().equals("text")) {
-      return NormalizedText.clean(answer);
+      return NormalizedText.stripInvisible(answer);
     }
     List<String> options = Objects.requireNonNullElse(question.options(), List.of());
     List<String> possible = options.isEmpty() ? List.of(TICKED) : options;
     if (!possible.contains(answer)) {
-      throw invalid(
+      throw invalidAnswers(
           "The answer to "
               + question.key()
               + " must be one of: "
@@ -95,7 +96,7 @@ public final class CheckoutForm {
     return answer;
   }
 
-  private static RuntimeException invalid(String detail) {
+  private static RuntimeException invalidAnswers(String detail) {
     return Problems.invalidValue("/answers", detail);
   }
 }

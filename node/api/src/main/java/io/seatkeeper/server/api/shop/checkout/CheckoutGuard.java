@@ -5,7 +5,7 @@ import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutQuestion;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -20,17 +20,17 @@ import org.jspecify.annotations.Nullable;
 public final class CheckoutGuard {
   private final DocumentStore<CheckoutSettings> settings;
   private final SellerEndpoints sellers;
-  private final PersonalDataStore people;
+  private final PersonalDataStore personalData;
   private final AddressLimit limit;
 
   CheckoutGuard(
       DocumentStore<CheckoutSettings> settings,
       SellerEndpoints sellers,
-      PersonalDataStore people,
+      PersonalDataStore personalData,
       AddressLimit limit) {
     this.settings = settings;
     this.sellers = sellers;
-    this.people = people;
+    this.personalData = personalData;
     this.limit = limit;
   }
 
@@ -47,7 +47,7 @@ public final class CheckoutGuard {
   }
 
   private boolean limitsByMail(String workspace, String event) {
-    return Boolean.TRUE.equals(settings.of(workspace, event).record().limitByMail());
+    return Boolean.TRUE.equals(settings.get(workspace, event).record().limitByMail());
   }
 
   /**
@@ -56,16 +56,16 @@ public final class CheckoutGuard {
    * @throws io.seatkeeper.server.problem.ProblemException when something is missing, or the limit
    *     is exceeded
    */
-  public void admit(Found order) throws InterruptedException {
+  public void admitToPayment(LoadedOrder order) throws InterruptedException {
     EventMetadata event = order.event();
     List<CheckoutSettings> asked =
         order.eventKeys().stream()
-            .map(key -> settings.of(event.workspace(), key).record())
+            .map(key -> settings.get(event.workspace(), key).record())
             .toList();
-    List<AddressLimit.Limited> limited = limited(order);
-    String terms = Objects.requireNonNullElse(sellers.of(event.workspace()).terms(), "");
-    Required required =
-        new Required(
+    List<AddressLimit.LimitedEvent> limited = limitedEvents(order);
+    String terms = Objects.requireNonNullElse(sellers.sellerOf(event.workspace()).terms(), "");
+    Requirements required =
+        new Requirements(
             !limited.isEmpty(),
             asked.stream().anyMatch(each -> Boolean.TRUE.equals(each.requiresTerms()))
                 && !terms.isEmpty(),
@@ -73,38 +73,38 @@ public final class CheckoutGuard {
                 .flatMap(each -> each.questionsAsked().stream())
                 .filter(each -> Boolean.TRUE.equals(each.required()))
                 .toList());
-    if (required.missing(null) == null) {
+    if (required.firstMissing(null) == null) {
       return;
     }
     Buyer buyer = buyerOf(order);
-    if (required.missing(buyer) != null) {
+    if (required.firstMissing(buyer) != null) {
       // Another node may have stored the buyer a moment ago.
-      people.catchUp(event.workspace());
+      personalData.catchUp(event.workspace());
       buyer = buyerOf(order);
     }
-    String missing = required.missing(buyer);
+    String missing = required.firstMissing(buyer);
     if (missing != null) {
       throw Problem.of(
               ProblemCode.CHECKOUT_INCOMPLETE,
               "The order needs " + missing + ". Send it with PUT …/buyer, then pay.")
-          .thrown();
+          .toException();
     }
-    for (AddressLimit.Limited each : limited) {
-      limit.count(order, each, Objects.requireNonNull(buyer).mail(), true);
+    for (AddressLimit.LimitedEvent each : limited) {
+      limit.countOrder(order, each, Objects.requireNonNull(buyer).mail(), true);
     }
   }
 
-  private List<AddressLimit.Limited> limited(Found order) {
-    return AddressLimit.limited(order.event(), order.order().events()).stream()
+  private List<AddressLimit.LimitedEvent> limitedEvents(LoadedOrder order) {
+    return AddressLimit.limitedEvents(order.event(), order.order().events()).stream()
         .filter(each -> limitsByMail(order.event().workspace(), each.key()))
         .toList();
   }
 
   /** Whether an address can still buy so many tickets for an event. */
-  public boolean allows(EventMetadata event, String mail, int tickets) {
+  public boolean isWithinLimit(EventMetadata event, String mail, int tickets) {
     return !limitsByMail(event.workspace(), event.key())
-        || AddressLimit.limited(event, List.of(event.number())).stream()
-            .allMatch(each -> limit.used(event, each, mail) + tickets <= each.limit());
+        || AddressLimit.limitedEvents(event, List.of(event.number())).stream()
+            .allMatch(each -> limit.usedQuantity(event, each, mail) + tickets <= each.limit());
   }
 
   /**
@@ -112,61 +112,65 @@ public final class CheckoutGuard {
    *
    * @param enforced whether the new address must be within the limit
    */
-  public void readdress(Found order, String before, String mail, boolean enforced)
+  public void changeAddress(LoadedOrder order, String before, String mail, boolean enforced)
       throws InterruptedException {
-    List<AddressLimit.Limited> limited = limited(order);
+    List<AddressLimit.LimitedEvent> limited = limitedEvents(order);
     if (!order.order().state().isPastCheckout()
-        && limited.stream().noneMatch(event -> limit.has(order, event, before))) {
+        && limited.stream().noneMatch(event -> limit.isOrderCounted(order, event, before))) {
       return;
     }
     if (mail.isEmpty() && enforced) {
-      limit.noteRemoval(order.event().workspace(), order.order().reference(), before);
+      limit.recordAddressRemoval(order.event().workspace(), order.order().reference(), before);
       return;
     }
-    for (AddressLimit.Limited event : mail.isEmpty() ? List.<AddressLimit.Limited>of() : limited) {
-      limit.count(order, event, mail, enforced);
+    for (AddressLimit.LimitedEvent event :
+        mail.isEmpty() ? List.<AddressLimit.LimitedEvent>of() : limited) {
+      limit.countOrder(order, event, mail, enforced);
     }
-    String earlier = limit.counted(order.event().workspace(), order.order().reference(), before);
+    String earlier =
+        limit.countedAddress(order.event().workspace(), order.order().reference(), before);
     if (!earlier.equalsIgnoreCase(mail)) {
-      limit.forget(order.event().workspace(), order.order().reference(), earlier);
+      limit.erasePurchases(order.event().workspace(), order.order().reference(), earlier);
     }
   }
 
   /** Counts a booked order in the events that it has now. */
-  void recount(Found order) throws InterruptedException {
-    count(order, false);
+  void recountOrder(LoadedOrder order) throws InterruptedException {
+    countOrder(order, false);
   }
 
   /** Keeps a counted order's records for as long as the dates of its events now require. */
-  public void renew(Found order) throws InterruptedException {
-    count(order, true);
+  public void renewRetention(LoadedOrder order) throws InterruptedException {
+    countOrder(order, true);
   }
 
-  private void count(Found order, boolean onlyIfCounted) throws InterruptedException {
-    for (AddressLimit.Limited event : limited(order)) {
+  private void countOrder(LoadedOrder order, boolean onlyIfCounted) throws InterruptedException {
+    for (AddressLimit.LimitedEvent event : limitedEvents(order)) {
       Buyer buyer = buyerOf(order);
       if (buyer != null
           && !buyer.mail().isEmpty()
-          && (!onlyIfCounted || limit.has(order, event, buyer.mail()))) {
-        limit.count(order, event, buyer.mail(), false);
+          && (!onlyIfCounted || limit.isOrderCounted(order, event, buyer.mail()))) {
+        limit.countOrder(order, event, buyer.mail(), false);
       }
     }
   }
 
   /** Erases the record that an address has placed an order. */
-  public void forget(String workspace, String reference, String mail) throws InterruptedException {
-    limit.forget(workspace, reference, limit.counted(workspace, reference, mail));
+  public void erasePurchases(String workspace, String reference, String mail)
+      throws InterruptedException {
+    limit.erasePurchases(workspace, reference, limit.countedAddress(workspace, reference, mail));
   }
 
-  private @Nullable Buyer buyerOf(Found order) {
-    PersonalDataStore.Kept kept =
-        people.buyer(order.event().workspace(), order.event().group(), order.order().reference());
+  private @Nullable Buyer buyerOf(LoadedOrder order) {
+    PersonalDataStore.StoredBuyer kept =
+        personalData.buyer(
+            order.event().workspace(), order.event().group(), order.order().reference());
     return kept == null ? null : kept.buyer();
   }
 
-  private record Required(boolean address, boolean terms, List<CheckoutQuestion> questions) {
+  private record Requirements(boolean address, boolean terms, List<CheckoutQuestion> questions) {
     /** The first thing that a buyer has not given; null for none. */
-    @Nullable String missing(@Nullable Buyer buyer) {
+    @Nullable String firstMissing(@Nullable Buyer buyer) {
       CheckoutRecord given = buyer == null ? CheckoutRecord.NONE : buyer.checkoutOrNone();
       if (address && (buyer == null || buyer.mail().isEmpty())) {
         return "the buyer's email address";

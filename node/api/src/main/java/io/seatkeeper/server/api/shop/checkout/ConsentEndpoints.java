@@ -53,21 +53,27 @@ final class ConsentEndpoints {
         "marketing-consents",
         () -> {
           TableExport table = format.get();
-          table.head(
-              "email", "name", "language", "given" + table.timesIn(), "event", "order", "wording");
+          table.headerRow(
+              "email",
+              "name",
+              "language",
+              "given" + table.timeZoneSuffix(),
+              "event",
+              "order",
+              "wording");
           return new StreamedRows<>(
               table,
-              consents.given(exchange.credential().workspace()).iterator(),
+              consents.listConfirmed(exchange.credential().workspace()).iterator(),
               consent ->
                   table
                       .cell(consent.mail())
                       .cell(consent.name())
                       .cell(consent.language())
-                      .time(Instant.parse(consent.givenAt()).toEpochMilli())
+                      .timeCell(Instant.parse(consent.givenAt()).toEpochMilli())
                       .cell(consent.event())
                       .cell(consent.order())
                       .cell(consent.wording())
-                      .end());
+                      .endRow());
         });
   }
 

@@ -16,7 +16,7 @@ import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
 import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
@@ -25,7 +25,7 @@ import io.seatkeeper.server.ticketing.page.EmailTexts;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
 import java.util.List;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -43,11 +43,11 @@ public final class MarketingConsents {
 
   private static final String PENDING = "pending/";
   private static final String GIVEN = "given/";
-  private static final long EVERY_MILLIS = 60_000;
+  private static final long INTERVAL_MILLIS = 60_000;
 
   private final Shard catalogue;
   private final TimeSource time;
-  private final PersonalDataStore people;
+  private final PersonalDataStore personalData;
   private final OrderService orders;
   private final BuyerRetentionPolicy retention;
   private final OrganiserProfileStore profiles;
@@ -68,14 +68,14 @@ public final class MarketingConsents {
 
   MarketingConsents(
       Shard catalogue,
-      PersonalDataStore people,
+      PersonalDataStore personalData,
       TimeSource time,
       OrderService orders,
       BuyerRetentionPolicy retention,
       OrganiserProfileStore profiles,
       PageTexts texts) {
     this.catalogue = catalogue;
-    this.people = people;
+    this.personalData = personalData;
     this.time = time;
     this.orders = orders;
     this.retention = retention;
@@ -90,9 +90,9 @@ public final class MarketingConsents {
   }
 
   private @Nullable Consent find(String workspace, String group, String order) {
-    PersonalDataRecord given = people.record(workspace, KIND, GIVEN + order + "/" + group);
+    PersonalDataRecord given = personalData.record(workspace, KIND, GIVEN + order + "/" + group);
     PersonalDataRecord record =
-        given == null ? people.record(workspace, KIND, PENDING + order + "/" + group) : given;
+        given == null ? personalData.record(workspace, KIND, PENDING + order + "/" + group) : given;
     return record == null ? null : parse(record);
   }
 
@@ -112,7 +112,7 @@ public final class MarketingConsents {
       return;
     }
     if (before != null) {
-      forget(workspace, event.group(), buyer.order());
+      erase(workspace, event.group(), buyer.order());
     }
     if (Boolean.TRUE.equals(consents) && !buyer.mail().isEmpty()) {
       Consent consent =
@@ -123,8 +123,8 @@ public final class MarketingConsents {
               buyer.order(),
               buyer.language(),
               time.instant().toString(),
-              byBuyer ? wording(workspace, buyer.language()) : "");
-      people.store(
+              byBuyer ? consentText(workspace, buyer.language()) : "");
+      personalData.store(
           workspace,
           KIND,
           PENDING + buyer.order() + "/" + event.group(),
@@ -134,43 +134,43 @@ public final class MarketingConsents {
     }
   }
 
-  private String wording(String workspace, String language) {
+  private String consentText(String workspace, String language) {
     return new EmailTexts(texts, language).marketingConsent(profiles.letterhead(workspace).name());
   }
 
-  public void forget(String workspace, String group, String order) throws InterruptedException {
+  public void erase(String workspace, String group, String order) throws InterruptedException {
     if (find(workspace, group, order) != null) {
-      people.change(
+      personalData.apply(
           List.of(
-              removal(workspace, GIVEN + order + "/" + group),
-              removal(workspace, PENDING + order + "/" + group)));
+              erasureChange(workspace, GIVEN + order + "/" + group),
+              erasureChange(workspace, PENDING + order + "/" + group)));
     }
   }
 
   /** Erases all consents of an address, and returns their number. */
   int withdraw(String workspace, String mail) throws InterruptedException {
     List<PersonalDataChange> removals =
-        people.index().about(workspace, mail).stream()
+        personalData.index().recordsWithAddress(workspace, mail).stream()
             .filter(KIND::matches)
-            .map(record -> removal(workspace, record.key()))
+            .map(record -> erasureChange(workspace, record.key()))
             .toList();
-    people.change(removals);
+    personalData.apply(removals);
     return removals.size();
   }
 
   /** The consents of bought orders. */
-  Stream<Consent> given(String workspace) throws InterruptedException {
+  Stream<Consent> listConfirmed(String workspace) throws InterruptedException {
     confirmBought(workspace);
-    return people.records(workspace, KIND, GIVEN).stream().map(MarketingConsents::parse);
+    return personalData.records(workspace, KIND, GIVEN).stream().map(MarketingConsents::parse);
   }
 
   ScheduledTask start(Scheduler scheduler) {
     return PeriodicTask.every(
         scheduler,
-        EVERY_MILLIS,
+        INTERVAL_MILLIS,
         "marketing-consents",
         () -> {
-          if (people.isLeader()) {
+          if (personalData.isLeader()) {
             for (WorkspaceView workspace : catalogue.read(ShardView::workspaces)) {
               confirmBought(workspace.workspace());
             }
@@ -180,25 +180,25 @@ public final class MarketingConsents {
 
   private void confirmBought(String workspace) throws InterruptedException {
     List<List<PersonalDataChange>> changes =
-        people.records(workspace, KIND, PENDING).stream()
-            .map(this::confirming)
+        personalData.records(workspace, KIND, PENDING).stream()
+            .map(this::confirmationChanges)
             .filter(each -> !each.isEmpty())
             .toList();
     for (List<List<PersonalDataChange>> batch :
         changes.stream().gather(Gatherers.windowFixed(100)).toList()) {
       // If one was withdrawn meanwhile, the next round confirms the others.
-      OrderOperations.tolerating(
-          () -> people.change(batch.stream().flatMap(List::stream).toList()),
+      OrderOperations.tryRun(
+          () -> personalData.apply(batch.stream().flatMap(List::stream).toList()),
           Rejection.PAPER_CHANGED);
     }
   }
 
   /** An unverified consent stays pending for as long as its buyer is stored. */
-  private List<PersonalDataChange> confirming(PersonalDataRecord pending) {
+  private List<PersonalDataChange> confirmationChanges(PersonalDataRecord pending) {
     String workspace = pending.workspace();
     Consent consent = parse(pending);
-    Found found = orders.findOrNull(workspace, consent.event, consent.order);
-    Kept kept = buyerOf(workspace, consent);
+    LoadedOrder found = orders.findOrNull(workspace, consent.event, consent.order);
+    StoredBuyer kept = buyerOf(workspace, consent);
     if (found == null || kept == null || !found.isBought()) {
       return List.of();
     }
@@ -226,16 +226,16 @@ public final class MarketingConsents {
             bytes));
   }
 
-  private @Nullable Kept buyerOf(String workspace, Consent consent) {
-    return people.buyer(workspace, EventDirectory.groupOf(consent.event), consent.order);
+  private @Nullable StoredBuyer buyerOf(String workspace, Consent consent) {
+    return personalData.buyer(workspace, EventDirectory.groupOf(consent.event), consent.order);
   }
 
   /** Anybody can enter a stranger's address for an order that costs them nothing. */
   static boolean isVerified(OrderView order, @Nullable Buyer buyer) {
-    return order.isTaken() || buyer == null || !buyer.unconfirmed();
+    return order.wasCaptured() || buyer == null || !buyer.unconfirmed();
   }
 
-  private static PersonalDataChange removal(String workspace, String key) {
+  private static PersonalDataChange erasureChange(String workspace, String key) {
     return KIND.erase(workspace, key);
   }
 

@@ -23,22 +23,23 @@ final class MailAllowances {
    * @param once whether an address that is already counted is free
    * @return 0, or the milliseconds until it would be counted
    */
-  synchronized long take(List<Limit> limits, String address, boolean once, long nowMillis) {
-    while (!scopes.isEmpty() && current(scopes.firstEntry().getKey(), nowMillis).isEmpty()) {
+  synchronized long tryAcquire(List<Limit> limits, String address, boolean once, long nowMillis) {
+    while (!scopes.isEmpty()
+        && mailsInLastHour(scopes.firstEntry().getKey(), nowMillis).isEmpty()) {
       scopes.pollFirstEntry();
     }
     List<Limit> due =
         limits.stream()
-            .filter(limit -> !once || !current(limit.scope, nowMillis).containsKey(address))
+            .filter(limit -> !once || !mailsInLastHour(limit.scope, nowMillis).containsKey(address))
             .toList();
     for (Limit limit : due) {
-      SequencedMap<String, Long> counted = current(limit.scope, nowMillis);
+      SequencedMap<String, Long> counted = mailsInLastHour(limit.scope, nowMillis);
       if (counted.size() >= limit.perHour) {
         return counted.firstEntry().getValue() + HOUR_MILLIS - nowMillis;
       }
     }
     for (Limit limit : due) {
-      SequencedMap<String, Long> counted = current(limit.scope, nowMillis);
+      SequencedMap<String, Long> counted = mailsInLastHour(limit.scope, nowMillis);
       counted.put(counted.containsKey(address) ? "repeat " + repeats++ : address, nowMillis);
       scopes.putLast(limit.scope, counted);
     }
@@ -46,11 +47,11 @@ final class MailAllowances {
   }
 
   /** Stops counting the first email to an address. */
-  synchronized void giveBack(List<Limit> limits, String address, long nowMillis) {
-    limits.forEach(limit -> current(limit.scope, nowMillis).remove(address));
+  synchronized void release(List<Limit> limits, String address, long nowMillis) {
+    limits.forEach(limit -> mailsInLastHour(limit.scope, nowMillis).remove(address));
   }
 
-  private SequencedMap<String, Long> current(String scope, long nowMillis) {
+  private SequencedMap<String, Long> mailsInLastHour(String scope, long nowMillis) {
     SequencedMap<String, Long> counted = scopes.getOrDefault(scope, new LinkedHashMap<>());
     while (!counted.isEmpty() && nowMillis - counted.firstEntry().getValue() >= HOUR_MILLIS) {
       counted.pollFirstEntry();

@@ -49,17 +49,17 @@ public final class MailGuard {
   /** A name for the caller's network; null for a caller who is exempt. */
   public @Nullable String networkOf(Exchange exchange) {
     Credential credential = exchange.credentialOrNull();
-    String key = RequestValidator.keyOrNull(exchange.request());
+    String key = RequestValidator.apiKeyOrNull(exchange.request());
     if (credential == null && key != null) {
       // Open routes check no key, and a test key must not lift the limits of live events.
-      Credential shown = keys.known(key);
+      Credential shown = keys.lookUp(key);
       credential =
           shown != null && (shown.mode() == Mode.LIVE || !keys.hasMode(Mode.LIVE)) ? shown : null;
     }
     if (credential != null && credential.secret()) {
       return null;
     }
-    ClientConnection connection = proxies.connection(exchange.request());
+    ClientConnection connection = proxies.clientConnection(exchange.request());
     if (connection == null || connection.address().isLoopbackAddress()) {
       return LOCAL;
     }
@@ -74,41 +74,47 @@ public final class MailGuard {
    *
    * @throws io.seatkeeper.server.problem.ProblemException with status 429 above a limit
    */
-  public void admit(
+  public void admitRequest(
       Exchange exchange, String address, @Nullable EventMetadata event, @Nullable String order) {
     String network = networkOf(exchange);
     long waitMillis =
         network == null
             ? 0
-            : allowances.take(
-                limits(network, event, order), MailAddress.mailbox(address), false, time.millis());
+            : allowances.tryAcquire(
+                applicableLimits(network, event, order),
+                MailAddress.mailbox(address),
+                false,
+                time.millis());
     if (waitMillis > 0) {
       int seconds = (int) Math.ceilDiv(waitMillis, 1000);
       throw Problem.of(
               ProblemCode.TOO_MANY_REQUESTS,
               "Too many emails were requested. Try again in " + seconds + " seconds.")
           .retryAfter(seconds)
-          .thrown();
+          .toException();
     }
   }
 
   /**
    * Counts the address of an unpaid order at sending time, so that a checkout is never rejected.
    */
-  public boolean permits(String network, String address, EventMetadata event) {
-    return allowances.take(
-            limits(network, event, null), MailAddress.mailbox(address), true, time.millis())
+  public boolean tryAdmitMail(String network, String address, EventMetadata event) {
+    return allowances.tryAcquire(
+            applicableLimits(network, event, null),
+            MailAddress.mailbox(address),
+            true,
+            time.millis())
         == 0;
   }
 
-  public void confirmed(@Nullable String network, String address, EventMetadata event) {
+  public void onAddressConfirmed(@Nullable String network, String address, EventMetadata event) {
     if (network != null) {
-      allowances.giveBack(
-          limits(network, event, null), MailAddress.mailbox(address), time.millis());
+      allowances.release(
+          applicableLimits(network, event, null), MailAddress.mailbox(address), time.millis());
     }
   }
 
-  private static List<Limit> limits(
+  private static List<Limit> applicableLimits(
       String network, @Nullable EventMetadata event, @Nullable String order) {
     List<Limit> limits = new ArrayList<>(List.of(new Limit("network " + network, PER_NETWORK)));
     if (event != null) {
@@ -117,7 +123,7 @@ public final class MailGuard {
           order == null
               ? new Limit(
                   "event " + event.number(),
-                  Math.max(MIN_PER_EVENT, PER_PLACE * event.venue().peopleCount()))
+                  Math.max(MIN_PER_EVENT, PER_PLACE * event.venue().totalCapacity()))
               : new Limit("order " + event.group() + "/" + order, PER_ORDER));
     }
     return limits;

@@ -10,7 +10,7 @@ import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
 import io.seatkeeper.server.ticketing.personaldata.NotifiedState;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -31,12 +31,12 @@ public final class AbandonedMails {
   private static final int OTHER_PLACES = 0;
 
   private final Restores restores;
-  private final PersonalDataStore people;
+  private final PersonalDataStore personalData;
   private final MailOutbox outbox;
 
-  AbandonedMails(Restores restores, PersonalDataStore people, MailOutbox outbox) {
+  AbandonedMails(Restores restores, PersonalDataStore personalData, MailOutbox outbox) {
     this.restores = restores;
-    this.people = people;
+    this.personalData = personalData;
     this.outbox = outbox;
   }
 
@@ -47,7 +47,7 @@ public final class AbandonedMails {
   /** Whether an email must wait, because it is about a later sale that is still pending. */
   boolean isOnHold(Waiting mail) {
     return restores.isAbandoned(mail.mail().since())
-        && restores.laterSales().pending(mail.workspace(), mail.group(), mail.mail().order())
+        && restores.laterSales().findPending(mail.workspace(), mail.group(), mail.mail().order())
             != null;
   }
 
@@ -55,9 +55,9 @@ public final class AbandonedMails {
    * Whether an order's buyer may be told of its state. If the order has gone another way than its
    * pending later sale, that sale's emails no longer count.
    */
-  boolean release(OrderView order) throws InterruptedException {
+  boolean tryReleaseHold(OrderView order) throws InterruptedException {
     LaterSale sale =
-        restores.laterSales().pending(order.workspace(), order.group(), order.reference());
+        restores.laterSales().findPending(order.workspace(), order.group(), order.reference());
     LaterOrder later = sale == null ? null : sale.order();
     if (sale == null || later == null || later.changedMillis() == order.changedWallMillis()) {
       return true;
@@ -65,15 +65,15 @@ public final class AbandonedMails {
     if (restores.laterSales().isOnHold(order)) {
       return false;
     }
-    forget(order.workspace(), sale);
+    discardMailHistory(order.workspace(), sale);
     return true;
   }
 
   /** Removes the record of a buyer's emails about a later sale that will not be applied. */
-  public void forget(String workspace, LaterSale sale) throws InterruptedException {
+  public void discardMailHistory(String workspace, LaterSale sale) throws InterruptedException {
     LaterOrder later = sale.order();
     while (later != null) {
-      Kept kept = people.buyer(workspace, sale.group(), sale.reference());
+      StoredBuyer kept = personalData.buyer(workspace, sale.group(), sale.reference());
       if (kept == null) {
         return;
       }
@@ -85,9 +85,9 @@ public final class AbandonedMails {
       NotifiedState known =
           mails.stream().anyMatch(mail -> mail.state().equals(BuyerMail.SENT))
               ? new NotifiedState(
-                  OTHER_PLACES, Math.min(buyer.knownMoneyBack(), later.moneyBackBefore()))
+                  OTHER_PLACES, Math.min(buyer.notifiedRefund(), later.moneyBackBefore()))
               : buyer.told();
-      if (mails.isEmpty() || outbox.forget(workspace, kept, mails, known)) {
+      if (mails.isEmpty() || outbox.removeMails(workspace, kept, mails, known)) {
         return;
       }
     }

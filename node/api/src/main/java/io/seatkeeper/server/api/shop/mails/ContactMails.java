@@ -52,7 +52,7 @@ public final class ContactMails {
   @FunctionalInterface
   public interface Writer {
     /** Null if it is no longer needed. */
-    @Nullable Draft write(Waiting mail, String pages);
+    @Nullable Draft compose(Waiting mail, String pages);
   }
 
   /**
@@ -69,26 +69,28 @@ public final class ContactMails {
     /**
      * One for each address that has a ticket for an event, or lost it when the event was cancelled.
      */
-    List<Holder> holders(EventMetadata event, String kind);
+    List<Holder> ticketHolders(EventMetadata event, String kind);
 
     /** Emails an address the links to its tickets, unless it has none or got them lately. */
     void sendLinks(String workspace, String address, Duration pause) throws InterruptedException;
   }
 
-  public void register(String kindPrefix, Writer writer) {
+  public void registerWriter(String kindPrefix, Writer writer) {
     writers.put(kindPrefix, writer);
   }
 
-  public void include(Audience audience) {
+  public void addAudience(Audience audience) {
     audiences.add(audience);
   }
 
   /** The holders whose addresses are not among those of some buyers. */
-  public List<Holder> holders(EventMetadata event, String kind, Stream<Buyer> buyers) {
+  public List<Holder> nonBuyerHolders(EventMetadata event, String kind, Stream<Buyer> buyers) {
     Set<String> told =
-        buyers.map(buyer -> PersonalDataStore.normalised(buyer.mail())).collect(Collectors.toSet());
+        buyers
+            .map(buyer -> PersonalDataStore.normaliseAddress(buyer.mail()))
+            .collect(Collectors.toSet());
     return audiences.stream()
-        .flatMap(audience -> audience.holders(event, kind).stream())
+        .flatMap(audience -> audience.ticketHolders(event, kind).stream())
         .filter(holder -> !told.contains(holder.address))
         .toList();
   }
@@ -103,12 +105,12 @@ public final class ContactMails {
     return mail.mail().kind().startsWith(KIND);
   }
 
-  @Nullable EmailMessage write(Waiting mail, MailSettings settings) {
+  @Nullable EmailMessage compose(Waiting mail, MailSettings settings) {
     Draft draft =
         writers.entrySet().stream()
             .filter(each -> mail.mail().kind().startsWith(each.getKey()))
             .findFirst()
-            .map(each -> each.getValue().write(mail, settings.pages()))
+            .map(each -> each.getValue().compose(mail, settings.pages()))
             .orElse(null);
     if (draft == null) {
       return null;
@@ -129,12 +131,12 @@ public final class ContactMails {
   }
 
   /** The name, time and venue of an event, as in emails to buyers. */
-  public static String facts(OrderEventDetails.Evening event, EmailTexts words) {
-    return TicketEmails.facts(event, words.ofTickets());
+  public static String formatEvent(OrderEventDetails.EventDescription event, EmailTexts words) {
+    return TicketEmails.formatEvent(event, words.ticketTexts());
   }
 
   /** The seat or the standing places of a line, as in emails to buyers. */
-  public static String place(OrderBodies.Line line, EmailTexts words) {
-    return UnticketedEmails.place(line, words);
+  public static String formatPlace(OrderBodies.Line line, EmailTexts words) {
+    return UnticketedEmails.formatPlace(line, words);
   }
 }

@@ -12,9 +12,9 @@ import io.seatkeeper.server.ticketing.page.EmailTexts;
  */
 public record EmailBranding(OrganiserProfileStore profiles, SellerEndpoints sellers) {
   void apply(EmailBody body, String workspace, EmailTexts texts) {
-    Seller seller = sellers.of(workspace);
+    Seller seller = sellers.sellerOf(workspace);
     Letterhead house = profiles.letterhead(workspace);
-    body.from(house)
+    body.withLetterhead(house)
         .footer(house.name().equals(seller.name()) ? null : seller.name())
         .footer(seller.contact())
         .footerLink(texts.legalPage("terms"), seller.terms())

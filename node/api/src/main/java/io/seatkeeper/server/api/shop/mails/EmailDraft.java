@@ -8,8 +8,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The text of an email being composed.
  *
- * @param paper a PDF that goes with them; null for none
- * @param told what they say of the order; null for nothing new
+ * @param attachment a PDF that goes with them; null for none
+ * @param notifiedState what they say of the order; null for nothing new
  */
 record EmailDraft(
-    String subject, EmailBody text, @Nullable Buffer paper, @Nullable NotifiedState told) {}
+    String subject,
+    EmailBody text,
+    @Nullable Buffer attachment,
+    @Nullable NotifiedState notifiedState) {}

@@ -7,7 +7,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.api.shop.tickets.OrderEventDetails;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
@@ -69,11 +69,11 @@ public final class EventMessages {
       long createdMillis,
       int perHour,
       @Nullable Delivery result) {
-    public String kind() {
+    public String mailKind() {
       return KIND + id;
     }
 
-    public Message finished(Delivery delivery) {
+    public Message withResult(Delivery delivery) {
       return new Message(id, subject, text, createdMillis, perHour, delivery);
     }
   }
@@ -97,14 +97,14 @@ public final class EventMessages {
   }
 
   /** The email of a queued message; null if a restore or a deletion has removed the message. */
-  @Nullable EmailDraft draft(
-      QueuedEmail email, Found found, Buyer buyer, EmailTexts words, String pages) {
+  @Nullable EmailDraft draftEmail(
+      QueuedEmail email, LoadedOrder found, Buyer buyer, EmailTexts words, String pages) {
     String workspace = found.event().workspace();
     for (EventName event : found.event().shard().read(view -> EventName.of(view, found.order()))) {
-      for (Message message : store.of(workspace, event.key).record().messages()) {
-        if (message.kind().equals(email.kind())) {
+      for (Message message : store.get(workspace, event.key).record().messages()) {
+        if (message.mailKind().equals(email.kind())) {
           EmailBody body =
-              body(event.name, message.text, buyer.name(), found.document(pages).url(), words);
+              composeBody(event.name, message.text, buyer.name(), found.toBody(pages).url(), words);
           return new EmailDraft(message.subject, body, null, null);
         }
       }
@@ -113,15 +113,15 @@ public final class EventMessages {
   }
 
   /** A message's email to the recipient of a transferred ticket; null if the message is gone. */
-  public ContactMails.@Nullable Draft draft(
+  public ContactMails.@Nullable Draft draftEmail(
       String workspace,
-      OrderEventDetails.Evening event,
+      OrderEventDetails.EventDescription event,
       String kind,
       String to,
       String link,
       EmailTexts words) {
-    return store.of(workspace, event.event()).record().messages().stream()
-        .filter(message -> message.kind().equals(kind))
+    return store.get(workspace, event.event()).record().messages().stream()
+        .filter(message -> message.mailKind().equals(kind))
         .findFirst()
         .map(
             message ->
@@ -129,7 +129,7 @@ public final class EventMessages {
                     to,
                     words,
                     message.subject,
-                    body(event.name(), message.text, "", link, words),
+                    composeBody(event.name(), message.text, "", link, words),
                     null))
         .orElse(null);
   }
@@ -155,15 +155,16 @@ public final class EventMessages {
                   return seen == null ? event.key() : seen.name();
                 });
     EmailTexts words = new EmailTexts(texts, language);
-    EmailBody body = body(name, text, "", pages + "/e/" + event.key(), words);
+    EmailBody body = composeBody(name, text, "", pages + "/e/" + event.key(), words);
     branding.apply(body, event.workspace(), words);
     return body;
   }
 
-  private static EmailBody body(
+  private static EmailBody composeBody(
       String event, String text, String buyer, String link, EmailTexts words) {
-    EmailBody body = new EmailBody().title(event).paragraph(words.greeting(GreetingName.of(buyer)));
+    EmailBody body =
+        new EmailBody().title(event).paragraph(words.greeting(GreetingName.sanitise(buyer)));
     BLANK_LINE.splitAsStream(text.replace("\r\n", "\n")).forEach(body::paragraph);
-    return body.button(words.confirmOpen(), link).footer(words.messageReason(event));
+    return body.button(words.confirmLinkLabel(), link).footer(words.messageReason(event));
   }
 }

@@ -50,67 +50,68 @@ public final class EventReminders {
   private final TimeSource time;
   private final EventDirectory events;
   private final EventSchedule schedule;
-  private final EventCancellationStore calledOff;
-  private final PersonalDataStore people;
-  private final NotificationService service;
-  private final DocumentStore<Reminder> own;
+  private final EventCancellationStore cancellations;
+  private final PersonalDataStore personalData;
+  private final NotificationService notifications;
+  private final DocumentStore<Reminder> overrides;
 
   /**
-   * @param own per-event overrides of the workspace's setting, by event key
+   * @param overrides per-event overrides of the workspace's setting, by event key
    */
   public EventReminders(
       EventDirectory events,
       EventSchedule schedule,
-      EventCancellationStore calledOff,
-      PersonalDataStore people,
-      NotificationService service,
-      DocumentStore<Reminder> own,
+      EventCancellationStore cancellations,
+      PersonalDataStore personalData,
+      NotificationService notifications,
+      DocumentStore<Reminder> overrides,
       TimeSource time) {
     this.events = events;
     this.schedule = schedule;
-    this.calledOff = calledOff;
-    this.people = people;
-    this.service = service;
-    this.own = own;
+    this.cancellations = cancellations;
+    this.personalData = personalData;
+    this.notifications = notifications;
+    this.overrides = overrides;
     this.time = time;
   }
 
   /** Returns the workspace's lead time for reminders; 0 if they are off. */
-  int hours(String workspace) {
-    PersonalDataRecord record = people.record(workspace, KIND, KEY);
+  int leadHours(String workspace) {
+    PersonalDataRecord record = personalData.record(workspace, KIND, KEY);
     return record == null ? 0 : KIND.parse(record).hours();
   }
 
-  void setHours(String workspace, Reminder reminder) throws InterruptedException {
-    people.store(workspace, KIND, KEY, PersonalDataChange.ANY_REVISION, Long.MAX_VALUE, reminder);
+  void setLeadHours(String workspace, Reminder reminder) throws InterruptedException {
+    personalData.store(
+        workspace, KIND, KEY, PersonalDataChange.ANY_REVISION, Long.MAX_VALUE, reminder);
   }
 
   /** Returns an event's override, or else the workspace's setting. */
-  int hours(EventMetadata metadata) {
-    DocumentStore.Kept<Reminder> its = own.of(metadata.workspace(), metadata.key());
-    return its.revision() == 0 ? hours(metadata.workspace()) : its.record().hours();
+  int leadHours(EventMetadata metadata) {
+    DocumentStore.Versioned<Reminder> its = overrides.get(metadata.workspace(), metadata.key());
+    return its.revision() == 0 ? leadHours(metadata.workspace()) : its.record().hours();
   }
 
-  boolean hasOwn(EventMetadata metadata) {
-    return own.of(metadata.workspace(), metadata.key()).revision() != 0;
+  boolean hasOverride(EventMetadata metadata) {
+    return overrides.get(metadata.workspace(), metadata.key()).revision() != 0;
   }
 
-  void setHours(EventMetadata metadata, Reminder reminder) throws InterruptedException {
-    own.store(metadata.workspace(), metadata.key(), PaperCommand.ANY_REVISION, reminder);
+  void setLeadHours(EventMetadata metadata, Reminder reminder) throws InterruptedException {
+    overrides.store(metadata.workspace(), metadata.key(), PaperCommand.ANY_REVISION, reminder);
   }
 
-  void forgetHours(EventMetadata metadata) throws InterruptedException {
-    own.forget(metadata.workspace(), metadata.key());
+  void removeOverride(EventMetadata metadata) throws InterruptedException {
+    overrides.delete(metadata.workspace(), metadata.key());
   }
 
   /** Queues reminders for the events that start soon, once per start time. */
-  void look() throws InterruptedException {
+  void queueDueReminders() throws InterruptedException {
     Instant now = time.instant();
-    for (DocumentStore.Kept<Show> show : schedule.notEnded(now)) {
+    for (DocumentStore.Versioned<Show> show : schedule.eventsNotEnded(now)) {
       String text = show.record().startsAt();
       Instant starts = text == null ? null : OffsetDateTime.parse(text).toInstant();
       if (starts != null && starts.isAfter(now)) {
-        look(
+        remindIfDue(
             WorkspaceScope.of(show.workspace()),
             show.name(),
             starts,
@@ -119,7 +120,7 @@ public final class EventReminders {
     }
   }
 
-  private void look(WorkspaceScope scope, String key, Instant starts, Duration left)
+  private void remindIfDue(WorkspaceScope scope, String key, Instant starts, Duration left)
       throws InterruptedException {
     EventMetadata metadata;
     try {
@@ -128,9 +129,9 @@ public final class EventReminders {
       // The event is gone.
       return;
     }
-    Duration before = Duration.ofHours(hours(metadata));
-    if (left.compareTo(before) <= 0 && calledOff.of(metadata.workspace(), key) == null) {
-      service.writeToAll(
+    Duration before = Duration.ofHours(leadHours(metadata));
+    if (left.compareTo(before) <= 0 && cancellations.find(metadata.workspace(), key) == null) {
+      notifications.queueForEvent(
           metadata,
           NotificationService.REMINDER,
           starts.getEpochSecond(),
@@ -140,7 +141,7 @@ public final class EventReminders {
 
   /** A buyer who has just received the tickets needs no reminder. */
   private static boolean hadTicketsBefore(Instant moment, Buyer buyer) {
-    BuyerMail tickets = buyer.mail(NotificationService.TICKETS);
+    BuyerMail tickets = buyer.latestMail(NotificationService.TICKETS);
     return tickets == null || Instant.parse(tickets.at()).isBefore(moment);
   }
 }

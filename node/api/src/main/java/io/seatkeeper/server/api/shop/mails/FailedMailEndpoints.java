@@ -14,7 +14,7 @@ import io.seatkeeper.server.ticketing.personaldata.MailRequests.FailedMailList;
 import io.seatkeeper.server.ticketing.personaldata.MailRequests.MailRetry;
 import io.seatkeeper.server.ticketing.personaldata.MailRequests.WrittenTo;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
 import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
 import io.seatkeeper.server.ticketing.personaldata.UndeliveredMails;
 import java.time.Instant;
@@ -31,14 +31,15 @@ final class FailedMailEndpoints {
   /** Buyers per log entry. */
   private static final int BATCH = 100;
 
-  private final PersonalDataStore people;
+  private final PersonalDataStore personalData;
   private final MailOutbox outbox;
-  private final NotificationService service;
+  private final NotificationService notifications;
 
-  FailedMailEndpoints(PersonalDataStore people, MailOutbox outbox, NotificationService service) {
-    this.people = people;
+  FailedMailEndpoints(
+      PersonalDataStore personalData, MailOutbox outbox, NotificationService notifications) {
+    this.personalData = personalData;
     this.outbox = outbox;
-    this.service = service;
+    this.notifications = notifications;
   }
 
   List<Route> routes() {
@@ -57,7 +58,7 @@ final class FailedMailEndpoints {
   private ApiResponse list(Exchange exchange) {
     List<FailedMail> all = new ArrayList<>();
     String workspace = exchange.credential().workspace();
-    for (Kept kept : people.index().buyersWithFailedMails(workspace, MAX_LISTED)) {
+    for (StoredBuyer kept : personalData.index().buyersWithFailedMails(workspace, MAX_LISTED)) {
       Buyer buyer = kept.buyer();
       buyer
           .failedMails()
@@ -75,7 +76,7 @@ final class FailedMailEndpoints {
     }
     all.sort(Comparator.comparing((FailedMail each) -> Instant.parse(each.mail().at())).reversed());
     int total =
-        Math.max(all.size(), (int) people.index().failedMailCount(workspace) + others.size());
+        Math.max(all.size(), (int) personalData.index().failedMailCount(workspace) + others.size());
     FailedMailList list =
         new FailedMailList(all.subList(0, Math.min(all.size(), MAX_LISTED)), total);
     return ApiResponse.json(200, list);
@@ -83,10 +84,10 @@ final class FailedMailEndpoints {
 
   private ApiResponse retry(Exchange exchange) throws InterruptedException {
     String order = exchange.body(MailRetry.class).order();
-    service.requireServer();
+    notifications.requireMailServer();
     String workspace = exchange.credential().workspace();
-    List<Kept> failed =
-        people.index().buyersWithFailedMails(workspace, Integer.MAX_VALUE).stream()
+    List<StoredBuyer> failed =
+        personalData.index().buyersWithFailedMails(workspace, Integer.MAX_VALUE).stream()
             .filter(kept -> order == null || kept.buyer().order().equals(order))
             .filter(kept -> !kept.buyer().failedMails().isEmpty())
             .toList();
@@ -98,15 +99,15 @@ final class FailedMailEndpoints {
   }
 
   /** Reads the buyers again whenever one of them has changed meanwhile. */
-  private void requeue(String workspace, List<Kept> batch) throws InterruptedException {
-    List<Kept> current = batch;
+  private void requeue(String workspace, List<StoredBuyer> batch) throws InterruptedException {
+    List<StoredBuyer> current = batch;
     while (!outbox.requeueFailed(workspace, current)) {
       current =
           current.stream()
               .flatMap(
                   kept ->
                       Stream.ofNullable(
-                          people.buyer(workspace, kept.group(), kept.buyer().order())))
+                          personalData.buyer(workspace, kept.group(), kept.buyer().order())))
               .toList();
     }
   }

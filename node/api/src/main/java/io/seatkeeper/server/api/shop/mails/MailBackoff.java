@@ -17,17 +17,17 @@ final class MailBackoff {
 
   /** For a single email that the server defers while it accepts others. */
   private static final RetryPolicy DEFERRED_RETRIES =
-      new RetryPolicy(RETRIES.first(), Duration.ofMinutes(30));
+      new RetryPolicy(RETRIES.initialDelay(), Duration.ofMinutes(30));
 
   private final TimeSource time;
-  private final Map<Name, Delay> delays = new ConcurrentHashMap<>();
+  private final Map<MailKey, Delay> delays = new ConcurrentHashMap<>();
 
   /** The orders with an email in flight. The next email depends on the content of that one. */
   private final Set<List<String>> busyOrders = ConcurrentHashMap.newKeySet();
 
-  private record Name(String workspace, String group, String order, String kind, long number) {
-    static Name of(Waiting waiting) {
-      return new Name(
+  private record MailKey(String workspace, String group, String order, String kind, long number) {
+    static MailKey of(Waiting waiting) {
+      return new MailKey(
           waiting.workspace(),
           waiting.group(),
           waiting.mail().order(),
@@ -45,19 +45,19 @@ final class MailBackoff {
   record Delay(long untilNanos, int failures, boolean deferred) {
     static final Delay NONE = new Delay(0, 0, false);
 
-    boolean isOver(long nowNanos) {
+    boolean hasElapsed(long nowNanos) {
       return equals(NONE) || nowNanos - untilNanos >= 0;
     }
 
     Delay afterFailure(long nowNanos) {
-      return next(nowNanos, RETRIES, deferred);
+      return backOff(nowNanos, RETRIES, deferred);
     }
 
     Delay afterDeferral(long nowNanos) {
-      return next(nowNanos, DEFERRED_RETRIES, true);
+      return backOff(nowNanos, DEFERRED_RETRIES, true);
     }
 
-    private Delay next(long nowNanos, RetryPolicy policy, boolean isDeferred) {
+    private Delay backOff(long nowNanos, RetryPolicy policy, boolean isDeferred) {
       return new Delay(nowNanos + policy.delay(failures + 1).toNanos(), failures + 1, isDeferred);
     }
   }
@@ -68,38 +68,38 @@ final class MailBackoff {
 
   boolean isDue(Waiting mail) {
     // In this order, because end() stores the delay before it frees the order.
-    return !busyOrders.contains(orderOf(mail)) && delayOf(mail).isOver(time.nanos());
+    return !busyOrders.contains(orderKey(mail)) && delayOf(mail).hasElapsed(time.nanos());
   }
 
   boolean isDeferred(Waiting mail) {
     return delayOf(mail).deferred();
   }
 
-  /** Marks an email as in flight until {@link #end}, and returns its previous delay. */
-  Delay begin(Waiting mail) {
-    busyOrders.add(orderOf(mail));
+  /** Marks an email as in flight until {@link #endAttempt}, and returns its previous delay. */
+  Delay beginAttempt(Waiting mail) {
+    busyOrders.add(orderKey(mail));
     return delayOf(mail);
   }
 
-  void end(Waiting mail, Delay next) {
-    delays.put(Name.of(mail), next);
-    busyOrders.remove(orderOf(mail));
+  void endAttempt(Waiting mail, Delay next) {
+    delays.put(MailKey.of(mail), next);
+    busyOrders.remove(orderKey(mail));
   }
 
   /** Drops the expired delays of emails that are no longer queued. */
-  void retain(List<Waiting> queued) {
-    Set<Name> gone = new HashSet<>(delays.keySet());
-    queued.forEach(mail -> gone.remove(Name.of(mail)));
-    for (Name name : gone) {
-      delays.computeIfPresent(name, (_, delay) -> delay.isOver(time.nanos()) ? null : delay);
+  void evictUnqueued(List<Waiting> queued) {
+    Set<MailKey> gone = new HashSet<>(delays.keySet());
+    queued.forEach(mail -> gone.remove(MailKey.of(mail)));
+    for (MailKey name : gone) {
+      delays.computeIfPresent(name, (_, delay) -> delay.hasElapsed(time.nanos()) ? null : delay);
     }
   }
 
   private Delay delayOf(Waiting mail) {
-    return delays.getOrDefault(Name.of(mail), Delay.NONE);
+    return delays.getOrDefault(MailKey.of(mail), Delay.NONE);
   }
 
-  private static List<String> orderOf(Waiting mail) {
+  private static List<String> orderKey(Waiting mail) {
     return List.of(mail.workspace(), mail.group(), mail.mail().order());
   }
 }

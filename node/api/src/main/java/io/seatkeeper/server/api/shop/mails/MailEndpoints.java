@@ -11,7 +11,7 @@ import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
 import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -28,21 +28,21 @@ import java.util.List;
 /** Endpoints for emails to buyers that the organiser requests. */
 public final class MailEndpoints {
   private static final String REMINDER = "/v1/mails/reminder";
-  private static final String SHOW_REMINDER = "/v1/events/{event}/mails/reminder";
+  private static final String EVENT_REMINDER = "/v1/events/{event}/mails/reminder";
 
   private final OrderService orders;
-  private final EventDetailsStore shows;
-  private final NotificationService service;
+  private final EventDetailsStore eventDetails;
+  private final NotificationService notifications;
   private final EventReminders reminders;
 
   public MailEndpoints(
       OrderService orders,
-      EventDetailsStore shows,
-      NotificationService service,
+      EventDetailsStore eventDetails,
+      NotificationService notifications,
       EventReminders reminders) {
     this.orders = orders;
-    this.shows = shows;
-    this.service = service;
+    this.eventDetails = eventDetails;
+    this.notifications = notifications;
     this.reminders = reminders;
   }
 
@@ -52,107 +52,113 @@ public final class MailEndpoints {
             .allowing(BOX_OFFICE)
             .accepting(NewMail.class)
             .returning(200, WrittenTo.class)
-            .handle(this::write),
+            .handle(this::mailBuyer),
         Route.post("/v1/events/{event}/mails", EVENT, SECRET)
             .accepting(NewMail.class)
             .returning(200, WrittenTo.class)
-            .handle(this::writeToAll),
+            .handle(this::mailAllBuyers),
         Route.get(REMINDER, WORKSPACE, SECRET)
             .allowing(READER, BOX_OFFICE)
             .returning(200, MailRule.class)
-            .handle(this::reminder),
+            .handle(this::readReminder),
         Route.put(REMINDER, WORKSPACE, SECRET)
             .accepting(Reminder.class)
             .returning(200, MailRule.class)
             .handle(this::setReminder),
-        Route.get(SHOW_REMINDER, EVENT, SECRET)
+        Route.get(EVENT_REMINDER, EVENT, SECRET)
             .allowing(READER, BOX_OFFICE)
             .returning(200, ShowReminder.class)
-            .handle(this::showReminder),
-        Route.put(SHOW_REMINDER, EVENT, SECRET)
+            .handle(this::readEventReminder),
+        Route.put(EVENT_REMINDER, EVENT, SECRET)
             .accepting(Reminder.class)
             .returning(200, ShowReminder.class)
-            .handle(this::setShowReminder),
-        Route.delete(SHOW_REMINDER, EVENT, SECRET).returning(204).handle(this::forgetShowReminder));
+            .handle(this::setEventReminder),
+        Route.delete(EVENT_REMINDER, EVENT, SECRET)
+            .returning(204)
+            .handle(this::removeEventReminder));
   }
 
-  private ApiResponse write(Exchange exchange) throws InterruptedException {
+  private ApiResponse mailBuyer(Exchange exchange) throws InterruptedException {
     String kind = exchange.body(NewMail.class).kind();
-    service.requireServer();
+    notifications.requireMailServer();
     EventMetadata metadata = orders.events().find(exchange);
-    Found found = orders.find(metadata, OrderEndpoints.reference(exchange));
+    LoadedOrder found = orders.find(metadata, OrderEndpoints.pathReference(exchange));
     if (!TicketEligibility.hasTickets(found.order())) {
       throw Problem.of(
               ProblemCode.TICKETS_NOT_READY,
               "Order %s has no tickets: it is not paid yet, or it was cancelled."
                   .formatted(found.order().reference()))
-          .thrown();
+          .toException();
     }
-    if (!service.write(found, kind, leastNumber(metadata, kind))) {
+    if (!notifications.queueForOrder(found, kind, minMailNumber(metadata, kind))) {
       throw Problem.of(
               ProblemCode.MAIL_NOT_POSSIBLE,
               "Order %s has no email address. Add one first.".formatted(found.order().reference()))
-          .thrown();
+          .toException();
     }
-    return answer(1);
+    return recipientCountResponse(1);
   }
 
-  private ApiResponse writeToAll(Exchange exchange) throws InterruptedException {
+  private ApiResponse mailAllBuyers(Exchange exchange) throws InterruptedException {
     String kind = exchange.body(NewMail.class).kind();
-    service.requireServer();
+    notifications.requireMailServer();
     EventMetadata metadata = orders.events().find(exchange);
-    return answer(service.writeToAll(metadata, kind, leastNumber(metadata, kind), _ -> true));
+    return recipientCountResponse(
+        notifications.queueForEvent(metadata, kind, minMailNumber(metadata, kind), _ -> true));
   }
 
   /** Each revision of the event's details is announced once, even if the request is repeated. */
-  private long leastNumber(EventMetadata metadata, String kind) {
+  private long minMailNumber(EventMetadata metadata, String kind) {
     return kind.equals(NotificationService.CHANGED)
-        ? Math.max(1, shows.of(metadata.workspace(), metadata.key()).revision())
+        ? Math.max(1, eventDetails.get(metadata.workspace(), metadata.key()).revision())
         : 1;
   }
 
-  private static ApiResponse answer(int buyers) {
+  private static ApiResponse recipientCountResponse(int buyers) {
     return ApiResponse.json(200, new WrittenTo(buyers));
   }
 
-  private ApiResponse reminder(Exchange exchange) {
-    return told(reminders.hours(exchange.credential().workspace()));
+  private ApiResponse readReminder(Exchange exchange) {
+    return reminderResponse(reminders.leadHours(exchange.credential().workspace()));
   }
 
   private ApiResponse setReminder(Exchange exchange) throws InterruptedException {
     Reminder reminder = exchange.body(Reminder.class);
-    reminders.setHours(exchange.credential().workspace(), reminder);
-    return told(reminder.hours());
+    reminders.setLeadHours(exchange.credential().workspace(), reminder);
+    return reminderResponse(reminder.hours());
   }
 
-  private ApiResponse showReminder(Exchange exchange) {
-    return told(event(exchange));
+  private ApiResponse readEventReminder(Exchange exchange) {
+    return reminderResponse(findEvent(exchange));
   }
 
-  private ApiResponse setShowReminder(Exchange exchange) throws InterruptedException {
+  private ApiResponse setEventReminder(Exchange exchange) throws InterruptedException {
     Reminder reminder = exchange.body(Reminder.class);
-    EventMetadata metadata = event(exchange);
-    reminders.setHours(metadata, reminder);
-    return told(metadata);
+    EventMetadata metadata = findEvent(exchange);
+    reminders.setLeadHours(metadata, reminder);
+    return reminderResponse(metadata);
   }
 
-  private ApiResponse forgetShowReminder(Exchange exchange) throws InterruptedException {
-    reminders.forgetHours(event(exchange));
+  private ApiResponse removeEventReminder(Exchange exchange) throws InterruptedException {
+    reminders.removeOverride(findEvent(exchange));
     return ApiResponse.empty(204);
   }
 
-  private EventMetadata event(Exchange exchange) {
+  private EventMetadata findEvent(Exchange exchange) {
     EventMetadata metadata = orders.events().find(exchange);
     return metadata;
   }
 
-  private ApiResponse told(EventMetadata metadata) {
+  private ApiResponse reminderResponse(EventMetadata metadata) {
     return ApiResponse.json(
         200,
-        new ShowReminder(reminders.hours(metadata), reminders.hasOwn(metadata), service.sends()));
+        new ShowReminder(
+            reminders.leadHours(metadata),
+            reminders.hasOverride(metadata),
+            notifications.isMailEnabled()));
   }
 
-  private ApiResponse told(int hours) {
-    return ApiResponse.json(200, new MailRule(hours, service.sends()));
+  private ApiResponse reminderResponse(int hours) {
+    return ApiResponse.json(200, new MailRule(hours, notifications.isMailEnabled()));
   }
 }

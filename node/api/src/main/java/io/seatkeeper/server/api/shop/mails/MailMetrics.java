@@ -6,30 +6,31 @@ import io.seatkeeper.server.metrics.MetricRegistry;
 final class MailMetrics {
   private MailMetrics() {}
 
-  static void watch(MetricRegistry metricRegistry, OutboxSender outboxSender) {
+  static void register(MetricRegistry metricRegistry, OutboxSender outboxSender) {
     OutboxListing listing = outboxSender.listing();
     metricRegistry.gauge(
-        "mail.waiting", "Emails in the outbox, on the sending node", listing::waiting);
+        "mail.waiting", "Emails in the outbox, on the sending node", listing::queuedCount);
     metricRegistry.gauge(
         "mail.waiting.seconds",
         "Age of the oldest queued email that is not deferred",
-        listing::waitingSeconds);
+        listing::oldestAgeSeconds);
     metricRegistry.gauge(
         "mail.put.off",
         "Emails deferred individually after a temporary rejection",
-        listing::deferred);
+        listing::deferredCount);
     metricRegistry.gauge(
         "mail.throttled",
         "1 while the mail provider's quota or rate limit pauses the outbox",
         () -> outboxSender.isThrottled() ? 1 : 0);
-    metricRegistry.counter("mail.sent", "Emails accepted by the mail server", outboxSender::sent);
+    metricRegistry.counter(
+        "mail.sent", "Emails accepted by the mail server", outboxSender::sentCount);
     metricRegistry.counter(
         "mail.refused",
         "Emails permanently rejected by the mail server",
-        outboxSender::refused);
+        outboxSender::rejectedCount);
     metricRegistry.counter(
         "mail.too.many",
         "Emails dropped by the per-address or per-order rate limit",
-        outboxSender::tooMany);
+        outboxSender::rateLimitedCount);
   }
 }

@@ -18,85 +18,85 @@ import java.util.stream.Stream;
  */
 final class MailRateLimiter {
   /** Far more than a buyer needs, even one who orders for several groups. */
-  static final int MAX_AN_HOUR = 10;
+  static final int MAX_PER_HOUR = 10;
 
   static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
 
-  private final Map<String, List<Counted>> lately = new HashMap<>();
-  private long tidiedWallMillis;
+  private final Map<String, List<CountedMail>> recentMails = new HashMap<>();
+  private long lastEvictionMillis;
 
   /**
    * A counted email.
    *
    * @param mail its identity, which is stable across retries
    */
-  private record Counted(String mail, long wallMillis) {
-    boolean isOver(long nowWallMillis) {
+  private record CountedMail(String mail, long wallMillis) {
+    boolean isExpired(long nowWallMillis) {
       return nowWallMillis - wallMillis >= HOUR_MILLIS;
     }
   }
 
-  static String ofOrder(String group, String order) {
+  static String orderKey(String group, String order) {
     return order + "/" + group;
   }
 
   /** Addresses that differ only after a plus sign reach the same person, and share a key. */
-  static String ofAddress(String mail) {
+  static String addressKey(String mail) {
     return MailAddress.mailbox(mail);
   }
 
   /**
    * Counts an email, unless a limit is reached.
    *
-   * @param counts the keys of its limits; empty for an unlimited email
+   * @param limitKeys the keys of its limits; empty for an unlimited email
    * @return whether it may be sent
    */
-  synchronized boolean permits(List<String> counts, String mail, long nowWallMillis) {
-    tidy(nowWallMillis);
-    for (String name : counts) {
-      List<Counted> before = lately.getOrDefault(name, List.of());
+  synchronized boolean tryAcquire(List<String> limitKeys, String mail, long nowWallMillis) {
+    evictExpired(nowWallMillis);
+    for (String name : limitKeys) {
+      List<CountedMail> before = recentMails.getOrDefault(name, List.of());
       if (before.stream().anyMatch(each -> each.mail.equals(mail))) {
         return true;
       }
-      if (before.stream().filter(each -> !each.isOver(nowWallMillis)).count() >= MAX_AN_HOUR) {
+      if (before.stream().filter(each -> !each.isExpired(nowWallMillis)).count() >= MAX_PER_HOUR) {
         return false;
       }
     }
-    counts.forEach(name -> count(name, new Counted(mail, nowWallMillis)));
+    limitKeys.forEach(name -> countMail(name, new CountedMail(mail, nowWallMillis)));
     return true;
   }
 
   /** Takes back the count of a mail that was not sent. */
-  synchronized void refund(List<String> counts, String mail) {
-    counts.stream()
-        .flatMap(name -> Stream.ofNullable(lately.get(name)))
+  synchronized void release(List<String> limitKeys, String mail) {
+    limitKeys.stream()
+        .flatMap(name -> Stream.ofNullable(recentMails.get(name)))
         .forEach(counted -> counted.removeIf(each -> each.mail.equals(mail)));
   }
 
-  private void count(String name, Counted mail) {
-    lately.computeIfAbsent(name, _ -> new ArrayList<>()).add(mail);
+  private void countMail(String name, CountedMail mail) {
+    recentMails.computeIfAbsent(name, _ -> new ArrayList<>()).add(mail);
   }
 
   synchronized void clear() {
-    lately.clear();
+    recentMails.clear();
   }
 
   /** Counts the emails that another node has sent, as far as the buyer's record lists them. */
-  synchronized void learn(String group, Buyer buyer) {
+  synchronized void recoverCounts(String group, Buyer buyer) {
     for (BuyerMail mail : buyer.unconfirmed() ? buyer.mails() : List.<BuyerMail>of()) {
       if (mail.state().equals(BuyerMail.SENT)) {
-        Counted sent = new Counted("", Instant.parse(mail.at()).toEpochMilli());
-        count(ofOrder(group, buyer.order()), sent);
-        count(ofAddress(buyer.mail()), sent);
+        CountedMail sent = new CountedMail("", Instant.parse(mail.at()).toEpochMilli());
+        countMail(orderKey(group, buyer.order()), sent);
+        countMail(addressKey(buyer.mail()), sent);
       }
     }
   }
 
-  private void tidy(long nowWallMillis) {
-    if (nowWallMillis - tidiedWallMillis > HOUR_MILLIS / 60) {
-      tidiedWallMillis = nowWallMillis;
-      lately.values().forEach(mails -> mails.removeIf(mail -> mail.isOver(nowWallMillis)));
-      lately.values().removeIf(List::isEmpty);
+  private void evictExpired(long nowWallMillis) {
+    if (nowWallMillis - lastEvictionMillis > HOUR_MILLIS / 60) {
+      lastEvictionMillis = nowWallMillis;
+      recentMails.values().forEach(mails -> mails.removeIf(mail -> mail.isExpired(nowWallMillis)));
+      recentMails.values().removeIf(List::isEmpty);
     }
   }
 }

@@ -14,31 +14,31 @@ final class MailResults {
   static final int BATCH = 25;
 
   private final MailOutbox outbox;
-  private final Consumer<Result> recorded;
+  private final Consumer<Result> onRecorded;
   private final List<Result> unrecorded = new ArrayList<>();
 
   /**
-   * @param recorded receives each result once it is in the log
+   * @param onRecorded receives each result once it is in the log
    */
-  MailResults(MailOutbox outbox, Consumer<Result> recorded) {
+  MailResults(MailOutbox outbox, Consumer<Result> onRecorded) {
     this.outbox = outbox;
-    this.recorded = recorded;
+    this.onRecorded = onRecorded;
   }
 
   synchronized void add(Result result) {
     unrecorded.add(result);
   }
 
-  synchronized void recordIfFull() throws InterruptedException {
+  synchronized void flushIfFull() throws InterruptedException {
     if (unrecorded.size() >= BATCH) {
-      record();
+      flush();
     }
   }
 
   /** After a failure, the results stay for the next call. */
-  synchronized void record() throws InterruptedException {
-    outbox.settle(unrecorded);
-    unrecorded.forEach(recorded);
+  synchronized void flush() throws InterruptedException {
+    outbox.recordResults(unrecorded);
+    unrecorded.forEach(onRecorded);
     unrecorded.clear();
   }
 }

@@ -12,37 +12,37 @@ import org.jspecify.annotations.Nullable;
 /** The current mail server, and the composers of its emails. */
 final class MailTransport implements AutoCloseable {
   private final ActiveMailServer activeMailServer;
-  private final Function<MailSettings, OrderEmailComposer> writers;
-  private @Nullable Way way;
+  private final Function<MailSettings, OrderEmailComposer> composers;
+  private @Nullable Session session;
   private boolean closed;
 
-  record Way(MailSettings settings, OrderEmailComposer writer, SmtpClient server) {}
+  record Session(MailSettings settings, OrderEmailComposer composer, SmtpClient server) {}
 
   MailTransport(
-      ActiveMailServer activeMailServer, Function<MailSettings, OrderEmailComposer> writers) {
+      ActiveMailServer activeMailServer, Function<MailSettings, OrderEmailComposer> composers) {
     this.activeMailServer = activeMailServer;
-    this.writers = writers;
+    this.composers = composers;
   }
 
   /** Returns null without a mail server. An email in flight to a replaced server is sent again. */
-  synchronized @Nullable Way way() {
+  synchronized @Nullable Session currentSession() {
     MailSettings settings = closed ? null : activeMailServer.settings();
-    if (way != null && !way.settings.equals(settings)) {
+    if (session != null && !session.settings.equals(settings)) {
       disconnect();
     }
-    if (way == null && settings != null) {
-      way = new Way(settings, writers.apply(settings), new SmtpClient(settings));
+    if (session == null && settings != null) {
+      session = new Session(settings, composers.apply(settings), new SmtpClient(settings));
     }
-    return way;
+    return session;
   }
 
-  Optional<SmtpClient> server() {
-    return Optional.ofNullable(way()).map(Way::server);
+  Optional<SmtpClient> smtpClient() {
+    return Optional.ofNullable(currentSession()).map(Session::server);
   }
 
   /** Composes an email; null if it is no longer needed, or its workspace may not send. */
-  @Nullable EmailMessage compose(Way with, MailOutbox.Waiting mail) {
-    return activeMailServer.serves(mail.workspace()) ? with.writer.write(mail) : null;
+  @Nullable EmailMessage compose(Session with, MailOutbox.Waiting mail) {
+    return activeMailServer.isAllowedFor(mail.workspace()) ? with.composer.compose(mail) : null;
   }
 
   @Override
@@ -52,9 +52,9 @@ final class MailTransport implements AutoCloseable {
   }
 
   private void disconnect() {
-    if (way != null) {
-      way.server.close();
-      way = null;
+    if (session != null) {
+      session.server.close();
+      session = null;
     }
   }
 }

@@ -57,26 +57,34 @@ public final class MailsFeature extends ApiFeature {
       ApiKeyCache keys,
       Duration handover) {
     mailGuard = new MailGuard(context.proxies(), keys, context.time());
-    PersonalDataStore people = context.personalData();
-    MailOutbox book = new MailOutbox(people, context.time());
-    abandonedMails = new AbandonedMails(context.restores(), people, book);
+    PersonalDataStore personalData = context.personalData();
+    MailOutbox outbox = new MailOutbox(personalData, context.time());
+    abandonedMails = new AbandonedMails(context.restores(), personalData, outbox);
     notifications =
         new NotificationService(
-            orders, people, book, retention, context.mail(), abandonedMails, contactMails, places);
+            orders,
+            personalData,
+            outbox,
+            retention,
+            context.mail(),
+            abandonedMails,
+            contactMails,
+            places);
     DocumentStore<Reminder> hours = context.stores().of(EventReminders.OVERRIDES);
     EventReminders reminders =
         new EventReminders(
             context.events(),
             eventSchedule,
             cancellations,
-            people,
+            personalData,
             notifications,
             hours,
             context.time());
     addRoutes(new MailEndpoints(orders, eventDetails, notifications, reminders).routes());
-    addRoutes(new FailedMailEndpoints(people, book, notifications).routes());
+    addRoutes(new FailedMailEndpoints(personalData, outbox, notifications).routes());
     linkRecovery =
-        new OrderLinkRecovery(context.shards(), orders, people, book, contactMails, context.time());
+        new OrderLinkRecovery(
+            context.shards(), orders, personalData, outbox, contactMails, context.time());
     EmailBranding branding = new EmailBranding(profiles, sellers);
     messages = new EventMessages(context.stores(), branding, texts);
     MailTransport transport =
@@ -88,7 +96,7 @@ public final class MailsFeature extends ApiFeature {
                     tickets,
                     paymentMethods,
                     new OrderEventDetails(context.archive(), eventDetails, cancellations),
-                    people,
+                    personalData,
                     texts,
                     settings,
                     new OrderLinksEmail(linkRecovery, eventDetails, texts, settings),
@@ -97,19 +105,19 @@ public final class MailsFeature extends ApiFeature {
                     contactMails,
                     mailGuard,
                     context.restores()));
-    BackgroundBudget.Share budget = context.background().share("mail");
+    BackgroundBudget.Share budget = context.background().newShare("mail");
     MailWorker worker =
         new MailWorker(
-            transport::server,
+            transport::smtpClient,
             mail ->
-                book.waits(mail)
-                    ? transport.compose(Objects.requireNonNull(transport.way()), mail)
+                outbox.isStillQueued(mail)
+                    ? transport.compose(Objects.requireNonNull(transport.currentSession()), mail)
                     : null,
             budget);
-    context.workers().handle(MailWorker.KIND, worker);
+    context.workers().registerHandler(MailWorker.KIND, worker);
     OutboxSender outboxSender =
         new OutboxSender(
-            book, abandonedMails, transport, context.workers(), handover, budget, context.time());
+            outbox, abandonedMails, transport, context.workers(), handover, budget, context.time());
     OrderNotificationTask task =
         new OrderNotificationTask(
             context.shards(),
@@ -132,7 +140,7 @@ public final class MailsFeature extends ApiFeature {
                 unpaidSearch,
                 notifications)
             ::start);
-    MailMetrics.watch(context.metrics(), outboxSender);
+    MailMetrics.register(context.metrics(), outboxSender);
   }
 
   public NotificationService notifications() {

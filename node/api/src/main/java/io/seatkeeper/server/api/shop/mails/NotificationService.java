@@ -6,7 +6,7 @@ import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.api.shop.tickets.TicketPlaceLookup;
 import io.seatkeeper.server.mail.ActiveMailServer;
 import io.seatkeeper.server.problem.Problem;
@@ -17,7 +17,7 @@ import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Addition;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
 import io.seatkeeper.server.ticketing.ticket.TicketEligibility;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,15 +47,15 @@ public final class NotificationService {
   static final String ORDERS = "orders";
 
   /** An older change is not announced: it may be from before an upgrade added its email. */
-  public static final Duration NEWS = Duration.ofDays(7);
+  public static final Duration MAX_NOTICE_AGE = Duration.ofDays(7);
 
   /** Buyers per log entry. */
   static final int BATCH = 100;
 
   private final OrderService orders;
-  private final PersonalDataStore people;
-  private final MailOutbox mail;
-  private final BuyerRetentionPolicy policy;
+  private final PersonalDataStore personalData;
+  private final MailOutbox outbox;
+  private final BuyerRetentionPolicy retention;
   private final ActiveMailServer server;
   private final AbandonedMails abandoned;
   private final ContactMails contacts;
@@ -66,25 +66,25 @@ public final class NotificationService {
    */
   public NotificationService(
       OrderService orders,
-      PersonalDataStore people,
-      MailOutbox mail,
-      BuyerRetentionPolicy policy,
+      PersonalDataStore personalData,
+      MailOutbox outbox,
+      BuyerRetentionPolicy retention,
       ActiveMailServer server,
       AbandonedMails abandoned,
       ContactMails contacts,
       TicketPlaceLookup places) {
     this.orders = orders;
-    this.people = people;
-    this.mail = mail;
-    this.policy = policy;
+    this.personalData = personalData;
+    this.outbox = outbox;
+    this.retention = retention;
     this.server = server;
     this.abandoned = abandoned;
     this.contacts = contacts;
     this.places = places;
   }
 
-  public boolean sends() {
-    return server.sends();
+  public boolean isMailEnabled() {
+    return server.isEnabled();
   }
 
   /**
@@ -92,43 +92,43 @@ public final class NotificationService {
    *
    * @throws ProblemException when this node has none
    */
-  public void requireServer() {
-    if (!sends()) {
+  public void requireMailServer() {
+    if (!isMailEnabled()) {
       throw Problem.of(
               ProblemCode.MAIL_NOT_POSSIBLE,
               "This node cannot send email. Set up a mail server in the box office's settings, or"
                   + " under 'mail' in the configuration.")
-          .thrown();
+          .toException();
     }
   }
 
   /** Queues the email that an order's state calls for, once. */
-  public void look(Found found) throws InterruptedException {
-    look(List.of(found));
+  public void queueDueMails(LoadedOrder found) throws InterruptedException {
+    queueDueMails(List.of(found));
   }
 
   /** Handles up to {@link #BATCH} orders in one log entry. */
-  void look(List<Found> orders) throws InterruptedException {
-    if (!sends()) {
+  void queueDueMails(List<LoadedOrder> orders) throws InterruptedException {
+    if (!isMailEnabled()) {
       return;
     }
-    Map<List<String>, Found> distinct = new LinkedHashMap<>();
-    for (Found found : orders) {
+    Map<List<String>, LoadedOrder> distinct = new LinkedHashMap<>();
+    for (LoadedOrder found : orders) {
       OrderView order = found.order();
-      if (abandoned.release(order)) {
+      if (abandoned.tryReleaseHold(order)) {
         distinct.put(List.of(order.workspace(), order.group(), order.reference()), found);
       }
     }
     boolean done = false;
     while (!done) {
-      done = mail.queue(distinct.values().stream().flatMap(this::due).toList());
+      done = outbox.enqueue(distinct.values().stream().flatMap(this::dueMail).toList());
     }
   }
 
-  private Stream<Addition> due(Found found) {
-    Kept kept = buyerOf(found);
-    OrderNotificationRule.Due due =
-        kept == null ? null : OrderNotificationRule.due(found.order(), kept.buyer());
+  private Stream<Addition> dueMail(LoadedOrder found) {
+    StoredBuyer kept = buyerOf(found);
+    OrderNotificationRule.DueMail due =
+        kept == null ? null : OrderNotificationRule.dueMail(found.order(), kept.buyer());
     boolean tooOld =
         due != null
             && OrderNotificationRule.isNotice(due.kind())
@@ -137,49 +137,50 @@ public final class NotificationService {
                 .shard()
                 .read(
                     view ->
-                        !VersionedFeature.TICKET_HOLDERS.isIn(view.behaviourVersion())
-                            || due.number() < view.wallMillis() - NEWS.toMillis());
+                        !VersionedFeature.TICKET_HOLDERS.isEnabledAt(view.behaviourVersion())
+                            || due.number() < view.wallMillis() - MAX_NOTICE_AGE.toMillis());
     return kept == null || due == null || tooOld
         ? Stream.empty()
-        : Stream.of(addition(found, kept, due.kind(), due.number()));
+        : Stream.of(outboxAddition(found, kept, due.kind(), due.number()));
   }
 
   /** Returns the marker for a buyer who gets no ticket email, but does get later ones. */
-  public static BuyerMail ticketsHeldBack(Instant now) {
+  public static BuyerMail heldBackMarker(Instant now) {
     return new BuyerMail(TICKETS, 0, BuyerMail.DROPPED, now.toString(), "");
   }
 
   public static boolean areTicketsHeldBack(Buyer buyer) {
-    BuyerMail tickets = buyer.mail(TICKETS);
+    BuyerMail tickets = buyer.latestMail(TICKETS);
     return tickets != null && tickets.number() == 0;
   }
 
   /** Queues the ticket email, even if it was held back. */
-  public void sendTickets(Found found) throws InterruptedException {
-    var _ = write(found, TICKETS, 1);
+  public void sendTickets(LoadedOrder found) throws InterruptedException {
+    var _ = queueForOrder(found, TICKETS, 1);
   }
 
-  private @Nullable Kept buyerOf(Found found) {
+  private @Nullable StoredBuyer buyerOf(LoadedOrder found) {
     EventMetadata metadata = found.event();
-    return people.buyer(metadata.workspace(), metadata.group(), found.order().reference());
+    return personalData.buyer(metadata.workspace(), metadata.group(), found.order().reference());
   }
 
   /**
    * Queues an email to an order's buyer, even if one of that kind was sent before.
    *
-   * @param least the lowest number that the email may have
+   * @param minNumber the lowest number that the email may have
    * @return false if the buyer has no address
    */
-  boolean write(Found found, String kind, long least) throws InterruptedException {
+  boolean queueForOrder(LoadedOrder found, String kind, long minNumber)
+      throws InterruptedException {
     while (true) {
-      Kept kept = buyerOf(found);
+      StoredBuyer kept = buyerOf(found);
       if (kept == null || kept.buyer().mail().isEmpty()) {
         return false;
       }
-      BuyerMail before = kept.buyer().mail(kind);
+      BuyerMail before = kept.buyer().latestMail(kind);
       boolean waits = before != null && before.state().equals(BuyerMail.WAITING);
-      long number = before == null ? least : Math.max(least, before.number() + 1);
-      if (waits || announce(found, List.of(kept), kind, number)) {
+      long number = before == null ? minNumber : Math.max(minNumber, before.number() + 1);
+      if (waits || tryQueue(found, List.of(kept), kind, number)) {
         return true;
       }
     }
@@ -193,32 +194,32 @@ public final class NotificationService {
    * @param wanted excludes buyers who need none
    * @return the number of recipients, including earlier ones
    */
-  int writeToAll(EventMetadata metadata, String kind, long number, Predicate<Buyer> wanted)
+  int queueForEvent(EventMetadata metadata, String kind, long number, Predicate<Buyer> wanted)
       throws InterruptedException {
     List<Buyer> told = new ArrayList<>();
-    List<Found> found = new ArrayList<>();
-    List<Kept> batch = new ArrayList<>();
-    for (Kept kept : buyersOf(metadata)) {
+    List<LoadedOrder> found = new ArrayList<>();
+    List<StoredBuyer> batch = new ArrayList<>();
+    for (StoredBuyer kept : buyersOf(metadata)) {
       Buyer buyer = kept.buyer();
       boolean asked = !buyer.mail().isEmpty() && wanted.test(buyer);
-      Found order = asked ? bookedOf(metadata, buyer, kind) : null;
+      LoadedOrder order = asked ? findBookedOrder(metadata, buyer, kind) : null;
       if (order == null || OrderNotificationRule.awaitsConfirmation(order.order(), buyer)) {
         continue;
       }
       told.add(buyer);
-      BuyerMail before = buyer.mail(kind);
+      BuyerMail before = buyer.latestMail(kind);
       if (before != null && isSent(before, number)) {
         continue;
       }
       found.add(order);
       batch.add(kept);
       if (batch.size() == BATCH) {
-        send(found, batch, kind, number);
+        flushBatch(found, batch, kind, number);
       }
     }
-    send(found, batch, kind, number);
-    List<ContactMails.Holder> holders = contacts.holders(metadata, kind, told.stream());
-    queue(
+    flushBatch(found, batch, kind, number);
+    List<ContactMails.Holder> holders = contacts.nonBuyerHolders(metadata, kind, told.stream());
+    queueForHolders(
         holders.stream()
             .filter(holder -> holder.last() == null || holder.last().number() != number)
             .toList(),
@@ -234,25 +235,25 @@ public final class NotificationService {
    * @param cancelledWallMillis when the event was cancelled, which adds those who lost their places
    *     since; otherwise the maximum
    */
-  public List<Kept> audience(
+  public List<StoredBuyer> messageRecipients(
       EventMetadata event, String kind, long untilWallMillis, long cancelledWallMillis) {
-    Map<String, Kept> byAddress = new LinkedHashMap<>();
+    Map<String, StoredBuyer> byAddress = new LinkedHashMap<>();
     List<OrderView> all = event.shard().read(view -> view.orders(event.number()));
-    Set<String> leftEarlier = leftBefore(event, all, cancelledWallMillis);
+    Set<String> leftEarlier = ordersMovedAwayBefore(event, all, cancelledWallMillis);
     for (OrderView order : all) {
-      Kept kept =
+      StoredBuyer kept =
           order.state().isPastCheckout()
-              ? people.buyer(event.workspace(), event.group(), order.reference())
+              ? personalData.buyer(event.workspace(), event.group(), order.reference())
               : null;
       if (kept == null || kept.buyer().mail().isEmpty()) {
         continue;
       }
-      String address = PersonalDataStore.normalised(kept.buyer().mail());
-      if (kept.buyer().mail(kind) != null) {
+      String address = PersonalDataStore.normaliseAddress(kept.buyer().mail());
+      if (kept.buyer().latestMail(kind) != null) {
         byAddress.put(address, kept);
       } else if (order.openedWallMillis() <= untilWallMillis
-          && (attends(order, event.number(), true)
-              || (endedSince(order, kept.buyer(), cancelledWallMillis)
+          && (attendsEvent(order, event.number(), true)
+              || (hasEndedSince(order, kept.buyer(), cancelledWallMillis)
                   && !leftEarlier.contains(order.reference())))
           && !OrderNotificationRule.awaitsConfirmation(order, kept.buyer())) {
         byAddress.putIfAbsent(address, kept);
@@ -262,7 +263,8 @@ public final class NotificationService {
   }
 
   /** The orders that have changed since a time, but had only other dates by then. */
-  private Set<String> leftBefore(EventMetadata event, List<OrderView> all, long wallMillis) {
+  private Set<String> ordersMovedAwayBefore(
+      EventMetadata event, List<OrderView> all, long wallMillis) {
     List<OrderView> gone =
         all.stream()
             .filter(
@@ -270,7 +272,7 @@ public final class NotificationService {
                     order.changedWallMillis() >= wallMillis
                         && order.lines().stream().noneMatch(line -> line.event() == event.number()))
             .toList();
-    return places.of(event.shard(), gone).entrySet().stream()
+    return places.placesOf(event.shard(), gone).entrySet().stream()
         .filter(
             each ->
                 each.getValue().returnedWallMillis(event.number()).orElse(wallMillis) < wallMillis)
@@ -279,52 +281,53 @@ public final class NotificationService {
   }
 
   /** An order that ended earlier still changes when it is refunded. */
-  private static boolean endedSince(OrderView order, Buyer buyer, long wallMillis) {
-    BuyerMail told = buyer.mail(CANCELLED);
+  private static boolean hasEndedSince(OrderView order, Buyer buyer, long wallMillis) {
+    BuyerMail told = buyer.latestMail(CANCELLED);
     return buyer.bought()
         && order.changedWallMillis() >= wallMillis
         && (told == null || Instant.parse(told.at()).toEpochMilli() >= wallMillis);
   }
 
   /** Queues an email to buyers. A batch in which one has changed is left for the next call. */
-  public void queue(EventMetadata event, List<Kept> buyers, String kind)
+  public void queueForBuyers(EventMetadata event, List<StoredBuyer> buyers, String kind)
       throws InterruptedException {
 
-    for (List<Kept> batch : buyers.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
+    for (List<StoredBuyer> batch : buyers.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
       var _ =
-          mail.queue(
+          outbox.enqueue(
               batch.stream().map(kept -> new Addition(event.workspace(), kept, kind, 1)).toList());
     }
   }
 
   /** Queues an email to holders who are not buyers. */
-  public void queue(List<ContactMails.Holder> holders, long number) throws InterruptedException {
+  public void queueForHolders(List<ContactMails.Holder> holders, long number)
+      throws InterruptedException {
     for (List<ContactMails.Holder> batch :
         holders.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
-      people.change(
+      personalData.apply(
           batch.stream().flatMap(holder -> holder.queueing().apply(number).stream()).toList());
     }
   }
 
   /** Queues a further email of a kind, after those that the buyer has had. */
-  void queueNext(String workspace, Kept buyer, String kind) throws InterruptedException {
-    BuyerMail before = buyer.buyer().mail(kind);
+  void queueNext(String workspace, StoredBuyer buyer, String kind) throws InterruptedException {
+    BuyerMail before = buyer.buyer().latestMail(kind);
     var _ =
-        mail.queue(
+        outbox.enqueue(
             List.of(
                 new Addition(workspace, buyer, kind, before == null ? 1 : before.number() + 1)));
   }
 
   /** A buyer who was moved to another date no longer attends the first. */
-  private static boolean attends(OrderView order, int event, boolean withReservations) {
+  private static boolean attendsEvent(OrderView order, int event, boolean withReservations) {
     return order.lines().stream().anyMatch(line -> line.event() == event)
         && (TicketEligibility.hasTickets(order)
             || (withReservations && OrderNotificationRule.isReserved(order)));
   }
 
-  private List<Kept> buyersOf(EventMetadata event) {
+  private List<StoredBuyer> buyersOf(EventMetadata event) {
     return event.shard().read(view -> view.orders(event.number())).stream()
-        .map(order -> people.buyer(event.workspace(), event.group(), order.reference()))
+        .map(order -> personalData.buyer(event.workspace(), event.group(), order.reference()))
         .flatMap(Stream::ofNullable)
         .toList();
   }
@@ -339,11 +342,11 @@ public final class NotificationService {
         : before.number() >= number;
   }
 
-  private @Nullable Found bookedOf(EventMetadata metadata, Buyer buyer, String kind) {
+  private @Nullable LoadedOrder findBookedOrder(EventMetadata metadata, Buyer buyer, String kind) {
     try {
-      Found found = orders.find(WorkspaceScope.of(metadata), buyer.event(), buyer.order());
+      LoadedOrder found = orders.find(WorkspaceScope.of(metadata), buyer.event(), buyer.order());
       return found.event().group().equals(metadata.group())
-              && attends(found.order(), metadata.number(), kind.equals(CHANGED))
+              && attendsEvent(found.order(), metadata.number(), kind.equals(CHANGED))
           ? found
           : null;
     } catch (ProblemException e) {
@@ -355,35 +358,37 @@ public final class NotificationService {
   }
 
   /** Queues and clears a batch; one by one if a buyer was modified concurrently. */
-  private void send(List<Found> found, List<Kept> batch, String kind, long number)
+  private void flushBatch(
+      List<LoadedOrder> found, List<StoredBuyer> batch, String kind, long number)
       throws InterruptedException {
-    if (!batch.isEmpty() && !announce(found.getFirst(), batch, kind, number)) {
-      for (Found each : found) {
-        write(each, kind, number);
+    if (!batch.isEmpty() && !tryQueue(found.getFirst(), batch, kind, number)) {
+      for (LoadedOrder each : found) {
+        queueForOrder(each, kind, number);
       }
     }
     found.clear();
     batch.clear();
   }
 
-  private boolean announce(Found found, List<Kept> buyers, String kind, long number)
+  private boolean tryQueue(LoadedOrder found, List<StoredBuyer> buyers, String kind, long number)
       throws InterruptedException {
-    return mail.queue(buyers.stream().map(kept -> addition(found, kept, kind, number)).toList());
+    return outbox.enqueue(
+        buyers.stream().map(kept -> outboxAddition(found, kept, kind, number)).toList());
   }
 
   /** The recipient of an email has bought, and gets the full retention period. */
-  private Addition addition(Found found, Kept kept, String kind, long number) {
+  private Addition outboxAddition(LoadedOrder found, StoredBuyer kept, String kind, long number) {
     String workspace = found.event().workspace();
-    Kept longer =
+    StoredBuyer longer =
         kept.buyer().bought()
             ? kept
-            : new Kept(
+            : new StoredBuyer(
                 kept.group(),
                 kept.revision(),
                 found.order().reference().equals(kept.buyer().order())
-                    ? policy.endWallMillis(found, true)
-                    : policy.endWallMillis(workspace, kept.buyer().event(), true),
-                kept.buyer().whoBought());
+                    ? retention.endWallMillis(found, true)
+                    : retention.endWallMillis(workspace, kept.buyer().event(), true),
+                kept.buyer().asPaid());
     return new Addition(workspace, longer, kind, number);
   }
 }

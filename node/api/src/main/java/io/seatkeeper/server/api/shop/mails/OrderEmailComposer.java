@@ -20,7 +20,7 @@ import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
 import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
 import io.seatkeeper.server.ticketing.ticket.TicketEligibility;
 import java.util.List;
@@ -37,14 +37,14 @@ public final class OrderEmailComposer {
           NotificationService.CANCELLED,
           NotificationService.TICKETS);
 
-  private final MailGuard guard;
+  private final MailGuard mailGuard;
   private final OrderService orders;
   private final TicketEmails tickets;
   private final UnticketedEmails unticketed;
-  private final PersonalDataStore people;
+  private final PersonalDataStore personalData;
   private final PageTexts texts;
   private final MailSettings settings;
-  private final OrderLinksEmail ofLostOrders;
+  private final OrderLinksEmail linksEmail;
   private final EmailBranding branding;
   private final EventMessages messages;
   private final Restores restores;
@@ -55,24 +55,24 @@ public final class OrderEmailComposer {
       TicketService tickets,
       PaymentMethods methods,
       OrderEventDetails orderEventDetails,
-      PersonalDataStore people,
+      PersonalDataStore personalData,
       PageTexts texts,
       MailSettings settings,
-      OrderLinksEmail ofLostOrders,
+      OrderLinksEmail linksEmail,
       EmailBranding branding,
       EventMessages messages,
       ContactMails contacts,
-      MailGuard guard,
+      MailGuard mailGuard,
       Restores restores) {
     this.orders = orders;
-    this.people = people;
+    this.personalData = personalData;
     this.texts = texts;
     this.settings = settings;
-    this.ofLostOrders = ofLostOrders;
+    this.linksEmail = linksEmail;
     this.branding = branding;
     this.messages = messages;
     this.contacts = contacts;
-    this.guard = guard;
+    this.mailGuard = mailGuard;
     this.restores = restores;
     this.tickets = new TicketEmails(tickets, orderEventDetails, settings);
     this.unticketed = new UnticketedEmails(methods, orderEventDetails, settings);
@@ -80,17 +80,18 @@ public final class OrderEmailComposer {
 
   /** Whether an email must wait, because its network or event has caused too many. */
   boolean isHeldBack(Waiting waiting) {
-    Kept kept =
+    StoredBuyer kept =
         CAUSED_BY_BUYERS.contains(waiting.mail().kind())
-            ? people.buyer(waiting.workspace(), waiting.group(), waiting.mail().order())
+            ? personalData.buyer(waiting.workspace(), waiting.group(), waiting.mail().order())
             : null;
     String network = kept == null ? null : kept.buyer().network();
-    OrderService.Found found = network == null ? null : find(waiting.workspace(), waiting.mail());
+    OrderService.LoadedOrder found =
+        network == null ? null : findOrder(waiting.workspace(), waiting.mail());
     if (kept == null || network == null || found == null) {
       return false;
     }
     if (!kept.buyer().unconfirmed()) {
-      guard.confirmed(network, kept.buyer().mail(), found.event());
+      mailGuard.onAddressConfirmed(network, kept.buyer().mail(), found.event());
       return false;
     }
     // Test payments cost nothing, but a load test on the node's machine is no outsider. Live
@@ -99,12 +100,12 @@ public final class OrderEmailComposer {
         found.event().mode() == Mode.TEST
             ? network.equals(MailGuard.LOCAL)
             : waiting.mail().kind().equals(NotificationService.TICKETS)
-                || (found.order().isTaken() && !found.order().isFree());
-    return !exempt && !guard.permits(network, kept.buyer().mail(), found.event());
+                || (found.order().wasCaptured() && !found.order().isFree());
+    return !exempt && !mailGuard.tryAdmitMail(network, kept.buyer().mail(), found.event());
   }
 
   /** The recipient of an email, and the limits that it counts towards. */
-  record Envelope(String to, List<String> counts) {}
+  record Envelope(String to, List<String> limitKeys) {}
 
   /** The envelope of an email about one order, without composing it; null for any other. */
   @Nullable Envelope envelope(Waiting waiting) {
@@ -112,34 +113,38 @@ public final class OrderEmailComposer {
         || waiting.mail().kind().equals(NotificationService.ORDERS)) {
       return null;
     }
-    Kept kept = people.buyer(waiting.workspace(), waiting.group(), waiting.mail().order());
-    OrderService.Found found = find(waiting.workspace(), waiting.mail());
+    StoredBuyer kept =
+        personalData.buyer(waiting.workspace(), waiting.group(), waiting.mail().order());
+    OrderService.LoadedOrder found = findOrder(waiting.workspace(), waiting.mail());
     return kept == null || found == null || kept.buyer().mail().isEmpty()
         ? null
-        : new Envelope(kept.buyer().mail(), counts(found, waiting, kept.buyer()));
+        : new Envelope(kept.buyer().mail(), rateLimitKeys(found, waiting, kept.buyer()));
   }
 
   /** Returns null if the email is no longer needed. */
-  @Nullable EmailMessage write(Waiting waiting) {
+  @Nullable EmailMessage compose(Waiting waiting) {
     EmailMessage email =
-        ContactMails.isToContact(waiting) ? contacts.write(waiting, settings) : worded(waiting);
+        ContactMails.isToContact(waiting)
+            ? contacts.compose(waiting, settings)
+            : composeForBuyer(waiting);
     if (email != null) {
-      branding.apply(email.text(), waiting.workspace(), new EmailTexts(texts, email.language()));
+      branding.apply(email.body(), waiting.workspace(), new EmailTexts(texts, email.language()));
     }
     return email;
   }
 
-  private @Nullable EmailMessage worded(Waiting waiting) {
+  private @Nullable EmailMessage composeForBuyer(Waiting waiting) {
     QueuedEmail queuedEmail = waiting.mail();
-    Kept kept = people.buyer(waiting.workspace(), waiting.group(), queuedEmail.order());
+    StoredBuyer kept =
+        personalData.buyer(waiting.workspace(), waiting.group(), queuedEmail.order());
     if (kept == null || kept.buyer().mail().isEmpty()) {
       return null;
     }
     Buyer buyer = kept.buyer();
     if (queuedEmail.kind().equals(NotificationService.ORDERS)) {
-      return ofLostOrders.write(waiting, buyer, keys -> messageId(waiting, keys));
+      return linksEmail.compose(waiting, buyer, keys -> messageId(waiting, keys));
     }
-    OrderService.Found found = find(waiting.workspace(), queuedEmail);
+    OrderService.LoadedOrder found = findOrder(waiting.workspace(), queuedEmail);
     boolean cancelled = queuedEmail.kind().equals(NotificationService.CANCELLED);
     if (found == null || (!cancelled && EventDirectory.isDeleted(found.event()))) {
       return null;
@@ -147,17 +152,18 @@ public final class OrderEmailComposer {
     EmailTexts emailTexts = new EmailTexts(texts, buyer.language());
     EmailDraft draft =
         switch (queuedEmail.kind()) {
-          case NotificationService.CANCELLED -> unticketed.ended(found, buyer, emailTexts);
+          case NotificationService.CANCELLED ->
+              unticketed.draftOrderEnded(found, buyer, emailTexts);
           case NotificationService.RESERVATION, NotificationService.PAYMENT_REMINDER ->
-              unticketed.reservation(queuedEmail, found, buyer, emailTexts);
+              unticketed.draftReservation(queuedEmail, found, buyer, emailTexts);
           case String kind
               when kind.equals(NotificationService.CHANGED)
                   && OrderNotificationRule.isReserved(found.order()) ->
-              unticketed.reservation(queuedEmail, found, buyer, emailTexts);
-          case NotificationService.CONFIRMATION -> confirmation(found, buyer, emailTexts);
+              unticketed.draftReservation(queuedEmail, found, buyer, emailTexts);
+          case NotificationService.CONFIRMATION -> draftConfirmation(found, buyer, emailTexts);
           case String kind when EventMessages.isMessage(kind) ->
-              messages.draft(queuedEmail, found, buyer, emailTexts, settings.pages());
-          default -> tickets.write(queuedEmail, found, buyer, emailTexts);
+              messages.draftEmail(queuedEmail, found, buyer, emailTexts, settings.pages());
+          default -> tickets.compose(queuedEmail, found, buyer, emailTexts);
         };
     if (draft == null) {
       return null;
@@ -168,28 +174,29 @@ public final class OrderEmailComposer {
         draft.subject(),
         draft.text(),
         emailTexts.language(),
-        draft.paper(),
+        draft.attachment(),
         queuedEmail.order() + ".pdf",
-        draft.told(),
-        counts(found, waiting, buyer));
+        draft.notifiedState(),
+        rateLimitKeys(found, waiting, buyer));
   }
 
   /**
    * A payment exempts an email from the limit by address, except in a test workspace, where it
    * costs nothing.
    */
-  private static List<String> counts(OrderService.Found found, Waiting waiting, Buyer buyer) {
-    String order = MailRateLimiter.ofOrder(waiting.group(), buyer.order());
+  private static List<String> rateLimitKeys(
+      OrderService.LoadedOrder found, Waiting waiting, Buyer buyer) {
+    String order = MailRateLimiter.orderKey(waiting.group(), buyer.order());
     if (!buyer.unconfirmed() || OrderNotificationRule.isNotice(waiting.mail().kind())) {
       return List.of();
     }
-    return !found.order().isTaken() || found.event().mode() == Mode.TEST
-        ? List.of(order, MailRateLimiter.ofAddress(buyer.mail()))
+    return !found.order().wasCaptured() || found.event().mode() == Mode.TEST
+        ? List.of(order, MailRateLimiter.addressKey(buyer.mail()))
         : List.of(order);
   }
 
   /** Returns null if the order's event was purged. */
-  private OrderService.@Nullable Found find(String workspace, QueuedEmail queuedEmail) {
+  private OrderService.@Nullable LoadedOrder findOrder(String workspace, QueuedEmail queuedEmail) {
     return orders.findOrNull(workspace, queuedEmail.event(), queuedEmail.order());
   }
 
@@ -207,21 +214,21 @@ public final class OrderEmailComposer {
   }
 
   static String greeting(Buyer buyer, EmailTexts emailTexts) {
-    return emailTexts.greeting(GreetingName.of(buyer.name()));
+    return emailTexts.greeting(GreetingName.sanitise(buyer.name()));
   }
 
   /**
    * Composes the request to confirm an address; null if it is no longer needed. Anybody can have
    * entered the address, so it contains no other user input.
    */
-  private @Nullable EmailDraft confirmation(
-      OrderService.Found found, Buyer buyer, EmailTexts emailTexts) {
+  private @Nullable EmailDraft draftConfirmation(
+      OrderService.LoadedOrder found, Buyer buyer, EmailTexts emailTexts) {
     OrderView order = found.order();
     if (!TicketEligibility.hasTickets(order)
         || !OrderNotificationRule.awaitsConfirmation(order, buyer)) {
       return null;
     }
-    Order document = found.document(settings.pages());
+    Order document = found.toBody(settings.pages());
     String code = found.keys().mailCode(found.event().group(), order.reference(), buyer.mail());
     // In the URL fragment, the code is not logged, and link scanners cannot confirm with it.
     String page = document.url() + "#mail=" + code;
@@ -229,9 +236,9 @@ public final class OrderEmailComposer {
         new EmailBody()
             .title(document.eventName())
             .paragraph(emailTexts.greeting(""))
-            .paragraph(emailTexts.confirm())
-            .button(emailTexts.confirmOpen(), page)
-            .paragraph(emailTexts.confirmNot());
+            .paragraph(emailTexts.confirmIntro())
+            .button(emailTexts.confirmLinkLabel(), page)
+            .paragraph(emailTexts.confirmIgnoreHint());
     return new EmailDraft(emailTexts.confirmSubject(document.eventName()), body, null, null);
   }
 }

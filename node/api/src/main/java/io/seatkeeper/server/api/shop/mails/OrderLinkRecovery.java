@@ -8,7 +8,7 @@ import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.orders.OrderService.Shown;
+import io.seatkeeper.server.api.shop.orders.OrderService.AuthorisedOrder;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.scheduling.PeriodicTask;
@@ -16,7 +16,7 @@ import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -32,61 +32,61 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class OrderLinkRecovery {
   /** The minimum interval between two such emails to one address. */
-  static final Duration PAUSE = Duration.ofMinutes(10);
+  static final Duration MIN_INTERVAL = Duration.ofMinutes(10);
 
   /** More than a buyer has; mail servers reject large emails. */
   private static final int MAX_LINKS = 100;
 
-  private static final long EVERY_MILLIS = 1000;
-  private static final int MAX_ASKED = 1000;
+  private static final long INTERVAL_MILLIS = 1000;
+  private static final int MAX_PENDING = 1000;
 
   /** The time for which a request is retried while the personal data log rejects writes. */
-  private static final long PATIENCE_NANOS = Duration.ofMinutes(1).toNanos();
+  private static final long TIMEOUT_NANOS = Duration.ofMinutes(1).toNanos();
 
   private final TimeSource time;
   private final ShardRouter shards;
   private final OrderService orders;
-  private final PersonalDataStore people;
-  private final MailOutbox mail;
+  private final PersonalDataStore personalData;
+  private final MailOutbox outbox;
   private final ContactMails contacts;
 
   /** The time of each pending request, by address. */
-  private final Map<String, Long> asked = new ConcurrentHashMap<>();
+  private final Map<String, Long> pending = new ConcurrentHashMap<>();
 
   public OrderLinkRecovery(
       ShardRouter shards,
       OrderService orders,
-      PersonalDataStore people,
-      MailOutbox mail,
+      PersonalDataStore personalData,
+      MailOutbox outbox,
       ContactMails contacts,
       TimeSource time) {
     this.shards = shards;
     this.orders = orders;
-    this.people = people;
-    this.mail = mail;
+    this.personalData = personalData;
+    this.outbox = outbox;
     this.contacts = contacts;
     this.time = time;
   }
 
   /** An order with a link that its buyer may need. */
-  record Lost(Kept kept, Shown shown) {}
+  record RecoveredOrder(StoredBuyer stored, AuthorisedOrder access) {}
 
   public ScheduledTask start(Scheduler scheduler) {
-    return PeriodicTask.every(scheduler, EVERY_MILLIS, "lost-orders", this::look);
+    return PeriodicTask.every(scheduler, INTERVAL_MILLIS, "lost-orders", this::processRequests);
   }
 
   /** Schedules the email to an address; returns false if too many requests are pending. */
-  public boolean ask(String address) {
-    if (asked.size() >= MAX_ASKED) {
+  public boolean requestLinks(String address) {
+    if (pending.size() >= MAX_PENDING) {
       return false;
     }
-    asked.putIfAbsent(PersonalDataStore.normalised(address), time.nanos());
+    pending.putIfAbsent(PersonalDataStore.normaliseAddress(address), time.nanos());
     return true;
   }
 
-  private void look() throws InterruptedException {
-    asked.values().removeIf(since -> time.nanos() - since > PATIENCE_NANOS);
-    Set<String> addresses = Set.copyOf(asked.keySet());
+  private void processRequests() throws InterruptedException {
+    pending.values().removeIf(since -> time.nanos() - since > TIMEOUT_NANOS);
+    Set<String> addresses = Set.copyOf(pending.keySet());
     if (addresses.isEmpty()) {
       return;
     }
@@ -94,12 +94,12 @@ public final class OrderLinkRecovery {
     for (WorkspaceView workspace : shards.catalogue().read(ShardView::workspaces)) {
       String name = workspace.workspace();
       for (String address : addresses) {
-        contacts.sendLinks(name, address, PAUSE);
-        done &= write(name, people.index().buyersWithAddress(name, address));
+        contacts.sendLinks(name, address, MIN_INTERVAL);
+        done &= tryQueueMail(name, personalData.index().buyersWithAddress(name, address));
       }
     }
     if (done) {
-      asked.keySet().removeAll(addresses);
+      pending.keySet().removeAll(addresses);
     }
   }
 
@@ -108,46 +108,47 @@ public final class OrderLinkRecovery {
    *
    * @return false if that buyer was modified concurrently, and nothing was queued
    */
-  private boolean write(String workspace, List<Kept> buyers) throws InterruptedException {
-    Instant lately = time.instant().minus(PAUSE);
+  private boolean tryQueueMail(String workspace, List<StoredBuyer> buyers)
+      throws InterruptedException {
+    Instant lately = time.instant().minus(MIN_INTERVAL);
     boolean told =
         buyers.stream()
-            .map(kept -> kept.buyer().mail(NotificationService.ORDERS))
+            .map(kept -> kept.buyer().latestMail(NotificationService.ORDERS))
             .anyMatch(last -> last != null && Instant.parse(last.at()).isAfter(lately));
-    List<Lost> lost = told ? List.of() : lost(workspace, buyers);
+    List<RecoveredOrder> lost = told ? List.of() : ordersOfBuyers(workspace, buyers);
     if (lost.isEmpty()) {
       return true;
     }
-    Kept newest = lost.getFirst().kept;
-    BuyerMail before = newest.buyer().mail(NotificationService.ORDERS);
+    StoredBuyer newest = lost.getFirst().stored;
+    BuyerMail before = newest.buyer().latestMail(NotificationService.ORDERS);
     long number = before == null ? 1 : before.number() + 1;
-    return mail.queue(
+    return outbox.enqueue(
         List.of(new MailOutbox.Addition(workspace, newest, NotificationService.ORDERS, number)));
   }
 
   /** The orders of an address, the newest first. */
-  List<Lost> of(String workspace, String address) {
-    return lost(workspace, people.index().buyersWithAddress(workspace, address));
+  List<RecoveredOrder> ordersOfAddress(String workspace, String address) {
+    return ordersOfBuyers(workspace, personalData.index().buyersWithAddress(workspace, address));
   }
 
-  private List<Lost> lost(String workspace, List<Kept> buyers) {
+  private List<RecoveredOrder> ordersOfBuyers(String workspace, List<StoredBuyer> buyers) {
     OrderKeys keys = orders.keysOf(shards.catalogue(), workspace);
     return buyers.stream()
-        .map(kept -> find(keys, kept))
+        .map(kept -> findBoughtOrder(keys, kept))
         .flatMap(Optional::stream)
-        .sorted(Comparator.comparingLong(lost -> -lost.shown.order().openedWallMillis()))
+        .sorted(Comparator.comparingLong(lost -> -lost.access.order().openedWallMillis()))
         .limit(MAX_LINKS)
         .toList();
   }
 
   /** Empty if the order was purged, or never bought. */
-  private Optional<Lost> find(OrderKeys keys, Kept kept) {
+  private Optional<RecoveredOrder> findBoughtOrder(OrderKeys keys, StoredBuyer kept) {
     Buyer buyer = kept.buyer();
     try {
-      String key = keys.key(kept.group(), buyer.order());
-      Shown shown = orders.show(buyer.event(), buyer.order(), null, key);
+      String key = keys.orderKey(kept.group(), buyer.order());
+      AuthorisedOrder shown = orders.findAuthorised(buyer.event(), buyer.order(), null, key);
       return isBought(shown.order().state(), buyer)
-          ? Optional.of(new Lost(kept, shown))
+          ? Optional.of(new RecoveredOrder(kept, shown))
           : Optional.empty();
     } catch (ProblemException e) {
       if (e.problem().status() < 500) {

@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.shop.mails;
 
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
-import io.seatkeeper.server.api.shop.mails.OrderLinkRecovery.Lost;
+import io.seatkeeper.server.api.shop.mails.OrderLinkRecovery.RecoveredOrder;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.auth.OrderKeys;
@@ -22,33 +22,36 @@ import org.jspecify.annotations.Nullable;
  * could have entered the address, so it contains no other user input.
  */
 public final class OrderLinksEmail {
-  private final OrderLinkRecovery lost;
-  private final EventDetailsStore shows;
+  private final OrderLinkRecovery linkRecovery;
+  private final EventDetailsStore eventDetails;
   private final PageTexts texts;
   private final MailSettings settings;
 
   public OrderLinksEmail(
-      OrderLinkRecovery lost, EventDetailsStore shows, PageTexts texts, MailSettings settings) {
-    this.lost = lost;
-    this.shows = shows;
+      OrderLinkRecovery linkRecovery,
+      EventDetailsStore eventDetails,
+      PageTexts texts,
+      MailSettings settings) {
+    this.linkRecovery = linkRecovery;
+    this.eventDetails = eventDetails;
     this.texts = texts;
     this.settings = settings;
   }
 
   /** Returns null if the address has no orders any more. */
-  @Nullable EmailMessage write(
+  @Nullable EmailMessage compose(
       Waiting waiting, Buyer buyer, Function<OrderKeys, String> messageId) {
-    List<Lost> orders = lost.of(waiting.workspace(), buyer.mail());
+    List<RecoveredOrder> orders = linkRecovery.ordersOfAddress(waiting.workspace(), buyer.mail());
     if (orders.isEmpty()) {
       return null;
     }
     EmailTexts emailTexts = new EmailTexts(texts, buyer.language());
     EmailBody body =
-        new EmailBody().paragraph(emailTexts.greeting("")).paragraph(emailTexts.orders());
-    orders.forEach(order -> add(body, order, emailTexts));
-    body.paragraph(emailTexts.ordersNot());
+        new EmailBody().paragraph(emailTexts.greeting("")).paragraph(emailTexts.ordersIntro());
+    orders.forEach(order -> addOrderLink(body, order, emailTexts));
+    body.paragraph(emailTexts.ordersIgnoreHint());
     return new EmailMessage(
-        messageId.apply(orders.getFirst().shown().keys()),
+        messageId.apply(orders.getFirst().access().keys()),
         buyer.mail(),
         emailTexts.ordersSubject(),
         body,
@@ -56,30 +59,32 @@ public final class OrderLinksEmail {
         null,
         "",
         null,
-        List.of(MailRateLimiter.ofAddress(buyer.mail())));
+        List.of(MailRateLimiter.addressKey(buyer.mail())));
   }
 
-  private void add(EmailBody body, Lost lost, EmailTexts emailTexts) {
-    OrderService.Shown shown = lost.shown();
+  private void addOrderLink(EmailBody body, RecoveredOrder lost, EmailTexts emailTexts) {
+    OrderService.AuthorisedOrder shown = lost.access();
     Order order =
         shown
-            .words()
-            .document(shown.order(), shown.keys(), shown.logMillis(), false, settings.pages());
-    ShowTimeParser parser = ShowTimeParser.of(shows.of(shown.workspace(), order.event()).record());
+            .mapper()
+            .toBody(shown.order(), shown.keys(), shown.logMillis(), false, settings.pages());
+    ShowTimeParser parser =
+        ShowTimeParser.of(eventDetails.get(shown.workspace(), order.event()).record());
     String when =
         parser.starts() == null
             ? ""
-            : ", " + emailTexts.ofTickets().starts(parser.starts(), parser.zone());
-    body.link(emailTexts.order(order.eventName(), order.order()) + when, page(lost, order));
+            : ", " + emailTexts.ticketTexts().formatStart(parser.starts(), parser.zone());
+    body.link(
+        emailTexts.orderLinkLabel(order.eventName(), order.order()) + when, orderUrl(lost, order));
   }
 
   /** The same link lets buyers confirm the address, where they have not done so yet. */
-  private static String page(Lost lost, Order order) {
-    Buyer buyer = lost.kept().buyer();
-    return OrderNotificationRule.awaitsConfirmation(lost.shown().order(), buyer)
+  private static String orderUrl(RecoveredOrder lost, Order order) {
+    Buyer buyer = lost.stored().buyer();
+    return OrderNotificationRule.awaitsConfirmation(lost.access().order(), buyer)
         ? order.url()
             + "#mail="
-            + lost.shown().keys().mailCode(lost.kept().group(), order.order(), buyer.mail())
+            + lost.access().keys().mailCode(lost.stored().group(), order.order(), buyer.mail())
         : order.url();
   }
 }

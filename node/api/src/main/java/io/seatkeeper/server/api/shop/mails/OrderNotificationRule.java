@@ -23,61 +23,64 @@ import org.jspecify.annotations.Nullable;
 final class OrderNotificationRule {
   private OrderNotificationRule() {}
 
-  record Due(String kind, long number) {}
+  record DueMail(String kind, long number) {}
 
   /** Returns null if the buyer is up to date, or the email is already queued. */
-  static @Nullable Due due(OrderView order, Buyer buyer) {
+  static @Nullable DueMail dueMail(OrderView order, Buyer buyer) {
     if (buyer.mail().isEmpty()) {
       return null;
     }
     NotifiedState notifiedState = buyer.told();
     if (TicketEligibility.hasTickets(order)) {
-      Due due = ofTickets(order, buyer);
-      due = due == null ? notice(order, buyer, NotificationService.TRANSFERRED) : due;
-      return due == null ? notice(order, buyer, NotificationService.NOT_RESOLD) : due;
+      DueMail due = dueTicketMail(order, buyer);
+      due = due == null ? dueNotice(order, buyer, NotificationService.TRANSFERRED) : due;
+      return due == null ? dueNotice(order, buyer, NotificationService.NOT_RESOLD) : due;
     }
     if (isReserved(order)) {
-      boolean known = notifiedState != null && told(order).equals(notifiedState.withStarts(null));
-      return next(buyer, NotificationService.RESERVATION, !known);
+      boolean known =
+          notifiedState != null && notifiedStateOf(order).equals(notifiedState.withStarts(null));
+      return nextMailOfKind(buyer, NotificationService.RESERVATION, !known);
     }
-    if (TicketEligibility.isAwaited(order)) {
+    if (TicketEligibility.awaitsPayment(order)) {
       return null;
     }
-    boolean moreMoney = moneyBack(order) > buyer.knownMoneyBack();
+    boolean moreMoney = totalRefund(order) > buyer.notifiedRefund();
     boolean affected =
         moreMoney
-            || buyer.mail(NotificationService.TICKETS) != null
-            || OfflinePayment.later(order) != null;
+            || buyer.latestMail(NotificationService.TICKETS) != null
+            || OfflinePayment.deferredOf(order) != null;
     return affected
-        ? next(buyer, NotificationService.CANCELLED, moreMoney && notifiedState != null)
+        ? nextMailOfKind(buyer, NotificationService.CANCELLED, moreMoney && notifiedState != null)
         : null;
   }
 
   /** The first mail of a kind, or another one with news once the last was sent. */
-  private static @Nullable Due next(Buyer buyer, String kind, boolean news) {
-    BuyerMail before = buyer.mail(kind);
+  private static @Nullable DueMail nextMailOfKind(Buyer buyer, String kind, boolean news) {
+    BuyerMail before = buyer.latestMail(kind);
     if (before == null) {
-      return new Due(kind, 1);
+      return new DueMail(kind, 1);
     }
     return news && before.state().equals(BuyerMail.SENT)
-        ? new Due(kind, before.number() + 1)
+        ? new DueMail(kind, before.number() + 1)
         : null;
   }
 
-  private static @Nullable Due ofTickets(OrderView order, Buyer buyer) {
-    BuyerMail tickets = buyer.mail(NotificationService.TICKETS);
+  private static @Nullable DueMail dueTicketMail(OrderView order, Buyer buyer) {
+    BuyerMail tickets = buyer.latestMail(NotificationService.TICKETS);
     if (tickets == null) {
-      return next(
+      return nextMailOfKind(
           buyer,
           awaitsConfirmation(order, buyer)
               ? NotificationService.CONFIRMATION
               : NotificationService.TICKETS,
           false);
     }
-    BuyerMail before = buyer.mail(NotificationService.UPDATED);
+    BuyerMail before = buyer.latestMail(NotificationService.UPDATED);
     boolean waits = before != null && before.state().equals(BuyerMail.WAITING);
-    return tickets.state().equals(BuyerMail.SENT) && !waits && isNews(order, tickets, buyer.told())
-        ? new Due(NotificationService.UPDATED, before == null ? 1 : before.number() + 1)
+    return tickets.state().equals(BuyerMail.SENT)
+            && !waits
+            && hasUnreportedChange(order, tickets, buyer.told())
+        ? new DueMail(NotificationService.UPDATED, before == null ? 1 : before.number() + 1)
         : null;
   }
 
@@ -88,10 +91,10 @@ final class OrderNotificationRule {
   }
 
   /** The buyer's own accepted transfers, or the offers that ended unsold. */
-  static List<TicketChange> noticed(OrderView order, String kind) {
-    TicketHistory history = order.marks().tickets();
+  static List<TicketChange> changesForNotice(OrderView order, String kind) {
+    TicketHistory history = order.annotations().tickets();
     return kind.equals(NotificationService.NOT_RESOLD)
-        ? history.of(TicketAction.EXPIRE_RETURN)
+        ? history.changesOf(TicketAction.EXPIRE_RETURN)
         : history.transfers().stream()
             .filter(transfer -> !history.isTransferOrdinal(transfer.ordinal()))
             .toList();
@@ -101,37 +104,37 @@ final class OrderNotificationRule {
    * A notice is numbered by the time of its latest change. It follows the tickets, which are rate
    * limited.
    */
-  private static @Nullable Due notice(OrderView order, Buyer buyer, String kind) {
-    List<TicketChange> changes = noticed(order, kind);
-    BuyerMail tickets = buyer.mail(NotificationService.TICKETS);
+  private static @Nullable DueMail dueNotice(OrderView order, Buyer buyer, String kind) {
+    List<TicketChange> changes = changesForNotice(order, kind);
+    BuyerMail tickets = buyer.latestMail(NotificationService.TICKETS);
     if (changes.isEmpty()
         || tickets == null
         || !(tickets.state().equals(BuyerMail.SENT)
             || NotificationService.areTicketsHeldBack(buyer))) {
       return null;
     }
-    BuyerMail before = buyer.mail(kind);
+    BuyerMail before = buyer.latestMail(kind);
     long latest = changes.getLast().wallMillis();
     return before == null || (before.number() < latest && !before.state().equals(BuyerMail.WAITING))
-        ? new Due(kind, latest)
+        ? new DueMail(kind, latest)
         : null;
   }
 
   /** Changed places are reported at once; a refund alone only after it was made. */
-  private static boolean isNews(
+  private static boolean hasUnreportedChange(
       OrderView order, BuyerMail tickets, @Nullable NotifiedState notifiedState) {
     if (notifiedState == null) {
       // The tickets went out with an earlier release, which did not say what they told.
       return TicketPlaceLookup.isChanged(order)
           && order.changedWallMillis() > Instant.parse(tickets.at()).toEpochMilli();
     }
-    return notifiedState.places() != told(order).places()
-        || refunded(order) > notifiedState.moneyBack();
+    return notifiedState.places() != notifiedStateOf(order).places()
+        || refundedAmount(order) > notifiedState.moneyBack();
   }
 
   /** Whether it is booked, and its buyer is to pay by bank transfer or at the counter. */
   static boolean isReserved(OrderView order) {
-    return order.awaitsPayment() && OfflinePayment.later(order) != null;
+    return order.awaitsPayment() && OfflinePayment.deferredOf(order) != null;
   }
 
   /**
@@ -143,17 +146,17 @@ final class OrderNotificationRule {
   }
 
   /** The refunded amount plus the refund due, in minor units. */
-  static long moneyBack(OrderView order) {
-    return order.refundDue() + refunded(order);
+  static long totalRefund(OrderView order) {
+    return order.refundDue() + refundedAmount(order);
   }
 
   /** Excludes chargebacks. */
-  private static long refunded(OrderView order) {
-    return order.refunded() - LostDisputes.returned(order);
+  private static long refundedAmount(OrderView order) {
+    return order.refunded() - LostDisputes.chargedBackAmount(order);
   }
 
   /** The notified state to store once a mail about the order is sent. */
-  static NotifiedState told(OrderView order) {
+  static NotifiedState notifiedStateOf(OrderView order) {
     String places =
         order.lines().stream()
             .map(
@@ -161,9 +164,9 @@ final class OrderNotificationRule {
                     "%d/%d/%s/%d"
                         .formatted(line.event(), line.object(), line.ticketType(), line.quantity()))
             .collect(Collectors.joining(" "));
-    long extended = order.marks().extendedUntilWallMillis();
+    long extended = order.annotations().extendedUntilWallMillis();
     String terms =
         isReserved(order) ? " " + order.total() + (extended == 0 ? "" : " " + extended) : "";
-    return new NotifiedState((places + terms).hashCode(), moneyBack(order));
+    return new NotifiedState((places + terms).hashCode(), totalRefund(order));
   }
 }

@@ -13,11 +13,11 @@ import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.shop.orders.OrderSearch;
 import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,20 +39,20 @@ public final class OrderNotificationTask implements AutoCloseable {
   private static final long REMINDERS_NANOS = Duration.ofMinutes(1).toNanos();
 
   /** An order that changed earlier gets no automatic email: it predates the mail server's setup. */
-  private static final long LATELY_MILLIS = Duration.ofDays(1).toMillis();
+  private static final long LOOKBACK_MILLIS = Duration.ofDays(1).toMillis();
 
   /** Above this backlog, all recently changed orders are rescanned instead. */
-  private static final int MAX_HEARD = 100_000;
+  private static final int MAX_BACKLOG = 100_000;
 
   private final TimeSource time;
   private final ShardRouter shards;
   private final OrderService orders;
   private final OrderSearch search;
-  private final PersonalDataStore people;
-  private final NotificationService service;
+  private final PersonalDataStore personalData;
+  private final NotificationService notifications;
   private final EventReminders reminders;
   private final OutboxSender outboxSender;
-  private final Queue<Heard> heard = new ConcurrentLinkedQueue<>();
+  private final Queue<ChangedOrder> changedOrders = new ConcurrentLinkedQueue<>();
   private final AtomicInteger count = new AtomicInteger();
   private final Shard.Subscription subscription;
   private boolean leading;
@@ -61,22 +61,22 @@ public final class OrderNotificationTask implements AutoCloseable {
 
   OrderNotificationTask(
       ShardRouter shards,
-      PersonalDataStore people,
+      PersonalDataStore personalData,
       TimeSource time,
       OrderService orders,
       OrderSearch search,
-      NotificationService service,
+      NotificationService notifications,
       EventReminders reminders,
       OutboxSender outboxSender) {
     this.shards = shards;
-    this.people = people;
+    this.personalData = personalData;
     this.time = time;
     this.orders = orders;
     this.search = search;
-    this.service = service;
+    this.notifications = notifications;
     this.reminders = reminders;
     this.outboxSender = outboxSender;
-    this.subscription = shards.subscribe(shard -> (_, _, _, changes) -> hear(shard, changes));
+    this.subscription = shards.subscribe(shard -> (_, _, _, changes) -> onChanges(shard, changes));
   }
 
   private record EventName(String key, String workspace, String group) {
@@ -85,20 +85,20 @@ public final class OrderNotificationTask implements AutoCloseable {
     }
   }
 
-  private record Heard(Shard shard, int event, String order) {}
+  private record ChangedOrder(Shard shard, int event, String order) {}
 
   public ScheduledTask start(Scheduler scheduler) {
     ScheduledTask task =
-        scheduler.unstarted(
+        scheduler.newTask(
             () -> backlog ? EVERY_WITH_BACKLOG : EVERY,
             "mail-round",
-            () -> PeriodicTask.attempt("mail-round", this::look));
+            () -> PeriodicTask.runLoggingFailure("mail-round", this::runRound));
     task.start();
     return task;
   }
 
-  private void hear(Shard shard, List<Change> changes) {
-    if (!service.sends()) {
+  private void onChanges(Shard shard, List<Change> changes) {
+    if (!notifications.isMailEnabled()) {
       return;
     }
     for (Change change : changes) {
@@ -107,44 +107,46 @@ public final class OrderNotificationTask implements AutoCloseable {
             case OPEN, FAILED, EXPIRED -> false;
             case CONFIRMED, CAPTURED, CANCELLED, VOIDED, REFUND_DUE, REFUNDED -> true;
           }) {
-        heard.add(new Heard(shard, order.event(), order.order()));
+        changedOrders.add(new ChangedOrder(shard, order.event(), order.order()));
         count.incrementAndGet();
       }
     }
   }
 
-  private void look() throws InterruptedException {
+  private void runRound() throws InterruptedException {
     backlog = false;
-    if (!people.isLeader() || !service.sends()) {
+    if (!personalData.isLeader() || !notifications.isMailEnabled()) {
       leading = false;
-      forgetHeard();
-      outboxSender.rest();
+      clearChangedOrders();
+      outboxSender.stopSending();
       return;
     }
     if (!leading) {
-      learnSent();
+      recoverRateLimits();
     }
-    if (!leading || count.get() > MAX_HEARD) {
-      forgetHeard();
-      lookAtAll();
+    if (!leading || count.get() > MAX_BACKLOG) {
+      clearChangedOrders();
+      checkRecentOrders();
       leading = true;
       remindedNanos = time.nanos() - REMINDERS_NANOS;
     }
-    lookAtHeard();
-    List<Found> mailed = new ArrayList<>();
-    for (Waiting sent = outboxSender.nextSent(); sent != null; sent = outboxSender.nextSent()) {
-      find(sent.workspace(), sent.mail().event(), sent.mail().order()).ifPresent(mailed::add);
+    checkChangedOrders();
+    List<LoadedOrder> mailed = new ArrayList<>();
+    for (Waiting sent = outboxSender.pollSentMail();
+        sent != null;
+        sent = outboxSender.pollSentMail()) {
+      findOrder(sent.workspace(), sent.mail().event(), sent.mail().order()).ifPresent(mailed::add);
     }
-    look(mailed);
+    queueDueMails(mailed);
     if (time.nanos() - remindedNanos > REMINDERS_NANOS) {
-      reminders.look();
+      reminders.queueDueReminders();
       remindedNanos = time.nanos();
     }
-    backlog = outboxSender.goRound(workspaces());
+    backlog = outboxSender.runRound(workspaces());
   }
 
-  private void forgetHeard() {
-    heard.clear();
+  private void clearChangedOrders() {
+    changedOrders.clear();
     count.set(0);
   }
 
@@ -155,58 +157,59 @@ public final class OrderNotificationTask implements AutoCloseable {
   }
 
   /** Later changes wait for the next round, so that a rush does not keep emails from being sent. */
-  private void lookAtHeard() throws InterruptedException {
+  private void checkChangedOrders() throws InterruptedException {
     for (int left = count.get(); left > 0; left -= NotificationService.BATCH) {
-      List<Heard> batch = heard.stream().limit(NotificationService.BATCH).toList();
-      look(batch.stream().distinct().flatMap(changed -> find(changed).stream()).toList());
-      batch.forEach(_ -> heard.remove());
+      List<ChangedOrder> batch = changedOrders.stream().limit(NotificationService.BATCH).toList();
+      queueDueMails(
+          batch.stream().distinct().flatMap(changed -> findOrder(changed).stream()).toList());
+      batch.forEach(_ -> changedOrders.remove());
       count.addAndGet(-batch.size());
     }
   }
 
-  private void look(List<Found> found) throws InterruptedException {
-    for (List<Found> batch :
+  private void queueDueMails(List<LoadedOrder> found) throws InterruptedException {
+    for (List<LoadedOrder> batch :
         found.stream().gather(Gatherers.windowFixed(NotificationService.BATCH)).toList()) {
-      service.look(batch);
+      notifications.queueDueMails(batch);
     }
   }
 
-  private Optional<Found> find(Heard changed) {
+  private Optional<LoadedOrder> findOrder(ChangedOrder changed) {
     EventName event = changed.shard.read(view -> EventName.of(view.event(changed.event)));
-    return event == null || people.buyer(event.workspace, event.group, changed.order) == null
+    return event == null || personalData.buyer(event.workspace, event.group, changed.order) == null
         ? Optional.empty()
-        : find(event.workspace, event.key, changed.order);
+        : findOrder(event.workspace, event.key, changed.order);
   }
 
-  private Optional<Found> find(String workspace, String event, String order) {
+  private Optional<LoadedOrder> findOrder(String workspace, String event, String order) {
     return Optional.ofNullable(orders.findOrNull(workspace, event, order));
   }
 
-  private void learnSent() {
-    outboxSender.limit().clear();
+  private void recoverRateLimits() {
+    outboxSender.rateLimiter().clear();
     for (String workspace : workspaces()) {
-      people
+      personalData
           .index()
           .unconfirmedBuyersMailedSince(workspace, time.millis() - MailRateLimiter.HOUR_MILLIS)
-          .forEach(kept -> outboxSender.limit().learn(kept.group(), kept.buyer()));
+          .forEach(kept -> outboxSender.rateLimiter().recoverCounts(kept.group(), kept.buyer()));
     }
   }
 
-  private void lookAtAll() throws InterruptedException {
-    long since = time.millis() - LATELY_MILLIS;
+  private void checkRecentOrders() throws InterruptedException {
+    long since = time.millis() - LOOKBACK_MILLIS;
     for (String workspace : workspaces()) {
-      List<Found> batch = new ArrayList<>();
+      List<LoadedOrder> batch = new ArrayList<>();
       for (OrderKey order : search.changedSince(workspace, since)) {
-        Kept kept = people.buyer(workspace, order.group(), order.reference());
+        StoredBuyer kept = personalData.buyer(workspace, order.group(), order.reference());
         if (kept != null && !kept.buyer().mail().isEmpty()) {
-          find(workspace, kept.buyer().event(), order.reference()).ifPresent(batch::add);
+          findOrder(workspace, kept.buyer().event(), order.reference()).ifPresent(batch::add);
         }
         if (batch.size() == NotificationService.BATCH) {
-          look(batch);
+          queueDueMails(batch);
           batch.clear();
         }
       }
-      look(batch);
+      queueDueMails(batch);
     }
   }
 

@@ -28,7 +28,7 @@ final class OutboxListing {
           NotificationService.CANCELLED);
 
   private static final Comparator<Waiting> SENDING_ORDER =
-      Comparator.<Waiting>comparingInt(each -> rank(each.mail().kind()))
+      Comparator.<Waiting>comparingInt(each -> priorityOf(each.mail().kind()))
           .thenComparingLong(each -> each.mail().since());
 
   private final MailBackoff backoff;
@@ -46,7 +46,7 @@ final class OutboxListing {
     this.time = time;
   }
 
-  private static int rank(String kind) {
+  private static int priorityOf(String kind) {
     if (kind.equals(NotificationService.REMINDER) || EventMessages.isMessage(kind)) {
       return 2;
     }
@@ -71,7 +71,7 @@ final class OutboxListing {
             }
           });
       mails.sort(SENDING_ORDER);
-      backoff.retain(mails);
+      backoff.evictUnqueued(mails);
     }
     undispatched.clear();
     undispatched.addAll(mails);
@@ -89,21 +89,21 @@ final class OutboxListing {
   }
 
   /** The listed emails that the sender has not taken out yet. */
-  Queue<Waiting> undispatched() {
+  Queue<Waiting> undispatchedMails() {
     return undispatched;
   }
 
-  int waiting() {
+  int queuedCount() {
     return waiting;
   }
 
   /** The emails that the server temporarily rejected while it accepts others. */
-  int deferred() {
+  int deferredCount() {
     return deferred;
   }
 
   /** The age of the oldest email that is not deferred. */
-  long waitingSeconds() {
+  long oldestAgeSeconds() {
     long oldest = oldestWallMillis;
     return oldest == 0 ? 0 : Math.max(0, (time.millis() - oldest) / 1000);
   }

@@ -45,7 +45,7 @@ public final class OutboxSender implements AutoCloseable {
 
   private static final String TOO_MANY =
       "More than %d mails an hour to this address or about this order"
-          .formatted(MailRateLimiter.MAX_AN_HOUR);
+          .formatted(MailRateLimiter.MAX_PER_HOUR);
 
   private final TimeSource time;
   private final BackgroundBudget.Share budget;
@@ -55,22 +55,22 @@ public final class OutboxSender implements AutoCloseable {
   private final MailTransport transport;
   private final Duration handover;
   private final MailRateLimiter limiter = new MailRateLimiter();
-  private final BlockingDeque<MailConnection> idle = new LinkedBlockingDeque<>();
+  private final BlockingDeque<MailConnection> idleConnections = new LinkedBlockingDeque<>();
 
   private final MailBackoff backoff;
   private final OutboxListing listing;
   private final Queue<Waiting> settled = new ConcurrentLinkedQueue<>();
 
   /** The delay of all emails, while the server accepts none. */
-  private volatile Delay all = Delay.NONE;
+  private volatile Delay globalDelay = Delay.NONE;
 
-  private MailTransport.@Nullable Way tried;
+  private MailTransport.@Nullable Session lastSession;
   private volatile long leadsSinceNanos;
   private volatile boolean leads;
   private volatile boolean throttled;
   private final AtomicLong sent = new AtomicLong();
-  private final AtomicLong refused = new AtomicLong();
-  private final AtomicLong tooMany = new AtomicLong();
+  private final AtomicLong rejected = new AtomicLong();
+  private final AtomicLong rateLimited = new AtomicLong();
 
   /**
    * @param handover how long a new leader waits for the previous one, which may still be sending
@@ -91,49 +91,49 @@ public final class OutboxSender implements AutoCloseable {
     this.time = time;
     this.backoff = new MailBackoff(time);
     this.listing = new OutboxListing(backoff, budget, time);
-    this.results = new MailResults(mailOutbox, this::recorded);
-    for (int number = 0; number < SmtpClient.AT_ONCE; number++) {
-      idle.add(new MailConnection(number, workers, handover, time));
+    this.results = new MailResults(mailOutbox, this::onResultRecorded);
+    for (int number = 0; number < SmtpClient.MAX_CONNECTIONS; number++) {
+      idleConnections.add(new MailConnection(number, workers, handover, time));
     }
   }
 
   /** Stops sending, because another node has taken over. */
-  void rest() throws InterruptedException {
+  void stopSending() throws InterruptedException {
     leads = false;
     listing.clear();
-    results.record();
+    results.flush();
   }
 
   /** Begins to send the emails that are due; true if the round ended before all were begun. */
-  boolean goRound(List<String> workspaces) throws InterruptedException {
+  boolean runRound(List<String> workspaces) throws InterruptedException {
     if (!leads) {
       leads = true;
       leadsSinceNanos = time.nanos();
     }
-    results.record();
-    MailTransport.Way way = transport.way();
-    if (!Objects.equals(way, tried)) {
+    results.flush();
+    MailTransport.Session session = transport.currentSession();
+    if (!Objects.equals(session, lastSession)) {
       // A new server does not inherit the previous one's backoff.
-      tried = way;
-      all = Delay.NONE;
+      lastSession = session;
+      globalDelay = Delay.NONE;
     }
-    if (!all.isOver(time.nanos())) {
+    if (!globalDelay.hasElapsed(time.nanos())) {
       return false;
     }
     if (listing.isStale()) {
       listing.refresh(
           workspaces.stream()
-              .flatMap(mailOutbox::waiting)
+              .flatMap(mailOutbox::queuedMails)
               .filter(mail -> !abandoned.isOnHold(mail)));
     }
-    return time.nanos() - leadsSinceNanos >= handover.toNanos() && beginListed();
+    return time.nanos() - leadsSinceNanos >= handover.toNanos() && dispatchDueMails();
   }
 
-  private boolean beginListed() throws InterruptedException {
+  private boolean dispatchDueMails() throws InterruptedException {
     long untilNanos = time.nanos() + ROUND.toNanos();
-    Queue<Waiting> listed = listing.undispatched();
+    Queue<Waiting> listed = listing.undispatchedMails();
     boolean probing = throttled;
-    while (!listed.isEmpty() && all.isOver(time.nanos())) {
+    while (!listed.isEmpty() && globalDelay.hasElapsed(time.nanos())) {
       if (probing && !throttled) {
         // The limit has lifted: list again, so that skipped tickets come first.
         listed.clear();
@@ -142,18 +142,18 @@ public final class OutboxSender implements AutoCloseable {
       // Every other probe uses new emails, in case the limit was only about some recipients.
       boolean yields =
           throttled
-              && all.failures() % 2 == 1
-              && listing.deferred() < listing.waiting()
+              && globalDelay.failures() % 2 == 1
+              && listing.deferredCount() < listing.queuedCount()
               && backoff.isDeferred(listed.element());
       if (!yields && backoff.isDue(listed.element())) {
         budget.awaitTurn();
         long leftNanos = untilNanos - time.nanos();
         MailConnection connection =
-            leftNanos <= 0 ? null : idle.pollFirst(leftNanos, TimeUnit.NANOSECONDS);
+            leftNanos <= 0 ? null : idleConnections.pollFirst(leftNanos, TimeUnit.NANOSECONDS);
         if (connection == null) {
           return true;
         }
-        begin(listed.remove(), connection);
+        sendAsync(listed.remove(), connection);
       } else {
         listed.remove();
       }
@@ -161,8 +161,8 @@ public final class OutboxSender implements AutoCloseable {
     return false;
   }
 
-  private void begin(Waiting mail, MailConnection connection) {
-    Delay before = backoff.begin(mail);
+  private void sendAsync(Waiting mail, MailConnection connection) {
+    Delay before = backoff.beginAttempt(mail);
     Thread.ofVirtual()
         .name("mail")
         .start(
@@ -170,10 +170,10 @@ public final class OutboxSender implements AutoCloseable {
               Delay after = before.afterFailure(time.nanos());
               try {
                 after = send(mail, before, connection);
-                if (listing.undispatched().isEmpty()) {
-                  results.record();
+                if (listing.undispatchedMails().isEmpty()) {
+                  results.flush();
                 } else {
-                  results.recordIfFull();
+                  results.flushIfFull();
                 }
               } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
@@ -184,25 +184,25 @@ public final class OutboxSender implements AutoCloseable {
                 LOG.warn("Could not send an email; will retry: {}", e.getClass().getSimpleName());
               } finally {
                 if (after != null) {
-                  backoff.end(mail, after);
+                  backoff.endAttempt(mail, after);
                 }
-                idle.addFirst(connection);
+                idleConnections.addFirst(connection);
               }
             });
   }
 
-  private void recorded(Result result) {
+  private void onResultRecorded(Result result) {
     if (result.state().equals(BuyerMail.SENT)) {
       if (!ContactMails.isToContact(result.waiting())) {
         settled.add(result.waiting());
       }
       sent.incrementAndGet();
     } else if (result.state().equals(BuyerMail.REFUSED)) {
-      refused.incrementAndGet();
+      rejected.incrementAndGet();
     } else if (result.reason().equals(TOO_MANY)) {
-      tooMany.incrementAndGet();
+      rateLimited.incrementAndGet();
     }
-    backoff.end(result.waiting(), Delay.NONE);
+    backoff.endAttempt(result.waiting(), Delay.NONE);
   }
 
   /**
@@ -213,84 +213,87 @@ public final class OutboxSender implements AutoCloseable {
    */
   private @Nullable Delay send(Waiting mail, Delay before, MailConnection connection)
       throws InterruptedException {
-    MailTransport.Way way = transport.way();
-    if (way == null || !mailOutbox.waits(mail)) {
+    MailTransport.Session session = transport.currentSession();
+    if (session == null || !mailOutbox.isStillQueued(mail)) {
       return Delay.NONE;
     }
-    if (!all.isOver(time.nanos())) {
+    if (!globalDelay.hasElapsed(time.nanos())) {
       // The outbox was paused while this email waited for a connection.
       return before;
     }
-    if (way.writer().isHeldBack(mail)) {
-      mailOutbox.putOff(
+    if (session.composer().isHeldBack(mail)) {
+      mailOutbox.recordDeferral(
           mail, "Too many emails to unconfirmed addresses from this network or event");
       return before.afterDeferral(time.nanos());
     }
-    MailAttempt delegated = delegate(way, mail, connection);
+    MailAttempt delegated = delegateToWorker(session, mail, connection);
     if (delegated != null) {
-      return settle(way, mail, before, delegated);
+      return handleAttempt(session, mail, before, delegated);
     }
     if (!leads) {
       return before;
     }
-    EmailMessage email = budget.charge(() -> transport.compose(way, mail));
-    if (email == null || !limiter.permits(email.counts(), identity(mail), time.millis())) {
+    EmailMessage email = budget.charge(() -> transport.compose(session, mail));
+    if (email == null || !limiter.tryAcquire(email.limitKeys(), mailId(mail), time.millis())) {
       results.add(
           email == null
-              ? unneeded(mail)
+              ? droppedResult(mail)
               : new Result(mail, email.to(), BuyerMail.DROPPED, TOO_MANY, null));
       return null;
     }
-    return settle(way, mail, before, connection.send(way.server(), email));
+    return handleAttempt(session, mail, before, connection.send(session.server(), email));
   }
 
   /** Has another node send an email; null if it is left to this one, which alone drops emails. */
-  private @Nullable MailAttempt delegate(
-      MailTransport.Way way, Waiting mail, MailConnection connection) throws InterruptedException {
+  private @Nullable MailAttempt delegateToWorker(
+      MailTransport.Session session, Waiting mail, MailConnection connection)
+      throws InterruptedException {
     OrderEmailComposer.Envelope envelope =
-        connection.isDelegated(way.server()) ? way.writer().envelope(mail) : null;
-    if (envelope == null || !limiter.permits(envelope.counts(), identity(mail), time.millis())) {
+        connection.isDelegated(session.server()) ? session.composer().envelope(mail) : null;
+    if (envelope == null
+        || !limiter.tryAcquire(envelope.limitKeys(), mailId(mail), time.millis())) {
       return null;
     }
     MailAttempt attempt =
-        connection.delegate(new MailWorker.Job(way.server().account(), mail, envelope.to()));
+        connection.delegate(
+            new MailWorker.Job(session.server().accountIdentity(), mail, envelope.to()));
     if (attempt == null) {
-      limiter.refund(envelope.counts(), identity(mail));
+      limiter.release(envelope.limitKeys(), mailId(mail));
     }
     return attempt;
   }
 
-  private @Nullable Delay settle(
-      MailTransport.Way way, Waiting mail, Delay before, MailAttempt answer)
+  private @Nullable Delay handleAttempt(
+      MailTransport.Session session, Waiting mail, Delay before, MailAttempt attempt)
       throws InterruptedException {
     boolean wasThrottled = throttled;
-    throttled = answer.isThrottled();
-    if (answer.isThrottled()) {
-      pause(answer.reason());
+    throttled = attempt.isThrottled();
+    if (attempt.isThrottled()) {
+      pause(attempt.reason());
     }
-    switch (answer.delivery()) {
+    switch (attempt.delivery()) {
       case SENT -> {
-        all = Delay.NONE;
-        results.add(new Result(mail, answer.to(), BuyerMail.SENT, "", answer.told()));
+        globalDelay = Delay.NONE;
+        results.add(new Result(mail, attempt.to(), BuyerMail.SENT, "", attempt.told()));
         return null;
       }
       case REFUSED -> {
         // The list of failures must not bring back an address that was erased meanwhile.
-        boolean gone = ContactMails.isToContact(mail) && way.writer().write(mail) == null;
+        boolean gone = ContactMails.isToContact(mail) && session.composer().compose(mail) == null;
         results.add(
             gone
-                ? unneeded(mail)
-                : new Result(mail, answer.to(), BuyerMail.REFUSED, answer.reason(), null));
+                ? droppedResult(mail)
+                : new Result(mail, attempt.to(), BuyerMail.REFUSED, attempt.reason(), null));
         return null;
       }
-      case AWAY -> pause(answer.reason());
+      case AWAY -> pause(attempt.reason());
       case LATER -> {
         LOG.info(
             "The mail server temporarily rejected an email; will retry: {}",
-            withoutAddress(answer.reason()));
-        mailOutbox.putOff(mail, answer.reason());
+            redactAddresses(attempt.reason()));
+        mailOutbox.recordDeferral(mail, attempt.reason());
         // While the limit holds for all, an email keeps its place instead of a delay of its own.
-        return wasThrottled && answer.isThrottled()
+        return wasThrottled && attempt.isThrottled()
             ? new Delay(time.nanos(), before.failures(), true)
             : before.afterDeferral(time.nanos());
       }
@@ -298,12 +301,12 @@ public final class OutboxSender implements AutoCloseable {
     return Delay.NONE;
   }
 
-  private static Result unneeded(Waiting mail) {
+  private static Result droppedResult(Waiting mail) {
     return new Result(mail, "", BuyerMail.DROPPED, "", null);
   }
 
   /** Emails that were queued together share their revision. */
-  private static String identity(Waiting mail) {
+  private static String mailId(Waiting mail) {
     return mail.group()
         + "/"
         + mail.mail().order()
@@ -314,21 +317,21 @@ public final class OutboxSender implements AutoCloseable {
   }
 
   private synchronized void pause(String reason) {
-    if (all.isOver(time.nanos())) {
-      all = all.afterFailure(time.nanos());
+    if (globalDelay.hasElapsed(time.nanos())) {
+      globalDelay = globalDelay.afterFailure(time.nanos());
       LOG.warn(
           "The mail server is not accepting email; will retry in {} s: {}",
-          Math.ceilDiv(all.untilNanos() - time.nanos(), TimeUnit.SECONDS.toNanos(1)),
-          withoutAddress(reason));
+          Math.ceilDiv(globalDelay.untilNanos() - time.nanos(), TimeUnit.SECONDS.toNanos(1)),
+          redactAddresses(reason));
     }
   }
 
   /** Returns the next sent email, whose order may have changed meanwhile; null if there is none. */
-  @Nullable Waiting nextSent() {
+  @Nullable Waiting pollSentMail() {
     return settled.poll();
   }
 
-  private static String withoutAddress(String reason) {
+  private static String redactAddresses(String reason) {
     return ADDRESS.matcher(reason).replaceAll("(an address)");
   }
 
@@ -338,31 +341,31 @@ public final class OutboxSender implements AutoCloseable {
 
   /** Whether emails wait because the provider's last response was about a sending limit. */
   boolean isThrottled() {
-    return throttled && listing.waiting() > 0;
+    return throttled && listing.queuedCount() > 0;
   }
 
-  public long sent() {
+  public long sentCount() {
     return sent.get();
   }
 
-  public long refused() {
-    return refused.get();
+  public long rejectedCount() {
+    return rejected.get();
   }
 
   /** The number of emails dropped by the rate limiter. */
-  public long tooMany() {
-    return tooMany.get();
+  public long rateLimitedCount() {
+    return rateLimited.get();
   }
 
   /** Its counts must be recovered from the buyers' records before this node sends. */
-  MailRateLimiter limit() {
+  MailRateLimiter rateLimiter() {
     return limiter;
   }
 
   @Override
   public void close() {
     try {
-      PeriodicTask.attempt("mail-results", results::record);
+      PeriodicTask.runLoggingFailure("mail-results", results::flush);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

@@ -15,13 +15,13 @@ import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
 import java.time.Duration;
 import java.time.Instant;
 
 /** Reminds buyers a day before their reservation expires, and again if it was extended. */
 final class PaymentReminders {
-  private static final long EVERY_MILLIS = Duration.ofMinutes(15).toMillis();
+  private static final long INTERVAL_MILLIS = Duration.ofMinutes(15).toMillis();
   private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
   private final Shard catalogue;
@@ -29,7 +29,7 @@ final class PaymentReminders {
   private final EventDirectory events;
   private final TimeSource time;
   private final UnpaidOrderSearch unpaidSearch;
-  private final NotificationService service;
+  private final NotificationService notifications;
 
   PaymentReminders(
       Shard catalogue,
@@ -37,33 +37,34 @@ final class PaymentReminders {
       EventDirectory events,
       TimeSource time,
       UnpaidOrderSearch unpaidSearch,
-      NotificationService service) {
+      NotificationService notifications) {
     this.catalogue = catalogue;
     this.personalData = personalData;
     this.events = events;
     this.time = time;
     this.unpaidSearch = unpaidSearch;
-    this.service = service;
+    this.notifications = notifications;
   }
 
   ScheduledTask start(Scheduler scheduler) {
-    return PeriodicTask.every(scheduler, EVERY_MILLIS, "payment-reminders", this::round);
+    return PeriodicTask.every(
+        scheduler, INTERVAL_MILLIS, "payment-reminders", this::queueDueReminders);
   }
 
-  private void round() throws InterruptedException {
-    if (!personalData.isLeader() || !service.sends()) {
+  private void queueDueReminders() throws InterruptedException {
+    if (!personalData.isLeader() || !notifications.isMailEnabled()) {
       return;
     }
     long now = time.millis();
     for (WorkspaceView each : catalogue.read(ShardView::workspaces)) {
       for (OrderKey order : unpaidSearch.dueBetween(each.workspace(), now, now + DAY_MILLIS)) {
-        Kept kept = personalData.buyer(each.workspace(), order.group(), order.reference());
+        StoredBuyer kept = personalData.buyer(each.workspace(), order.group(), order.reference());
         EventMetadata event =
             kept == null
                 ? null
                 : events.findOrNull(WorkspaceScope.of(each.workspace()), kept.buyer().event());
         if (kept != null && event != null && needsReminder(kept.buyer(), now)) {
-          service.queueNext(event.workspace(), kept, NotificationService.PAYMENT_REMINDER);
+          notifications.queueNext(event.workspace(), kept, NotificationService.PAYMENT_REMINDER);
         }
       }
     }
@@ -71,8 +72,8 @@ final class PaymentReminders {
 
   /** A buyer who got the payment details within the last day needs none. */
   private static boolean needsReminder(Buyer buyer, long nowMillis) {
-    BuyerMail details = buyer.mail(NotificationService.RESERVATION);
-    BuyerMail reminder = buyer.mail(NotificationService.PAYMENT_REMINDER);
+    BuyerMail details = buyer.latestMail(NotificationService.RESERVATION);
+    BuyerMail reminder = buyer.latestMail(NotificationService.PAYMENT_REMINDER);
     return details != null
         && details.state().equals(BuyerMail.SENT)
         && Instant.parse(details.at()).toEpochMilli() < nowMillis - DAY_MILLIS

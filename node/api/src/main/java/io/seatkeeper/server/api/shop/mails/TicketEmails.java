@@ -7,7 +7,7 @@ import io.seatkeeper.server.api.inventory.shows.EventCancellationBodies.CalledOf
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.receipts.ReceiptService;
 import io.seatkeeper.server.api.shop.tickets.OrderEventDetails;
-import io.seatkeeper.server.api.shop.tickets.OrderEventDetails.Evening;
+import io.seatkeeper.server.api.shop.tickets.OrderEventDetails.EventDescription;
 import io.seatkeeper.server.api.shop.tickets.TicketService;
 import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.mail.GreetingName;
@@ -51,9 +51,10 @@ final class TicketEmails {
   }
 
   /** Returns null if the order has no tickets. */
-  @Nullable EmailDraft write(
-      QueuedEmail email, OrderService.Found found, Buyer buyer, EmailTexts words) {
-    Tickets its = tickets.of(found.event(), found.order().reference(), settings.pages());
+  @Nullable EmailDraft compose(
+      QueuedEmail email, OrderService.LoadedOrder found, Buyer buyer, EmailTexts words) {
+    Tickets its =
+        tickets.ticketsForEmail(found.event(), found.order().reference(), settings.pages());
     String page = its.url();
     if (!its.state().equals("valid")
         || (its.tickets().isEmpty() && its.transferred() == null)
@@ -61,23 +62,24 @@ final class TicketEmails {
       return null;
     }
     List<Integer> events = found.order().lines().stream().map(OrderLine::event).toList();
-    Letter letter =
-        new Letter(found, buyer, words, its, page, orderEventDetails.of(found.event(), events));
+    DraftBuilder builder =
+        new DraftBuilder(
+            found, buyer, words, its, page, orderEventDetails.describe(found.event(), events));
     return switch (email.kind()) {
-      case NotificationService.TICKETS -> letter.first();
-      case NotificationService.UPDATED -> letter.updated();
-      case NotificationService.CHANGED -> letter.changed(email.number());
+      case NotificationService.TICKETS -> builder.draftTickets();
+      case NotificationService.UPDATED -> builder.draftOrderUpdate();
+      case NotificationService.CHANGED -> builder.draftEventChange(email.number());
       case NotificationService.TRANSFERRED, NotificationService.NOT_RESOLD ->
-          letter.notice(email.kind());
-      default -> letter.reminder();
+          builder.draftNotice(email.kind());
+      default -> builder.draftReminder();
     };
   }
 
   /** Names the cancelled events of which an order has no places any more. */
-  static void tellCancelledDates(
+  static void addCancelledDates(
       EmailBody body,
       OrderEventDetails orderEventDetails,
-      OrderService.Found found,
+      OrderService.LoadedOrder found,
       EmailTexts words) {
     List<Integer> left = found.order().lines().stream().map(OrderLine::event).toList();
     List<Integer> ended =
@@ -85,49 +87,51 @@ final class TicketEmails {
             .map(OrderLine::event)
             .filter(event -> !left.contains(event))
             .toList();
-    for (Evening evening : orderEventDetails.of(found.event(), ended)) {
-      CalledOff said = evening.calledOff();
-      if (said != null) {
-        body.paragraph(words.calledOffPart())
-            .panel(facts(evening, words.ofTickets()))
-            .paragraph(said.note());
+    for (EventDescription details : orderEventDetails.describe(found.event(), ended)) {
+      CalledOff cancellation = details.cancellation();
+      if (cancellation != null) {
+        body.paragraph(words.partlyCancelledNotice())
+            .panel(formatEvent(details, words.ticketTexts()))
+            .paragraph(cancellation.note());
       }
     }
   }
 
   /** The start times that an email about these events names. */
-  static Map<String, String> starts(List<Evening> shows) {
+  static Map<String, String> startTimes(List<EventDescription> shows) {
     return shows.stream()
         .filter(each -> each.show().startsAt() != null)
         .collect(
             Collectors.toMap(
-                Evening::event, each -> Objects.requireNonNull(each.show().startsAt())));
+                EventDescription::event, each -> Objects.requireNonNull(each.show().startsAt())));
   }
 
   /** Names each start time that differs from the one in the buyer's last email. */
-  static void tellNewStarts(EmailBody body, List<Evening> shows, Buyer buyer, EmailTexts words) {
-    NotifiedState told = buyer.told();
-    Map<String, String> known = told == null || told.starts() == null ? Map.of() : told.starts();
-    for (Evening evening : shows) {
-      String was = known.get(evening.event());
-      String now = evening.show().startsAt();
+  static void addChangedStartTimes(
+      EmailBody body, List<EventDescription> shows, Buyer buyer, EmailTexts words) {
+    NotifiedState notified = buyer.told();
+    Map<String, String> known =
+        notified == null || notified.starts() == null ? Map.of() : notified.starts();
+    for (EventDescription details : shows) {
+      String was = known.get(details.event());
+      String now = details.show().startsAt();
       if (was != null && now != null && !Instant.parse(was).equals(Instant.parse(now))) {
         body.paragraph(
             words.newStart(
-                Instant.parse(now), Instant.parse(was), ZoneId.of(evening.show().timeZone())));
+                Instant.parse(now), Instant.parse(was), ZoneId.of(details.show().timeZone())));
       }
     }
   }
 
-  static String facts(Evening evening, TicketTexts words) {
-    TicketShow show = evening.show();
+  static String formatEvent(EventDescription details, TicketTexts words) {
+    TicketShow show = details.show();
     ZoneId zone = ZoneId.of(show.timeZone());
-    List<String> lines = new ArrayList<>(List.of(evening.name()));
+    List<String> lines = new ArrayList<>(List.of(details.name()));
     if (show.startsAt() != null) {
-      lines.add(words.starts(OffsetDateTime.parse(show.startsAt()).toInstant(), zone));
+      lines.add(words.formatStart(OffsetDateTime.parse(show.startsAt()).toInstant(), zone));
     }
     if (show.doorsAt() != null) {
-      lines.add(words.doors(OffsetDateTime.parse(show.doorsAt()).toInstant(), zone));
+      lines.add(words.doorsOpenAt(OffsetDateTime.parse(show.doorsAt()).toInstant(), zone));
     }
     lines.add(
         Stream.of(show.house(), show.street(), show.town())
@@ -139,93 +143,99 @@ final class TicketEmails {
     return String.join("\n", lines);
   }
 
-  private final class Letter {
-    private final OrderService.Found found;
+  private final class DraftBuilder {
+    private final OrderService.LoadedOrder found;
     private final Buyer buyer;
     private final EmailTexts words;
-    private final Tickets its;
+    private final Tickets orderTickets;
     private final String page;
-    private final List<Evening> shows;
+    private final List<EventDescription> shows;
     private final EmailBody body = new EmailBody();
 
-    Letter(
-        OrderService.Found found,
+    DraftBuilder(
+        OrderService.LoadedOrder found,
         Buyer buyer,
         EmailTexts words,
-        Tickets its,
+        Tickets orderTickets,
         String page,
-        List<Evening> shows) {
+        List<EventDescription> shows) {
       this.found = found;
       this.buyer = buyer;
       this.words = words;
-      this.its = its;
+      this.orderTickets = orderTickets;
       this.page = page;
       this.shows = shows;
-      body.title(its.eventName()).paragraph(OrderEmailComposer.greeting(buyer, words));
+      body.title(orderTickets.eventName()).paragraph(OrderEmailComposer.greeting(buyer, words));
     }
 
-    EmailDraft first() {
-      body.paragraph(words.tickets(its.order()));
-      Buffer paper = paper();
-      body.paragraph(paper == null ? "" : words.attached());
-      shows.forEach(show -> body.panel(facts(show, words.ofTickets()) + "\n" + places(show)));
+    EmailDraft draftTickets() {
+      body.paragraph(words.ticketsIntro(orderTickets.order()));
+      Buffer pdf = renderPdf();
+      body.paragraph(pdf == null ? "" : words.pdfAttachedNote());
+      shows.forEach(
+          show -> body.panel(formatEvent(show, words.ticketTexts()) + "\n" + formatPlaces(show)));
       OrderView order = found.order();
       body.paragraph(
           order.isFree()
               ? ""
-              : words.paid(order.total(), order.currency(), PriceBodies.digits(order.currency())));
-      links(paper != null);
+              : words.paidNotice(
+                  order.total(), order.currency(), PriceBodies.currencyDecimals(order.currency())));
+      addLinks(pdf != null);
       // It says nothing of refunds, which are therefore still news.
       NotifiedState notifiedState =
           new NotifiedState(
-              OrderNotificationRule.told(found.order()).places(),
-              buyer.knownMoneyBack(),
-              starts(shows));
-      return new EmailDraft(words.ticketsSubject(its.eventName()), body, paper, notifiedState);
+              OrderNotificationRule.notifiedStateOf(found.order()).places(),
+              buyer.notifiedRefund(),
+              startTimes(shows));
+      return new EmailDraft(
+          words.ticketsSubject(orderTickets.eventName()), body, pdf, notifiedState);
     }
 
     /** Lists the order's current tickets, and the refund since the last email. */
-    EmailDraft updated() {
+    EmailDraft draftOrderUpdate() {
       OrderView order = found.order();
-      NotifiedState now = OrderNotificationRule.told(order);
+      NotifiedState now = OrderNotificationRule.notifiedStateOf(order);
       String currency = order.currency();
-      int digits = PriceBodies.digits(currency);
-      long back = now.moneyBack() - buyer.knownMoneyBack();
-      String money = back <= 0 ? "" : words.money(back, currency, digits);
+      int digits = PriceBodies.currencyDecimals(currency);
+      long back = now.moneyBack() - buyer.notifiedRefund();
+      String money = back <= 0 ? "" : words.refundNotice(back, currency, digits);
       NotifiedState before = buyer.told();
       if (before != null && before.places() == now.places()) {
-        body.paragraph(words.refunded(its.order())).paragraph(money).button(words.open(), page);
-        return new EmailDraft(words.refundedSubject(its.eventName()), body, null, now);
+        body.paragraph(words.refundedIntro(orderTickets.order()))
+            .paragraph(money)
+            .button(words.openLinkLabel(), page);
+        return new EmailDraft(words.refundedSubject(orderTickets.eventName()), body, null, now);
       }
-      tellCancelledDates(body, orderEventDetails, found, words);
+      addCancelledDates(body, orderEventDetails, found, words);
       boolean resold = OrderService.wasResoldLast(order);
-      ResaleTexts resale = new ResaleTexts(words, its.eventName());
+      ResaleTexts resale = new ResaleTexts(words, orderTickets.eventName());
       body.paragraph(
           resold
-              ? words.resold(its.order()) + " " + resale.remaining()
-              : words.updated(its.order()));
-      shows.forEach(show -> body.panel(facts(show, words.ofTickets()) + "\n" + places(show)));
+              ? words.resoldNotice(orderTickets.order()) + " " + resale.remainingTicketsIntro()
+              : words.updatedIntro(orderTickets.order()));
+      shows.forEach(
+          show -> body.panel(formatEvent(show, words.ticketTexts()) + "\n" + formatPlaces(show)));
       body.paragraph(money)
-          .paragraph(order.refundDue() > 0 ? UnticketedEmails.refundMethod(order, words) : "");
-      body.paragraph(order.owed() == 0 ? "" : words.owed(order.owed(), currency, digits));
-      Buffer paper = paper();
-      body.paragraph(paper == null ? "" : words.attached());
-      links(paper != null);
+          .paragraph(order.refundDue() > 0 ? UnticketedEmails.refundMethodText(order, words) : "");
+      body.paragraph(order.owed() == 0 ? "" : words.owedNotice(order.owed(), currency, digits));
+      Buffer pdf = renderPdf();
+      body.paragraph(pdf == null ? "" : words.pdfAttachedNote());
+      addLinks(pdf != null);
       return new EmailDraft(
-          resold ? resale.soldSubject() : words.updatedSubject(its.eventName()),
+          resold ? resale.soldSubject() : words.updatedSubject(orderTickets.eventName()),
           body,
-          paper,
-          now.withStarts(starts(shows)));
+          pdf,
+          now.withStarts(startTimes(shows)));
     }
 
-    private String places(Evening show) {
-      return its.tickets().stream()
+    private String formatPlaces(EventDescription show) {
+      return orderTickets.tickets().stream()
           .filter(ticket -> ticket.event().equals(show.event()))
           .map(
               ticket ->
                   ticket.ticketTypeName().isEmpty()
-                      ? place(ticket)
-                      : place(ticket) + " (" + ticket.ticketTypeName() + ")")
+                      ? formatPlace(ticket)
+                      : formatPlace(ticket) + " (" + ticket.ticketTypeName() + ")")
           .collect(Collectors.groupingBy(line -> line, LinkedHashMap::new, Collectors.counting()))
           .entrySet()
           .stream()
@@ -234,86 +244,91 @@ final class TicketEmails {
     }
 
     /** Lists the changed events first, then the unchanged ones. */
-    EmailDraft changed(long revision) {
-      List<Evening> news = shows.stream().filter(show -> show.revision() >= revision).toList();
-      body.paragraph(words.changed());
-      tellNewStarts(body, shows, buyer, words);
-      (news.isEmpty() ? shows : news).forEach(show -> body.panel(facts(show, words.ofTickets())));
+    EmailDraft draftEventChange(long revision) {
+      List<EventDescription> news =
+          shows.stream().filter(show -> show.revision() >= revision).toList();
+      body.paragraph(words.eventChangedIntro());
+      addChangedStartTimes(body, shows, buyer, words);
+      (news.isEmpty() ? shows : news)
+          .forEach(show -> body.panel(formatEvent(show, words.ticketTexts())));
       if (!news.isEmpty() && news.size() < shows.size()) {
-        body.paragraph(words.unchanged());
+        body.paragraph(words.unchangedEventsIntro());
         shows.stream()
             .filter(show -> !news.contains(show))
-            .forEach(show -> body.panel(facts(show, words.ofTickets())));
+            .forEach(show -> body.panel(formatEvent(show, words.ticketTexts())));
       }
-      body.button(words.open(), page);
-      NotifiedState told = buyer.told();
+      body.button(words.openLinkLabel(), page);
+      NotifiedState notified = buyer.told();
       return new EmailDraft(
-          words.changedSubject(its.eventName()),
+          words.changedSubject(orderTickets.eventName()),
           body,
           null,
-          told == null ? null : told.withStarts(starts(shows)));
+          notified == null ? null : notified.withStarts(startTimes(shows)));
     }
 
-    @Nullable EmailDraft notice(String kind) {
+    @Nullable EmailDraft draftNotice(String kind) {
       List<OrderLine> lines = new ArrayList<>();
-      OrderNotificationRule.noticed(found.order(), kind)
+      OrderNotificationRule.changesForNotice(found.order(), kind)
           .forEach(
               each ->
                   new OrderLine(each.event(), each.object(), 1, each.ticketType(), 0, 0)
                       .appendTo(lines));
-      ResaleTexts resale = new ResaleTexts(words, its.eventName());
+      ResaleTexts resale = new ResaleTexts(words, orderTickets.eventName());
       boolean transferred = kind.equals(NotificationService.TRANSFERRED);
-      body.paragraph(transferred ? resale.accepted() : resale.notResold())
+      body.paragraph(transferred ? resale.transferAccepted() : resale.notResold())
           .panel(
-              found.words().lines(lines).stream()
-                  .map(line -> ContactMails.place(line, words))
+              found.mapper().mapLines(lines).stream()
+                  .map(line -> ContactMails.formatPlace(line, words))
                   .collect(Collectors.joining("\n")))
-          .button(words.confirmOpen(), page);
+          .button(words.confirmLinkLabel(), page);
       return lines.isEmpty()
           ? null
           : new EmailDraft(
               transferred ? resale.acceptedSubject() : resale.notResoldSubject(), body, null, null);
     }
 
-    EmailDraft reminder() {
+    EmailDraft draftReminder() {
       body.paragraph(words.reminder());
-      shows.forEach(show -> body.panel(facts(show, words.ofTickets())));
-      body.button(words.open(), page);
-      return new EmailDraft(words.reminderSubject(its.eventName()), body, null, null);
+      shows.forEach(show -> body.panel(formatEvent(show, words.ticketTexts())));
+      body.button(words.openLinkLabel(), page);
+      return new EmailDraft(words.reminderSubject(orderTickets.eventName()), body, null, null);
     }
 
-    private @Nullable Buffer paper() {
-      return its.tickets().isEmpty() || its.tickets().size() > MAX_ATTACHED
+    private @Nullable Buffer renderPdf() {
+      return orderTickets.tickets().isEmpty() || orderTickets.tickets().size() > MAX_ATTACHED
           ? null
           : Buffer.buffer(
-              new TicketPdf(words.ofTickets(), tickets.letterhead(found.event()))
-                  .print(its.tickets(), GreetingName.of(buyer.name())));
+              new TicketPdf(words.ticketTexts(), tickets.letterhead(found.event()))
+                  .print(orderTickets.tickets(), GreetingName.sanitise(buyer.name())));
     }
 
-    private void links(boolean each) {
-      body.button(words.open(), page);
+    private void addLinks(boolean each) {
+      body.button(words.openLinkLabel(), page);
       if (!found.order().isFree()) {
-        body.link(words.receipt(), ReceiptService.page(page));
+        body.link(words.receiptLinkLabel(), ReceiptService.pageLink(page));
       }
       if (shows.size() == 1 && shows.getFirst().show().startsAt() != null) {
         body.link(
-            words.calendar(), settings.pages() + "/e/" + shows.getFirst().event() + "/show.ics");
+            words.calendarLinkLabel(),
+            settings.pages() + "/e/" + shows.getFirst().event() + "/show.ics");
       }
-      if (each && its.tickets().size() > 1) {
-        body.paragraph(words.each());
-        its.tickets()
+      if (each && orderTickets.tickets().size() > 1) {
+        body.paragraph(words.ticketLinksIntro());
+        orderTickets
+            .tickets()
             .forEach(
                 ticket ->
                     body.link(
                         ticket.kind().equals("area")
-                            ? words.ofTickets().ticket() + " " + ticket.number()
-                            : place(ticket),
+                            ? words.ticketTexts().ticket() + " " + ticket.number()
+                            : formatPlace(ticket),
                         ticket.url()));
       }
     }
 
-    private String place(Ticket ticket) {
-      String place = words.place(ticket.kind(), ticket.section(), ticket.row(), ticket.seat());
+    private String formatPlace(Ticket ticket) {
+      String place =
+          words.formatPlace(ticket.kind(), ticket.section(), ticket.row(), ticket.seat());
       return place.isEmpty() ? ticket.label() : place;
     }
   }

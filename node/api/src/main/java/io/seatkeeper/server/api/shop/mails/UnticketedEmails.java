@@ -8,11 +8,11 @@ import io.seatkeeper.server.api.inventory.shows.EventCancellationBodies.CalledOf
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Line;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.api.shop.payments.PaymentMethodRequests.Instructions;
 import io.seatkeeper.server.api.shop.payments.PaymentMethods;
 import io.seatkeeper.server.api.shop.tickets.OrderEventDetails;
-import io.seatkeeper.server.api.shop.tickets.OrderEventDetails.Evening;
+import io.seatkeeper.server.api.shop.tickets.OrderEventDetails.EventDescription;
 import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.payment.OfflinePayment;
@@ -42,39 +42,42 @@ final class UnticketedEmails {
   }
 
   /** The reservation mail with payment instructions; null once the order is paid or ended. */
-  @Nullable EmailDraft reservation(QueuedEmail email, Found found, Buyer buyer, EmailTexts texts) {
+  @Nullable EmailDraft draftReservation(
+      QueuedEmail email, LoadedOrder found, Buyer buyer, EmailTexts texts) {
     OrderView order = found.order();
     if (!OrderNotificationRule.isReserved(order)) {
       return null;
     }
-    Order document = found.document(settings.pages());
+    Order document = found.toBody(settings.pages());
     EmailBody body =
         new EmailBody()
             .title(document.eventName())
             .paragraph(OrderEmailComposer.greeting(buyer, texts));
-    TicketEmails.tellCancelledDates(body, orderEventDetails, found, texts);
-    List<Evening> shows = showsOf(found);
+    TicketEmails.addCancelledDates(body, orderEventDetails, found, texts);
+    List<EventDescription> shows = eventsOf(found);
     boolean showChanged = email.kind().equals(NotificationService.CHANGED);
     boolean reminds = email.kind().equals(NotificationService.PAYMENT_REMINDER);
     if (showChanged) {
-      body.paragraph(texts.changed());
-      TicketEmails.tellNewStarts(body, shows, buyer, texts);
+      body.paragraph(texts.eventChangedIntro());
+      TicketEmails.addChangedStartTimes(body, shows, buyer, texts);
     } else if (reminds) {
       body.paragraph(texts.paymentReminder(order.reference()));
     } else {
-      body.paragraph(texts.reserved(order.reference(), email.number() > 1));
+      body.paragraph(texts.reservedIntro(order.reference(), email.number() > 1));
     }
-    for (Evening show : shows) {
+    for (EventDescription show : shows) {
       body.panel(
-          TicketEmails.facts(show, texts.ofTickets()) + "\n" + places(document, show, texts));
+          TicketEmails.formatEvent(show, texts.ticketTexts())
+              + "\n"
+              + formatPlaces(document, show, texts));
     }
-    Instructions how =
+    Instructions instructions =
         methods.instructions(
-            found.event(), order, Objects.requireNonNull(OfflinePayment.later(order)));
-    body.panel(paymentDetails(how, texts))
-        .paragraph(Objects.requireNonNullElse(how.text(), ""))
-        .paragraph(texts.paymentHint(how.way()))
-        .button(texts.confirmOpen(), document.url());
+            found.event(), order, Objects.requireNonNull(OfflinePayment.deferredOf(order)));
+    body.panel(formatPaymentDetails(instructions, texts))
+        .paragraph(Objects.requireNonNullElse(instructions.text(), ""))
+        .paragraph(texts.paymentHint(instructions.way()))
+        .button(texts.confirmLinkLabel(), document.url());
     String subject =
         showChanged
             ? texts.changedSubject(document.eventName())
@@ -85,40 +88,46 @@ final class UnticketedEmails {
         subject,
         body,
         null,
-        OrderNotificationRule.told(order).withStarts(TicketEmails.starts(shows)));
+        OrderNotificationRule.notifiedStateOf(order).withStarts(TicketEmails.startTimes(shows)));
   }
 
-  private List<Evening> showsOf(Found found) {
-    return orderEventDetails.of(
+  private List<EventDescription> eventsOf(LoadedOrder found) {
+    return orderEventDetails.describe(
         found.event(), found.order().lines().stream().map(OrderLine::event).toList());
   }
 
-  private static String places(Order order, Evening show, EmailTexts texts) {
+  private static String formatPlaces(Order order, EventDescription show, EmailTexts texts) {
     return order.lines().stream()
         .filter(line -> line.event().equals(show.event()))
-        .map(line -> place(line, texts))
+        .map(line -> formatPlace(line, texts))
         .collect(Collectors.joining("\n"));
   }
 
-  static String place(Line line, EmailTexts texts) {
+  static String formatPlace(Line line, EmailTexts texts) {
     String row = (line.section().isEmpty() ? "" : line.section() + "-") + line.row() + "-";
     if (!line.row().isEmpty() && line.displayedLabel().startsWith(row)) {
-      return texts.place(
+      return texts.formatPlace(
           line.kind(), line.section(), line.row(), line.displayedLabel().substring(row.length()));
     }
     return (line.quantity() == 1 ? "" : line.quantity() + " × ") + line.displayedLabel();
   }
 
-  private static String paymentDetails(Instructions how, EmailTexts texts) {
+  private static String formatPaymentDetails(Instructions instructions, EmailTexts texts) {
     Map<String, @Nullable String> details = new LinkedHashMap<>();
-    details.put("amount", texts.amount(how.amount(), how.currency(), how.currencyDigits()));
     details.put(
-        "until", texts.ofTickets().starts(Instant.parse(how.until()), ZoneId.of(how.timeZone())));
-    details.put("holder", how.holder());
-    details.put("iban", how.iban());
-    details.put("bic", how.bic());
-    details.put("account", how.account());
-    details.put("purpose", how.purpose());
+        "amount",
+        texts.formatAmount(
+            instructions.amount(), instructions.currency(), instructions.currencyDigits()));
+    details.put(
+        "until",
+        texts
+            .ticketTexts()
+            .formatStart(Instant.parse(instructions.until()), ZoneId.of(instructions.timeZone())));
+    details.put("holder", instructions.holder());
+    details.put("iban", instructions.iban());
+    details.put("bic", instructions.bic());
+    details.put("account", instructions.account());
+    details.put("purpose", instructions.purpose());
     return details.entrySet().stream()
         .filter(detail -> detail.getValue() != null)
         .map(detail -> texts.paymentDetail(detail.getKey()) + ": " + detail.getValue())
@@ -126,38 +135,39 @@ final class UnticketedEmails {
   }
 
   /** States why the order has ended, then any refund that no earlier email has mentioned. */
-  EmailDraft ended(Found found, Buyer buyer, EmailTexts texts) {
+  EmailDraft draftOrderEnded(LoadedOrder found, Buyer buyer, EmailTexts texts) {
     OrderView order = found.order();
-    String name = found.document(settings.pages()).eventName();
-    List<Evening> shows = showsOf(found);
-    List<CalledOff> said = shows.stream().map(Evening::calledOff).filter(Objects::nonNull).toList();
-    OfflinePayment unpaid = order.isTaken() ? null : OfflinePayment.later(order);
+    String name = found.toBody(settings.pages()).eventName();
+    List<EventDescription> shows = eventsOf(found);
+    List<CalledOff> cancellations =
+        shows.stream().map(EventDescription::cancellation).filter(Objects::nonNull).toList();
+    OfflinePayment unpaid = order.wasCaptured() ? null : OfflinePayment.deferredOf(order);
     EmailBody body =
         new EmailBody().title(name).paragraph(OrderEmailComposer.greeting(buyer, texts));
     String subject = texts.cancelledSubject(name);
-    if (!said.isEmpty()) {
-      subject = texts.calledOffSubject(name);
-      body.paragraph(texts.calledOff(order.reference()));
+    if (!cancellations.isEmpty()) {
+      subject = texts.eventCancelledSubject(name);
+      body.paragraph(texts.eventCancelledNotice(order.reference()));
     } else if (OrderService.wasResoldLast(order)) {
       subject = texts.resoldSubject(name);
-      body.paragraph(texts.resold(order.reference()));
+      body.paragraph(texts.resoldNotice(order.reference()));
     } else if (unpaid != null && order.changedWallMillis() >= unpaid.deadlineMillis(order)) {
       subject = texts.expiredSubject(name);
-      body.paragraph(texts.expired(order.reference()));
+      body.paragraph(texts.expiredNotice(order.reference()));
     } else if (unpaid != null) {
       body.paragraph(texts.reservationCancelled(order.reference()));
     } else {
-      body.paragraph(texts.cancelled(order.reference()));
+      body.paragraph(texts.cancelledNotice(order.reference()));
     }
-    said.stream().map(CalledOff::note).distinct().forEach(body::paragraph);
-    shows.forEach(show -> body.panel(TicketEmails.facts(show, texts.ofTickets())));
+    cancellations.stream().map(CalledOff::note).distinct().forEach(body::paragraph);
+    shows.forEach(show -> body.panel(TicketEmails.formatEvent(show, texts.ticketTexts())));
     body.paragraph(unpaid == null ? "" : texts.doNotPay());
-    tellMoney(body, order, buyer, texts);
-    return new EmailDraft(subject, body, null, OrderNotificationRule.told(order));
+    addRefundDetails(body, order, buyer, texts);
+    return new EmailDraft(subject, body, null, OrderNotificationRule.notifiedStateOf(order));
   }
 
   /** The refund method for a bank transfer; empty for other payment methods. */
-  static String refundMethod(OrderView order, EmailTexts texts) {
+  static String refundMethodText(OrderView order, EmailTexts texts) {
     OfflinePayment paid = OfflinePayment.of(order);
     return paid != null && paid.way() == OfflinePayment.Way.TRANSFER
         ? texts.refundByTransfer()
@@ -165,8 +175,9 @@ final class UnticketedEmails {
   }
 
   /** A refund from before the cancellation is not promised again. */
-  private static void tellMoney(EmailBody body, OrderView order, Buyer buyer, EmailTexts texts) {
-    long untold = OrderNotificationRule.moneyBack(order) - buyer.knownMoneyBack();
+  private static void addRefundDetails(
+      EmailBody body, OrderView order, Buyer buyer, EmailTexts texts) {
+    long untold = OrderNotificationRule.totalRefund(order) - buyer.notifiedRefund();
     // The provider may have been quicker than this mail: the last refund is still on its way.
     long last =
         order.refunds().stream()
@@ -174,10 +185,10 @@ final class UnticketedEmails {
             .mapToLong(OrderLedger.Refund::amount)
             .sum();
     long coming = Math.min(untold, order.refundDue() > 0 ? order.refundDue() : last);
-    int digits = PriceBodies.digits(order.currency());
+    int digits = PriceBodies.currencyDecimals(order.currency());
     if (coming > 0) {
-      body.paragraph(texts.money(coming, order.currency(), digits));
-      body.paragraph(refundMethod(order, texts));
+      body.paragraph(texts.refundNotice(coming, order.currency(), digits));
+      body.paragraph(refundMethodText(order, texts));
     }
     if (untold > coming) {
       body.paragraph(texts.refundedEarlier(untold - coming, order.currency(), digits));

@@ -17,29 +17,27 @@ public final class MessageBodies {
   @Json
   @ApiDoc
   public record NewMessage(
-      @ApiDoc("The email's subject.") @FieldLimits(least = 1, most = SUBJECT) String subject,
-      @ApiDoc("Plain text. A blank line starts a new paragraph.")
-          @FieldLimits(least = 1, most = TEXT)
+      @ApiDoc("The email's subject.") @FieldLimits(min = 1, max = SUBJECT) String subject,
+      @ApiDoc("Plain text. A blank line starts a new paragraph.") @FieldLimits(min = 1, max = TEXT)
           String text,
       @ApiDoc(
               "The most emails an hour, so that your mail provider's limit leaves room for tickets;"
                   + " unlimited if omitted.")
-          @FieldLimits(least = 1, most = 1_000_000)
+          @FieldLimits(min = 1, max = 1_000_000)
           @Nullable Integer perHour) {}
 
   /** A message to preview. */
   @Json
   @ApiDoc
   public record MessageDraft(
-      @ApiDoc("The email's subject.") @FieldLimits(least = 1, most = SUBJECT) String subject,
-      @ApiDoc("Plain text. A blank line starts a new paragraph.")
-          @FieldLimits(least = 1, most = TEXT)
+      @ApiDoc("The email's subject.") @FieldLimits(min = 1, max = SUBJECT) String subject,
+      @ApiDoc("Plain text. A blank line starts a new paragraph.") @FieldLimits(min = 1, max = TEXT)
           String text,
       @ApiDoc("The language of the greeting and the footer; defaults to English.")
-          @FieldLimits(words = {"de", "en", "es", "fr", "it"})
+          @FieldLimits(allowed = {"de", "en", "es", "fr", "it"})
           @Nullable String language,
       @ApiDoc("An address that gets the draft now, as a test email.")
-          @FieldLimits(least = 3, most = 254)
+          @FieldLimits(min = 3, max = 254)
           @Nullable String testTo) {}
 
   @Json
@@ -57,7 +55,7 @@ public final class MessageBodies {
       @ApiDoc("The email's subject.") String subject,
       @ApiDoc("The message's text.") String text,
       @ApiDoc(value = "When it was created.", format = "date-time") String createdAt,
-      @ApiDoc("`sent` once no email is waiting.") @FieldLimits(words = {"sending", "sent"})
+      @ApiDoc("`sent` once no email is waiting.") @FieldLimits(allowed = {"sending", "sent"})
           String state,
       @ApiDoc("The number of addresses that it goes to.") int recipients,
       @ApiDoc("The emails that the mail server has accepted.") int sent,

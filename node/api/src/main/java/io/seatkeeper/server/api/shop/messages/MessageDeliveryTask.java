@@ -16,7 +16,7 @@ import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * record notes the message, so another node resumes without gaps or repeats.
  */
 final class MessageDeliveryTask {
-  private static final long EVERY_MILLIS = 1000;
+  private static final long INTERVAL_MILLIS = 1000;
   private static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
 
   /** A round reads every buyer of the event, so a larger audience is read less often. */
@@ -38,7 +38,7 @@ final class MessageDeliveryTask {
   private final EventDirectory events;
   private final TimeSource time;
   private final DocumentStore<Stored> store;
-  private final NotificationService service;
+  private final NotificationService notifications;
   private final ContactMails contacts;
   private final EventCancellationStore cancellations;
   private long pausedUntilNanos;
@@ -48,30 +48,30 @@ final class MessageDeliveryTask {
       EventDirectory events,
       TimeSource time,
       DocumentStore<Stored> store,
-      NotificationService service,
+      NotificationService notifications,
       ContactMails contacts,
       EventCancellationStore cancellations) {
     this.personalData = personalData;
     this.events = events;
     this.time = time;
     this.store = store;
-    this.service = service;
+    this.notifications = notifications;
     this.contacts = contacts;
     this.cancellations = cancellations;
     this.pausedUntilNanos = time.nanos();
   }
 
   ScheduledTask start(Scheduler scheduler) {
-    return PeriodicTask.every(scheduler, EVERY_MILLIS, "messages", this::round);
+    return PeriodicTask.every(scheduler, INTERVAL_MILLIS, "messages", this::runRound);
   }
 
   Delivery progress(EventMetadata event, Message message) {
     Delivery result = message.result();
-    return result != null ? result : count(audience(event, message), message);
+    return result != null ? result : countDeliveries(audience(event, message), message);
   }
 
   /** The addresses that get a message, each once. */
-  record Audience(List<Kept> buyers, List<ContactMails.Holder> holders) {
+  record Audience(List<StoredBuyer> buyers, List<ContactMails.Holder> holders) {
     int size() {
       return buyers.size() + holders.size();
     }
@@ -79,23 +79,25 @@ final class MessageDeliveryTask {
     /** The emails of a kind that were queued so far. */
     Stream<BuyerMail> mails(String kind) {
       return Stream.concat(
-          buyers.stream().flatMap(kept -> Stream.ofNullable(kept.buyer().mail(kind))),
+          buyers.stream().flatMap(kept -> Stream.ofNullable(kept.buyer().latestMail(kind))),
           holders.stream().flatMap(holder -> Stream.ofNullable(holder.last())));
     }
   }
 
   private Audience audience(EventMetadata event, Message message) {
-    return audience(event, message.kind(), message.createdMillis());
+    return audience(event, message.mailKind(), message.createdMillis());
   }
 
   Audience audience(EventMetadata event, String kind, long untilWallMillis) {
-    List<Kept> buyers =
-        service.audience(event, kind, untilWallMillis, cancellations.wallMillis(event));
-    return new Audience(buyers, contacts.holders(event, kind, buyers.stream().map(Kept::buyer)));
+    List<StoredBuyer> buyers =
+        notifications.messageRecipients(
+            event, kind, untilWallMillis, cancellations.cancelledAtMillis(event));
+    return new Audience(
+        buyers, contacts.nonBuyerHolders(event, kind, buyers.stream().map(StoredBuyer::buyer)));
   }
 
-  private static Delivery count(Audience audience, Message message) {
-    List<String> states = audience.mails(message.kind()).map(BuyerMail::state).toList();
+  private static Delivery countDeliveries(Audience audience, Message message) {
+    List<String> states = audience.mails(message.mailKind()).map(BuyerMail::state).toList();
     int sent = Collections.frequency(states, BuyerMail.SENT);
     return new Delivery(
         audience.size(),
@@ -103,12 +105,14 @@ final class MessageDeliveryTask {
         states.size() - sent - Collections.frequency(states, BuyerMail.WAITING));
   }
 
-  private void round() throws InterruptedException {
-    if (!personalData.isLeader() || !service.sends() || time.nanos() - pausedUntilNanos < 0) {
+  private void runRound() throws InterruptedException {
+    if (!personalData.isLeader()
+        || !notifications.isMailEnabled()
+        || time.nanos() - pausedUntilNanos < 0) {
       return;
     }
     long recipients = 0;
-    for (DocumentStore.Kept<Stored> stored : store.all()) {
+    for (DocumentStore.Versioned<Stored> stored : store.list()) {
       for (Message message : stored.record().messages()) {
         EventMetadata event =
             message.result() == null
@@ -122,28 +126,29 @@ final class MessageDeliveryTask {
 
   private int deliver(EventMetadata event, Message message) throws InterruptedException {
     Audience audience = audience(event, message);
-    long allowance = allowance(audience, message);
-    List<Kept> buyers =
+    long allowance = remainingHourlyQuota(audience, message);
+    List<StoredBuyer> buyers =
         audience.buyers.stream()
-            .filter(kept -> kept.buyer().mail(message.kind()) == null)
+            .filter(kept -> kept.buyer().latestMail(message.mailKind()) == null)
             .limit(allowance)
             .toList();
-    service.queue(event, buyers, message.kind());
-    service.queue(
+    notifications.queueForBuyers(event, buyers, message.mailKind());
+    notifications.queueForHolders(
         audience.holders.stream()
             .filter(holder -> holder.last() == null)
             .limit(allowance - buyers.size())
             .toList(),
         time.millis());
-    Delivery delivery = count(audience, message);
+    Delivery delivery = countDeliveries(audience, message);
     if (delivery.sent() + delivery.failed() == delivery.recipients()) {
-      store.change(
+      store.update(
           event.workspace(),
           event.key(),
           before ->
               new Stored(
                   before.messages().stream()
-                      .map(each -> each.id().equals(message.id()) ? each.finished(delivery) : each)
+                      .map(
+                          each -> each.id().equals(message.id()) ? each.withResult(delivery) : each)
                       .toList()));
     }
     return audience.size();
@@ -153,14 +158,14 @@ final class MessageDeliveryTask {
    * The emails that may be queued now: the hourly limit, less those waiting or sent in the last
    * hour.
    */
-  private long allowance(Audience audience, Message message) {
+  private long remainingHourlyQuota(Audience audience, Message message) {
     if (message.perHour() == 0) {
       return Long.MAX_VALUE;
     }
     long hourAgo = time.millis() - HOUR_MILLIS;
     long recent =
         audience
-            .mails(message.kind())
+            .mails(message.mailKind())
             .filter(
                 mail ->
                     mail.state().equals(BuyerMail.WAITING)

@@ -54,7 +54,7 @@ final class MessageEndpoints {
   private final EventDirectory events;
   private final TimeSource time;
   private final EventMessages messages;
-  private final NotificationService service;
+  private final NotificationService notifications;
   private final MessageDeliveryTask delivery;
 
   MessageEndpoints(
@@ -63,14 +63,14 @@ final class MessageEndpoints {
       EventDirectory events,
       TimeSource time,
       EventMessages messages,
-      NotificationService service,
+      NotificationService notifications,
       MessageDeliveryTask delivery) {
     this.catalogue = catalogue;
     this.mailServer = mailServer;
     this.events = events;
     this.time = time;
     this.messages = messages;
-    this.service = service;
+    this.notifications = notifications;
     this.delivery = delivery;
   }
 
@@ -93,13 +93,13 @@ final class MessageEndpoints {
   private ApiResponse list(Exchange exchange) {
     EventMetadata event = events.find(exchange);
     List<SentMessage> items =
-        messages.store().of(event.workspace(), event.key()).record().messages().reversed().stream()
-            .map(message -> describe(event, message))
+        messages.store().get(event.workspace(), event.key()).record().messages().reversed().stream()
+            .map(message -> toMessageBody(event, message))
             .toList();
     return ApiResponse.json(200, new SentMessages(items));
   }
 
-  private SentMessage describe(EventMetadata event, Message message) {
+  private SentMessage toMessageBody(EventMetadata event, Message message) {
     Delivery progress = delivery.progress(event, message);
     return new SentMessage(
         message.id(),
@@ -114,10 +114,10 @@ final class MessageEndpoints {
 
   private ApiResponse send(Exchange exchange) throws InterruptedException {
     NewMessage body = exchange.body(NewMessage.class);
-    String subject = checkedSubject(body.subject(), body.text());
+    String subject = validateSubjectAndText(body.subject(), body.text());
     EventMetadata event = events.find(exchange);
-    CommandVersionGuard.require(catalogue, VersionedFeature.CHECKOUT_AND_STAFF);
-    var _ = server(event);
+    CommandVersionGuard.requireFeature(catalogue, VersionedFeature.CHECKOUT_AND_STAFF);
+    var _ = requireMailServer(event);
     // A retry has the same id. Orders are stamped by the log's clock, which may be ahead.
     String id = HexFormat.of().toHexDigits(exchange.keys().commandKey("message").identityHigh());
     long now = Math.max(time.millis(), event.shard().read(ShardView::wallMillis));
@@ -132,17 +132,18 @@ final class MessageEndpoints {
     Reply reply =
         messages
             .store()
-            .change(event.workspace(), event.key(), before -> with(before, message))
+            .update(event.workspace(), event.key(), before -> appendMessage(before, message))
             .reply();
     Message stored =
-        messages.store().of(event.workspace(), event.key()).record().messages().stream()
+        messages.store().get(event.workspace(), event.key()).record().messages().stream()
             .filter(each -> each.id().equals(id))
             .findFirst()
             .orElse(message);
-    return CommandDispatcher.stamped(ApiResponse.json(201, describe(event, stored)), reply);
+    return CommandDispatcher.withCausalToken(
+        ApiResponse.json(201, toMessageBody(event, stored)), reply);
   }
 
-  private static Stored with(Stored before, Message message) {
+  private static Stored appendMessage(Stored before, Message message) {
     if (before.messages().stream().anyMatch(each -> each.id().equals(message.id()))) {
       return before;
     }
@@ -152,22 +153,22 @@ final class MessageEndpoints {
               "An event can have at most "
                   + MAX_PER_EVENT
                   + " messages. Export the attendees to write to them again.")
-          .thrown();
+          .toException();
     }
     return new Stored(Stream.concat(before.messages().stream(), Stream.of(message)).toList());
   }
 
   private ApiResponse preview(Exchange exchange) throws InterruptedException {
     MessageDraft draft = exchange.body(MessageDraft.class);
-    String subject = checkedSubject(draft.subject(), draft.text());
+    String subject = validateSubjectAndText(draft.subject(), draft.text());
     EventMetadata event = events.find(exchange);
     String language = Objects.requireNonNullElse(draft.language(), "en");
     EmailBody body = messages.preview(event, draft.text(), language, exchange.buyersOrigin());
     if (draft.testTo() != null) {
-      SmtpClient.Answer answer =
+      SmtpClient.SendResult answer =
           DirectMail.send(
-              server(event),
-              MailAddress.checked(draft.testTo(), "/testTo"),
+              requireMailServer(event),
+              MailAddress.parseOptional(draft.testTo(), "/testTo"),
               subject,
               body,
               language);
@@ -175,29 +176,29 @@ final class MessageEndpoints {
         throw Problem.of(
                 ProblemCode.MAIL_NOT_POSSIBLE,
                 "The mail server did not accept the test email: " + answer.reason())
-            .thrown();
+            .toException();
       }
     }
     int recipients = delivery.audience(event, "", Long.MAX_VALUE).size();
     return ApiResponse.json(
-        200, new MessagePreview(recipients, subject, body.plain(), body.html(language)));
+        200, new MessagePreview(recipients, subject, body.plainText(), body.html(language)));
   }
 
-  private MailSettings server(EventMetadata event) {
-    service.requireServer();
+  private MailSettings requireMailServer(EventMetadata event) {
+    notifications.requireMailServer();
     MailSettings settings = mailServer.settings();
-    if (settings == null || !mailServer.serves(event.workspace())) {
+    if (settings == null || !mailServer.isAllowedFor(event.workspace())) {
       throw Problem.of(
               ProblemCode.MAIL_NOT_POSSIBLE,
               "The test workspace sends no email after going live. Use a key of the live"
                   + " workspace.")
-          .thrown();
+          .toException();
     }
     return settings;
   }
 
-  private static String checkedSubject(String typed, String text) {
-    String subject = NormalizedText.clean(typed);
+  private static String validateSubjectAndText(String typed, String text) {
+    String subject = NormalizedText.stripInvisible(typed);
     if (subject.isBlank() || NormalizedText.hasControls(subject)) {
       throw Problems.invalidValue("/subject", "Enter a subject of one line.");
     }

@@ -20,32 +20,31 @@ public final class BasketBodies {
   @ApiDoc
   public record NewBasket(
       @ApiDoc("The hold token that holds the places to order.")
-          @FieldLimits(least = 1, most = CommonRequests.TOKEN)
+          @FieldLimits(min = 1, max = CommonRequests.MAX_TOKEN)
           String holdToken,
       @ApiDoc(
               "The tickets to order; defaults to everything that the token holds, with the first"
                   + " ticket type.")
-          @FieldLimits(least = 1, most = 100)
+          @FieldLimits(min = 1, max = 100)
           @Nullable List<BasketTicket> items,
-      @ApiDoc(OrderBodies.PAY_MILLIS) @FieldLimits(least = 1000, most = Limits.LONGEST_HOLD_MILLIS)
+      @ApiDoc(OrderBodies.PAY_MILLIS) @FieldLimits(min = 1000, max = Limits.MAX_HOLD_MILLIS)
           @Nullable Long payMillis,
-      @ApiDoc(OrderBodies.REFERENCE)
-          @FieldLimits(least = 1, most = Limits.SHOP_REFERENCE_CHARACTERS)
+      @ApiDoc(OrderBodies.REFERENCE) @FieldLimits(min = 1, max = Limits.SHOP_REFERENCE_CHARACTERS)
           @Nullable String reference,
-      @ApiDoc(OrderBodies.METADATA) @FieldLimits(most = 20, each = 500)
+      @ApiDoc(OrderBodies.METADATA) @FieldLimits(max = 20, maxItemLength = 500)
           @Nullable Map<String, String> metadata) {}
 
   /** Tickets of one type for one object of an event. */
   @Json
   @ApiDoc
   public record BasketTicket(
-      @ApiDoc("The event's key.") @FieldLimits(least = 1, most = 129) String event,
-      @ApiDoc("The object's label.") @FieldLimits(least = 1, most = CommonRequests.LABEL)
+      @ApiDoc("The event's key.") @FieldLimits(min = 1, max = 129) String event,
+      @ApiDoc("The object's label.") @FieldLimits(min = 1, max = CommonRequests.MAX_LABEL)
           String label,
-      @ApiDoc("For areas, the number of places; defaults to 1.") @FieldLimits(least = 1)
+      @ApiDoc("For areas, the number of places; defaults to 1.") @FieldLimits(min = 1)
           @Nullable Integer quantity,
       @ApiDoc("The ticket type's key; defaults to the event's first type.")
-          @FieldLimits(least = 1, most = 64)
+          @FieldLimits(min = 1, max = 64)
           @Nullable String ticketType) {}
 
   /** The empty body of a step without parameters. */
@@ -57,14 +56,13 @@ public final class BasketBodies {
   @ApiDoc
   public record BasketPayment(
       @ApiDoc("Your own reference for the payment.")
-          @FieldLimits(least = 1, most = OrderBodies.PAYMENT)
+          @FieldLimits(min = 1, max = OrderBodies.PAYMENT)
           String payment) {}
 
   @Json
   @ApiDoc
   public record BasketRefund(
-      @ApiDoc("Your own reference for the refund.")
-          @FieldLimits(least = 1, most = OrderBodies.PAYMENT)
+      @ApiDoc("Your own reference for the refund.") @FieldLimits(min = 1, max = OrderBodies.PAYMENT)
           String refund) {}
 
   /** Orders that are bought together. */

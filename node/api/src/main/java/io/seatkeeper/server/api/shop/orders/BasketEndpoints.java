@@ -23,7 +23,7 @@ import io.seatkeeper.server.api.shop.orders.BasketBodies.BasketTicket;
 import io.seatkeeper.server.api.shop.orders.BasketBodies.NewBasket;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Ticket;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Endpoints for a basket that spans several events, for shops that process payments themselves. */
 final class BasketEndpoints {
-  private static final String ONE = "/v1/baskets/{basket}";
+  private static final String BASKET_PATH = "/v1/baskets/{basket}";
 
   private final ShardRouter shards;
   private final EventDirectory events;
@@ -63,7 +63,7 @@ final class BasketEndpoints {
 
   @FunctionalInterface
   private interface Step<T> {
-    void take(List<Found> orders, T body, Exchange exchange) throws InterruptedException;
+    void apply(List<LoadedOrder> orders, T body, Exchange exchange) throws InterruptedException;
   }
 
   /** The items in one placement group. */
@@ -77,91 +77,97 @@ final class BasketEndpoints {
             .accepting(NewBasket.class)
             .returning(201, Basket.class)
             .handle(this::open),
-        Route.get(ONE, WORKSPACE, SECRET)
+        Route.get(BASKET_PATH, WORKSPACE, SECRET)
             .allowing(READER, BOX_OFFICE)
             .returning(200, Basket.class)
-            .handle(exchange -> shown(exchange, 200, exchange.param("basket"), find(exchange))),
-        step(
+            .handle(
+                exchange ->
+                    basketResponse(exchange, 200, exchange.param("basket"), findOrders(exchange))),
+        stepRoute(
             "confirmation",
             BasketPayment.class,
             (orders, body, _) -> operations.confirm(orders, body.payment())),
-        step(
+        stepRoute(
             "payments",
             BasketPayment.class,
             (orders, body, _) -> operations.capture(orders, body.payment())),
-        step("failure", BasketStep.class, (orders, _, _) -> operations.undo(orders)),
-        step("cancellation", BasketStep.class, (orders, _, _) -> operations.cancel(orders)),
-        step(
+        stepRoute("failure", BasketStep.class, (orders, _, _) -> operations.rollBack(orders)),
+        stepRoute("cancellation", BasketStep.class, (orders, _, _) -> operations.cancel(orders)),
+        stepRoute(
             "refunds",
             BasketRefund.class,
             (orders, body, exchange) ->
                 operations.refund(orders, body.refund(), exchange.keys()::commandKey)));
   }
 
-  private <T extends Record> Route step(String name, Class<T> type, Step<T> step) {
-    return Route.post(ONE + "/" + name, WORKSPACE, SECRET)
+  private <T extends Record> Route stepRoute(String name, Class<T> type, Step<T> step) {
+    return Route.post(BASKET_PATH + "/" + name, WORKSPACE, SECRET)
         .allowing(BOX_OFFICE)
         .accepting(type)
         .returning(200, Basket.class)
         .handle(
             exchange -> {
-              T asked = exchange.body(type);
-              step.take(find(exchange), asked, exchange);
+              T body = exchange.body(type);
+              step.apply(findOrders(exchange), body, exchange);
               String basket = exchange.param("basket");
-              return shown(
-                  exchange, 200, basket, baskets.orders(exchange.credential().workspace(), basket));
+              return basketResponse(
+                  exchange,
+                  200,
+                  basket,
+                  baskets.findOrders(exchange.credential().workspace(), basket));
             });
   }
 
-  private List<Found> find(Exchange exchange) {
+  private List<LoadedOrder> findOrders(Exchange exchange) {
     baskets.catchUp();
-    List<Found> orders =
-        baskets.orders(exchange.credential().workspace(), exchange.param("basket"));
+    List<LoadedOrder> orders =
+        baskets.findOrders(exchange.credential().workspace(), exchange.param("basket"));
     if (orders.isEmpty()) {
       throw Problem.of(
               ProblemCode.BASKET_UNKNOWN,
               "There is no such basket. Use the name from the response that created it.")
-          .thrown();
+          .toException();
     }
     return orders;
   }
 
   private ApiResponse open(Exchange exchange) throws InterruptedException {
     NewBasket body = exchange.body(NewBasket.class);
-    HoldToken token = exchange.holdToken(body.holdToken());
+    HoldToken token = exchange.verifyHoldToken(body.holdToken());
     String workspace = exchange.credential().workspace();
-    String basket = BasketService.name(exchange.keys().requestKey("", token));
-    ShopNote note = OrderMetadataMapper.of(body.reference(), body.metadata(), basket);
+    String basket = BasketService.deriveName(exchange.keys().requestKey("", token));
+    ShopNote note = OrderMetadataMapper.toShopNote(body.reference(), body.metadata(), basket);
     baskets.catchUp();
-    Collection<Part> parts = parts(exchange, body.items(), token);
-    boolean fresh = baskets.orders(workspace, basket).isEmpty();
+    Collection<Part> parts = splitByGroup(exchange, body.items(), token);
+    boolean fresh = baskets.findOrders(workspace, basket).isEmpty();
     try {
       for (Part part : parts) {
-        OrderOpener.Wish wish =
-            new OrderOpener.Wish(
+        OrderOpener.OrderSpec spec =
+            new OrderOpener.OrderSpec(
                 token, part.items, null, null, false, false, body.payMillis(), note);
-        opener.open(exchange, part.event, wish, BasketService.naming(basket));
+        opener.open(exchange, part.event, spec, BasketService.referenceSeed(basket));
       }
-      return shown(exchange, 201, basket, whole(baskets.orders(workspace, basket)));
-    } catch (ProblemException refused) {
+      return basketResponse(
+          exchange, 201, basket, requirePayableTogether(baskets.findOrders(workspace, basket)));
+    } catch (ProblemException rejected) {
       // After a server error, the retry completes the basket; a key that was used for another
       // basket must not end it.
-      if (refused.problem().status() < 500
-          && (fresh || !refused.problem().is(Rejection.REQUEST_KEY_REUSED))) {
-        operations.undo(
-            baskets.orders(workspace, basket).stream()
+      if (rejected.problem().status() < 500
+          && (fresh || !rejected.problem().is(Rejection.REQUEST_KEY_REUSED))) {
+        operations.rollBack(
+            baskets.findOrders(workspace, basket).stream()
                 .filter(each -> each.order().state() == OrderState.OPEN)
                 .toList());
       }
-      throw refused;
+      throw rejected;
     }
   }
 
-  private Collection<Part> parts(
+  private Collection<Part> splitByGroup(
       Exchange exchange, @Nullable List<BasketTicket> tickets, HoldToken token) {
     Map<String, Part> byGroup = new TreeMap<>();
     if (tickets == null) {
-      HoldTokenState.of(shards, token.lease().token(), null).stream()
+      HoldTokenState.readAll(shards, token.lease().token(), null).stream()
           .flatMap(life -> life.held().stream())
           .map(held -> events.find(WorkspaceScope.of(exchange), held.event()))
           .forEach(event -> byGroup.putIfAbsent(event.group(), new Part(event, List.of())));
@@ -174,7 +180,7 @@ final class BasketEndpoints {
           .computeIfAbsent(event.group(), _ -> new Part(event, new ArrayList<>()))
           .items
           .addAll(
-              OrderOpener.items(
+              OrderOpener.resolveItems(
                   event,
                   List.of(new Ticket(ticket.label(), ticket.quantity(), ticket.ticketType()))));
     }
@@ -182,21 +188,22 @@ final class BasketEndpoints {
   }
 
   /** Rejects a basket that one payment cannot pay: an empty one, or one with several currencies. */
-  private static List<Found> whole(List<Found> orders) {
+  private static List<LoadedOrder> requirePayableTogether(List<LoadedOrder> orders) {
     if (orders.isEmpty()) {
-      throw Problem.of(Rejection.NOTHING_SELECTED, "").thrown();
+      throw Problem.of(Rejection.NOTHING_SELECTED, "").toException();
     }
-    for (Found each : orders) {
+    for (LoadedOrder each : orders) {
       if (!each.order().isFree()
           && !each.order().currency().equals(orders.getFirst().order().currency())) {
-        throw Problem.of(Rejection.CURRENCIES_DIFFER, each.event().key()).thrown();
+        throw Problem.of(Rejection.CURRENCIES_DIFFER, each.event().key()).toException();
       }
     }
     return orders;
   }
 
-  private static ApiResponse shown(Exchange exchange, int status, String name, List<Found> found) {
-    List<Order> orders = found.stream().map(each -> each.document(exchange, true)).toList();
+  private static ApiResponse basketResponse(
+      Exchange exchange, int status, String name, List<LoadedOrder> found) {
+    List<Order> orders = found.stream().map(each -> each.toBody(exchange, true)).toList();
     Order first = orders.getFirst();
     boolean alike =
         orders.stream()

@@ -1,13 +1,13 @@
 package io.seatkeeper.server.api.shop.orders;
 
-import static io.seatkeeper.server.api.shop.orders.OrderOperations.tolerating;
+import static io.seatkeeper.server.api.shop.orders.OrderOperations.tryRun;
 
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.Reply;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemException;
 import java.util.List;
@@ -27,43 +27,43 @@ final class BasketOperations {
   }
 
   /** Books all orders; if one has ended, ends the others and throws the rejection. */
-  void confirm(List<Found> orders, String payment) throws InterruptedException {
+  void confirm(List<LoadedOrder> orders, String payment) throws InterruptedException {
     if (wasPaid(orders)) {
       return;
     }
     try {
-      for (Found each : orders) {
+      for (LoadedOrder each : orders) {
         confirm(each, payment);
       }
-    } catch (ProblemException refused) {
-      if (refused.problem().is(Rejection.ORDER_ENDED)) {
-        undo(orders);
+    } catch (ProblemException rejected) {
+      if (rejected.problem().is(Rejection.ORDER_ENDED)) {
+        rollBack(orders);
       }
-      throw refused;
+      throw rejected;
     }
   }
 
-  private Reply confirm(Found order, String payment) throws InterruptedException {
+  private Reply confirm(LoadedOrder order, String payment) throws InterruptedException {
     return operations.confirm(order, order.order().isFree() ? "" : payment, null);
   }
 
   /** Records the payment for each order. If the basket cannot be booked, all of it is due. */
-  void capture(List<Found> orders, String payment) throws InterruptedException {
+  void capture(List<LoadedOrder> orders, String payment) throws InterruptedException {
     boolean wasPaid = wasPaid(orders);
     boolean whole = true;
-    for (Found each : orders) {
+    for (LoadedOrder each : orders) {
       if (whole || wasPaid) {
         // It may have been authorised under another reference.
         whole &=
-            tolerating(
-                () -> tolerating(() -> confirm(each, payment), Rejection.PAYMENT_DIFFERS),
+            tryRun(
+                () -> tryRun(() -> confirm(each, payment), Rejection.PAYMENT_DIFFERS),
                 Rejection.ORDER_ENDED);
       }
     }
     if (!whole && !wasPaid) {
-      undo(orders);
+      rollBack(orders);
     }
-    for (Found each : orders) {
+    for (LoadedOrder each : orders) {
       if (!each.order().isFree()) {
         operations.capture(
             orderService.find(each.event(), each.order().reference()), payment, 0, null);
@@ -72,27 +72,28 @@ final class BasketOperations {
   }
 
   /** Once a whole basket is paid, its orders change independently. */
-  private static boolean wasPaid(List<Found> orders) {
-    return orders.stream().anyMatch(each -> each.order().isTaken() && each.order().receipt() > 0);
+  private static boolean wasPaid(List<LoadedOrder> orders) {
+    return orders.stream()
+        .anyMatch(each -> each.order().wasCaptured() && each.order().receipt() > 0);
   }
 
   /** Ends the orders that are open or confirmed. The hold token keeps the places of open ones. */
-  void undo(List<Found> orders) throws InterruptedException {
-    for (Found each : orders) {
-      Found now = orderService.findLatest(each.event(), each.order().reference());
+  void rollBack(List<LoadedOrder> orders) throws InterruptedException {
+    for (LoadedOrder each : orders) {
+      LoadedOrder now = orderService.findLatest(each.event(), each.order().reference());
       if (now.order().state() == OrderState.OPEN) {
-        tolerating(() -> operations.fail(now, null), Rejection.ORDER_ENDED);
+        tryRun(() -> operations.fail(now, null), Rejection.ORDER_ENDED);
       } else if (now.order().awaitsPayment()) {
-        tolerating(() -> operations.voidPayment(now, null), Rejection.ORDER_ENDED);
+        tryRun(() -> operations.voidPayment(now, null), Rejection.ORDER_ENDED);
       } else if (now.order().state() == OrderState.CONFIRMED) {
-        tolerating(() -> operations.cancel(now, null), Rejection.ORDER_ENDED);
+        tryRun(() -> operations.cancel(now, null), Rejection.ORDER_ENDED);
       }
     }
   }
 
-  void cancel(List<Found> orders) throws InterruptedException {
-    for (Found each : orders) {
-      tolerating(() -> operations.cancel(each, null), Rejection.ORDER_ENDED);
+  void cancel(List<LoadedOrder> orders) throws InterruptedException {
+    for (LoadedOrder each : orders) {
+      tryRun(() -> operations.cancel(each, null), Rejection.ORDER_ENDED);
     }
   }
 
@@ -102,15 +103,16 @@ final class BasketOperations {
    *
    * @param keys gives the request's key for one of its commands
    */
-  void refund(List<Found> orders, String refund, Function<String, RequestKey> keys)
+  void refund(List<LoadedOrder> orders, String refund, Function<String, RequestKey> keys)
       throws InterruptedException {
     boolean known = false;
     boolean retry = false;
-    for (Found each : orders) {
+    for (LoadedOrder each : orders) {
       for (OrderLedger.Refund recorded : each.order().refunds()) {
         if (recorded.refund().equals(refund)) {
           known = true;
-          retry |= OrderOperations.wasApplied(each, keys.apply(part(each, recorded.payment())));
+          retry |=
+              OrderOperations.wasApplied(each, keys.apply(refundKeyName(each, recorded.payment())));
         }
       }
     }
@@ -118,14 +120,15 @@ final class BasketOperations {
       return;
     }
     if (!known && orders.stream().allMatch(each -> each.order().refundDue() == 0)) {
-      throw Problem.of(Rejection.REFUND_NOT_DUE, orders.getFirst().order().reference()).thrown();
+      throw Problem.of(Rejection.REFUND_NOT_DUE, orders.getFirst().order().reference())
+          .toException();
     }
-    for (Found each : orders) {
-      operations.refundAll(each, _ -> refund, payment -> keys.apply(part(each, payment)));
+    for (LoadedOrder each : orders) {
+      operations.refundAll(each, _ -> refund, payment -> keys.apply(refundKeyName(each, payment)));
     }
   }
 
-  private static String part(Found order, String payment) {
+  private static String refundKeyName(LoadedOrder order, String payment) {
     return order.order().group() + "/" + payment;
   }
 }

@@ -8,7 +8,7 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  */
 final class BasketService {
   private static final Pattern NAME = Pattern.compile("bsk_[0-9a-f]{32}");
-  private static final Duration CATCH_UP = Duration.ofSeconds(2);
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
 
   private final ShardRouter shards;
   private final OrderService orderService;
@@ -40,13 +40,13 @@ final class BasketService {
   private record Member(String group, String event, String reference) {}
 
   /** The name of the basket that a request opens. */
-  static String name(RequestKey asked) {
+  static String deriveName(RequestKey key) {
     HexFormat hex = HexFormat.of();
-    return "bsk_" + hex.toHexDigits(asked.identityHigh()) + hex.toHexDigits(asked.identityLow());
+    return "bsk_" + hex.toHexDigits(key.identityHigh()) + hex.toHexDigits(key.identityLow());
   }
 
   /** Returns the key from which the references of a basket's orders are derived. */
-  static RequestKey naming(String basket) {
+  static RequestKey referenceSeed(String basket) {
     return new RequestKey(
         HexFormat.fromHexDigitsToLong(basket, 4, 20),
         HexFormat.fromHexDigitsToLong(basket, 20, 36),
@@ -56,17 +56,17 @@ final class BasketService {
 
   /** Catches up with all shards, so that part of a basket is not mistaken for the whole. */
   void catchUp() {
-    CommandDispatcher.catchUp(shards.ofEvents(), CATCH_UP);
+    CommandDispatcher.catchUp(shards.eventShards(), CATCH_UP_TIMEOUT);
   }
 
   /** Returns a basket's orders from this node's state, free ones last. */
-  List<Found> orders(String workspace, String basket) {
+  List<LoadedOrder> findOrders(String workspace, String basket) {
     if (!NAME.matcher(basket).matches()) {
       return List.of();
     }
-    Map<String, Found> byGroup = new TreeMap<>();
-    for (Shard shard : shards.ofEvents()) {
-      for (Member member : shard.read(view -> members(view, workspace, basket))) {
+    Map<String, LoadedOrder> byGroup = new TreeMap<>();
+    for (Shard shard : shards.eventShards()) {
+      for (Member member : shard.read(view -> findMembers(view, workspace, basket))) {
         byGroup.computeIfAbsent(
             member.group,
             _ -> orderService.find(WorkspaceScope.of(workspace), member.event, member.reference));
@@ -77,7 +77,7 @@ final class BasketService {
         .toList();
   }
 
-  private static List<Member> members(ShardView view, String workspace, String basket) {
+  private static List<Member> findMembers(ShardView view, String workspace, String basket) {
     List<Member> members = new ArrayList<>();
     for (OrderView order : view.indexes().ordersOfBasket(basket)) {
       order.events().stream()

@@ -6,11 +6,11 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.KeepingRule;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,26 +27,27 @@ public final class BuyerRetentionPolicy {
   /** The retention period for events without a date. */
   private static final Duration WITHOUT_DATE = Duration.ofDays(180);
 
-  private static final KeepingRule USUAL = new KeepingRule(30);
+  private static final KeepingRule DEFAULT_RULE = new KeepingRule(30);
   private static final String KEY = "keep";
 
   private final TimeSource time;
-  private final PersonalDataStore people;
-  private final EventDetailsStore shows;
+  private final PersonalDataStore personalData;
+  private final EventDetailsStore eventDetails;
 
-  public BuyerRetentionPolicy(PersonalDataStore people, EventDetailsStore shows, TimeSource time) {
-    this.people = people;
-    this.shows = shows;
+  public BuyerRetentionPolicy(
+      PersonalDataStore personalData, EventDetailsStore eventDetails, TimeSource time) {
+    this.personalData = personalData;
+    this.eventDetails = eventDetails;
     this.time = time;
   }
 
   public KeepingRule rule(String workspace) {
-    PersonalDataRecord record = people.record(workspace, PersonalDataStore.RULES, KEY);
-    return record == null ? USUAL : PersonalDataStore.RULES.parse(record);
+    PersonalDataRecord record = personalData.record(workspace, PersonalDataStore.RULES, KEY);
+    return record == null ? DEFAULT_RULE : PersonalDataStore.RULES.parse(record);
   }
 
   public void setRule(String workspace, KeepingRule rule) throws InterruptedException {
-    people.store(
+    personalData.store(
         workspace,
         PersonalDataStore.RULES,
         KEY,
@@ -56,23 +57,24 @@ public final class BuyerRetentionPolicy {
   }
 
   /** Returns the end of retention for an event's buyers; null if the event has no date. */
-  public @Nullable Instant end(String workspace, String event) {
-    Show show = shows.of(workspace, event).record();
+  public @Nullable Instant retentionEnd(String workspace, String event) {
+    Show show = eventDetails.get(workspace, event).record();
     String over = show.endsAt() == null ? show.startsAt() : show.endsAt();
     return over == null ? null : Instant.parse(over).plus(Duration.ofDays(rule(workspace).days()));
   }
 
   /** Adjusts the buyer's event and retention period after an exchange. */
-  void follow(Found found) throws InterruptedException {
+  void updateAfterExchange(LoadedOrder found) throws InterruptedException {
     EventMetadata event = found.event();
-    Kept kept = people.buyer(event.workspace(), event.group(), found.order().reference());
+    StoredBuyer kept =
+        personalData.buyer(event.workspace(), event.group(), found.order().reference());
     List<String> its = found.eventKeys();
     if (kept == null || its.isEmpty() || its.equals(List.of(kept.buyer().event()))) {
       return;
     }
     Buyer moved =
-        its.contains(kept.buyer().event()) ? kept.buyer() : kept.buyer().movedTo(its.getFirst());
-    people.keep(
+        its.contains(kept.buyer().event()) ? kept.buyer() : kept.buyer().withEvent(its.getFirst());
+    personalData.saveBuyer(
         event.workspace(),
         event.group(),
         kept.revision(),
@@ -81,7 +83,7 @@ public final class BuyerRetentionPolicy {
   }
 
   /** The end of the retention period of an order's buyer, by the last of its events. */
-  public long endWallMillis(Found order, boolean bought) {
+  public long endWallMillis(LoadedOrder order, boolean bought) {
     String workspace = order.event().workspace();
     return order.eventKeys().stream()
         .mapToLong(event -> endWallMillis(workspace, event, bought))
@@ -95,7 +97,7 @@ public final class BuyerRetentionPolicy {
     if (!bought) {
       return now.plus(UNPAID).toEpochMilli();
     }
-    Instant end = end(workspace, event);
+    Instant end = retentionEnd(workspace, event);
     // An address that is corrected after that time is still kept for a day.
     Instant least = now.plus(Duration.ofDays(1));
     return (end == null ? now.plus(WITHOUT_DATE) : end.isBefore(least) ? least : end)

@@ -39,49 +39,48 @@ public final class CorrectionBodies {
       @ApiDoc(
               "The order's current number of corrections. The request is rejected if the order has"
                   + " changed since. Omit it to skip this check.")
-          @FieldLimits(most = 50)
+          @FieldLimits(max = 50)
           @Nullable Integer corrections,
-      @ApiDoc("The places to return.") @FieldLimits(least = 1, most = 100)
+      @ApiDoc("The places to return.") @FieldLimits(min = 1, max = 100)
           @Nullable List<ReturnedPlace> returned,
-      @ApiDoc("The places to add.") @FieldLimits(least = 1, most = 100)
+      @ApiDoc("The places to add.") @FieldLimits(min = 1, max = 100)
           @Nullable List<TakenPlace> taken,
       @ApiDoc("The amount to retain from the price of the returned places, in minor units.")
-          @FieldLimits(most = MAX_MONEY)
+          @FieldLimits(max = MAX_MONEY)
           @Nullable Long kept,
       @ApiDoc("An additional reduction of the order total, in minor units.")
-          @FieldLimits(most = MAX_MONEY)
+          @FieldLimits(max = MAX_MONEY)
           @Nullable Long allowance) {}
 
   @Json
   @ApiDoc
   public record ReturnedPlace(
-      @ApiDoc("The object's label.") @FieldLimits(least = 1, most = CommonRequests.LABEL)
+      @ApiDoc("The object's label.") @FieldLimits(min = 1, max = CommonRequests.MAX_LABEL)
           String label,
-      @ApiDoc("The event's key; defaults to the event in the path.")
-          @FieldLimits(least = 1, most = 64)
+      @ApiDoc("The event's key; defaults to the event in the path.") @FieldLimits(min = 1, max = 64)
           @Nullable String event,
-      @ApiDoc("For areas, the number of places; defaults to 1.") @FieldLimits(least = 1)
+      @ApiDoc("For areas, the number of places; defaults to 1.") @FieldLimits(min = 1)
           @Nullable Integer quantity,
       @ApiDoc("The ticket type's key; defaults to tickets of any type.")
-          @FieldLimits(least = 1, most = 64)
+          @FieldLimits(min = 1, max = 64)
           @Nullable String ticketType) {}
 
   @Json
   @ApiDoc
   public record TakenPlace(
-      @ApiDoc("The object's label.") @FieldLimits(least = 1, most = CommonRequests.LABEL)
+      @ApiDoc("The object's label.") @FieldLimits(min = 1, max = CommonRequests.MAX_LABEL)
           String label,
       @ApiDoc("The key of an event in the same placement group; defaults to the event in the path.")
-          @FieldLimits(least = 1, most = 64)
+          @FieldLimits(min = 1, max = 64)
           @Nullable String event,
-      @ApiDoc("For areas, the number of places; defaults to 1.") @FieldLimits(least = 1)
+      @ApiDoc("For areas, the number of places; defaults to 1.") @FieldLimits(min = 1)
           @Nullable Integer quantity,
       @ApiDoc("The ticket type's key; defaults to the event's first type.")
-          @FieldLimits(least = 1, most = 64)
+          @FieldLimits(min = 1, max = 64)
           @Nullable String ticketType,
       @ApiDoc(
               "The price of one ticket including all fees, in minor units; defaults to the event's"
                   + " current price.")
-          @FieldLimits(most = MAX_MONEY)
+          @FieldLimits(max = MAX_MONEY)
           @Nullable Long price) {}
 }

@@ -16,7 +16,7 @@ import io.seatkeeper.server.api.shop.orders.CorrectionBodies.Correction;
 import io.seatkeeper.server.api.shop.orders.CorrectionBodies.ReturnedPlace;
 import io.seatkeeper.server.api.shop.orders.CorrectionBodies.TakenPlace;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
@@ -38,13 +38,13 @@ public final class CorrectionEndpoints {
 
   private final OrderService orderService;
   private final OrderOperations operations;
-  private final BuyerRetentionPolicy buyers;
+  private final BuyerRetentionPolicy retention;
 
   CorrectionEndpoints(
-      OrderService orderService, OrderOperations operations, BuyerRetentionPolicy buyers) {
+      OrderService orderService, OrderOperations operations, BuyerRetentionPolicy retention) {
     this.orderService = orderService;
     this.operations = operations;
-    this.buyers = buyers;
+    this.retention = retention;
   }
 
   public Route route() {
@@ -58,25 +58,27 @@ public final class CorrectionEndpoints {
 
   private ApiResponse correct(Exchange exchange) throws InterruptedException {
     Correction body = exchange.body(Correction.class);
-    String reference = OrderEndpoints.reference(exchange);
-    EventMetadata metadata = orderService.event(exchange, reference);
-    orderService.permit(metadata, reference, exchange.credential(), null);
-    Labels labels = new Labels(metadata, exchange.credential());
+    String reference = OrderEndpoints.pathReference(exchange);
+    EventMetadata metadata = orderService.findEvent(exchange, reference);
+    orderService.authorise(metadata, reference, exchange.credential(), null);
+    LabelResolver labels = new LabelResolver(metadata, exchange.credential());
     List<OrderItem> returned = new ArrayList<>();
-    for (ReturnedPlace place : orNone(body.returned())) {
-      returned.add(labels.item(place.event(), place.label(), place.quantity(), place.ticketType()));
+    for (ReturnedPlace place : orEmpty(body.returned())) {
+      returned.add(
+          labels.resolveItem(place.event(), place.label(), place.quantity(), place.ticketType()));
     }
     List<NewPlace> taken = new ArrayList<>();
-    for (TakenPlace place : orNone(body.taken())) {
+    for (TakenPlace place : orEmpty(body.taken())) {
       taken.add(
           new NewPlace(
-              labels.item(place.event(), place.label(), place.quantity(), place.ticketType()),
+              labels.resolveItem(
+                  place.event(), place.label(), place.quantity(), place.ticketType()),
               Objects.requireNonNullElse(place.price(), NewPlace.CURRENT)));
     }
-    labels.check();
-    Found before = orderService.findLatest(metadata, reference);
-    OrderOperations.Change change =
-        new OrderOperations.Change(
+    labels.requireAllKnown();
+    LoadedOrder before = orderService.findLatest(metadata, reference);
+    OrderOperations.CorrectionSpec change =
+        new OrderOperations.CorrectionSpec(
             Objects.requireNonNullElse(body.corrections(), before.order().corrections().count()),
             returned,
             taken,
@@ -84,19 +86,19 @@ public final class CorrectionEndpoints {
             Objects.requireNonNullElse(body.allowance(), 0L));
     Reply reply =
         operations.correct(before, change, exchange.keys().requestKey(metadata.group(), null));
-    Found found = orderService.find(metadata, reference);
+    LoadedOrder found = orderService.find(metadata, reference);
     if (!taken.isEmpty()) {
-      follow(found);
+      updateBuyer(found);
     }
-    Order order = found.document(exchange, true);
-    return CommandDispatcher.stamped(ApiResponse.json(200, order), reply);
+    Order order = found.toBody(exchange, true);
+    return CommandDispatcher.withCausalToken(ApiResponse.json(200, order), reply);
   }
 
   /** Best effort: the order has changed even if this fails. */
-  private void follow(Found found) throws InterruptedException {
+  private void updateBuyer(LoadedOrder found) throws InterruptedException {
     try {
       orderService.hooks().afterExchange(found.event(), found.order().reference());
-      buyers.follow(found);
+      retention.updateAfterExchange(found);
     } catch (ProblemException e) {
       LOG.debug(
           "Could not update the buyer of {}; leaving it unchanged: {}",
@@ -105,22 +107,22 @@ public final class CorrectionEndpoints {
     }
   }
 
-  private static <T> List<T> orNone(@Nullable List<T> places) {
+  private static <T> List<T> orEmpty(@Nullable List<T> places) {
     return places == null ? List.of() : places;
   }
 
   /** Resolves labels to indexes, and collects the unknown ones. */
-  private final class Labels {
+  private final class LabelResolver {
     private final EventMetadata named;
     private final Credential credential;
     private final List<String> unknown = new ArrayList<>();
 
-    Labels(EventMetadata named, Credential credential) {
+    LabelResolver(EventMetadata named, Credential credential) {
       this.named = named;
       this.credential = credential;
     }
 
-    OrderItem item(
+    OrderItem resolveItem(
         @Nullable String eventKey,
         String label,
         @Nullable Integer quantity,
@@ -130,7 +132,7 @@ public final class CorrectionEndpoints {
               ? named
               : orderService.events().find(WorkspaceScope.of(credential), eventKey);
       if (!metadata.group().equals(named.group())) {
-        throw Problem.of(Rejection.EVENTS_IN_DIFFERENT_GROUPS, metadata.key()).thrown();
+        throw Problem.of(Rejection.EVENTS_IN_DIFFERENT_GROUPS, metadata.key()).toException();
       }
       int object = metadata.labels().indexOf(label);
       if (object < 0) {
@@ -143,9 +145,9 @@ public final class CorrectionEndpoints {
           Objects.requireNonNullElse(ticketType, ""));
     }
 
-    void check() {
+    void requireAllKnown() {
       if (!unknown.isEmpty()) {
-        throw Problems.objectsUnknown(unknown).thrown();
+        throw Problems.objectsUnknown(unknown).toException();
       }
     }
   }

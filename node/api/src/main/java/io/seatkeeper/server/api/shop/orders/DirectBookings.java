@@ -23,32 +23,32 @@ import java.util.Set;
  * event records which places they are, and its audit log records when they were booked. Not for
  * event loops.
  */
-public record DirectBookings(EventAuditLog trail) {
+public record DirectBookings(EventAuditLog auditLog) {
   private static final int PAGE = 1000;
 
   /** Returns the places booked under a reference, in index order. */
-  public static List<TicketPlace> of(EventMetadata event, String order) {
+  public static List<TicketPlace> findPlaces(EventMetadata event, String order) {
     List<TicketPlace> places =
         event
             .shard()
             .read(
                 view -> {
                   EventView seen = view.event(event.number());
-                  return seen == null ? null : places(seen, order);
+                  return seen == null ? null : collectPlaces(seen, order);
                 });
     return places == null ? List.of() : places;
   }
 
-  private static List<TicketPlace> places(EventView event, String order) {
+  private static List<TicketPlace> collectPlaces(EventView event, String order) {
     List<TicketPlace> places = new ArrayList<>();
     for (int object = 0; object < event.venue().objectCount(); object++) {
-      int people = event.order(object).equals(order) ? 1 : 0;
+      int quantity = event.order(object).equals(order) ? 1 : 0;
       if (event.venue().areaOf(object) >= 0) {
         for (AreaShareView share : event.areaShares(object)) {
-          people += share.order().equals(order) ? share.quantity() : 0;
+          quantity += share.order().equals(order) ? share.quantity() : 0;
         }
       }
-      for (int ordinal = 0; ordinal < people; ordinal++) {
+      for (int ordinal = 0; ordinal < quantity; ordinal++) {
         places.add(new TicketPlace(event.event(), object, ordinal, ""));
       }
     }
@@ -56,7 +56,8 @@ public record DirectBookings(EventAuditLog trail) {
   }
 
   /** Returns the known booking times of these places by object, in Unix milliseconds. */
-  public Map<Integer, Long> times(EventMetadata event, String order, List<TicketPlace> places) {
+  public Map<Integer, Long> bookingTimes(
+      EventMetadata event, String order, List<TicketPlace> places) {
     Set<Integer> wanted = new HashSet<>();
     places.forEach(place -> wanted.add(place.object()));
     Map<Integer, Long> times = new HashMap<>();
@@ -64,7 +65,7 @@ public record DirectBookings(EventAuditLog trail) {
         new AuditQuery(event.number(), Direction.NEWEST_FIRST, 0, 0, new OneOrder(order), PAGE);
     boolean more = !wanted.isEmpty();
     while (more) {
-      AuditPage page = trail.read(query);
+      AuditPage page = auditLog.read(query);
       for (AuditRecord entry : page.records()) {
         if (entry.change() instanceof ObjectChanged change
             && change.reason() == ObjectChanged.Reason.BOOKED
@@ -73,7 +74,7 @@ public record DirectBookings(EventAuditLog trail) {
         }
       }
       more = page.next() != 0 && !wanted.isEmpty();
-      query = query.next(page);
+      query = query.nextPage(page);
     }
     return times;
   }

@@ -12,11 +12,11 @@ public final class ExternallyPaidOrders {
 
   private ExternallyPaidOrders() {}
 
-  public static boolean hasOtherCode(OrderView order) {
-    return !order.code().isEmpty() && !is(order);
+  public static boolean hasPromoCode(OrderView order) {
+    return !order.code().isEmpty() && !includes(order);
   }
 
-  public static boolean is(OrderView order) {
+  public static boolean includes(OrderView order) {
     return order.code().equals(CODE.code());
   }
 }

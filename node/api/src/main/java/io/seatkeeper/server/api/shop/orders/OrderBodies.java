@@ -43,7 +43,7 @@ public final class OrderBodies {
       @ApiDoc("The display name.") String eventName,
       @ApiDoc("The order's state.")
           @FieldLimits(
-              words = {
+              allowed = {
                 "open",
                 "confirmed",
                 "captured",
@@ -108,15 +108,15 @@ public final class OrderBodies {
       @ApiDoc("The shop's own metadata. Secret key only.") @Nullable Map<String, String> metadata,
       @ApiDoc("The basket that the order belongs to. Secret key only.") @Nullable String basket,
       @Nullable PaymentLine paymentLine) {
-    public Order toApprove(@Nullable String secret) {
-      return with(secret, paymentLine);
+    public Order withApproval(@Nullable String secret) {
+      return withPaymentStatus(secret, paymentLine);
     }
 
-    public Order behind(@Nullable PaymentLine line) {
-      return with(approval, line);
+    public Order withQueuePosition(@Nullable PaymentLine line) {
+      return withPaymentStatus(approval, line);
     }
 
-    private Order with(@Nullable String secret, @Nullable PaymentLine line) {
+    private Order withPaymentStatus(@Nullable String secret, @Nullable PaymentLine line) {
       return new Order(
           order,
           event,
@@ -169,7 +169,7 @@ public final class OrderBodies {
   @Json
   @ResponseSchema
   public record AwaitedPayment(
-      @ApiDoc("The payment method.") @FieldLimits(words = {"transfer", "counter"}) String way,
+      @ApiDoc("The payment method.") @FieldLimits(allowed = {"transfer", "counter"}) String way,
       @ApiDoc(
               value = "The payment deadline, after which the places are released for sale.",
               format = "date-time")
@@ -182,7 +182,7 @@ public final class OrderBodies {
       @ApiDoc("The refund due on this payment, in minor units.") long amount) {}
 
   @Json
-  @ResponseSchema(as = "OrderRefund")
+  @ResponseSchema(schemaName = "OrderRefund")
   public record Refund(
       @ApiDoc("The reference.") String refund,
       @ApiDoc("The refunded payment.") String payment,
@@ -190,7 +190,7 @@ public final class OrderBodies {
 
   /** Tickets of an order that cost the same. The names are empty if the event is gone. */
   @Json
-  @ResponseSchema(as = "OrderLine")
+  @ResponseSchema(schemaName = "OrderLine")
   public record Line(
       @ApiDoc("The event's key.") String event,
       @ApiDoc("The object's label.") String label,
@@ -233,19 +233,19 @@ public final class OrderBodies {
   @ApiDoc
   public record NewOrder(
       @ApiDoc("The hold token that holds the places to order.")
-          @FieldLimits(least = 1, most = CommonRequests.TOKEN)
+          @FieldLimits(min = 1, max = CommonRequests.MAX_TOKEN)
           String holdToken,
       @ApiDoc(
               "The tickets to order; defaults to everything that the token holds, with the first"
                   + " ticket type.")
-          @FieldLimits(least = 1, most = 100)
+          @FieldLimits(min = 1, max = 100)
           @Nullable List<Ticket> items,
-      @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(least = 1, most = SaleRequests.CODE)
+      @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(min = 1, max = SaleRequests.MAX_CODE)
           @Nullable String presaleCode,
       @ApiDoc(
               "A promo code that unlocks ticket types or gives a discount. Matched after"
                   + " normalisation.")
-          @FieldLimits(least = 1, most = SaleRequests.CODE)
+          @FieldLimits(min = 1, max = SaleRequests.MAX_CODE)
           @Nullable String code,
       @ApiDoc("Whether to waive booking fees, as at a counter. Secret key only.")
           @Nullable Boolean withoutFees,
@@ -253,23 +253,23 @@ public final class OrderBodies {
               "Whether the tickets are complimentary: free, and outside the price tiers. Secret key"
                   + " only.")
           @Nullable Boolean complimentary,
-      @ApiDoc(PAY_MILLIS) @FieldLimits(least = 1000, most = Limits.LONGEST_HOLD_MILLIS)
+      @ApiDoc(PAY_MILLIS) @FieldLimits(min = 1000, max = Limits.MAX_HOLD_MILLIS)
           @Nullable Long payMillis,
-      @ApiDoc(REFERENCE) @FieldLimits(least = 1, most = Limits.SHOP_REFERENCE_CHARACTERS)
+      @ApiDoc(REFERENCE) @FieldLimits(min = 1, max = Limits.SHOP_REFERENCE_CHARACTERS)
           @Nullable String reference,
-      @ApiDoc(METADATA) @FieldLimits(most = 20, each = 500)
+      @ApiDoc(METADATA) @FieldLimits(max = 20, maxItemLength = 500)
           @Nullable Map<String, String> metadata) {}
 
   /** Tickets of one type for one object. */
   @Json
   @ApiDoc
   public record Ticket(
-      @ApiDoc("The object's label.") @FieldLimits(least = 1, most = CommonRequests.LABEL)
+      @ApiDoc("The object's label.") @FieldLimits(min = 1, max = CommonRequests.MAX_LABEL)
           String label,
-      @ApiDoc("For areas, the number of places; defaults to 1.") @FieldLimits(least = 1)
+      @ApiDoc("For areas, the number of places; defaults to 1.") @FieldLimits(min = 1)
           @Nullable Integer quantity,
       @ApiDoc("The ticket type's key; defaults to the event's first type.")
-          @FieldLimits(least = 1, most = 64)
+          @FieldLimits(min = 1, max = 64)
           @Nullable String ticketType) {}
 
   /** The body of a step that needs only the order key. */
@@ -277,7 +277,7 @@ public final class OrderBodies {
   @ApiDoc
   public record Shown(
       @ApiDoc("The order key; not needed with the shop's secret key.")
-          @FieldLimits(least = 1, most = KEY)
+          @FieldLimits(min = 1, max = KEY)
           @Nullable String key) {}
 
   /** A payment to make through the provider, or another way; no card for a free order. */
@@ -285,23 +285,23 @@ public final class OrderBodies {
   @ApiDoc
   public record NewPayment(
       @ApiDoc("The order key; not needed with the shop's secret key.")
-          @FieldLimits(least = 1, most = KEY)
+          @FieldLimits(min = 1, max = KEY)
           @Nullable String key,
       @ApiDoc("The card to pay with; omit it for a free order.") @Nullable PaymentCard card,
       @ApiDoc("The method for paying later instead. The places are booked immediately.")
-          @FieldLimits(words = {"transfer", "counter"})
+          @FieldLimits(allowed = {"transfer", "counter"})
           @Nullable String way,
       @ApiDoc(
               "The approval from the earlier response, once the buyer has approved. The payment"
                   + " resumes immediately.")
-          @FieldLimits(most = 255)
+          @FieldLimits(max = 255)
           @Nullable String approval) {}
 
   @Json
   @ApiDoc
   public record PaymentCard(
       @ApiDoc("The card's number, with or without spaces, or the provider's token for a card.")
-          @FieldLimits(least = 8, most = 255)
+          @FieldLimits(min = 8, max = 255)
           String number) {
     /** Keeps the number out of logs. */
     @Override
@@ -315,7 +315,7 @@ public final class OrderBodies {
   @ApiDoc
   public record OwnPayment(
       @ApiDoc("Your own reference for the payment; empty for a free order.")
-          @FieldLimits(most = PAYMENT)
+          @FieldLimits(max = PAYMENT)
           String payment) {}
 
   /** A payment that the shop has captured. */
@@ -323,27 +323,27 @@ public final class OrderBodies {
   @ApiDoc
   public record TakenPayment(
       @ApiDoc("Your own reference for the payment, unique to each payment.")
-          @FieldLimits(least = 1, most = PAYMENT)
+          @FieldLimits(min = 1, max = PAYMENT)
           String payment,
       @ApiDoc(
               "The amount captured, in minor units. It counts towards the total of a changed order,"
                   + " and any excess is due for refund. Defaults to the order's original total.")
-          @FieldLimits(least = 1, most = 1_000_000_000_000L)
+          @FieldLimits(min = 1, max = 1_000_000_000_000L)
           @Nullable Long amount) {}
 
   /** A refund that the shop has made itself. */
   @Json
   @ApiDoc
   public record OwnRefund(
-      @ApiDoc("Your own reference for the refund.") @FieldLimits(least = 1, most = PAYMENT)
+      @ApiDoc("Your own reference for the refund.") @FieldLimits(min = 1, max = PAYMENT)
           String refund,
       @ApiDoc("The payment to refund; defaults to the first in paymentsDue.")
-          @FieldLimits(least = 1, most = PAYMENT)
+          @FieldLimits(min = 1, max = PAYMENT)
           @Nullable String payment,
       @ApiDoc(
               "The amount refunded, in minor units; defaults to the full amount due on the"
                   + " payment.")
-          @FieldLimits(least = 1)
+          @FieldLimits(min = 1)
           @Nullable Long amount) {}
 
   /** A later payment deadline. */
@@ -351,7 +351,7 @@ public final class OrderBodies {
   @ApiDoc
   public record ReservationExtension(
       @ApiDoc("The new payment deadline, in ISO 8601 with an offset.")
-          @FieldLimits(least = 1, most = 64)
+          @FieldLimits(min = 1, max = 64)
           String until) {}
 
   @Json

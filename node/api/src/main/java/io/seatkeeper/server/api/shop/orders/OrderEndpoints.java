@@ -77,12 +77,12 @@ public final class OrderEndpoints {
             .with(NEEDS_LINK_KEY, RETURNS_TOKEN)
             .accepting(Shown.class)
             .returning(200, Order.class)
-            .handle(this::withdraw));
+            .handle(this::withdrawReservation));
   }
 
   private ApiResponse open(Exchange exchange) throws InterruptedException {
     NewOrder body = exchange.body(NewOrder.class);
-    HoldToken token = exchange.holdToken(body.holdToken());
+    HoldToken token = exchange.verifyHoldToken(body.holdToken());
     String eventKey = exchange.param("event");
     RequestKey key = exchange.keys().requestKey(EventDirectory.groupOf(eventKey), token);
     EventMetadata metadata =
@@ -92,24 +92,24 @@ public final class OrderEndpoints {
     boolean complimentary = Boolean.TRUE.equals(body.complimentary());
     requireSecret(exchange, "complimentary", complimentary);
     if (complimentary && body.code() != null) {
-      throw SaleRequestSupport.conflict("code", "complimentary");
+      throw SaleRequestSupport.fieldConflict("code", "complimentary");
     }
     requireSecret(exchange, "payMillis", body.payMillis() != null);
     requireSecret(exchange, "reference", body.reference() != null);
     requireSecret(exchange, "metadata", body.metadata() != null);
-    OrderOpener.Wish wish =
-        new OrderOpener.Wish(
+    OrderOpener.OrderSpec spec =
+        new OrderOpener.OrderSpec(
             token,
-            OrderOpener.items(metadata, body.items()),
+            OrderOpener.resolveItems(metadata, body.items()),
             body.presaleCode(),
             body.code(),
             complimentary,
             withoutFees,
             body.payMillis(),
-            OrderMetadataMapper.of(body.reference(), body.metadata(), ""));
+            OrderMetadataMapper.toShopNote(body.reference(), body.metadata(), ""));
     CommandDispatcher.noteShard(exchange, metadata.shard());
-    Reply reply = opener.open(exchange, metadata, wish, key);
-    return shown(exchange, 201, metadata, ((OrderOpened) reply.outcome()).order(), reply);
+    Reply reply = opener.open(exchange, metadata, spec, key);
+    return orderResponse(exchange, 201, metadata, ((OrderOpened) reply.outcome()).order(), reply);
   }
 
   private static void requireSecret(Exchange exchange, String field, boolean given) {
@@ -117,56 +117,57 @@ public final class OrderEndpoints {
       throw Problem.of(
               ProblemCode.SECRET_KEY_NEEDED,
               "Only the organiser can set " + field + ". Use a secret key, or omit it.")
-          .at("/" + field)
-          .thrown();
+          .withPointer("/" + field)
+          .toException();
     }
   }
 
   private ApiResponse read(Exchange exchange) {
-    String reference = reference(exchange);
-    Order order = orderService.read(exchange, reference);
-    return ApiResponse.json(200, paymentQueueStatus.shown(exchange.param("event"), order));
+    String reference = pathReference(exchange);
+    Order order = orderService.readOrderBody(exchange, reference);
+    return ApiResponse.json(200, paymentQueueStatus.withPosition(exchange.param("event"), order));
   }
 
   private ApiResponse cancel(Exchange exchange) throws InterruptedException {
     Shown body = exchange.body(Shown.class);
-    String reference = reference(exchange);
-    EventMetadata metadata = orderService.event(exchange, reference);
-    boolean secret = orderService.permit(metadata, reference, exchange.credential(), body.key());
+    String reference = pathReference(exchange);
+    EventMetadata metadata = orderService.findEvent(exchange, reference);
+    boolean secret = orderService.authorise(metadata, reference, exchange.credential(), body.key());
     if (!secret) {
       OrderState state = orderService.findLatest(metadata, reference).order().state();
       if (state != OrderState.OPEN && state != OrderState.CANCELLED) {
-        throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, state.name()).thrown();
+        throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, state.name()).toException();
       }
     }
     // Browsers share a public key, and the step repeats harmlessly without one of its own.
     RequestKey key = secret ? exchange.keys().requestKey(metadata.group(), null) : null;
     Reply reply = operations.cancel(orderService.find(metadata, reference), key);
-    return shown(exchange, 200, metadata, reference, reply);
+    return orderResponse(exchange, 200, metadata, reference, reply);
   }
 
   /** The engine voids only a confirmed order, so a payment that arrives first is kept. */
-  private ApiResponse withdraw(Exchange exchange) throws InterruptedException {
+  private ApiResponse withdrawReservation(Exchange exchange) throws InterruptedException {
     Shown body = exchange.body(Shown.class);
-    String reference = reference(exchange);
-    EventMetadata metadata = orderService.event(exchange, reference);
-    orderService.permit(metadata, reference, exchange.credential(), body.key());
-    OrderService.Found found = orderService.findLatest(metadata, reference);
-    if (OfflinePayment.later(found.order()) == null) {
-      throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, found.order().state().name()).thrown();
+    String reference = pathReference(exchange);
+    EventMetadata metadata = orderService.findEvent(exchange, reference);
+    orderService.authorise(metadata, reference, exchange.credential(), body.key());
+    OrderService.LoadedOrder found = orderService.findLatest(metadata, reference);
+    if (OfflinePayment.deferredOf(found.order()) == null) {
+      throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, found.order().state().name())
+          .toException();
     }
-    return shown(exchange, 200, metadata, reference, operations.voidPayment(found, null));
+    return orderResponse(exchange, 200, metadata, reference, operations.voidPayment(found, null));
   }
 
-  public static String reference(Exchange exchange) {
-    return OrderKeys.reference(exchange.param("order"));
+  public static String pathReference(Exchange exchange) {
+    return OrderKeys.normaliseReference(exchange.param("order"));
   }
 
-  private ApiResponse shown(
+  private ApiResponse orderResponse(
       Exchange exchange, int status, EventMetadata metadata, String reference, Reply reply) {
     Order order =
-        orderService.find(metadata, reference).document(exchange, exchange.credential().secret());
-    return CommandDispatcher.stamped(
-        ApiResponse.json(status, paymentQueueStatus.shown(metadata.key(), order)), reply);
+        orderService.find(metadata, reference).toBody(exchange, exchange.credential().secret());
+    return CommandDispatcher.withCausalToken(
+        ApiResponse.json(status, paymentQueueStatus.withPosition(metadata.key(), order)), reply);
   }
 }

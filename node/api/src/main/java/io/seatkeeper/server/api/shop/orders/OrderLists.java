@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 /** Lists an event's orders, paginated or as a table, and a workspace's refunds due. */
 public final class OrderLists {
   private static final int PAGE = 100;
-  private static final int LARGEST_PAGE = 1000;
+  private static final int MAX_PAGE_SIZE = 1000;
 
   private static final Comparator<OrderView> NEWEST_FIRST =
       Comparator.comparingLong(OrderView::openedWallMillis)
@@ -57,21 +57,21 @@ public final class OrderLists {
   private final OrderService orderService;
   private final EventArchive archive;
   private final ShardRouter shards;
-  private final PersonalDataStore people;
-  private final EventDetailsStore shows;
+  private final PersonalDataStore personalData;
+  private final EventDetailsStore eventDetails;
   private final DownloadSlots downloads = new DownloadSlots();
 
   public OrderLists(
       OrderService orderService,
       ShardRouter shards,
-      PersonalDataStore people,
+      PersonalDataStore personalData,
       EventArchive archive,
-      EventDetailsStore shows) {
+      EventDetailsStore eventDetails) {
     this.orderService = orderService;
     this.shards = shards;
-    this.people = people;
+    this.personalData = personalData;
     this.archive = archive;
-    this.shows = shows;
+    this.eventDetails = eventDetails;
   }
 
   public List<Route> routes() {
@@ -87,23 +87,25 @@ public final class OrderLists {
             .query("after")
             .integerQuery("limit")
             .returning(200, OrderPage.class)
-            .handle(this::refundsDue),
+            .handle(this::listRefundsDue),
         Route.read("/v1/events/{event}/orders.csv", EVENT, SECRET)
             .allowing(READER, BOX_OFFICE)
             .returning(200, Content.CSV)
-            .handleOnLoop(exchange -> table(exchange, _ -> new CsvTable())),
+            .handleOnLoop(exchange -> exportTable(exchange, _ -> new CsvTable())),
         Route.read("/v1/events/{event}/orders.xlsx", EVENT, SECRET)
             .allowing(READER, BOX_OFFICE)
             .returning(200, Content.XLSX)
-            .handleOnLoop(exchange -> table(exchange, zone -> new XlsxTable("Orders", zone))));
+            .handleOnLoop(
+                exchange -> exportTable(exchange, zone -> new XlsxTable("Orders", zone))));
   }
 
   private ApiResponse list(Exchange exchange) {
-    int limit = limit(exchange);
+    int limit = parseLimit(exchange);
     String after = exchange.query(Route.AFTER);
-    OrderState state = state(exchange.query("state"));
+    OrderState state = parseState(exchange.query("state"));
     boolean newest = isNewestFirst(exchange.query("direction"));
-    Function<OrderView, String> place = newest ? OrderLists::placeByAge : OrderView::reference;
+    Function<OrderView, String> place =
+        newest ? OrderLists::newestFirstCursor : OrderView::reference;
     Predicate<OrderView> wanted =
         order ->
             (state == null || order.state() == state)
@@ -114,23 +116,27 @@ public final class OrderLists {
     List<OrderView> found = (newest ? left.sorted(NEWEST_FIRST) : left).limit(limit + 1L).toList();
     OrderKeys keys = orderService.keysOf(shards.catalogue(), exchange.credential().workspace());
     // A deleted event has no order with a running deadline.
-    Shard home = home(exchange);
+    Shard home = findEventShard(exchange);
     OrderMapper mapper = new OrderMapper(archive, home);
     long now = home == null ? 0 : home.logMillis();
     List<Order> items =
         found.stream()
             .limit(limit)
-            .map(order -> mapper.document(order, keys, now, true, exchange.buyersOrigin()))
+            .map(order -> mapper.toBody(order, keys, now, true, exchange.buyersOrigin()))
             .toList();
     String next = found.size() > limit ? place.apply(found.get(limit - 1)) : null;
     return ApiResponse.json(
-        200, new OrderPage(items, next, OrderPages.names(people, found.subList(0, items.size()))));
+        200,
+        new OrderPage(
+            items, next, OrderPages.buyerNames(personalData, found.subList(0, items.size()))));
   }
 
   /** Orders are exported without their buyers while personal data is unavailable. */
   private @Nullable Buyer buyerOf(OrderView order) {
-    PersonalDataStore.Kept kept =
-        people.isOpen() ? people.buyer(order.workspace(), order.group(), order.reference()) : null;
+    PersonalDataStore.StoredBuyer kept =
+        personalData.isOpen()
+            ? personalData.buyer(order.workspace(), order.group(), order.reference())
+            : null;
     return kept == null ? null : kept.buyer();
   }
 
@@ -143,34 +149,34 @@ public final class OrderLists {
   }
 
   /** Sorts as {@link #NEWEST_FIRST} does. */
-  private static String placeByAge(OrderView order) {
+  private static String newestFirstCursor(OrderView order) {
     return (Long.MAX_VALUE - order.openedWallMillis()) + "/" + order.reference();
   }
 
-  private ApiResponse refundsDue(Exchange exchange) {
-    int limit = limit(exchange);
+  private ApiResponse listRefundsDue(Exchange exchange) {
+    int limit = parseLimit(exchange);
     String after = exchange.query(Route.AFTER);
     String workspace = exchange.credential().workspace();
     OrderKeys keys = orderService.keysOf(shards.catalogue(), workspace);
     // An order that moves is on two shards for a moment.
     SortedMap<String, Order> found = new TreeMap<>();
     Map<String, OrderView> views = new HashMap<>();
-    for (Shard shard : shards.ofEvents()) {
+    for (Shard shard : shards.eventShards()) {
       Set<String> left = shards.groupsThatLeft(shard);
       List<OrderView> due =
           shard.read(
               view ->
                   view.refundsDue(workspace).stream()
-                      .filter(order -> after == null || place(order).compareTo(after) > 0)
+                      .filter(order -> after == null || cursorOf(order).compareTo(after) > 0)
                       .filter(order -> !left.contains(order.group()))
-                      .sorted((one, other) -> place(one).compareTo(place(other)))
+                      .sorted((one, other) -> cursorOf(one).compareTo(cursorOf(other)))
                       .limit(limit + 1L)
                       .toList());
       OrderMapper mapper = new OrderMapper(archive, shard);
       long now = shard.logMillis();
       for (OrderView order : due) {
-        views.put(place(order), order);
-        found.put(place(order), mapper.document(order, keys, now, true, exchange.buyersOrigin()));
+        views.put(cursorOf(order), order);
+        found.put(cursorOf(order), mapper.toBody(order, keys, now, true, exchange.buyersOrigin()));
       }
     }
     List<String> places = found.keySet().stream().limit(limit).toList();
@@ -179,31 +185,33 @@ public final class OrderLists {
     return ApiResponse.json(
         200,
         new OrderPage(
-            items, next, OrderPages.names(people, places.stream().map(views::get).toList())));
+            items,
+            next,
+            OrderPages.buyerNames(personalData, places.stream().map(views::get).toList())));
   }
 
   /** Returns the shard of the requested event; null if it was deleted. */
-  private @Nullable Shard home(Exchange exchange) {
+  private @Nullable Shard findEventShard(Exchange exchange) {
     EventMetadata metadata =
         orderService.events().findOrNull(WorkspaceScope.of(exchange), exchange.param("event"));
     return metadata == null ? null : metadata.shard();
   }
 
   /** Returns an order's sort key and cursor in the workspace's list. */
-  private static String place(OrderView order) {
+  private static String cursorOf(OrderView order) {
     return order.group() + "/" + order.reference();
   }
 
-  static int limit(Exchange exchange) {
-    return (int) exchange.query("limit", 1, LARGEST_PAGE, PAGE);
+  static int parseLimit(Exchange exchange) {
+    return (int) exchange.query("limit", 1, MAX_PAGE_SIZE, PAGE);
   }
 
-  static @Nullable OrderState state(@Nullable String word) {
+  static @Nullable OrderState parseState(@Nullable String word) {
     if (word == null) {
       return null;
     }
     for (OrderState state : OrderState.values()) {
-      if (OrderMapper.state(state).equals(word)) {
+      if (OrderMapper.formatState(state).equals(word)) {
         return state;
       }
     }
@@ -211,7 +219,7 @@ public final class OrderLists {
         "state",
         "The parameter state must be one of "
             + Stream.of(OrderState.values())
-                .map(OrderMapper::state)
+                .map(OrderMapper::formatState)
                 .collect(Collectors.joining(", "))
             + ".");
   }
@@ -221,23 +229,24 @@ public final class OrderLists {
    *
    * @param format creates an empty table for a time zone
    */
-  private void table(Exchange exchange, Function<ZoneId, TableExport> format) {
-    Shard home = home(exchange);
+  private void exportTable(Exchange exchange, Function<ZoneId, TableExport> format) {
+    Shard home = findEventShard(exchange);
     downloads.send(
         exchange,
         "orders-" + exchange.param("event"),
         () -> {
-          Listed listed =
+          ExportSource listed =
               archive.read(
                   exchange.param("event"),
                   exchange.credential(),
                   (metadata, orders) ->
-                      new Listed(
+                      new ExportSource(
                           metadata.key(),
                           SaleBodies.timeZone(metadata.sale().schedule()),
                           orders.get()));
-          String told = shows.of(exchange.credential().workspace(), listed.key).record().timeZone();
-          boolean named = Secret.BUYER.isShown();
+          String told =
+              eventDetails.get(exchange.credential().workspace(), listed.key).record().timeZone();
+          boolean named = Secret.BUYER.isVisible();
           return new OrderRows(
                   new OrderMapper(archive, home),
                   order -> named ? buyerOf(order) : null,
@@ -246,9 +255,9 @@ public final class OrderLists {
                           told == null || told.isEmpty() || home == null
                               ? listed.zoneOfSale
                               : told)))
-              .of(listed.orders.iterator());
+              .streamRows(listed.orders.iterator());
         });
   }
 
-  private record Listed(String key, String zoneOfSale, Stream<OrderView> orders) {}
+  private record ExportSource(String key, String zoneOfSale, Stream<OrderView> orders) {}
 }

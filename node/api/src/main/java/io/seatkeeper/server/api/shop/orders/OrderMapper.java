@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class OrderMapper {
   private final EventArchive archive;
   private final @Nullable Shard home;
-  private final Map<Integer, Optional<Facts>> events = new HashMap<>();
+  private final Map<Integer, Optional<EventInfo>> events = new HashMap<>();
 
   /**
    * @param home the shard of the orders' events, unless they were deleted; null if unknown
@@ -49,16 +49,16 @@ public final class OrderMapper {
   }
 
   /** The event data needed to name the places and tickets of orders. */
-  private record Facts(
+  private record EventInfo(
       String key,
       String name,
       Venue venue,
       SeatLabelRowSplitter rows,
       Prices prices,
       boolean deleted) {
-    static Facts of(EventView event, boolean deleted) {
+    static EventInfo of(EventView event, boolean deleted) {
       Venue venue = event.venue();
-      return new Facts(
+      return new EventInfo(
           event.key(),
           event.name(),
           venue,
@@ -73,10 +73,10 @@ public final class OrderMapper {
     OrderMapper other = new OrderMapper(archive, home);
     other.events.put(
         event,
-        Optional.ofNullable(facts(event))
+        Optional.ofNullable(eventInfo(event))
             .map(
                 now ->
-                    new Facts(
+                    new EventInfo(
                         now.key,
                         now.name,
                         venue,
@@ -86,21 +86,21 @@ public final class OrderMapper {
     return other;
   }
 
-  private @Nullable Facts facts(int event) {
-    return events.computeIfAbsent(event, this::find).orElse(null);
+  private @Nullable EventInfo eventInfo(int event) {
+    return events.computeIfAbsent(event, this::loadEventInfo).orElse(null);
   }
 
-  private Optional<Facts> find(int event) {
-    Facts living = archive.living(home, event, seen -> Facts.of(seen, false));
+  private Optional<EventInfo> loadEventInfo(int event) {
+    EventInfo living = archive.readUnpurged(home, event, seen -> EventInfo.of(seen, false));
     return Optional.ofNullable(
-        living == null ? archive.deleted(event, seen -> Facts.of(seen, true)) : living);
+        living == null ? archive.readPurged(event, seen -> EventInfo.of(seen, true)) : living);
   }
 
-  public static String state(OrderState state) {
+  public static String formatState(OrderState state) {
     return state.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  public static String time(long wallMillis) {
+  public static String formatTime(long wallMillis) {
     return Instant.ofEpochMilli(wallMillis).toString();
   }
 
@@ -111,27 +111,27 @@ public final class OrderMapper {
    * @param secret whether to include the fields that require the secret key
    * @param origin the node's, as the caller knows it
    */
-  public Order document(
+  public Order toBody(
       OrderView order, OrderKeys keys, long logMillis, boolean secret, String origin) {
-    Facts first = first(order);
+    EventInfo first = primaryEvent(order);
     String event = first == null ? "" : first.key;
-    String key = Secret.ORDER_KEY.shown(keys.key(order.group(), order.reference()));
+    String key = Secret.ORDER_KEY.redactIfHidden(keys.orderKey(order.group(), order.reference()));
     boolean open = order.state() == OrderState.OPEN;
-    String link = link(event, order.reference(), key);
-    ShopNote note = secret ? order.marks().note() : ShopNote.NONE;
+    String link = pagePath(event, order.reference(), key);
+    ShopNote note = secret ? order.annotations().note() : ShopNote.NONE;
     return new Order(
         order.reference(),
         event,
         first == null ? "" : first.name,
-        state(order.state()),
-        lines(order),
+        formatState(order.state()),
+        mapLines(order),
         order.orderFee(),
         order.total(),
         order.currency(),
-        PriceBodies.digits(order.currency()),
+        PriceBodies.currencyDecimals(order.currency()),
         open ? Math.max(0, order.payByLogMillis() - logMillis) : 0,
-        time(order.openedWallMillis()),
-        time(order.changedWallMillis()),
+        formatTime(order.openedWallMillis()),
+        formatTime(order.changedWallMillis()),
         order.refundDue(),
         order.refunded(),
         key,
@@ -140,8 +140,8 @@ public final class OrderMapper {
         secret ? order.payment() : null,
         secret ? order.refund() : null,
         secret
-            ? order.paymentsDue().stream()
-                .map(payment -> new DuePayment(payment, order.dueOf(payment)))
+            ? order.paymentsToRefund().stream()
+                .map(payment -> new DuePayment(payment, order.refundDueOf(payment)))
                 .toList()
             : null,
         secret
@@ -151,51 +151,53 @@ public final class OrderMapper {
             : null,
         secret ? order.buyer() : null,
         secret ? order.idempotencyId() : null,
-        awaited(order),
+        awaitedPayment(order),
         null,
-        order.isCorrected() ? corrected(order) : null,
-        secret && !order.marks().failedRefunds().isEmpty() ? order.marks().failedRefunds() : null,
-        !ExternallyPaidOrders.hasOtherCode(order) || !Secret.PRICE_CODE.isShown()
+        order.isCorrected() ? mapCorrections(order) : null,
+        secret && !order.annotations().failedRefunds().isEmpty()
+            ? order.annotations().failedRefunds()
+            : null,
+        !ExternallyPaidOrders.hasPromoCode(order) || !Secret.PRICE_CODE.isVisible()
             ? null
             : order.code(),
-        ExternallyPaidOrders.hasOtherCode(order) ? Long.valueOf(order.saved()) : null,
+        ExternallyPaidOrders.hasPromoCode(order) ? Long.valueOf(order.discount()) : null,
         note.reference().isEmpty() ? null : note.reference(),
-        note.metadata().isEmpty() ? null : OrderMetadataMapper.metadata(note),
+        note.metadata().isEmpty() ? null : OrderMetadataMapper.parseMetadata(note),
         note.basket().isEmpty() ? null : note.basket(),
         null);
   }
 
-  private Corrected corrected(OrderView order) {
+  private Corrected mapCorrections(OrderView order) {
     return new Corrected(
         order.corrections().count(),
-        lines(order.corrections().returned()),
-        order.kept(),
-        order.corrections().allowance(),
-        order.paid(),
+        mapLines(order.corrections().returned()),
+        order.retained(),
+        order.corrections().goodwillTotal(),
+        order.totalPaid(),
         order.owed());
   }
 
-  private static @Nullable AwaitedPayment awaited(OrderView order) {
+  private static @Nullable AwaitedPayment awaitedPayment(OrderView order) {
     OfflinePayment payment =
         order.state() == OrderState.CONFIRMED ? OfflinePayment.of(order) : null;
-    return payment == null || !payment.way().isLater()
+    return payment == null || !payment.way().isDeferred()
         ? null
-        : new AwaitedPayment(payment.way().word(), time(payment.deadlineMillis(order)));
+        : new AwaitedPayment(payment.way().apiName(), formatTime(payment.deadlineMillis(order)));
   }
 
-  public List<Line> lines(OrderView order) {
-    return lines(order.lines());
+  public List<Line> mapLines(OrderView order) {
+    return mapLines(order.lines());
   }
 
-  public List<Line> lines(List<OrderLine> ofOrder) {
+  public List<Line> mapLines(List<OrderLine> ofOrder) {
     List<Line> lines = new ArrayList<>(ofOrder.size());
     for (OrderLine line : ofOrder) {
-      lines.add(line(line, facts(line.event())));
+      lines.add(mapLine(line, eventInfo(line.event())));
     }
     return lines;
   }
 
-  private static Line line(OrderLine line, @Nullable Facts event) {
+  private static Line mapLine(OrderLine line, @Nullable EventInfo event) {
     if (event == null) {
       return new Line(
           "",
@@ -219,9 +221,9 @@ public final class OrderMapper {
     return new Line(
         event.key,
         object.label(),
-        SeatLabelRowSplitter.label(object),
+        SeatLabelRowSplitter.displayedLabel(object),
         object.kind().name().toLowerCase(Locale.ROOT),
-        SeatLabelRowSplitter.label(section),
+        SeatLabelRowSplitter.displayedLabel(section),
         event.rows.rowOf(line.object()),
         line.quantity(),
         category.key(),
@@ -234,10 +236,10 @@ public final class OrderMapper {
   }
 
   /** The event under which the order is found: one that is still there, if there is one. */
-  private @Nullable Facts first(OrderView order) {
-    Facts first = null;
+  private @Nullable EventInfo primaryEvent(OrderView order) {
+    EventInfo first = null;
     for (int event : order.events()) {
-      Facts facts = facts(event);
+      EventInfo facts = eventInfo(event);
       if (facts != null && !facts.deleted) {
         return facts;
       }
@@ -247,20 +249,20 @@ public final class OrderMapper {
   }
 
   /** Returns the path of an order's page; an empty key is omitted. */
-  public static String link(String event, String reference, String key) {
-    return keyed(link(event, reference), key);
+  public static String pagePath(String event, String reference, String key) {
+    return appendKey(pagePath(event, reference), key);
   }
 
-  public static String keyed(String path, String key) {
+  public static String appendKey(String path, String key) {
     return key.isEmpty() ? path : path + "?key=" + key;
   }
 
   /** The path of an order's page, without its key. */
-  public static String link(String event, String reference) {
-    return "/o/" + inPath(event) + "/" + inPath(reference);
+  public static String pagePath(String event, String reference) {
+    return "/o/" + encodePathSegment(event) + "/" + encodePathSegment(reference);
   }
 
-  private static String inPath(String text) {
+  private static String encodePathSegment(String text) {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 }

@@ -19,7 +19,7 @@ final class OrderMetadataMapper {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when the metadata is too long
    */
-  static ShopNote of(
+  static ShopNote toShopNote(
       @Nullable String reference, @Nullable Map<String, String> metadata, String basket) {
     String json =
         metadata == null || metadata.isEmpty()
@@ -30,13 +30,13 @@ final class OrderMetadataMapper {
               ProblemCode.OUT_OF_RANGE,
               "The metadata has %d characters as JSON; the maximum is %d. Store the rest in your own database."
                   .formatted(json.length(), Limits.METADATA_CHARACTERS))
-          .at("/metadata")
-          .thrown();
+          .withPointer("/metadata")
+          .toException();
     }
     return new ShopNote(Objects.requireNonNullElse(reference, ""), json, basket);
   }
 
-  static Map<String, String> metadata(ShopNote note) {
+  static Map<String, String> parseMetadata(ShopNote note) {
     Map<String, String> metadata = new LinkedHashMap<>();
     if (!note.metadata().isEmpty()) {
       new JsonObject(note.metadata())

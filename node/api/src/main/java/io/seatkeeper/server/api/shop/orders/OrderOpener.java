@@ -46,7 +46,7 @@ final class OrderOpener {
    * @param items empty for all that the token holds in the event's placement group
    * @param payMillis null for the default
    */
-  record Wish(
+  record OrderSpec(
       HoldToken token,
       List<OrderItem> items,
       @Nullable String presaleCode,
@@ -62,27 +62,27 @@ final class OrderOpener {
    * @param named the key from which its reference is derived
    * @throws io.seatkeeper.server.problem.ProblemException if it is rejected
    */
-  Reply open(Exchange exchange, EventMetadata event, Wish wish, RequestKey named)
+  Reply open(Exchange exchange, EventMetadata event, OrderSpec spec, RequestKey named)
       throws InterruptedException {
-    HoldToken token = wish.token;
+    HoldToken token = spec.token;
     RequestKey key = exchange.keys().requestKey(event.group(), token);
     OrderKeys keys = orderService.keysOf(event);
-    Caller asked = codes.caller(exchange, List.of(event), wish.presaleCode);
-    Rules rules = rules(event, asked);
+    Caller asked = codes.resolveCaller(exchange, List.of(event), spec.presaleCode);
+    Rules rules = readRules(event, asked);
     // What was held in a presale may be ordered after its end, which the engine leaves to the
     // organiser. Without items an order may be of other events too, whose sales stand elsewhere.
-    Caller caller = rules.presaleOver() && !wish.items.isEmpty() ? Caller.ORGANISER : asked;
-    long payMillis = payMillis(event, wish.payMillis, rules.maxHoldMillis());
+    Caller caller = rules.presaleOver() && !spec.items.isEmpty() ? Caller.ORGANISER : asked;
+    long payMillis = paymentTimeoutMillis(event, spec.payMillis, rules.maxHoldMillis());
     OrderCode known =
-        wish.complimentary
+        spec.complimentary
             ? OrderCode.COMPLIMENTARY
-            : codeOfOpened(event, token, keys.naming(event.group(), named, 0));
+            : codeOfExistingOrder(event, token, keys.deriveIds(event.group(), named, 0));
     OrderCode code =
-        known == null ? codes.codeOf(exchange, event, token, wish.items, wish.code) : known;
+        known == null ? codes.codeForOrder(exchange, event, token, spec.items, spec.code) : known;
     for (int attempt = 0; ; attempt++) {
-      OrderKeys.Naming naming = keys.naming(event.group(), named, attempt);
+      OrderKeys.OrderIds naming = keys.deriveIds(event.group(), named, attempt);
       Reply reply =
-          orderService.ask(
+          orderService.submit(
               event,
               naming.reference(),
               key,
@@ -91,40 +91,40 @@ final class OrderOpener {
                       where.number(),
                       naming.reference(),
                       token.lease().token(),
-                      wish.items,
-                      where.shard().leastLogMillis() + payMillis,
+                      spec.items,
+                      where.shard().minLogMillis() + payMillis,
                       naming.idempotencyId(),
                       caller,
                       code,
-                      wish.withoutFees,
-                      wish.note));
+                      spec.withoutFees,
+                      spec.note));
       if (!(reply.outcome() instanceof Refused refused)) {
         return reply;
       }
       if (refused.rejection() != Rejection.ORDER_EXISTS || attempt + 1 == MAX_ATTEMPTS) {
-        throw Problem.of(refused).thrown();
+        throw Problem.of(refused).toException();
       }
     }
   }
 
-  private static long payMillis(EventMetadata event, @Nullable Long wanted, long most) {
-    if (wanted != null && wanted > most) {
+  private static long paymentTimeoutMillis(EventMetadata event, @Nullable Long wanted, long max) {
+    if (wanted != null && wanted > max) {
       throw Problem.of(
               ProblemCode.OUT_OF_RANGE,
               "Event %s holds places for at most %d milliseconds. Request less, or raise its maxHoldMillis."
-                  .formatted(event.key(), most))
-          .at("/payMillis")
-          .thrown();
+                  .formatted(event.key(), max))
+          .withPointer("/payMillis")
+          .toException();
     }
-    return wanted == null ? Math.min(PAY_MILLIS, most) : wanted;
+    return wanted == null ? Math.min(PAY_MILLIS, max) : wanted;
   }
 
   /**
    * Returns the promo code of an existing order, so that a retry succeeds after the code has
    * expired; null if there is no such order.
    */
-  private static @Nullable OrderCode codeOfOpened(
-      EventMetadata event, HoldToken token, OrderKeys.Naming naming) {
+  private static @Nullable OrderCode codeOfExistingOrder(
+      EventMetadata event, HoldToken token, OrderKeys.OrderIds naming) {
     OrderView known = event.shard().read(view -> view.order(event.number(), naming.reference()));
     if (known == null
         || known.token() != token.lease().token()
@@ -156,17 +156,17 @@ final class OrderOpener {
     }
   }
 
-  private static Rules rules(EventMetadata event, Caller caller) {
+  private static Rules readRules(EventMetadata event, Caller caller) {
     Rules rules =
         event.shard().read(view -> Rules.of(view.event(event.number()), view.wallMillis(), caller));
     if (rules == null) {
-      throw Problems.eventUnknown(event.key()).thrown();
+      throw Problems.eventUnknown(event.key()).toException();
     }
     return rules;
   }
 
   /** Resolves labels to object indexes; null gives an empty list. */
-  static List<OrderItem> items(EventMetadata event, @Nullable List<Ticket> tickets) {
+  static List<OrderItem> resolveItems(EventMetadata event, @Nullable List<Ticket> tickets) {
     List<OrderItem> items = new ArrayList<>();
     List<String> unknown = new ArrayList<>();
     for (Ticket ticket : tickets == null ? List.<Ticket>of() : tickets) {
@@ -183,7 +183,7 @@ final class OrderOpener {
               ticket.ticketType() == null ? "" : ticket.ticketType()));
     }
     if (!unknown.isEmpty()) {
-      throw Problems.objectsUnknown(unknown).thrown();
+      throw Problems.objectsUnknown(unknown).toException();
     }
     return items;
   }

@@ -22,7 +22,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.payment.MadeRefund;
 import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.payment.OrderName;
@@ -62,9 +62,10 @@ public final class OrderOperations {
    *
    * @param payment the reference of its authorisation; empty for a free order
    */
-  public Reply confirm(Found order, String payment, @Nullable RequestKey key)
+  public Reply confirm(LoadedOrder order, String payment, @Nullable RequestKey key)
       throws InterruptedException {
-    return take(order, key, (event, reference) -> new ConfirmOrder(event, reference, payment));
+    return submitStep(
+        order, key, (event, reference) -> new ConfirmOrder(event, reference, payment));
   }
 
   /**
@@ -73,44 +74,46 @@ public final class OrderOperations {
    *
    * @param amount in minor units; 0 for the order's price
    */
-  public Reply capture(Found order, String payment, long amount, @Nullable RequestKey key)
+  public Reply capture(LoadedOrder order, String payment, long amount, @Nullable RequestKey key)
       throws InterruptedException {
     OrderView seen = order.order();
     if (seen.state() == OrderState.OPEN
         && !seen.isFree()
         && (amount == 0 || amount == seen.total())) {
       // If it has ended or was confirmed meanwhile, the payment is recorded for that state.
-      tolerating(
-          () -> confirm(order, payment, null), Rejection.ORDER_ENDED, Rejection.PAYMENT_DIFFERS);
+      tryRun(() -> confirm(order, payment, null), Rejection.ORDER_ENDED, Rejection.PAYMENT_DIFFERS);
     }
     Reply reply =
-        take(
+        submitStep(
             order,
             key,
             (event, reference) -> new RecordPayment(event, reference, payment, true, amount));
     if (reply.outcome() instanceof PaymentRecorded recorded
         && recorded.state() == OrderState.CAPTURED) {
       // The buyer may have begun a card payment too, and nobody polls captured orders.
-      payments.lookAfter(new OrderName(order.event().key(), seen.reference()));
+      payments.reconcileLater(new OrderName(order.event().key(), seen.reference()));
     }
     return reply;
   }
 
   /** Ends an open order; its hold token keeps the places. */
-  public Reply fail(Found order, @Nullable RequestKey key) throws InterruptedException {
-    return take(order, key, FailOrder::new);
+  public Reply fail(LoadedOrder order, @Nullable RequestKey key) throws InterruptedException {
+    return submitStep(order, key, FailOrder::new);
   }
 
   /** Ends a confirmed order whose authorisation was voided. */
-  public Reply voidPayment(Found order, @Nullable RequestKey key) throws InterruptedException {
-    return take(order, key, VoidOrder::new);
+  public Reply voidPayment(LoadedOrder order, @Nullable RequestKey key)
+      throws InterruptedException {
+    return submitStep(order, key, VoidOrder::new);
   }
 
   /** Postpones the payment deadline of an order that is paid by bank transfer or at the counter. */
-  Reply extend(Found order, long untilMillis, RequestKey key) throws InterruptedException {
-    OfflinePayment payment = OfflinePayment.later(order.order());
+  Reply extendReservation(LoadedOrder order, long untilMillis, RequestKey key)
+      throws InterruptedException {
+    OfflinePayment payment = OfflinePayment.deferredOf(order.order());
     if (payment == null) {
-      throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, order.order().state().name()).thrown();
+      throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, order.order().state().name())
+          .toException();
     }
     long deadline = payment.deadlineMillis(order.order());
     if (untilMillis < deadline
@@ -118,10 +121,10 @@ public final class OrderOperations {
       throw Problems.invalidValue(
           "/until",
           "Enter a time after the current deadline, "
-              + OrderMapper.time(deadline)
+              + OrderMapper.formatTime(deadline)
               + ", and at most two years after the order.");
     }
-    return take(
+    return submitStep(
         order,
         key,
         (event, reference) ->
@@ -129,8 +132,8 @@ public final class OrderOperations {
   }
 
   /** Ends an order; money that was taken becomes due. */
-  public Reply cancel(Found order, @Nullable RequestKey key) throws InterruptedException {
-    return take(order, key, CancelOrder::new);
+  public Reply cancel(LoadedOrder order, @Nullable RequestKey key) throws InterruptedException {
+    return submitStep(order, key, CancelOrder::new);
   }
 
   /**
@@ -140,9 +143,9 @@ public final class OrderOperations {
    * @param amount in minor units; 0 for all that is due of the payment
    */
   public Reply refund(
-      Found order, String refund, String payment, long amount, @Nullable RequestKey key)
+      LoadedOrder order, String refund, String payment, long amount, @Nullable RequestKey key)
       throws InterruptedException {
-    return take(
+    return submitStep(
         order,
         key,
         (event, reference) -> new RecordRefund(event, reference, refund, payment, amount));
@@ -155,9 +158,9 @@ public final class OrderOperations {
    * @param keys gives the key for a payment
    */
   public void refundAll(
-      Found order, UnaryOperator<String> refunds, Function<String, @Nullable RequestKey> keys)
+      LoadedOrder order, UnaryOperator<String> refunds, Function<String, @Nullable RequestKey> keys)
       throws InterruptedException {
-    for (String payment : order.order().paymentsDue()) {
+    for (String payment : order.order().paymentsToRefund()) {
       refund(order, refunds.apply(payment), payment, 0, keys.apply(payment));
     }
   }
@@ -167,10 +170,11 @@ public final class OrderOperations {
    *
    * @param transfer identifies a transfer; otherwise 0
    */
-  public Reply changeTicket(Found order, TicketAction action, TicketPlace ticket, long transfer)
+  public Reply changeTicket(
+      LoadedOrder order, TicketAction action, TicketPlace ticket, long transfer)
       throws InterruptedException {
     int corrections = order.order().corrections().count();
-    return take(
+    return submitStep(
         order,
         null,
         (_, reference) ->
@@ -189,17 +193,17 @@ public final class OrderOperations {
    * Records refunds that were made at the provider, beyond what is due, as goodwill. They then do
    * not count towards a later refund.
    */
-  public void recordGoodwill(Found order) throws InterruptedException {
+  public void recordGoodwill(LoadedOrder order) throws InterruptedException {
     for (MadeRefund made :
-        payments.refundsMade(new OrderName(order.event().key(), order.order().reference()))) {
+        payments.listRefunds(new OrderName(order.event().key(), order.order().reference()))) {
       OrderView seen = orderService.findLatest(order.event(), order.order().reference()).order();
-      long goodwill = made.amount() - seen.dueOf(seen.payment());
+      long goodwill = made.amount() - seen.refundDueOf(seen.payment());
       if (made.state() == MadeRefund.State.RETURNED
           && seen.refunds().stream().noneMatch(known -> known.refund().equals(made.refund()))) {
         if (goodwill > 0) {
           correct(
               order,
-              new Change(seen.corrections().count(), List.of(), List.of(), 0, goodwill),
+              new CorrectionSpec(seen.corrections().count(), List.of(), List.of(), 0, goodwill),
               null);
         }
         refund(order, made.refund(), seen.payment(), made.amount(), null);
@@ -208,44 +212,52 @@ public final class OrderOperations {
   }
 
   /** Whether the engine has applied a command with this key. */
-  public static boolean wasApplied(Found order, RequestKey key) {
+  public static boolean wasApplied(LoadedOrder order, RequestKey key) {
     return order.event().shard().read(view -> view.outcomeOf(key) != null);
   }
 
   /**
    * The parameters of a correction.
    *
-   * @param seen how many corrections the caller knows of
+   * @param expectedCount how many corrections the caller knows of
    */
-  record Change(
-      int seen, List<OrderItem> returned, List<NewPlace> taken, long kept, long allowance) {}
+  record CorrectionSpec(
+      int expectedCount,
+      List<OrderItem> returned,
+      List<NewPlace> taken,
+      long kept,
+      long allowance) {}
 
   /** Removes places without a refund fee; an order that keeps none is cancelled. */
-  public Reply giveBack(Found order, List<OrderItem> places) throws InterruptedException {
+  public Reply removePlaces(LoadedOrder order, List<OrderItem> places) throws InterruptedException {
     OrderView seen = order.order();
     return places.stream().mapToInt(OrderItem::quantity).sum()
             == seen.lines().stream().mapToInt(OrderLine::quantity).sum()
         ? cancel(order, null)
-        : correct(order, new Change(seen.corrections().count(), places, List.of(), 0, 0), null);
+        : correct(
+            order, new CorrectionSpec(seen.corrections().count(), places, List.of(), 0, 0), null);
   }
 
   /** Removes or exchanges places, or lowers the price. */
-  Reply correct(Found order, Change change, @Nullable RequestKey key) throws InterruptedException {
+  Reply correct(LoadedOrder order, CorrectionSpec change, @Nullable RequestKey key)
+      throws InterruptedException {
     OrderView seen = order.order();
     if (hasFixedAmount(seen)) {
       throw (seen.state() == OrderState.OPEN
               ? Problem.of(Rejection.ORDER_NOT_CONFIRMED, seen.reference())
               : Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, seen.state().name()))
-          .thrown();
+          .toException();
     }
-    return take(order, key, (event, reference) -> command(event, reference, change));
+    return submitStep(
+        order, key, (event, reference) -> correctionCommand(event, reference, change));
   }
 
-  private static CorrectOrder command(int event, String reference, Change change) {
+  private static CorrectOrder correctionCommand(
+      int event, String reference, CorrectionSpec change) {
     return new CorrectOrder(
         event,
         reference,
-        change.seen,
+        change.expectedCount,
         change.returned,
         change.taken,
         change.kept,
@@ -255,7 +267,7 @@ public final class OrderOperations {
   /** Whether a provider or a shop is about to capture the total that it knows. */
   private static boolean hasFixedAmount(OrderView order) {
     return order.state() == OrderState.OPEN
-        || (order.awaitsPayment() && OfflinePayment.later(order) == null);
+        || (order.awaitsPayment() && OfflinePayment.deferredOf(order) == null);
   }
 
   /** Whether an order still has places of an event. */
@@ -268,7 +280,7 @@ public final class OrderOperations {
    * The command that removes an event's places from an order, which keeps those of other events.
    * Null when it has none, or an authorised payment must be captured first.
    */
-  public static @Nullable OrderCommand removal(OrderView order, int event) {
+  public static @Nullable OrderCommand removalCommand(OrderView order, int event) {
     if (!hasPlaces(order, event)) {
       return null;
     }
@@ -283,10 +295,10 @@ public final class OrderOperations {
     }
     return hasFixedAmount(order)
         ? null
-        : command(
+        : correctionCommand(
             event,
             order.reference(),
-            new Change(order.corrections().count(), items, List.of(), 0, 0));
+            new CorrectionSpec(order.corrections().count(), items, List.of(), 0, 0));
   }
 
   /**
@@ -294,7 +306,8 @@ public final class OrderOperations {
    *
    * @param payment the reference to confirm it with, unless it is free
    */
-  public static OrderCommand closing(int event, OrderView open, OrderView later, String payment) {
+  public static OrderCommand closingCommand(
+      int event, OrderView open, OrderView later, String payment) {
     if (later.state() == OrderState.FAILED) {
       return new FailOrder(event, open.reference());
     }
@@ -310,27 +323,28 @@ public final class OrderOperations {
   }
 
   /** Runs an operation; returns false if it fails with one of the tolerated rejections. */
-  public static boolean tolerating(CommandDispatcher.Attempt<?> operation, Rejection... tolerated)
+  public static boolean tryRun(CommandDispatcher.Attempt<?> operation, Rejection... tolerated)
       throws InterruptedException {
     try {
-      operation.make();
+      operation.run();
       return true;
-    } catch (ProblemException refused) {
-      if (Stream.of(tolerated).noneMatch(refused.problem()::is)) {
-        throw refused;
+    } catch (ProblemException rejected) {
+      if (Stream.of(tolerated).noneMatch(rejected.problem()::is)) {
+        throw rejected;
       }
       return false;
     }
   }
 
-  private Reply take(Found order, @Nullable RequestKey key, PaymentOrderAccess.Step step)
+  private Reply submitStep(
+      LoadedOrder order, @Nullable RequestKey key, PaymentOrderAccess.Step step)
       throws InterruptedException {
     String reference = order.order().reference();
     Reply reply =
-        orderService.ask(
-            order.event(), reference, key, where -> step.of(where.number(), reference));
-    if (reply.outcome() instanceof Refused refused) {
-      throw Problem.of(refused).thrown();
+        orderService.submit(
+            order.event(), reference, key, where -> step.toCommand(where.number(), reference));
+    if (reply.outcome() instanceof Refused rejected) {
+      throw Problem.of(rejected).toException();
     }
     return reply;
   }

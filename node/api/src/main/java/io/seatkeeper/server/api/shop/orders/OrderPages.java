@@ -5,7 +5,7 @@ import io.seatkeeper.core.state.ShardView.OrderKey;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.index.OrderIndex;
-import io.seatkeeper.server.api.inventory.index.OrderIndex.Located;
+import io.seatkeeper.server.api.inventory.index.OrderIndex.LocatedOrder;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.BuyerName;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.OrderPage;
@@ -38,7 +38,7 @@ final class OrderPages {
    */
   record Row(OrderKey key, String position) {
     static Row of(ResultSet row) throws SQLException {
-      return new Row(OrderIndex.key(row), row.getString("position"));
+      return new Row(OrderIndex.keyOfRow(row), row.getString("position"));
     }
   }
 
@@ -61,14 +61,14 @@ final class OrderPages {
    * @param rows sorted by position; one more than the limit if there is a next page
    * @param position of an order; null if it does not belong in the list
    */
-  ApiResponse answer(
+  ApiResponse pageResponse(
       Exchange exchange,
       List<Row> rows,
       int limit,
       Function<OrderView, @Nullable String> position) {
     String next = rows.size() > limit ? rows.get(limit - 1).position : null;
-    SortedMap<String, Located> page = new TreeMap<>();
-    for (Located each : orderIndex.read(rows.stream().limit(limit).map(Row::key).toList())) {
+    SortedMap<String, LocatedOrder> page = new TreeMap<>();
+    for (LocatedOrder each : orderIndex.read(rows.stream().limit(limit).map(Row::key).toList())) {
       String its = position.apply(each.order());
       if (its != null && (next == null || its.compareTo(next) <= 0)) {
         page.put(its, each);
@@ -80,7 +80,7 @@ final class OrderPages {
         page.values().stream()
             .map(
                 each ->
-                    mapper.document(
+                    mapper.toBody(
                         each.order(),
                         keys,
                         each.shard().logMillis(),
@@ -90,14 +90,17 @@ final class OrderPages {
     return ApiResponse.json(
         200,
         new OrderPage(
-            items, next, names(personalData, page.values().stream().map(Located::order).toList())));
+            items,
+            next,
+            buyerNames(personalData, page.values().stream().map(LocatedOrder::order).toList())));
   }
 
   /**
    * The names of the buyers of some orders; null if there are none, or the caller may not see them.
    */
-  static @Nullable List<BuyerName> names(PersonalDataStore people, List<OrderView> orders) {
-    if (!Secret.BUYER.isShown() || !people.isOpen()) {
+  static @Nullable List<BuyerName> buyerNames(
+      PersonalDataStore personalData, List<OrderView> orders) {
+    if (!Secret.BUYER.isVisible() || !personalData.isOpen()) {
       return null;
     }
     List<BuyerName> names =
@@ -105,7 +108,7 @@ final class OrderPages {
             .flatMap(
                 order ->
                     Stream.ofNullable(
-                        people.buyer(order.workspace(), order.group(), order.reference())))
+                        personalData.buyer(order.workspace(), order.group(), order.reference())))
             .map(kept -> new BuyerName(kept.buyer().order(), kept.buyer().name()))
             .filter(buyer -> !buyer.name().isEmpty())
             .toList();

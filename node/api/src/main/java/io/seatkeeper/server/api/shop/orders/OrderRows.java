@@ -25,14 +25,14 @@ final class OrderRows {
   private final TableExport table;
 
   /** Evaluated once for the requesting caller, because the rows are written later. */
-  private final boolean codesShown = Secret.PRICE_CODE.isShown();
+  private final boolean codesShown = Secret.PRICE_CODE.isVisible();
 
   OrderRows(OrderMapper mapper, Function<OrderView, @Nullable Buyer> buyers, TableExport table) {
     this.mapper = mapper;
     this.buyers = buyers;
 
     this.table =
-        table.head(
+        table.headerRow(
             "order",
             "state",
             "event",
@@ -48,8 +48,8 @@ final class OrderRows {
             "order fee",
             "order total",
             "currency",
-            "opened" + table.timesIn(),
-            "changed" + table.timesIn(),
+            "opened" + table.timeZoneSuffix(),
+            "changed" + table.timeZoneSuffix(),
             "buyer",
             "payment",
             "refund",
@@ -70,18 +70,18 @@ final class OrderRows {
             "refunds");
   }
 
-  TableRows of(Iterator<OrderView> orders) {
-    return new StreamedRows<>(table, orders, this::add);
+  TableRows streamRows(Iterator<OrderView> orders) {
+    return new StreamedRows<>(table, orders, this::writeOrder);
   }
 
-  private void add(OrderView order) {
+  private void writeOrder(OrderView order) {
     Buyer buyer = buyers.apply(order);
-    int digits = PriceBodies.digits(order.currency());
+    int digits = PriceBodies.currencyDecimals(order.currency());
     boolean first = true;
-    for (Line line : mapper.lines(order)) {
+    for (Line line : mapper.mapLines(order)) {
       table
           .cell(order.reference())
-          .cell(OrderMapper.state(order.state()))
+          .cell(OrderMapper.formatState(order.state()))
           .cell(line.event())
           .cell(line.label())
           .cell(line.quantity())
@@ -89,39 +89,41 @@ final class OrderRows {
           .cell(line.categoryName())
           .cell(line.ticketType())
           .cell(line.ticketTypeName())
-          .amount(line.price(), digits)
-          .amount(line.fee(), digits)
-          .amount(line.total(), digits);
+          .amountCell(line.price(), digits)
+          .amountCell(line.fee(), digits)
+          .amountCell(line.total(), digits);
       if (first) {
-        table.amount(order.orderFee(), digits).amount(order.total(), digits);
+        table.amountCell(order.orderFee(), digits).amountCell(order.total(), digits);
       } else {
         table.cell("").cell("");
       }
       table
           .cell(order.currency())
-          .time(order.openedWallMillis())
-          .time(order.changedWallMillis())
+          .timeCell(order.openedWallMillis())
+          .timeCell(order.changedWallMillis())
           .cell(order.buyer())
           .cell(order.payment())
           .cell(order.refund());
       if (first) {
         table
-            .amount(order.refundDue(), digits)
-            .amount(order.refunded(), digits)
+            .amountCell(order.refundDue(), digits)
+            .amountCell(order.refunded(), digits)
             .cell(String.join("; ", order.ledger().secondPayments()))
-            .amount(order.paid(), digits)
-            .amount(order.kept(), digits)
-            .amount(order.corrections().allowance(), digits)
-            .amount(order.owed(), digits)
-            .cell(codesShown && ExternallyPaidOrders.hasOtherCode(order) ? order.code() : "")
-            .amount(ExternallyPaidOrders.is(order) ? 0 : order.saved(), digits);
+            .amountCell(order.totalPaid(), digits)
+            .amountCell(order.retained(), digits)
+            .amountCell(order.corrections().goodwillTotal(), digits)
+            .amountCell(order.owed(), digits)
+            .cell(codesShown && ExternallyPaidOrders.hasPromoCode(order) ? order.code() : "")
+            .amountCell(ExternallyPaidOrders.includes(order) ? 0 : order.discount(), digits);
       } else {
         table.cell("").cell("").cell("").cell("").cell("").cell("").cell("").cell("").cell("");
       }
       table
           .cell(buyer == null ? "" : buyer.name())
           .cell(order.payment().isEmpty() ? "" : PaymentMethodName.of(order));
-      table.cell(order.marks().note().reference()).cell(order.marks().note().metadata());
+      table
+          .cell(order.annotations().note().reference())
+          .cell(order.annotations().note().metadata());
       table
           .cell(buyer == null ? "" : buyer.mail())
           .cell(
@@ -130,7 +132,7 @@ final class OrderRows {
                       .map(OrderLedger.Refund::refund)
                       .collect(Collectors.joining("; "))
                   : "")
-          .end();
+          .endRow();
       first = false;
     }
   }

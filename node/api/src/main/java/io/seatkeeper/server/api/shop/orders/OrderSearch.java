@@ -78,8 +78,8 @@ public final class OrderSearch implements OrderProjection {
 
   @Override
   public void insert(Sql sql, long id, OrderView order) throws SQLException {
-    String position = position(order);
-    ShopNote note = order.marks().note();
+    String position = sortKey(order);
+    ShopNote note = order.annotations().note();
     sql.update(
         "INSERT INTO order_changes VALUES (?, ?, ?, ?, ?, ?)",
         id,
@@ -91,7 +91,7 @@ public final class OrderSearch implements OrderProjection {
     for (int event : order.events()) {
       sql.update("INSERT INTO order_events VALUES (?, ?, ?)", id, event, position);
     }
-    for (Map.Entry<String, String> pair : OrderMetadataMapper.metadata(note).entrySet()) {
+    for (Map.Entry<String, String> pair : OrderMetadataMapper.parseMetadata(note).entrySet()) {
       sql.update(
           "REPLACE INTO order_metadata VALUES (?, ?, ?, ?)",
           id,
@@ -101,7 +101,7 @@ public final class OrderSearch implements OrderProjection {
     }
   }
 
-  private static String position(OrderView order) {
+  private static String sortKey(OrderView order) {
     return order.changedWallMillis() + "/" + order.group() + "/" + order.reference();
   }
 
@@ -116,11 +116,11 @@ public final class OrderSearch implements OrderProjection {
         Route.read("/v1/orders/{order}", WORKSPACE, SECRET)
             .allowing(READER, BOX_OFFICE)
             .returning(200, OrderPage.class)
-            .handle(this::find));
+            .handle(this::findByReference));
   }
 
-  private ApiResponse find(Exchange exchange) {
-    String reference = OrderKeys.reference(exchange.param("order"));
+  private ApiResponse findByReference(Exchange exchange) {
+    String reference = OrderKeys.normaliseReference(exchange.param("order"));
     String workspace = exchange.credential().workspace();
     List<Row> rows =
         index.query(
@@ -132,15 +132,15 @@ public final class OrderSearch implements OrderProjection {
                     reference,
                     workspace));
     if (rows.isEmpty()) {
-      throw Problem.of(Rejection.ORDER_UNKNOWN, reference).thrown();
+      throw Problem.of(Rejection.ORDER_UNKNOWN, reference).toException();
     }
-    return pages.answer(exchange, rows, rows.size(), OrderView::group);
+    return pages.pageResponse(exchange, rows, rows.size(), OrderView::group);
   }
 
   /** The keys of a workspace's orders that changed at a time or later. */
   public List<OrderKey> changedSince(String workspace, long wallMillis) {
     Filter filter = new Filter(workspace, wallMillis, null, null, null, List.of());
-    return select(filter, "", Integer.MAX_VALUE).stream().map(Row::key).toList();
+    return selectRows(filter, "", Integer.MAX_VALUE).stream().map(Row::key).toList();
   }
 
   /**
@@ -176,42 +176,43 @@ public final class OrderSearch implements OrderProjection {
   }
 
   private ApiResponse list(Exchange exchange) {
-    int limit = OrderLists.limit(exchange);
-    OrderState state = OrderLists.state(exchange.query("state"));
+    int limit = OrderLists.parseLimit(exchange);
+    OrderState state = OrderLists.parseState(exchange.query("state"));
     Filter filter =
         new Filter(
             exchange.credential().workspace(),
-            since(exchange.query("changedSince")),
+            parseChangedSince(exchange.query("changedSince")),
             state,
             exchange.query("reference"),
-            metadata(exchange.query("metadata")),
-            events(WorkspaceScope.of(exchange), exchange.query("event")));
+            parseMetadataFilter(exchange.query("metadata")),
+            eventNumbers(WorkspaceScope.of(exchange), exchange.query("event")));
     String after = Objects.requireNonNullElse(exchange.query(Route.AFTER), "");
-    return pages.answer(
+    return pages.pageResponse(
         exchange,
-        select(filter, after, limit + 1),
+        selectRows(filter, after, limit + 1),
         limit,
-        order -> state == null || order.state() == state ? position(order) : null);
+        order -> state == null || order.state() == state ? sortKey(order) : null);
   }
 
   /** The event with a key, and the deleted events that had it. */
-  private List<Integer> events(WorkspaceScope scope, @Nullable String name) {
+  private List<Integer> eventNumbers(WorkspaceScope scope, @Nullable String name) {
     return name == null
         ? List.of()
         : Stream.concat(
-                Stream.of(events.findKept(scope, name)), events.deleted(scope, name).stream())
+                Stream.of(events.findIncludingDeleted(scope, name)),
+                events.findDeleted(scope, name).stream())
             .map(EventMetadata::number)
             .distinct()
             .toList();
   }
 
-  private List<Row> select(Filter filter, String after, int limit) {
+  private List<Row> selectRows(Filter filter, String after, int limit) {
     String since = Long.toString(filter.sinceMillis);
     Map.Entry<String, String> metadata = filter.metadata;
     return index.query(
         sql ->
             sql.list(
-                query(filter.mostSelectiveIndex()),
+                buildSql(filter.mostSelectiveIndex()),
                 Row::of,
                 filter.workspace,
                 since.length() == TIME_DIGITS && since.compareTo(after) > 0 ? since : after,
@@ -225,7 +226,7 @@ public final class OrderSearch implements OrderProjection {
   }
 
   /** Walks one index in the order of the list, and checks every criterion on its rows. */
-  private static String query(String index) {
+  private static String buildSql(String index) {
     return """
     SELECT placement_group, reference, walked.position
     FROM (SELECT order_id, position FROM %s) walked
@@ -243,27 +244,27 @@ public final class OrderSearch implements OrderProjection {
         .formatted(index);
   }
 
-  private static Map.@Nullable Entry<String, String> metadata(@Nullable String pair) {
+  private static Map.@Nullable Entry<String, String> parseMetadataFilter(@Nullable String pair) {
     if (pair == null) {
       return null;
     }
     int colon = pair.indexOf(':');
     if (colon < 1) {
-      throw invalid("metadata", "a name, a colon and a value, such as customer:4711");
+      throw invalidParameter("metadata", "a name, a colon and a value, such as customer:4711");
     }
     return Map.entry(pair.substring(0, colon), pair.substring(colon + 1));
   }
 
-  private static long since(@Nullable String time) {
+  private static long parseChangedSince(@Nullable String time) {
     try {
       // A plus that was not encoded arrives as a blank.
       return time == null ? 0 : Instant.parse(time.replace(' ', '+')).toEpochMilli();
     } catch (DateTimeException | ArithmeticException _) {
-      throw invalid("changedSince", "an ISO 8601 time, such as 2027-03-05T19:30:00Z");
+      throw invalidParameter("changedSince", "an ISO 8601 time, such as 2027-03-05T19:30:00Z");
     }
   }
 
-  private static RuntimeException invalid(String parameter, String form) {
+  private static RuntimeException invalidParameter(String parameter, String form) {
     return Problems.invalidQuery(
         parameter, "The parameter " + parameter + " must be " + form + ".");
   }

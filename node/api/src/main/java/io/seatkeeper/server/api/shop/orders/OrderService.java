@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OrderService implements PaymentOrderAccess {
   /** The maximum wait for an unknown order to be replicated to this node. */
-  private static final Duration CATCH_UP = Duration.ofSeconds(2);
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
 
   private final ShardRouter shards;
   private final EventDirectory events;
@@ -77,8 +77,8 @@ public final class OrderService implements PaymentOrderAccess {
    *
    * @param logMillis the shard's time then
    */
-  public record Found(
-      EventMetadata event, OrderView order, OrderKeys keys, OrderMapper words, long logMillis) {
+  public record LoadedOrder(
+      EventMetadata event, OrderView order, OrderKeys keys, OrderMapper mapper, long logMillis) {
     /** Includes orders with a due or completed refund, whose buyers still get emails. */
     public boolean isBought() {
       return switch (order.state()) {
@@ -106,19 +106,20 @@ public final class OrderService implements PaymentOrderAccess {
     /**
      * @param secret whether to include the fields that require the secret key
      */
-    public Order document(Exchange exchange, boolean secret) {
-      return words.document(order, keys, logMillis, secret, exchange.buyersOrigin());
+    public Order toBody(Exchange exchange, boolean secret) {
+      return mapper.toBody(order, keys, logMillis, secret, exchange.buyersOrigin());
     }
 
     /** Returns the buyer's view, with links to an origin. */
-    public Order document(String origin) {
-      return words.document(order, keys, logMillis, false, origin);
+    public Order toBody(String origin) {
+      return mapper.toBody(order, keys, logMillis, false, origin);
     }
   }
 
-  private record Seen(GroupState group, @Nullable OrderView order) {
-    static Seen of(ShardView view, EventMetadata event, String reference) {
-      return new Seen(view.group(event.group()).state(), view.order(event.number(), reference));
+  private record ShardLookup(GroupState group, @Nullable OrderView order) {
+    static ShardLookup of(ShardView view, EventMetadata event, String reference) {
+      return new ShardLookup(
+          view.group(event.group()).state(), view.order(event.number(), reference));
     }
   }
 
@@ -136,13 +137,13 @@ public final class OrderService implements PaymentOrderAccess {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when there is no such event
    */
-  public EventMetadata event(WorkspaceScope scope, String key, String reference) {
+  public EventMetadata findEvent(WorkspaceScope scope, String key, String reference) {
     EventMetadata living = events.findOrNull(scope, key);
-    if (living != null && see(living, reference).order != null) {
+    if (living != null && lookUpInShard(living, reference).order != null) {
       return living;
     }
-    for (EventMetadata deleted : events.deleted(scope, key)) {
-      if (see(deleted, reference).order != null) {
+    for (EventMetadata deleted : events.findDeleted(scope, key)) {
+      if (lookUpInShard(deleted, reference).order != null) {
         return deleted;
       }
     }
@@ -150,8 +151,8 @@ public final class OrderService implements PaymentOrderAccess {
   }
 
   /** Resolves the event that a request's path names, which may be deleted. */
-  public EventMetadata event(Exchange exchange, String reference) {
-    return event(WorkspaceScope.of(exchange), exchange.param("event"), reference);
+  public EventMetadata findEvent(Exchange exchange, String reference) {
+    return findEvent(WorkspaceScope.of(exchange), exchange.param("event"), reference);
   }
 
   public OrderKeys keysOf(EventMetadata event) {
@@ -159,10 +160,10 @@ public final class OrderService implements PaymentOrderAccess {
   }
 
   public OrderKeys keysOf(Shard shard, String workspace) {
-    return keys.computeIfAbsent(workspace, name -> shard.read(view -> keys(view, name)));
+    return keys.computeIfAbsent(workspace, name -> shard.read(view -> deriveKeys(view, name)));
   }
 
-  private static OrderKeys keys(ShardView view, String workspace) {
+  private static OrderKeys deriveKeys(ShardView view, String workspace) {
     for (WorkspaceView each : view.workspaces()) {
       if (each.workspace().equals(workspace)) {
         return new OrderKeys(each.tokenSecret().toArray());
@@ -172,9 +173,9 @@ public final class OrderService implements PaymentOrderAccess {
   }
 
   /** Authorises access on a route where the API key is optional. */
-  public boolean permit(
+  public boolean authorise(
       EventMetadata event, String reference, Exchange exchange, @Nullable String shown) {
-    return permit(event, reference, exchange.credentialAt(event.workspace()), shown);
+    return authorise(event, reference, exchange.credentialFor(event.workspace()), shown);
   }
 
   /**
@@ -183,18 +184,18 @@ public final class OrderService implements PaymentOrderAccess {
    * @param shown the presented order key; null for none
    * @return whether the caller has the secret key
    */
-  public boolean permit(
+  public boolean authorise(
       EventMetadata event,
       String reference,
       @Nullable Credential credential,
       @Nullable String shown) {
     if (credential != null) {
-      event.permit(credential);
+      event.checkAccess(credential);
     }
     boolean secret = credential != null && credential.secret();
-    boolean open = shown != null && keysOf(event).isKey(event.group(), reference, shown);
+    boolean open = shown != null && keysOf(event).isOrderKey(event.group(), reference, shown);
     if (open) {
-      CurrentApiKey.showedOrderKey();
+      CurrentApiKey.grantBuyerView();
     }
     if (open || (secret && shown == null)) {
       return secret;
@@ -203,8 +204,8 @@ public final class OrderService implements PaymentOrderAccess {
             ProblemCode.ORDER_KEY_NEEDED,
             "The order key is required. Take it from the order's link or from the response that"
                 + " opened the order, and send it as key. A shop needs only its secret key.")
-        .about("key")
-        .thrown();
+        .withField("key")
+        .toException();
   }
 
   /**
@@ -214,12 +215,12 @@ public final class OrderService implements PaymentOrderAccess {
    * @param logMillis the shard's time
    * @param secret whether the caller has the secret key
    */
-  public record Shown(
+  public record AuthorisedOrder(
       String workspace,
       @Nullable Shard home,
       OrderView order,
       OrderKeys keys,
-      OrderMapper words,
+      OrderMapper mapper,
       long logMillis,
       boolean secret) {}
 
@@ -227,21 +228,21 @@ public final class OrderService implements PaymentOrderAccess {
    * Authorises the caller and returns the order's response body, even if its event was deleted. Not
    * for event loops.
    */
-  Order read(Exchange exchange, String reference) {
-    Shown shown = show(exchange, reference);
-    return shown.words.document(
+  Order readOrderBody(Exchange exchange, String reference) {
+    AuthorisedOrder shown = findAuthorised(exchange, reference);
+    return shown.mapper.toBody(
         shown.order, shown.keys, shown.logMillis, shown.secret, exchange.buyersOrigin());
   }
 
   /**
    * Authorises the caller and finds the order, even if its event was deleted. Not for event loops.
    */
-  public Shown show(Exchange exchange, String reference) {
+  public AuthorisedOrder findAuthorised(Exchange exchange, String reference) {
     String event = exchange.param("event");
     EventMetadata known = events.findOrNull(WorkspaceScope.any(), event);
     Credential credential =
-        known == null ? exchange.credentialOrNull() : exchange.credentialAt(known.workspace());
-    return show(event, reference, credential, exchange.query("key"));
+        known == null ? exchange.credentialOrNull() : exchange.credentialFor(known.workspace());
+    return findAuthorised(event, reference, credential, exchange.query("key"));
   }
 
   /**
@@ -249,22 +250,22 @@ public final class OrderService implements PaymentOrderAccess {
    *
    * @throws io.seatkeeper.server.problem.ProblemException if it is unknown, or access is denied
    */
-  public Shown show(
+  public AuthorisedOrder findAuthorised(
       String eventKey, String reference, @Nullable Credential credential, @Nullable String key) {
     try {
       EventMetadata event = events.find(WorkspaceScope.any(), eventKey);
-      boolean secret = permit(event, reference, credential, key);
-      Found found = find(event, reference);
-      return new Shown(
+      boolean secret = authorise(event, reference, credential, key);
+      LoadedOrder found = find(event, reference);
+      return new AuthorisedOrder(
           event.workspace(),
           found.event.shard(),
           found.order,
           found.keys,
-          found.words,
+          found.mapper,
           found.logMillis,
           secret);
     } catch (ProblemException e) {
-      Shown kept = showPast(eventKey, reference, credential, key);
+      AuthorisedOrder kept = findInDeletedEvents(eventKey, reference, credential, key);
       if (kept == null) {
         throw e;
       }
@@ -272,9 +273,9 @@ public final class OrderService implements PaymentOrderAccess {
     }
   }
 
-  private @Nullable Shown showPast(
+  private @Nullable AuthorisedOrder findInDeletedEvents(
       String eventKey, String reference, @Nullable Credential credential, @Nullable String shown) {
-    for (EventArchive.Past event : archive.named(WorkspaceScope.any(), eventKey)) {
+    for (EventArchive.PastEvent event : archive.findDeleted(WorkspaceScope.any(), eventKey)) {
       String workspace = event.name().workspace();
       OrderKeys itsKeys = keysOf(shards.catalogue(), workspace);
       boolean secret =
@@ -282,15 +283,16 @@ public final class OrderService implements PaymentOrderAccess {
       boolean permitted =
           shown == null
               ? secret
-              : itsKeys.isKey(EventDirectory.groupOf(event.name().key()), reference, shown);
+              : itsKeys.isOrderKey(EventDirectory.groupOf(event.name().key()), reference, shown);
       OrderView order = permitted ? event.order(reference) : null;
       if (order != null) {
         if (shown != null) {
-          CurrentApiKey.showedOrderKey();
+          CurrentApiKey.grantBuyerView();
         }
-        OrderView latest = archive.latest(order);
-        OrderMapper words = new OrderMapper(archive, null);
-        return new Shown(workspace, null, latest, itsKeys, words, latest.payByLogMillis(), secret);
+        OrderView latest = archive.latestOrderState(order);
+        OrderMapper mapper = new OrderMapper(archive, null);
+        return new AuthorisedOrder(
+            workspace, null, latest, itsKeys, mapper, latest.payByLogMillis(), secret);
       }
     }
     return null;
@@ -302,23 +304,23 @@ public final class OrderService implements PaymentOrderAccess {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when there is none
    */
-  public Found find(WorkspaceScope scope, String eventKey, String reference) {
-    EventMetadata event = event(scope, eventKey, reference);
-    Seen seen = see(event, reference);
+  public LoadedOrder find(WorkspaceScope scope, String eventKey, String reference) {
+    EventMetadata event = findEvent(scope, eventKey, reference);
+    ShardLookup seen = lookUpInShard(event, reference);
     if (seen.order == null && seen.group != GroupState.ACTIVE) {
-      events.forget(event);
-      event = event(scope, eventKey, reference);
-      seen = see(event, reference);
+      events.evict(event);
+      event = findEvent(scope, eventKey, reference);
+      seen = lookUpInShard(event, reference);
     }
     if (seen.order == null) {
       catchUp(event);
-      event = event(scope, eventKey, reference);
-      seen = see(event, reference);
+      event = findEvent(scope, eventKey, reference);
+      seen = lookUpInShard(event, reference);
     }
     if (seen.order == null) {
-      throw Problem.of(Rejection.ORDER_UNKNOWN, reference).thrown();
+      throw Problem.of(Rejection.ORDER_UNKNOWN, reference).toException();
     }
-    return new Found(
+    return new LoadedOrder(
         event,
         seen.order,
         keysOf(event),
@@ -326,12 +328,12 @@ public final class OrderService implements PaymentOrderAccess {
         event.shard().logMillis());
   }
 
-  public Found find(EventMetadata event, String reference) {
+  public LoadedOrder find(EventMetadata event, String reference) {
     return find(WorkspaceScope.of(event), event.key(), reference);
   }
 
   /** Returns null if the order or its event is gone. */
-  public @Nullable Found findOrNull(String workspace, String eventKey, String reference) {
+  public @Nullable LoadedOrder findOrNull(String workspace, String eventKey, String reference) {
     try {
       return find(WorkspaceScope.of(workspace), eventKey, reference);
     } catch (ProblemException e) {
@@ -343,41 +345,41 @@ public final class OrderService implements PaymentOrderAccess {
   }
 
   /** Finds an order with every change that was acknowledged before this call. */
-  public Found findLatest(EventMetadata event, String reference) {
-    catchUp(event(WorkspaceScope.of(event), event.key(), reference));
+  public LoadedOrder findLatest(EventMetadata event, String reference) {
+    catchUp(findEvent(WorkspaceScope.of(event), event.key(), reference));
     return find(event, reference);
   }
 
   @Override
-  public @Nullable Ordered find(OrderName name) {
-    return ordered(() -> find(WorkspaceScope.any(), name.event(), name.reference()));
+  public @Nullable OrderContext find(OrderName name) {
+    return findForPayment(() -> find(WorkspaceScope.any(), name.event(), name.reference()));
   }
 
   @Override
-  public @Nullable Ordered findLatest(OrderName name) {
-    return ordered(() -> findLatest(event(name), name.reference()));
+  public @Nullable OrderContext findLatest(OrderName name) {
+    return findForPayment(() -> findLatest(findEvent(name), name.reference()));
   }
 
   @Override
   public boolean isOnHold(OrderName name) {
-    Ordered ordered = restores.latest() == null ? null : find(name);
+    OrderContext ordered = restores.latest() == null ? null : find(name);
     return ordered != null
         && (restores.isQuarantined() || restores.laterSales().isOnHold(ordered.order()));
   }
 
   /** Payment providers name an order by event and reference, without its workspace. */
-  private EventMetadata event(OrderName name) {
-    return event(WorkspaceScope.any(), name.event(), name.reference());
+  private EventMetadata findEvent(OrderName name) {
+    return findEvent(WorkspaceScope.any(), name.event(), name.reference());
   }
 
-  private static @Nullable Ordered ordered(Supplier<Found> find) {
+  private static @Nullable OrderContext findForPayment(Supplier<LoadedOrder> find) {
     try {
-      Found found = find.get();
+      LoadedOrder found = find.get();
       OrderView order = found.order();
       boolean open = order.state() == OrderState.OPEN;
       long remaining = open ? Math.max(0, order.payByLogMillis() - found.logMillis()) : 0;
       EventMetadata event = found.event();
-      return new Ordered(order, event.mode(), remaining, longestHoldMillis(event));
+      return new OrderContext(order, event.mode(), remaining, maxHoldMillis(event));
     } catch (ProblemException e) {
       if (e.problem().status() == 404) {
         return null;
@@ -386,24 +388,28 @@ public final class OrderService implements PaymentOrderAccess {
     }
   }
 
-  private static long longestHoldMillis(EventMetadata event) {
+  private static long maxHoldMillis(EventMetadata event) {
     EventView seen = event.shard().read(view -> view.event(event.number()));
     return seen == null ? 0 : seen.settings().maxHoldMillis();
   }
 
   @Override
-  public Outcome take(OrderName name, Step step) throws InterruptedException {
+  public Outcome submit(OrderName name, Step step) throws InterruptedException {
     String reference = name.reference();
-    return ask(event(name), reference, step.key(), where -> step.of(where.number(), reference))
+    return submit(
+            findEvent(name),
+            reference,
+            step.key(),
+            where -> step.toCommand(where.number(), reference))
         .outcome();
   }
 
   private static void catchUp(EventMetadata event) {
-    CommandDispatcher.catchUp(List.of(event.shard()), CATCH_UP);
+    CommandDispatcher.catchUp(List.of(event.shard()), CATCH_UP_TIMEOUT);
   }
 
-  private static Seen see(EventMetadata event, String reference) {
-    return event.shard().read(view -> Seen.of(view, event, reference));
+  private static ShardLookup lookUpInShard(EventMetadata event, String reference) {
+    return event.shard().read(view -> ShardLookup.of(view, event, reference));
   }
 
   /**
@@ -411,7 +417,7 @@ public final class OrderService implements PaymentOrderAccess {
    *
    * @param key deduplicates retries; null for an idempotent step
    */
-  Reply ask(
+  Reply submit(
       EventMetadata event,
       String reference,
       @Nullable RequestKey key,
@@ -422,9 +428,10 @@ public final class OrderService implements PaymentOrderAccess {
     }
     return allowRejection(
         () ->
-            dispatcher.whileMoving(
+            dispatcher.retryWhileMoving(
                 () -> {
-                  EventMetadata current = event(WorkspaceScope.of(event), event.key(), reference);
+                  EventMetadata current =
+                      findEvent(WorkspaceScope.of(event), event.key(), reference);
                   return dispatcher.submit(current, new Request(step.apply(current), key));
                 }));
   }
@@ -433,10 +440,10 @@ public final class OrderService implements PaymentOrderAccess {
    * Whether an order's latest correction is the resale of a ticket, and ended it if it has ended.
    */
   public static boolean wasResoldLast(OrderView order) {
-    TicketHistory history = order.marks().tickets();
+    TicketHistory history = order.annotations().tickets();
     // Before feature version 24, only the time shows that a resale has ended an order.
-    return !history.of(TicketAction.END_BY_RESALE).isEmpty()
-        || history.of(TicketAction.RESELL).stream()
+    return !history.changesOf(TicketAction.END_BY_RESALE).isEmpty()
+        || history.changesOf(TicketAction.RESELL).stream()
             .anyMatch(
                 resale ->
                     resale.corrections() == order.corrections().count() - 1

@@ -16,7 +16,7 @@ import io.seatkeeper.server.api.shop.orders.OrderBodies.OwnRefund;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.ReservationExtension;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Shown;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.TakenPayment;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -39,40 +39,41 @@ public final class OrderStepEndpoints {
 
   @FunctionalInterface
   private interface Step<T> {
-    Reply take(Found order, T body, RequestKey key) throws InterruptedException;
+    Reply apply(LoadedOrder order, T body, RequestKey key) throws InterruptedException;
   }
 
   public List<Route> routes() {
     return List.of(
-        step(
+        stepRoute(
             "confirmation",
             Replay.BY_ENDPOINT,
             OwnPayment.class,
             (order, body, key) -> operations.confirm(order, body.payment(), key)),
-        step(
+        stepRoute(
             "failure",
             Replay.BY_ENDPOINT,
             Shown.class,
             (order, _, key) -> operations.fail(order, key)),
-        step(
+        stepRoute(
             "voiding",
             Replay.BY_ENDPOINT,
             Shown.class,
             (order, _, key) -> operations.voidPayment(order, key)),
-        step(
+        stepRoute(
             "payments",
             Replay.BY_ENDPOINT,
             TakenPayment.class,
             (order, body, key) ->
                 operations.capture(
                     order, body.payment(), Objects.requireNonNullElse(body.amount(), 0L), key)),
-        step(
+        stepRoute(
             "extensions",
             Replay.CACHED,
             ReservationExtension.class,
             (order, body, key) ->
-                operations.extend(order, SaleScheduleBuilder.millis(body.until(), "/until"), key)),
-        step(
+                operations.extendReservation(
+                    order, SaleScheduleBuilder.parseMillis(body.until(), "/until"), key)),
+        stepRoute(
             "refunds",
             Replay.CACHED,
             OwnRefund.class,
@@ -85,31 +86,32 @@ public final class OrderStepEndpoints {
                     key)));
   }
 
-  private <T extends Record> Route step(String name, Replay replay, Class<T> type, Step<T> step) {
+  private <T extends Record> Route stepRoute(
+      String name, Replay replay, Class<T> type, Step<T> step) {
     return Route.post("/v1/events/{event}/orders/{order}/" + name, ORDER, SECRET)
         .allowing(BOX_OFFICE)
         .with(RETURNS_TOKEN)
         .replaying(replay)
         .accepting(type)
         .returning(200, Order.class)
-        .handle(exchange -> take(exchange, exchange.body(type), step));
+        .handle(exchange -> handleStep(exchange, exchange.body(type), step));
   }
 
-  private <T> ApiResponse take(Exchange exchange, T body, Step<T> step)
+  private <T> ApiResponse handleStep(Exchange exchange, T body, Step<T> step)
       throws InterruptedException {
-    String reference = OrderEndpoints.reference(exchange);
-    EventMetadata metadata = orderService.event(exchange, reference);
-    orderService.permit(
+    String reference = OrderEndpoints.pathReference(exchange);
+    EventMetadata metadata = orderService.findEvent(exchange, reference);
+    orderService.authorise(
         metadata,
         reference,
         exchange.credential(),
         body instanceof Shown shown ? shown.key() : null);
     Reply reply =
-        step.take(
+        step.apply(
             orderService.find(metadata, reference),
             body,
             exchange.keys().requestKey(metadata.group(), null));
-    Order order = orderService.find(metadata, reference).document(exchange, true);
-    return CommandDispatcher.stamped(ApiResponse.json(200, order), reply);
+    Order order = orderService.find(metadata, reference).toBody(exchange, true);
+    return CommandDispatcher.withCausalToken(ApiResponse.json(200, order), reply);
   }
 }

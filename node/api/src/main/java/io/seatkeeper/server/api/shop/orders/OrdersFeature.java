@@ -61,7 +61,7 @@ public final class OrdersFeature extends ApiFeature {
             context.archive(),
             orders);
     orderSearch = new OrderSearch(context.orderIndex(), context.events(), pages);
-    context.orderIndex().add(orderSearch);
+    context.orderIndex().register(orderSearch);
     addRoutes(orderSearch.routes());
     addRoutes(
         new OrderLists(
@@ -70,7 +70,7 @@ public final class OrdersFeature extends ApiFeature {
     addRoutes(new CorrectionEndpoints(orders, operations, retention).route());
     addRoutes(new OrderStepEndpoints(orders, operations).routes());
     unpaidSearch = new UnpaidOrderSearch(context.orderIndex(), pages);
-    context.orderIndex().add(unpaidSearch);
+    context.orderIndex().register(unpaidSearch);
     addRoutes(unpaidSearch.route());
   }
 

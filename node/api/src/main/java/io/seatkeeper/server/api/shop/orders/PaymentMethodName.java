@@ -11,13 +11,13 @@ public final class PaymentMethodName {
   public static String of(OrderView order) {
     OfflinePayment payment = OfflinePayment.of(order);
     if (payment != null) {
-      return payment.way().word();
+      return payment.way().apiName();
     }
-    return ofOthers(order.payment());
+    return ofOnlinePayment(order.payment());
   }
 
   /** Returns {@code card} or {@code shop} for the reference of a payment that is not offline. */
-  public static String ofOthers(String payment) {
+  public static String ofOnlinePayment(String payment) {
     return payment.startsWith("pi_") || payment.startsWith("test_") ? "card" : "shop";
   }
 }

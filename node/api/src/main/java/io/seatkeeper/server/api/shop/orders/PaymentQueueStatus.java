@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class PaymentQueueStatus {
   private static final long MAX_PAUSE_SECONDS = 10;
 
-  private static final String OPEN = OrderMapper.state(OrderState.OPEN);
+  private static final String OPEN = OrderMapper.formatState(OrderState.OPEN);
 
   private final PaymentProcessor payments;
 
@@ -22,22 +22,24 @@ public final class PaymentQueueStatus {
   }
 
   /** Returns null if the wait is negligible. */
-  public @Nullable PaymentLine before(String event, String order) {
-    PaymentQueuePosition line = payments.ahead(new OrderName(event, order));
-    return line == null
+  public @Nullable PaymentLine positionOf(String event, String order) {
+    PaymentQueuePosition position = payments.queuePosition(new OrderName(event, order));
+    return position == null
         ? null
         : new PaymentLine(
-            line.payments(),
-            Math.ceilDiv(line.waitMillis(), TimeUnit.SECONDS.toMillis(1)),
-            line.inTime());
+            position.payments(),
+            Math.ceilDiv(position.waitMillis(), TimeUnit.SECONDS.toMillis(1)),
+            position.inTime());
   }
 
-  Order shown(String event, Order order) {
-    return order.state().equals(OPEN) ? order.behind(before(event, order.order())) : order;
+  Order withPosition(String event, Order order) {
+    return order.state().equals(OPEN)
+        ? order.withQueuePosition(positionOf(event, order.order()))
+        : order;
   }
 
   /** Returns the polling interval, which shrinks towards the head of the queue. */
-  public static long pauseSeconds(@Nullable PaymentLine line) {
-    return line == null ? 1 : Math.clamp(line.waitSeconds() / 3, 1, MAX_PAUSE_SECONDS);
+  public static long retryAfterSeconds(@Nullable PaymentLine position) {
+    return position == null ? 1 : Math.clamp(position.waitSeconds() / 3, 1, MAX_PAUSE_SECONDS);
   }
 }

@@ -72,32 +72,33 @@ public final class UnpaidOrderSearch implements OrderProjection {
 
   @Override
   public void insert(Sql sql, long id, OrderView order) throws SQLException {
-    String position = position(order);
+    String position = sortKey(order);
     if (position != null) {
       sql.update(
           "INSERT INTO pay_later_orders VALUES (?, ?, ?, ?, ?, ?)",
           id,
           order.workspace(),
           position,
-          isAwaited(order),
-          letters(order.reference()),
-          canonical(BigDecimal.valueOf(order.total(), PriceBodies.digits(order.currency()))));
+          awaitsPayment(order),
+          normaliseReference(order.reference()),
+          canonicalAmount(
+              BigDecimal.valueOf(order.total(), PriceBodies.currencyDecimals(order.currency()))));
     }
   }
 
   /** Sorts by deadline; null for an order that is not paid later. */
-  private static @Nullable String position(OrderView order) {
-    OfflinePayment payment = OfflinePayment.later(order);
+  private static @Nullable String sortKey(OrderView order) {
+    OfflinePayment payment = OfflinePayment.deferredOf(order);
     return payment == null
         ? null
         : payment.deadlineMillis(order) / 1000 + "/" + order.group() + "/" + order.reference();
   }
 
-  private static boolean isAwaited(OrderView order) {
+  private static boolean awaitsPayment(OrderView order) {
     return order.state() == OrderState.CONFIRMED;
   }
 
-  private static String canonical(BigDecimal amount) {
+  private static String canonicalAmount(BigDecimal amount) {
     return amount.stripTrailingZeros().toString();
   }
 
@@ -128,17 +129,17 @@ public final class UnpaidOrderSearch implements OrderProjection {
   }
 
   private ApiResponse list(Exchange exchange) {
-    int limit = OrderLists.limit(exchange);
+    int limit = OrderLists.parseLimit(exchange);
     String after = Objects.requireNonNullElse(exchange.query(Route.AFTER), "");
     String search = Objects.requireNonNullElse(exchange.query("search"), "");
     String workspace = exchange.credential().workspace();
     if (search.isBlank()) {
       List<Row> rows = index.query(sql -> sql.list(AWAITED, Row::of, workspace, after, limit + 1));
-      return pages.answer(
-          exchange, rows, limit, order -> isAwaited(order) ? position(order) : null);
+      return pages.pageResponse(
+          exchange, rows, limit, order -> awaitsPayment(order) ? sortKey(order) : null);
     }
-    String letters = letters(search);
-    List<BigDecimal> amounts = AmountInput.readings(search);
+    String letters = normaliseReference(search);
+    List<BigDecimal> amounts = AmountInput.parseCandidates(search);
     List<Row> rows =
         index.query(
             sql ->
@@ -149,13 +150,13 @@ public final class UnpaidOrderSearch implements OrderProjection {
                     after,
                     limit + 1,
                     letters.length() < MIN_LETTERS ? null : letters,
-                    amounts.isEmpty() ? null : canonical(amounts.getFirst()),
-                    amounts.isEmpty() ? null : canonical(amounts.getLast())));
-    return pages.answer(exchange, rows, limit, UnpaidOrderSearch::position);
+                    amounts.isEmpty() ? null : canonicalAmount(amounts.getFirst()),
+                    amounts.isEmpty() ? null : canonicalAmount(amounts.getLast())));
+    return pages.pageResponse(exchange, rows, limit, UnpaidOrderSearch::sortKey);
   }
 
   /** People leave the dash out, and banks turn it into a space. */
-  private static String letters(String text) {
+  private static String normaliseReference(String text) {
     return text.replaceAll("[^A-Za-z0-9]", "").toUpperCase(Locale.ROOT);
   }
 }

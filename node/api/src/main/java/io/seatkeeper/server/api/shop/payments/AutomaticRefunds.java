@@ -29,14 +29,14 @@ import org.slf4j.LoggerFactory;
 final class AutomaticRefunds {
   private static final Logger LOG = LoggerFactory.getLogger(AutomaticRefunds.class);
 
-  private static final long EVERY_MILLIS = 1000;
+  private static final long INTERVAL_MILLIS = 1000;
   private static final int MAX_REFUNDS = 64;
 
   /** The delay before a failed refund is retried. */
-  private static final Duration PAUSE = Duration.ofMinutes(1);
+  private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
 
   /** The delay if the node's provider did not take the payment, so that staff must refund it. */
-  private static final Duration LONG_PAUSE = Duration.ofHours(1);
+  private static final Duration LONG_RETRY_DELAY = Duration.ofHours(1);
 
   private final ShardRouter shards;
   private final PaymentProcessor payments;
@@ -44,7 +44,7 @@ final class AutomaticRefunds {
   private final Semaphore slots = new Semaphore(MAX_REFUNDS);
 
   /** The earliest time of each order's next attempt, by the monotonic clock. */
-  private final Map<OrderName, Long> resting = new ConcurrentHashMap<>();
+  private final Map<OrderName, Long> retryAtNanos = new ConcurrentHashMap<>();
 
   AutomaticRefunds(ShardRouter shards, PaymentProcessor payments, TimeSource time) {
     this.shards = shards;
@@ -54,26 +54,26 @@ final class AutomaticRefunds {
 
   /** Refunds the sellers of resold tickets, on each shard's leader. */
   ScheduledTask start(Scheduler scheduler) {
-    return PeriodicTask.every(scheduler, EVERY_MILLIS, "resale-refunds", this::refundSellers);
+    return PeriodicTask.every(scheduler, INTERVAL_MILLIS, "resale-refunds", this::refundSellers);
   }
 
   private void refundSellers() throws InterruptedException {
 
-    for (Shard shard : shards.ofEvents()) {
+    for (Shard shard : shards.eventShards()) {
       if (shard.status().leader()) {
-        for (OrderName seller : shard.read(AutomaticRefunds::sellers)) {
+        for (OrderName seller : shard.read(AutomaticRefunds::sellersToRefund)) {
           issue(seller);
         }
       }
     }
   }
 
-  private static List<OrderName> sellers(ShardView view) {
+  private static List<OrderName> sellersToRefund(ShardView view) {
     List<OrderName> sellers = new ArrayList<>();
     for (WorkspaceView workspace : view.workspaces()) {
       for (OrderView order : view.refundsDue(workspace.workspace())) {
         EventView event =
-            OrderService.wasResoldLast(order) && isReturnable(order)
+            OrderService.wasResoldLast(order) && isRefundable(order)
                 ? view.event(order.event())
                 : null;
         if (event != null && view.group(order.group()).state() == GroupState.ACTIVE) {
@@ -85,29 +85,29 @@ final class AutomaticRefunds {
   }
 
   /** A refund that bounced would do so again, so staff return that money by other means. */
-  static boolean isReturnable(OrderView order) {
-    return order.refundDue() > 0 && !PaymentMetrics.hasFailed(order);
+  static boolean isRefundable(OrderView order) {
+    return order.refundDue() > 0 && !PaymentMetrics.hasFailedRefund(order);
   }
 
   void issue(OrderName order) throws InterruptedException {
-    Long until = resting.get(order);
+    Long until = retryAtNanos.get(order);
     if (until != null && until - time.nanos() > 0) {
       return;
     }
     slots.acquire();
-    rest(order, PAUSE);
+    delayRetry(order, RETRY_DELAY);
     Thread.ofVirtual()
         .name("automatic-refund")
         .start(
             () -> {
               try {
                 payments.refund(order);
-                resting.remove(order);
+                retryAtNanos.remove(order);
               } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
               } catch (ProblemException e) {
                 if (e.problem().status() < 500) {
-                  rest(order, LONG_PAUSE);
+                  delayRetry(order, LONG_RETRY_DELAY);
                 }
                 LOG.debug("Could not refund {}; the refund remains due: {}", order, e.getMessage());
               } catch (ShardException e) {
@@ -118,7 +118,7 @@ final class AutomaticRefunds {
             });
   }
 
-  private void rest(OrderName order, Duration pause) {
-    resting.put(order, time.nanos() + pause.toNanos());
+  private void delayRetry(OrderName order, Duration pause) {
+    retryAtNanos.put(order, time.nanos() + pause.toNanos());
   }
 }

@@ -31,7 +31,7 @@ public final class DisputeBodies {
       @Nullable String answerBy) {
     static final KeptDispute NONE = new KeptDispute("", "", "", "", "", 0, "", "", null);
 
-    boolean isOver() {
+    boolean isClosed() {
       return state.equals("won") || state.equals("lost");
     }
   }
@@ -44,7 +44,7 @@ public final class DisputeBodies {
       String event,
       String order,
       String payment,
-      @FieldLimits(words = {"open", "answered", "won", "lost"}) String state,
+      @FieldLimits(allowed = {"open", "answered", "won", "lost"}) String state,
       @ApiDoc("The reason, as given by the provider.") String reason,
       @ApiDoc("In minor units.") long amount,
       String currency,

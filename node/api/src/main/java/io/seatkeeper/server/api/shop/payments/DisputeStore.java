@@ -13,7 +13,7 @@ import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.shop.payments.DisputeBodies.DisputedPayment;
@@ -30,7 +30,7 @@ import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.payment.Dispute;
 import io.seatkeeper.server.payment.OrderName;
-import io.seatkeeper.server.payment.ProviderEventHandler.DisputeDesk;
+import io.seatkeeper.server.payment.ProviderEventHandler.DisputeSink;
 import io.seatkeeper.server.problem.ProblemException;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +48,7 @@ import org.slf4j.LoggerFactory;
  * Stores payment disputes (chargebacks). They outlive a deleted event, because some begin months
  * after it. A dispute never releases seats automatically.
  */
-public final class DisputeStore implements DisputeDesk {
+public final class DisputeStore implements DisputeSink {
 
   public static final DocumentKind<KeptDispute> KIND =
       new DocumentKind<>(
@@ -64,7 +64,7 @@ public final class DisputeStore implements DisputeDesk {
   private static final Logger LOG = LoggerFactory.getLogger(DisputeStore.class);
 
   /** A dispute takes some months; nobody needs an old one. */
-  private static final Duration KEPT = Duration.ofDays(400);
+  private static final Duration RETENTION = Duration.ofDays(400);
 
   /** Open ones first, by response deadline; then the newest. */
   private static final Comparator<DisputedPayment> URGENT_FIRST =
@@ -100,14 +100,14 @@ public final class DisputeStore implements DisputeDesk {
 
   private ApiResponse list(Exchange exchange) {
     List<DisputedPayment> items =
-        documents.all(exchange.credential().workspace()).entrySet().stream()
-            .map(paper -> document(paper.getKey(), paper.getValue().record()))
+        documents.list(exchange.credential().workspace()).entrySet().stream()
+            .map(document -> toBody(document.getKey(), document.getValue().record()))
             .sorted(URGENT_FIRST)
             .toList();
     return ApiResponse.json(200, new Disputes(items));
   }
 
-  private static DisputedPayment document(String id, KeptDispute kept) {
+  private static DisputedPayment toBody(String id, KeptDispute kept) {
     return new DisputedPayment(
         id,
         kept.event(),
@@ -117,37 +117,38 @@ public final class DisputeStore implements DisputeDesk {
         kept.reason(),
         kept.amount(),
         kept.currency(),
-        PriceBodies.digits(kept.currency()),
+        PriceBodies.currencyDecimals(kept.currency()),
         kept.openedAt(),
         kept.answerBy());
   }
 
   /** The references of a placement group's orders with a dispute that the organiser has not won. */
   public Set<String> disputedOrders(String workspace, String group) {
-    return documents.all(workspace).values().stream()
-        .map(DocumentStore.Kept::record)
+    return documents.list(workspace).values().stream()
+        .map(DocumentStore.Versioned::record)
         .filter(
             kept ->
-                !kept.state().equals(word(Dispute.State.WON))
+                !kept.state().equals(stateName(Dispute.State.WON))
                     && EventDirectory.groupOf(kept.event()).equals(group))
         .map(KeptDispute::order)
         .collect(Collectors.toSet());
   }
 
-  record Lost(OrderName order, Dispute dispute) {}
+  record LostDispute(OrderName order, Dispute dispute) {}
 
   /** Covers all workspaces. */
-  List<Lost> lost() {
+  List<LostDispute> listLost() {
     return catalogue.read(ShardView::workspaces).stream()
-        .flatMap(workspace -> documents.all(workspace.workspace()).entrySet().stream())
-        .filter(paper -> paper.getValue().record().state().equals(word(Dispute.State.LOST)))
-        .map(paper -> lost(paper.getKey(), paper.getValue().record()))
+        .flatMap(workspace -> documents.list(workspace.workspace()).entrySet().stream())
+        .filter(
+            document -> document.getValue().record().state().equals(stateName(Dispute.State.LOST)))
+        .map(document -> toLostDispute(document.getKey(), document.getValue().record()))
         .toList();
   }
 
-  private static Lost lost(String id, KeptDispute kept) {
+  private static LostDispute toLostDispute(String id, KeptDispute kept) {
     String answerBy = kept.answerBy();
-    return new Lost(
+    return new LostDispute(
         new OrderName(kept.event(), kept.order()),
         new Dispute(
             id,
@@ -163,13 +164,13 @@ public final class DisputeStore implements DisputeDesk {
   /** Counts the disputes that await a response, in all workspaces. */
   long countOpen() {
     return catalogue.read(ShardView::workspaces).stream()
-        .flatMap(workspace -> documents.all(workspace.workspace()).values().stream())
-        .filter(paper -> paper.record().state().equals(word(Dispute.State.OPEN)))
+        .flatMap(workspace -> documents.list(workspace.workspace()).values().stream())
+        .filter(document -> document.record().state().equals(stateName(Dispute.State.OPEN)))
         .count();
   }
 
   @Override
-  public void keep(OrderName order, Dispute dispute) throws InterruptedException {
+  public void saveDispute(OrderName order, Dispute dispute) throws InterruptedException {
     String workspace = workspaceOf(order);
     if (workspace == null) {
       LOG.warn(
@@ -180,22 +181,22 @@ public final class DisputeStore implements DisputeDesk {
           dispute.id());
       return;
     }
-    Kept<KeptDispute> before = documents.of(workspace, dispute.id());
-    KeptDispute now = kept(order, dispute);
-    boolean late = before.record().isOver() && !dispute.state().isOver();
+    Versioned<KeptDispute> before = documents.get(workspace, dispute.id());
+    KeptDispute now = toStored(order, dispute);
+    boolean late = before.record().isClosed() && !dispute.state().isOver();
     if (!late && !before.record().equals(now)) {
       documents.store(workspace, dispute.id(), before.revision(), now);
-      forgetOld(workspace);
+      purgeExpired(workspace);
     }
   }
 
-  private static KeptDispute kept(OrderName order, Dispute dispute) {
+  private static KeptDispute toStored(OrderName order, Dispute dispute) {
     Long answerBy = dispute.answerByMillis();
     return new KeptDispute(
         order.event(),
         order.reference(),
         dispute.payment(),
-        word(dispute.state()),
+        stateName(dispute.state()),
         dispute.reason(),
         dispute.amount(),
         dispute.currency(),
@@ -203,14 +204,14 @@ public final class DisputeStore implements DisputeDesk {
         answerBy == null ? null : Instant.ofEpochMilli(answerBy).toString());
   }
 
-  private static String word(Dispute.State state) {
+  private static String stateName(Dispute.State state) {
     return state.name().toLowerCase(Locale.ROOT);
   }
 
   /** An event's key may have passed to another workspace since the order was paid. */
   private @Nullable String workspaceOf(OrderName order) {
-    List<EventArchive.Past> deleted = archive.named(WorkspaceScope.any(), order.event());
-    for (EventArchive.Past event : deleted) {
+    List<EventArchive.PastEvent> deleted = archive.findDeleted(WorkspaceScope.any(), order.event());
+    for (EventArchive.PastEvent event : deleted) {
       if (event.order(order.reference()) != null) {
         return event.name().workspace();
       }
@@ -225,12 +226,13 @@ public final class DisputeStore implements DisputeDesk {
     }
   }
 
-  private void forgetOld(String workspace) throws InterruptedException {
-    String oldest = time.instant().minus(KEPT).toString();
-    for (Map.Entry<String, Kept<KeptDispute>> paper : documents.all(workspace).entrySet()) {
-      KeptDispute kept = paper.getValue().record();
-      if (kept.isOver() && kept.openedAt().compareTo(oldest) < 0) {
-        documents.forget(workspace, paper.getKey());
+  private void purgeExpired(String workspace) throws InterruptedException {
+    String oldest = time.instant().minus(RETENTION).toString();
+    for (Map.Entry<String, Versioned<KeptDispute>> document :
+        documents.list(workspace).entrySet()) {
+      KeptDispute kept = document.getValue().record();
+      if (kept.isClosed() && kept.openedAt().compareTo(oldest) < 0) {
+        documents.delete(workspace, document.getKey());
       }
     }
   }

@@ -27,7 +27,7 @@ import java.util.Objects;
 public final class EventCancellationEndpoints {
   private static final String PATH = "/v1/events/{event}/calling-off";
 
-  private static final CallOffProgress NOT_CALLED_OFF =
+  private static final CallOffProgress NOT_CANCELLED =
       new CallOffProgress(null, "", false, 0, 0, 0, 0);
 
   private final TimeSource time;
@@ -50,40 +50,42 @@ public final class EventCancellationEndpoints {
         Route.put(PATH, EVENT, SECRET)
             .accepting(CallOff.class)
             .returning(200, CallOffProgress.class)
-            .handle(this::callOff));
+            .handle(this::cancelEvent));
   }
 
   private ApiResponse read(Exchange exchange) {
     EventMetadata event = events.find(exchange);
-    CalledOff said = store.of(event.workspace(), event.key());
-    return said == null ? ApiResponse.json(200, NOT_CALLED_OFF) : progress(event, said);
+    CalledOff cancellation = store.find(event.workspace(), event.key());
+    return cancellation == null
+        ? ApiResponse.json(200, NOT_CANCELLED)
+        : progressResponse(event, cancellation);
   }
 
-  private ApiResponse callOff(Exchange exchange) throws InterruptedException {
+  private ApiResponse cancelEvent(Exchange exchange) throws InterruptedException {
     CallOff body = exchange.body(CallOff.class);
     EventMetadata event = events.find(exchange);
-    CalledOff said =
+    CalledOff cancellation =
         new CalledOff(
             time.instant().toString(),
             Objects.requireNonNullElse(body.note(), ""),
             !Boolean.FALSE.equals(body.returnMoney()));
-    return progress(event, store.callOff(event.workspace(), event.key(), said));
+    return progressResponse(event, store.cancel(event.workspace(), event.key(), cancellation));
   }
 
-  private static ApiResponse progress(EventMetadata event, CalledOff said) {
-    Count count = new Count(event.number());
+  private static ApiResponse progressResponse(EventMetadata event, CalledOff cancellation) {
+    OrderCounts count = new OrderCounts(event.number());
     event.shard().read(view -> view.orders(event.number())).forEach(count::add);
-    return ApiResponse.json(200, count.progress(said));
+    return ApiResponse.json(200, count.toProgress(cancellation));
   }
 
-  private static final class Count {
+  private static final class OrderCounts {
     private final int event;
     private int left;
     private int cancelled;
     private int refundDue;
     private int refunded;
 
-    Count(int event) {
+    OrderCounts(int event) {
       this.event = event;
     }
 
@@ -93,7 +95,7 @@ public final class EventCancellationEndpoints {
       } else if (order.refundDue() > 0) {
         refundDue++;
       } else if (order.state().isBooked()) {
-        refunded += isReturned(order) ? 1 : 0;
+        refunded += isRefunded(order) ? 1 : 0;
       } else if (order.state() == OrderState.REFUNDED) {
         refunded++;
       } else if (order.state() != OrderState.FAILED && order.state() != OrderState.EXPIRED) {
@@ -105,18 +107,24 @@ public final class EventCancellationEndpoints {
      * Whether an order that keeps places in other events was refunded for this one. False if its
      * buyer had moved to another date earlier.
      */
-    private boolean isReturned(OrderView order) {
+    private boolean isRefunded(OrderView order) {
       EventRevenueView money = EventRevenueView.NONE.plus(order, event);
       long gaveBack = 0;
       for (OrderLine line : order.corrections().returned()) {
         gaveBack += line.event() == event ? line.amount() : 0;
       }
-      return gaveBack > 0 && money.refunded() + money.kept() >= gaveBack;
+      return gaveBack > 0 && money.refunded() + money.retained() >= gaveBack;
     }
 
-    CallOffProgress progress(CalledOff said) {
+    CallOffProgress toProgress(CalledOff cancellation) {
       return new CallOffProgress(
-          said.at(), said.note(), said.returnMoney(), left, cancelled, refundDue, refunded);
+          cancellation.at(),
+          cancellation.note(),
+          cancellation.returnMoney(),
+          left,
+          cancelled,
+          refundDue,
+          refunded);
     }
   }
 }

@@ -16,7 +16,7 @@ import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventCancellationTask {
 
-  private static final long EVERY_MILLIS = 1000;
+  private static final long INTERVAL_MILLIS = 1000;
 
   /** Orders cancelled per round, limited so that other sales are not delayed. */
   private static final int BATCH = 500;
@@ -55,30 +55,36 @@ public final class EventCancellationTask {
   }
 
   public ScheduledTask start(Scheduler scheduler) {
-    return PeriodicTask.every(scheduler, EVERY_MILLIS, "call-off-keeper", this::goOn);
+    return PeriodicTask.every(scheduler, INTERVAL_MILLIS, "call-off-keeper", this::runRound);
   }
 
-  private void goOn() throws InterruptedException {
-    List<Kept<CalledOff>> shows = store.all();
-    for (Shard shard : shows.isEmpty() ? List.<Shard>of() : shards.ofEvents()) {
-      for (Kept<CalledOff> show : shows) {
+  private void runRound() throws InterruptedException {
+    List<Versioned<CalledOff>> cancellations = store.list();
+    for (Shard shard : cancellations.isEmpty() ? List.<Shard>of() : shards.eventShards()) {
+      for (Versioned<CalledOff> cancellation : cancellations) {
         if (shard.status().leader()) {
-          PeriodicTask.attempt(
+          PeriodicTask.runLoggingFailure(
               "call-off-keeper",
-              () -> goOn(shard, WorkspaceScope.of(show.workspace()), show.name(), show.record()));
+              () ->
+                  cancelAndRefundOrders(
+                      shard,
+                      WorkspaceScope.of(cancellation.workspace()),
+                      cancellation.name(),
+                      cancellation.record()));
         }
       }
     }
   }
 
-  private void goOn(Shard shard, WorkspaceScope scope, String event, CalledOff show)
+  private void cancelAndRefundOrders(
+      Shard shard, WorkspaceScope scope, String event, CalledOff cancellation)
       throws InterruptedException {
     String name = ArchiveCommand.nameOfGroup(EventDirectory.groupOf(event));
     Archive archive = shard.read(view -> view.indexes().archive(name));
     if (archive != null && archive.equals(finished.get(event))) {
       return;
     }
-    Work work = shard.read(view -> Work.of(view, scope.event(view, event)));
+    RemainingWork work = shard.read(view -> RemainingWork.of(view, scope.findEvent(view, event)));
     if (archive != null && work.closed && work.steps.isEmpty()) {
       finished.put(event, archive);
     }
@@ -88,7 +94,7 @@ public final class EventCancellationTask {
     for (OrderCommand step : work.steps) {
       var _ = shard.submit(Request.unkeyed(step));
     }
-    if (show.returnMoney()) {
+    if (cancellation.returnMoney()) {
       for (String order : work.due) {
         refunds.issue(new OrderName(event, order));
       }
@@ -101,24 +107,25 @@ public final class EventCancellationTask {
    * @param steps the commands that release its orders' places
    * @param due the orders with a refund due
    */
-  private record Work(int number, boolean closed, List<OrderCommand> steps, List<String> due) {
-    static final Work NOTHING = new Work(0, true, List.of(), List.of());
+  private record RemainingWork(
+      int number, boolean closed, List<OrderCommand> steps, List<String> due) {
+    static final RemainingWork NOTHING = new RemainingWork(0, true, List.of(), List.of());
 
-    static Work of(ShardView view, @Nullable EventView event) {
+    static RemainingWork of(ShardView view, @Nullable EventView event) {
       if (event == null || view.group(event.group()).state() != GroupState.ACTIVE) {
         return NOTHING;
       }
       int number = event.event();
       List<OrderView> its = view.orders(number);
-      return new Work(
+      return new RemainingWork(
           number,
           event.sale().state() == SaleState.CLOSED,
           its.stream()
-              .map(order -> OrderOperations.removal(order, number))
+              .map(order -> OrderOperations.removalCommand(order, number))
               .filter(Objects::nonNull)
               .limit(BATCH)
               .toList(),
-          its.stream().filter(AutomaticRefunds::isReturnable).map(OrderView::reference).toList());
+          its.stream().filter(AutomaticRefunds::isRefundable).map(OrderView::reference).toList());
     }
   }
 }

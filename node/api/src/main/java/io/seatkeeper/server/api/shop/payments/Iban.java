@@ -12,12 +12,12 @@ final class Iban {
   private Iban() {}
 
   /** Returns the electronic format: upper case, without spaces. */
-  static String plain(String typed) {
+  static String normalise(String typed) {
     return typed.replaceAll("[\\s\\u00a0-]", "").toUpperCase(Locale.ROOT);
   }
 
   /** Checks the format and check digits of a normalised IBAN. */
-  static boolean isRight(String plain) {
+  static boolean isValid(String plain) {
     if (!FORM.matcher(plain).matches()) {
       return false;
     }
@@ -29,7 +29,7 @@ final class Iban {
   }
 
   /** Returns the print format, in groups of four. */
-  static String grouped(String plain) {
+  static String formatInGroups(String plain) {
     return plain.replaceAll("(.{4})(?=.)", "$1 ");
   }
 }

@@ -3,7 +3,7 @@ package io.seatkeeper.server.api.shop.payments;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
-import io.seatkeeper.server.api.shop.payments.DisputeStore.Lost;
+import io.seatkeeper.server.api.shop.payments.DisputeStore.LostDispute;
 import io.seatkeeper.server.payment.PaymentNews;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 
@@ -12,7 +12,7 @@ import io.seatkeeper.server.scheduling.PeriodicTask;
  * the refunds due. Runs when a node becomes the catalogue's leader.
  */
 public final class LostDisputeBackfill {
-  private static final long EVERY_MILLIS = 5000;
+  private static final long INTERVAL_MILLIS = 5000;
 
   private final Shard catalogue;
   private final DisputeStore store;
@@ -26,14 +26,14 @@ public final class LostDisputeBackfill {
   }
 
   public ScheduledTask start(Scheduler scheduler) {
-    return PeriodicTask.every(scheduler, EVERY_MILLIS, "lost-disputes", this::look);
+    return PeriodicTask.every(scheduler, INTERVAL_MILLIS, "lost-disputes", this::backfillIfLeader);
   }
 
-  private void look() throws InterruptedException {
+  private void backfillIfLeader() throws InterruptedException {
     if (!catalogue.status().leader()) {
       done = false;
     } else if (!done) {
-      for (Lost lost : store.lost()) {
+      for (LostDispute lost : store.listLost()) {
         news.dispute(lost.order(), lost.dispute());
       }
       done = true;

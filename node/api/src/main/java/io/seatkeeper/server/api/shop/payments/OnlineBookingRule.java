@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
-import io.seatkeeper.server.api.inventory.salesrules.OnlineSaleGate.Closed;
+import io.seatkeeper.server.api.inventory.salesrules.OnlineSaleGate.Closure;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.EventSchedule;
@@ -17,26 +17,30 @@ final class OnlineBookingRule {
   private static final Duration TIME_TO_CHECK_OUT = Duration.ofMinutes(10);
 
   private final DocumentStore<CheckoutSettings> settings;
-  private final EventDetailsStore shows;
+  private final EventDetailsStore eventDetails;
   private final PaymentMethods methods;
 
   OnlineBookingRule(
-      DocumentStore<CheckoutSettings> settings, EventDetailsStore shows, PaymentMethods methods) {
+      DocumentStore<CheckoutSettings> settings,
+      EventDetailsStore eventDetails,
+      PaymentMethods methods) {
     this.settings = settings;
-    this.shows = shows;
+    this.eventDetails = eventDetails;
     this.methods = methods;
   }
 
-  Closed at(EventMetadata event, Instant now) {
-    if (Boolean.TRUE.equals(settings.of(event.workspace(), event.key()).record().closesAfterEvent())
-        && !now.isBefore(EventSchedule.end(shows.of(event.workspace(), event.key()).record()))) {
-      return Closed.FOR_ALL_BUYERS;
+  Closure closureAt(EventMetadata event, Instant now) {
+    if (Boolean.TRUE.equals(
+            settings.get(event.workspace(), event.key()).record().closesAfterEvent())
+        && !now.isBefore(
+            EventSchedule.endTime(eventDetails.get(event.workspace(), event.key()).record()))) {
+      return Closure.FOR_ALL_BUYERS;
     }
     boolean unpayable =
-        methods.isPaidLater(event)
-            && methods.offered(event, now.plus(TIME_TO_CHECK_OUT)).isEmpty()
+        methods.allowsPayLater(event)
+            && methods.availableMethods(event, now.plus(TIME_TO_CHECK_OUT)).isEmpty()
             && hasNoFreeTickets(event);
-    return unpayable ? Closed.ON_THE_PAGE : Closed.NO;
+    return unpayable ? Closure.ON_THE_PAGE : Closure.NO;
   }
 
   private static boolean hasNoFreeTickets(EventMetadata event) {
@@ -44,7 +48,9 @@ final class OnlineBookingRule {
     return !prices.isFree() && prices.prices().stream().allMatch(price -> price.amount() > 0);
   }
 
-  long changes() {
-    return settings.stores() + shows.papers().stores() + methods.folder().stores();
+  long changeCount() {
+    return settings.writeCount()
+        + eventDetails.documents().writeCount()
+        + methods.store().writeCount();
   }
 }

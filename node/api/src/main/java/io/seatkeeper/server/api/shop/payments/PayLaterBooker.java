@@ -47,16 +47,17 @@ final class PayLaterBooker {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when it cannot be paid that way
    */
-  void book(OrderService.Found found, Way way, RequestKey key) throws InterruptedException {
+  void book(OrderService.LoadedOrder found, Way way, RequestKey key) throws InterruptedException {
     EventMetadata metadata = found.event();
     OrderView order = found.order();
     if (order.state() != OrderState.OPEN) {
       return;
     }
     if (order.isFree()) {
-      throw Problem.of(Rejection.PAYMENT_NOT_NEEDED, order.reference()).thrown();
+      throw Problem.of(Rejection.PAYMENT_NOT_NEEDED, order.reference()).toException();
     }
-    Instant until = methods.until(metadata, way, Instant.ofEpochMilli(order.openedWallMillis()));
+    Instant until =
+        methods.paymentDeadline(metadata, way, Instant.ofEpochMilli(order.openedWallMillis()));
     if (until == null) {
       throw Problems.invalidValue(
           "/way",
@@ -64,19 +65,21 @@ final class PayLaterBooker {
               + " for the available methods.");
     }
     for (String event : metadata.shard().read(view -> eventsWithReturns(view, order))) {
-      until = Collections.min(List.of(until, resale.of(order.workspace(), event).closes()));
+      until =
+          Collections.min(
+              List.of(until, resale.currentSettings(order.workspace(), event).closes()));
     }
-    String payment = OfflinePayment.until(way, until.toEpochMilli(), order.reference()).reference();
+    String payment = OfflinePayment.dueBy(way, until.toEpochMilli(), order.reference()).reference();
     // Another request for the order may have been quicker: how it was paid then counts.
-    OrderOperations.tolerating(
+    OrderOperations.tryRun(
         () -> operations.confirm(found, payment, key), Rejection.PAYMENT_DIFFERS);
     // The buyer may have begun with a card before.
-    payments.lookAfter(new OrderName(metadata.key(), order.reference()));
+    payments.reconcileLater(new OrderName(metadata.key(), order.reference()));
   }
 
   /** A returned place must be paid before returns close. */
   private static List<String> eventsWithReturns(ShardView view, OrderView order) {
-    return view.claimedBy(order).stream()
+    return view.returnsClaimedBy(order).stream()
         .flatMap(offer -> Stream.ofNullable(view.event(offer.ticket().event())))
         .map(EventView::key)
         .toList();

@@ -50,14 +50,14 @@ import org.jspecify.annotations.Nullable;
 /** Endpoints for buyers' payments and shops' refunds through the workspace's payment provider. */
 public final class PaymentEndpoints {
   /** The maximum wait for a payment; after it, the buyer polls the order. */
-  private static final long PATIENCE_MILLIS = 5_000;
+  private static final long TIMEOUT_MILLIS = 5_000;
 
   private final OrderService orderService;
   private final PaymentProcessor payments;
   private final Providers providers;
   private final PaymentMethods methods;
-  private final PayLaterBooker later;
-  private final PaymentQueueStatus status;
+  private final PayLaterBooker payLater;
+  private final PaymentQueueStatus queueStatus;
   private final CheckoutGuard checkout;
 
   public PaymentEndpoints(
@@ -73,21 +73,21 @@ public final class PaymentEndpoints {
     this.providers = providers;
     this.methods = methods;
     this.checkout = checkout;
-    this.later = new PayLaterBooker(operations, methods, payments, resale);
-    this.status = new PaymentQueueStatus(payments);
+    this.payLater = new PayLaterBooker(operations, methods, payments, resale);
+    this.queueStatus = new PaymentQueueStatus(payments);
   }
 
   /**
    * A payment in progress.
    *
-   * @param ofDifference whether it pays the additional cost of a corrected order
+   * @param paysDifference whether it pays the additional cost of a corrected order
    */
-  private record Begun(
+  private record PendingPayment(
       String event,
       String reference,
-      boolean ofDifference,
-      CompletableFuture<Standing> flight,
-      long patienceMillis) {}
+      boolean paysDifference,
+      CompletableFuture<Standing> result,
+      long timeoutMillis) {}
 
   public List<Route> routes() {
     return List.of(
@@ -108,16 +108,16 @@ public final class PaymentEndpoints {
   }
 
   private void pay(Exchange exchange) {
-    exchange.offload(() -> begin(exchange), begun -> await(exchange, begun));
+    exchange.offload(() -> beginPayment(exchange), pending -> awaitPayment(exchange, pending));
   }
 
-  private Begun begin(Exchange exchange) throws InterruptedException {
+  private PendingPayment beginPayment(Exchange exchange) throws InterruptedException {
     NewPayment body = exchange.body(NewPayment.class);
-    String reference = OrderEndpoints.reference(exchange);
-    EventMetadata event = orderService.event(exchange, reference);
-    orderService.permit(event, reference, exchange.credential(), body.key());
+    String reference = OrderEndpoints.pathReference(exchange);
+    EventMetadata event = orderService.findEvent(exchange, reference);
+    orderService.authorise(event, reference, exchange.credential(), body.key());
     CommandDispatcher.noteShard(exchange, event.shard());
-    OrderService.Found found = orderService.find(event, reference);
+    OrderService.LoadedOrder found = orderService.find(event, reference);
     Card card = body.card() == null ? null : new Card(body.card().number());
     OrderState state = found.order().state();
     boolean settled = state != OrderState.OPEN && state != OrderState.CONFIRMED;
@@ -126,21 +126,21 @@ public final class PaymentEndpoints {
     boolean owes =
         found.order().owed() > 0 && card != null && !OrderOperations.wasApplied(found, key);
     if ((settled && !owes) || (state == OrderState.CONFIRMED && found.order().isFree())) {
-      return done(event, reference);
+      return completedPayment(event, reference);
     }
     if (!exchange.credential().secret() && !isPaidHere(event, found.order())) {
       PublicKeyRestrictions.requireTestMode(exchange.credential());
     }
     if (!exchange.credential().secret() && state == OrderState.OPEN) {
-      checkout.admit(found);
+      checkout.admitToPayment(found);
     }
     if (body.way() != null && !owes) {
-      later.book(found, Objects.requireNonNull(Way.named(body.way())), key);
-      return done(event, reference);
+      payLater.book(found, Objects.requireNonNull(Way.fromApiName(body.way())), key);
+      return completedPayment(event, reference);
     }
     if (!found.order().isFree()) {
-      check(event, card);
-      if (!exchange.credential().secret() && !methods.of(event).hasCard()) {
+      validateCard(event, card);
+      if (!exchange.credential().secret() && !methods.settingsOf(event).hasCard()) {
         throw Problems.invalidValue(
             "/card",
             "This event does not accept cards. Read its payment-ways for the available"
@@ -148,27 +148,27 @@ public final class PaymentEndpoints {
       }
     }
     OrderName name = new OrderName(event.key(), reference);
-    if (state == OrderState.CONFIRMED && payments.isWaiting(name)) {
-      return done(event, reference);
+    if (state == OrderState.CONFIRMED && payments.isQueued(name)) {
+      return completedPayment(event, reference);
     }
     CompletableFuture<Standing> flight =
         payments.pay(name, card, Objects.requireNonNullElse(body.approval(), ""), key);
-    return new Begun(event.key(), reference, owes, flight, patienceMillis(name));
+    return new PendingPayment(event.key(), reference, owes, flight, timeoutMillis(name));
   }
 
   /** If the queue is long, the buyer gets a response immediately. */
-  private long patienceMillis(OrderName name) {
-    PaymentQueuePosition line = payments.isWaiting(name) ? payments.ahead(name) : null;
-    return line == null || line.waitMillis() < PATIENCE_MILLIS ? PATIENCE_MILLIS : 1;
+  private long timeoutMillis(OrderName name) {
+    PaymentQueuePosition position = payments.isQueued(name) ? payments.queuePosition(name) : null;
+    return position == null || position.waitMillis() < TIMEOUT_MILLIS ? TIMEOUT_MILLIS : 1;
   }
 
-  private static Begun done(EventMetadata event, String reference) {
-    return new Begun(
+  private static PendingPayment completedPayment(EventMetadata event, String reference) {
+    return new PendingPayment(
         event.key(),
         reference,
         false,
         CompletableFuture.completedFuture(new Standing.Unknown()),
-        PATIENCE_MILLIS);
+        TIMEOUT_MILLIS);
   }
 
   /**
@@ -176,14 +176,14 @@ public final class PaymentEndpoints {
    * are free here, but the shop may charge for them.
    */
   private boolean isPaidHere(EventMetadata event, OrderView order) {
-    return (!order.isFree() || providers.of(event.mode()) != null || methods.isPaidLater(event))
-        && order.lines().stream().noneMatch(line -> line.ticketType().isEmpty());
+    return (!order.isFree() || providers.of(event.mode()) != null || methods.allowsPayLater(event))
+        && order.lines().stream().noneMatch(position -> position.ticketType().isEmpty());
   }
 
-  private void check(EventMetadata event, @Nullable Card card) {
+  private void validateCard(EventMetadata event, @Nullable Card card) {
     PaymentProvider provider = providers.of(event.mode());
     if (provider == null) {
-      throw Providers.none().thrown();
+      throw Providers.noProviderProblem().toException();
     }
     if (card == null) {
       throw Problems.missingField("/card", "The order is not free. Provide a card to pay with.");
@@ -195,30 +195,34 @@ public final class PaymentEndpoints {
   }
 
   /** A timeout ends only the wait; the payment continues. */
-  private void await(Exchange exchange, Begun begun) {
+  private void awaitPayment(Exchange exchange, PendingPayment pending) {
     var _ =
-        begun
-            .flight
+        pending
+            .result
             .copy()
-            .orTimeout(begun.patienceMillis, TimeUnit.MILLISECONDS)
+            .orTimeout(pending.timeoutMillis, TimeUnit.MILLISECONDS)
             .whenComplete(
                 (standing, failure) ->
-                    exchange.loop().post(() -> answer(exchange, begun, standing, failure)));
+                    exchange.loop().post(() -> respond(exchange, pending, standing, failure)));
   }
 
-  private void answer(
-      Exchange exchange, Begun begun, @Nullable Standing standing, @Nullable Throwable failure) {
-    if (begun.ofDifference && standing instanceof Declined) {
+  private void respond(
+      Exchange exchange,
+      PendingPayment pending,
+      @Nullable Standing standing,
+      @Nullable Throwable failure) {
+    if (pending.paysDifference && standing instanceof Declined) {
       // The order is unchanged, so its state cannot report the decline.
-      exchange.refuse(
+      exchange.reject(
           Problem.of(
               ProblemCode.CARD_DECLINED,
               "The card was declined, and no money was taken. Try another card."));
     } else if (failure == null || failure instanceof TimeoutException) {
       String approval = standing instanceof AwaitsBuyer(String secret) ? secret : null;
-      exchange.finish(() -> shown(exchange, begun, approval), exchange::answer);
+      exchange.offloadUnlimited(
+          () -> paymentResponse(exchange, pending, approval), exchange::respond);
     } else {
-      exchange.refuse(halfWay(failure));
+      exchange.reject(toPaymentProblem(failure));
     }
   }
 
@@ -226,7 +230,7 @@ public final class PaymentEndpoints {
    * Reports unavailability as an unknown outcome, because earlier steps of the payment may have
    * succeeded.
    */
-  static Problem halfWay(Throwable failure) {
+  static Problem toPaymentProblem(Throwable failure) {
     Problem problem = Problems.of(failure);
     return problem.status() == 503
         ? Problem.of(
@@ -236,32 +240,37 @@ public final class PaymentEndpoints {
         : problem;
   }
 
-  private ApiResponse shown(Exchange exchange, Begun begun, @Nullable String approval) {
-    OrderService.Found found =
-        orderService.find(WorkspaceScope.of(exchange), begun.event, begun.reference);
+  private ApiResponse paymentResponse(
+      Exchange exchange, PendingPayment pending, @Nullable String approval) {
+    OrderService.LoadedOrder found =
+        orderService.find(WorkspaceScope.of(exchange), pending.event, pending.reference);
     boolean open =
         found.order().state() == OrderState.OPEN
-            || (begun.ofDifference && found.order().owed() > 0);
-    PaymentLine line = open ? status.before(begun.event, begun.reference) : null;
+            || (pending.paysDifference && found.order().owed() > 0);
+    PaymentLine position = open ? queueStatus.positionOf(pending.event, pending.reference) : null;
     Order order =
-        found.document(exchange, exchange.credential().secret()).toApprove(approval).behind(line);
+        found
+            .toBody(exchange, exchange.credential().secret())
+            .withApproval(approval)
+            .withQueuePosition(position);
     ApiResponse response = ApiResponse.json(open ? 202 : 200, order);
     ApiResponse stamped =
-        CommandDispatcher.stamped(response, found.event().shard().status().token());
+        CommandDispatcher.withCausalToken(response, found.event().shard().status().token());
     return open
-        ? stamped.with("retry-after", String.valueOf(PaymentQueueStatus.pauseSeconds(line)))
+        ? stamped.withHeader(
+            "retry-after", String.valueOf(PaymentQueueStatus.retryAfterSeconds(position)))
         : stamped;
   }
 
   private ApiResponse refund(Exchange exchange) throws InterruptedException {
     Shown body = exchange.body(Shown.class);
-    String reference = OrderEndpoints.reference(exchange);
-    EventMetadata event = orderService.event(exchange, reference);
-    orderService.permit(event, reference, exchange.credential(), body.key());
+    String reference = OrderEndpoints.pathReference(exchange);
+    EventMetadata event = orderService.findEvent(exchange, reference);
+    orderService.authorise(event, reference, exchange.credential(), body.key());
     payments.refund(new OrderName(event.key(), reference));
-    OrderService.Found found = orderService.find(event, reference);
-    return CommandDispatcher.stamped(
-        ApiResponse.json(200, found.document(exchange, true)),
+    OrderService.LoadedOrder found = orderService.find(event, reference);
+    return CommandDispatcher.withCausalToken(
+        ApiResponse.json(200, found.toBody(exchange, true)),
         found.event().shard().status().token());
   }
 }

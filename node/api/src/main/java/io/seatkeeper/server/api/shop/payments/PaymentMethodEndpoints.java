@@ -12,7 +12,7 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentEndpoint;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.payments.PaymentMethodRequests.BankTransfer;
@@ -39,21 +39,21 @@ public final class PaymentMethodEndpoints {
   private final OrderService orderService;
   private final PaymentMethods methods;
   private final SellerEndpoints sellers;
-  private final Predicate<EventMetadata> asksMail;
+  private final Predicate<EventMetadata> requiresMail;
 
   /**
-   * @param asksMail whether an event's page requires an email address
+   * @param requiresMail whether an event's page requires an email address
    */
   public PaymentMethodEndpoints(
       OrderService orderService,
       PaymentMethods methods,
       SellerEndpoints sellers,
-      Predicate<EventMetadata> asksMail,
+      Predicate<EventMetadata> requiresMail,
       TimeSource time) {
     this.orderService = orderService;
     this.methods = methods;
     this.sellers = sellers;
-    this.asksMail = asksMail;
+    this.requiresMail = requiresMail;
     this.time = time;
   }
 
@@ -62,9 +62,9 @@ public final class PaymentMethodEndpoints {
         new ArrayList<>(
             new DocumentEndpoint<>(
                     orderService.events(),
-                    methods.folder(),
-                    (_, typed) -> checked(typed),
-                    this::shown,
+                    methods.store(),
+                    (_, typed) -> validate(typed),
+                    this::methodsResponse,
                     time)
                 .routes("/v1/events/{event}/payment-ways", RouteAccess.OPTIONAL, KeptWays.class));
     routes.add(
@@ -73,12 +73,13 @@ public final class PaymentMethodEndpoints {
             .with(NEEDS_LINK_KEY)
             .query("key")
             .returning(200, Instructions.class)
-            .handle(this::instructions));
+            .handle(this::readInstructions));
     return routes;
   }
 
   /** Only the secret key reveals the full settings. */
-  private ApiResponse shown(Exchange exchange, EventMetadata metadata, Kept<Ways> kept) {
+  private ApiResponse methodsResponse(
+      Exchange exchange, EventMetadata metadata, Versioned<Ways> kept) {
     Credential credential = exchange.credentialOrNull();
     boolean shop =
         credential != null
@@ -89,14 +90,14 @@ public final class PaymentMethodEndpoints {
         new KeptWays(
             metadata.key(),
             kept.revision(),
-            methods.offered(metadata, time.instant()),
+            methods.availableMethods(metadata, time.instant()),
             methods.timeZone(metadata),
-            sellers.of(metadata.workspace()),
-            asksMail.test(metadata),
+            sellers.sellerOf(metadata.workspace()),
+            requiresMail.test(metadata),
             shop ? kept.record() : null));
   }
 
-  private static Ways checked(Ways wanted) {
+  private static Ways validate(Ways wanted) {
     if (wanted.counter() != null
         && wanted.counter().hoursBefore() == null
         && wanted.counter().days() == null) {
@@ -107,11 +108,13 @@ public final class PaymentMethodEndpoints {
       throw Problems.invalidValue("/card", "At least one payment method must be enabled.");
     }
     BankTransfer transfer = wanted.transfer();
-    return transfer == null ? wanted : new Ways(wanted.card(), checked(transfer), wanted.counter());
+    return transfer == null
+        ? wanted
+        : new Ways(wanted.card(), validate(transfer), wanted.counter());
   }
 
-  private static BankTransfer checked(BankTransfer transfer) {
-    String iban = transfer.iban() == null ? "" : Iban.plain(transfer.iban());
+  private static BankTransfer validate(BankTransfer transfer) {
+    String iban = transfer.iban() == null ? "" : Iban.normalise(transfer.iban());
     boolean other = transfer.account() != null && !transfer.account().isBlank();
     if (transfer.holder().isBlank()) {
       throw Problems.invalidValue("/transfer/holder", "Enter the account holder.");
@@ -120,7 +123,7 @@ public final class PaymentMethodEndpoints {
       throw Problems.invalidValue(
           "/transfer/iban", "Enter the account's IBAN, or other account details.");
     }
-    if (!iban.isEmpty() && !Iban.isRight(iban)) {
+    if (!iban.isEmpty() && !Iban.isValid(iban)) {
       throw Problems.invalidValue(
           "/transfer/iban", "Invalid IBAN. Check for a wrong, missing or extra character.");
     }
@@ -128,20 +131,20 @@ public final class PaymentMethodEndpoints {
         transfer.days(),
         transfer.holder().strip(),
         iban.isEmpty() ? null : iban,
-        transfer.bic() == null ? null : Iban.plain(transfer.bic()),
+        transfer.bic() == null ? null : Iban.normalise(transfer.bic()),
         transfer.account(),
         transfer.text());
   }
 
-  private ApiResponse instructions(Exchange exchange) {
-    String reference = OrderEndpoints.reference(exchange);
+  private ApiResponse readInstructions(Exchange exchange) {
+    String reference = OrderEndpoints.pathReference(exchange);
     EventMetadata metadata = orderService.events().find(exchange);
-    orderService.permit(metadata, reference, exchange, exchange.query("key"));
+    orderService.authorise(metadata, reference, exchange, exchange.query("key"));
     OrderView order = orderService.find(metadata, reference).order();
     OfflinePayment payment =
-        order.state() == OrderState.CONFIRMED ? OfflinePayment.later(order) : null;
+        order.state() == OrderState.CONFIRMED ? OfflinePayment.deferredOf(order) : null;
     if (payment == null) {
-      throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name()).thrown();
+      throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name()).toException();
     }
     return ApiResponse.json(200, methods.instructions(metadata, order, payment));
   }

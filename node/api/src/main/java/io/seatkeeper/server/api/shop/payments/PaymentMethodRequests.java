@@ -39,27 +39,27 @@ public final class PaymentMethodRequests {
   @ApiDoc
   public record BankTransfer(
       @ApiDoc("Days until payment is due. The last day ends at midnight, venue time.")
-          @FieldLimits(least = 1, most = MAX_DAYS)
+          @FieldLimits(min = 1, max = MAX_DAYS)
           int days,
-      @ApiDoc("The account holder.") @FieldLimits(least = 1, most = HOLDER) String holder,
-      @ApiDoc("The account's IBAN, with or without spaces.") @FieldLimits(most = 42)
+      @ApiDoc("The account holder.") @FieldLimits(min = 1, max = HOLDER) String holder,
+      @ApiDoc("The account's IBAN, with or without spaces.") @FieldLimits(max = 42)
           @Nullable String iban,
-      @ApiDoc("The bank's BIC, if buyers need it.") @FieldLimits(most = 11) @Nullable String bic,
-      @ApiDoc("Details of an account without an IBAN, as multi-line text.") @FieldLimits(most = 400)
+      @ApiDoc("The bank's BIC, if buyers need it.") @FieldLimits(max = 11) @Nullable String bic,
+      @ApiDoc("Details of an account without an IBAN, as multi-line text.") @FieldLimits(max = 400)
           @Nullable String account,
-      @ApiDoc("Additional payment instructions.") @FieldLimits(most = EventDetailsBodies.NOTES)
+      @ApiDoc("Additional payment instructions.") @FieldLimits(max = EventDetailsBodies.MAX_NOTES)
           @Nullable String text) {}
 
   @Json
   @ApiDoc("Specify hours, days or both. The earlier deadline applies.")
   public record Counter(
       @ApiDoc("Unpaid reservations are released this many hours before the event.")
-          @FieldLimits(most = 1000)
+          @FieldLimits(max = 1000)
           @Nullable Integer hoursBefore,
       @ApiDoc("Unpaid reservations are released after this many days.")
-          @FieldLimits(least = 1, most = MAX_DAYS)
+          @FieldLimits(min = 1, max = MAX_DAYS)
           @Nullable Integer days,
-      @ApiDoc("Where and when buyers can pay.") @FieldLimits(most = EventDetailsBodies.NOTES)
+      @ApiDoc("Where and when buyers can pay.") @FieldLimits(max = EventDetailsBodies.MAX_NOTES)
           @Nullable String text) {}
 
   /** An event's payment methods. The full settings are null without the secret key. */
@@ -81,7 +81,7 @@ public final class PaymentMethodRequests {
   @Json
   @ResponseSchema
   public record OfferedWay(
-      @ApiDoc("The payment method.") @FieldLimits(words = {"card", "transfer", "counter"})
+      @ApiDoc("The payment method.") @FieldLimits(allowed = {"card", "transfer", "counter"})
           String way,
       @ApiDoc(value = "The payment deadline for an order placed now.", format = "date-time")
           @Nullable String until) {}
@@ -94,7 +94,7 @@ public final class PaymentMethodRequests {
   @Json
   @ResponseSchema
   public record Instructions(
-      @ApiDoc("The payment method.") @FieldLimits(words = {"transfer", "counter"}) String way,
+      @ApiDoc("The payment method.") @FieldLimits(allowed = {"transfer", "counter"}) String way,
       @ApiDoc(value = "The payment deadline.", format = "date-time") String until,
       @ApiDoc("The venue's time zone.") String timeZone,
       @ApiDoc("The amount due, in minor units.") long amount,

@@ -53,28 +53,28 @@ public final class PaymentMethods {
   private static final String CARD = "card";
   private static final LocalTime LAST_MINUTE = LocalTime.of(23, 59);
 
-  private final DocumentStore<Ways> folder;
-  private final EventDetailsStore shows;
+  private final DocumentStore<Ways> store;
+  private final EventDetailsStore eventDetails;
   private final PageSalePolicy policy;
 
   public PaymentMethods(
-      DocumentStore<Ways> folder, EventDetailsStore shows, PageSalePolicy policy) {
-    this.folder = folder;
-    this.shows = shows;
+      DocumentStore<Ways> store, EventDetailsStore eventDetails, PageSalePolicy policy) {
+    this.store = store;
+    this.eventDetails = eventDetails;
     this.policy = policy;
   }
 
-  public DocumentStore<Ways> folder() {
-    return folder;
+  public DocumentStore<Ways> store() {
+    return store;
   }
 
-  Ways of(EventMetadata metadata) {
-    return folder.of(metadata.workspace(), metadata.key()).record();
+  Ways settingsOf(EventMetadata metadata) {
+    return store.get(metadata.workspace(), metadata.key()).record();
   }
 
   /** The public key with which the page sells an event without cards; empty where it does not. */
-  public String pageKey(EventMetadata metadata) {
-    if (!policy.isPossible(metadata.mode()) || !isPaidLater(metadata)) {
+  public String pagePublicKey(EventMetadata metadata) {
+    if (!policy.maySell(metadata.mode()) || !allowsPayLater(metadata)) {
       return "";
     }
     return metadata.shard().read(ShardView::workspaces).stream()
@@ -85,61 +85,61 @@ public final class PaymentMethods {
   }
 
   /** Whether the event accepts bank transfers or payment at the counter. */
-  boolean isPaidLater(EventMetadata metadata) {
-    Ways ways = of(metadata);
+  boolean allowsPayLater(EventMetadata metadata) {
+    Ways ways = settingsOf(metadata);
     return ways.transfer() != null || ways.counter() != null;
   }
 
   /** Returns the methods available for an order placed now. */
-  List<OfferedWay> offered(EventMetadata metadata, Instant now) {
+  List<OfferedWay> availableMethods(EventMetadata metadata, Instant now) {
     List<OfferedWay> offered = new ArrayList<>();
-    if (of(metadata).hasCard() && policy.test(metadata.mode())) {
+    if (settingsOf(metadata).hasCard() && policy.test(metadata.mode())) {
       offered.add(new OfferedWay(CARD, null));
     }
     for (Way way : List.of(Way.TRANSFER, Way.COUNTER)) {
-      Instant until = until(metadata, way, now);
+      Instant until = paymentDeadline(metadata, way, now);
       if (until != null) {
-        offered.add(new OfferedWay(way.word(), until.toString()));
+        offered.add(new OfferedWay(way.apiName(), until.toString()));
       }
     }
     return offered;
   }
 
   /** Whether buyers pay on the event's page, and none of its methods is possible any more. */
-  public boolean areExhausted(EventMetadata event, Instant now) {
-    return isPaidLater(event) && offered(event, now).isEmpty();
+  public boolean haveAllClosed(EventMetadata event, Instant now) {
+    return allowsPayLater(event) && availableMethods(event, now).isEmpty();
   }
 
   String timeZone(EventMetadata metadata) {
-    return times(metadata).zone().getId();
+    return eventTimes(metadata).zone().getId();
   }
 
-  private ShowTimeParser times(EventMetadata metadata) {
-    return ShowTimeParser.of(shows.of(metadata.workspace(), metadata.key()).record());
+  private ShowTimeParser eventTimes(EventMetadata metadata) {
+    return ShowTimeParser.of(eventDetails.get(metadata.workspace(), metadata.key()).record());
   }
 
   /** Returns null if the order cannot be paid by this method. */
-  @Nullable Instant until(EventMetadata metadata, Way way, Instant ordered) {
-    Ways ways = of(metadata);
-    ShowTimeParser parser = times(metadata);
+  @Nullable Instant paymentDeadline(EventMetadata metadata, Way way, Instant ordered) {
+    Ways ways = settingsOf(metadata);
+    ShowTimeParser parser = eventTimes(metadata);
     Instant starts = parser.starts();
     Instant until = null;
     if (way == Way.TRANSFER && ways.transfer() != null) {
-      until = until(ways.transfer(), parser.zone(), ordered);
+      until = paymentDeadline(ways.transfer(), parser.zone(), ordered);
       until = starts != null && until.isAfter(starts) ? null : until;
     } else if (way == Way.COUNTER && ways.counter() != null) {
-      until = until(ways.counter(), starts, parser.zone(), ordered);
+      until = paymentDeadline(ways.counter(), starts, parser.zone(), ordered);
     }
     return until != null && until.isAfter(ordered) ? until : null;
   }
 
-  private static Instant until(BankTransfer transfer, ZoneId zone, Instant ordered) {
-    return endOf(transfer.days(), zone, ordered);
+  private static Instant paymentDeadline(BankTransfer transfer, ZoneId zone, Instant ordered) {
+    return endOfDayAfter(transfer.days(), zone, ordered);
   }
 
-  private static @Nullable Instant until(
+  private static @Nullable Instant paymentDeadline(
       Counter counter, @Nullable Instant starts, ZoneId zone, Instant ordered) {
-    Instant until = counter.days() == null ? starts : endOf(counter.days(), zone, ordered);
+    Instant until = counter.days() == null ? starts : endOfDayAfter(counter.days(), zone, ordered);
     if (until == null || starts == null) {
       return until;
     }
@@ -148,7 +148,7 @@ public final class PaymentMethods {
     return until.isAfter(before) ? before : until;
   }
 
-  private static Instant endOf(int days, ZoneId zone, Instant ordered) {
+  private static Instant endOfDayAfter(int days, ZoneId zone, Instant ordered) {
     return ordered
         .atZone(zone)
         .toLocalDate()
@@ -161,23 +161,25 @@ public final class PaymentMethods {
   /** Payment instructions for a reserved order. */
   public Instructions instructions(
       EventMetadata metadata, OrderView order, OfflinePayment payment) {
-    Ways told = of(metadata);
+    Ways settings = settingsOf(metadata);
     // The organiser may have disabled the method since the buyer chose it.
-    BankTransfer to = payment.way() == Way.TRANSFER ? told.transfer() : null;
-    String counter = told.counter() == null ? null : told.counter().text();
+    BankTransfer to = payment.way() == Way.TRANSFER ? settings.transfer() : null;
+    String counter = settings.counter() == null ? null : settings.counter().text();
     return new Instructions(
-        payment.way().word(),
-        OrderMapper.time(payment.deadlineMillis(order)),
+        payment.way().apiName(),
+        OrderMapper.formatTime(payment.deadlineMillis(order)),
         timeZone(metadata),
         order.total(),
         order.currency(),
-        PriceBodies.digits(order.currency()),
+        PriceBodies.currencyDecimals(order.currency()),
         order.reference(),
         to == null ? null : to.holder(),
-        to == null || to.iban() == null ? null : Iban.grouped(to.iban()),
+        to == null || to.iban() == null ? null : Iban.formatInGroups(to.iban()),
         to == null ? null : to.bic(),
         to == null ? null : to.account(),
         to != null ? to.text() : payment.way() == Way.COUNTER ? counter : null,
-        to == null ? null : SepaQrCodes.of(to, order.currency(), order.total(), order.reference()));
+        to == null
+            ? null
+            : SepaQrCodes.forTransfer(to, order.currency(), order.total(), order.reference()));
   }
 }

@@ -14,57 +14,63 @@ import io.seatkeeper.server.payment.PaymentReconciler;
 public final class PaymentMetrics {
   private PaymentMetrics() {}
 
-  static void watch(
+  static void register(
       MetricRegistry metricRegistry,
       PaymentProcessor payments,
       PaymentReconciler paymentReconciler) {
-    metricRegistry.gauge("payments.under.way", "Buyers' payments in progress", payments::underWay);
-    metricRegistry.gauge("payments.line", "Queued payments", payments::waiting);
+    metricRegistry.gauge(
+        "payments.under.way", "Buyers' payments in progress", payments::inFlightCount);
+    metricRegistry.gauge("payments.line", "Queued payments", payments::queuedCount);
     metricRegistry.gauge(
         "payments.line.seconds",
         "Estimated queue wait for a new payment",
         () -> payments.waitMillis() / 1000.0);
     metricRegistry.counter(
-        "payments.unanswered", "Provider calls that timed out", payments::unanswered);
+        "payments.unanswered", "Provider calls that timed out", payments::unansweredCalls);
     metricRegistry.counter(
         "payments.refused",
         "Provider calls rejected because the shop's keys or prices are wrong",
-        payments::refused);
+        payments::rejectedCalls);
     metricRegistry.counter(
         "payments.returned.at.once",
         "Duplicate payments submitted for an immediate refund",
-        payments::returnedAtOnce);
+        payments::duplicateRefunds);
     metricRegistry.gauge(
         "payments.waiting",
         "Orders whose payment may need reconciliation",
-        paymentReconciler::waiting);
+        paymentReconciler::pendingCount);
     metricRegistry.counter(
-        "payments.settler.asked", "Provider lookups by the reconciler", paymentReconciler::asked);
+        "payments.settler.asked",
+        "Provider lookups by the reconciler",
+        paymentReconciler::queryCount);
   }
 
-  static void watch(MetricRegistry metricRegistry, ShardRouter shards, DisputeStore disputes) {
+  static void register(MetricRegistry metricRegistry, ShardRouter shards, DisputeStore disputes) {
     metricRegistry.gauge(
         "refunds.failed",
         "Orders whose refund failed and is still due",
-        () -> shards.ofEvents().stream().mapToLong(PaymentMetrics::failed).sum());
+        () -> shards.eventShards().stream().mapToLong(PaymentMetrics::countFailedRefunds).sum());
     metricRegistry.gauge(
         "disputes.open", "Disputes awaiting the organiser's response", disputes::countOpen);
   }
 
-  private static long failed(Shard shard) {
+  private static long countFailedRefunds(Shard shard) {
     return shard.read(
-        view -> view.workspaces().stream().mapToLong(workspace -> failed(view, workspace)).sum());
+        view ->
+            view.workspaces().stream()
+                .mapToLong(workspace -> countFailedRefunds(view, workspace))
+                .sum());
   }
 
-  private static long failed(ShardView view, WorkspaceView workspace) {
+  private static long countFailedRefunds(ShardView view, WorkspaceView workspace) {
     return view.refundsDue(workspace.workspace()).stream()
-        .filter(PaymentMetrics::hasFailed)
+        .filter(PaymentMetrics::hasFailedRefund)
         .filter(order -> view.group(order.group()).state() != GroupState.MOVED)
         .count();
   }
 
   /** Whether a refund is due and has bounced, so that staff must return it by other means. */
-  static boolean hasFailed(OrderView order) {
-    return order.refundDue() > 0 && !order.marks().failedRefunds().isEmpty();
+  static boolean hasFailedRefund(OrderView order) {
+    return order.refundDue() > 0 && !order.annotations().failedRefunds().isEmpty();
   }
 }

@@ -38,16 +38,17 @@ public final class PaymentWebhookEndpoint {
                 Content.JSON, Map.of("type", "object", "additionalProperties", true)),
             RequestBody.DEFAULT_MAX_BYTES)
         .returning(200, Received.class)
-        .handleOnLoop(this::take);
+        .handleOnLoop(this::receive);
   }
 
-  private void take(Exchange exchange) {
+  private void receive(Exchange exchange) {
     Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     exchange.request().headers().forEach(header -> headers.put(header.getKey(), header.getValue()));
-    exchange.offload(() -> hear(exchange, headers), exchange::answer);
+    exchange.offload(() -> dispatchToProviders(exchange, headers), exchange::respond);
   }
 
-  private ApiResponse hear(Exchange exchange, Map<String, String> headers) throws Exception {
+  private ApiResponse dispatchToProviders(Exchange exchange, Map<String, String> headers)
+      throws Exception {
     byte[] body;
     try (InputStream whole = exchange.body().open()) {
       body = whole.readAllBytes();
@@ -59,6 +60,6 @@ public final class PaymentWebhookEndpoint {
         return ApiResponse.json(200, new Received(true));
       }
     }
-    throw Problem.of(ProblemCode.WEBHOOK_INVALID, fault).thrown();
+    throw Problem.of(ProblemCode.WEBHOOK_INVALID, fault).toException();
   }
 }

@@ -39,13 +39,13 @@ public final class PaymentsFeature extends ApiFeature {
       SellerEndpoints sellers,
       CheckoutGuard checkoutGuard,
       ResalePolicy resale) {
-    PaymentSettings money = context.payments();
+    PaymentSettings settings = context.payments();
     paymentMethods =
         new PaymentMethods(
             context.stores().of(PaymentMethods.KIND), eventDetails, context.pageSale());
     OnlineBookingRule online =
         new OnlineBookingRule(checkoutSettings, eventDetails, paymentMethods);
-    onlineSale.follow(online::at, online::changes);
+    onlineSale.setRule(online::closureAt, online::changeCount);
     tills = new TillStore(context.shards(), context.orderIndex(), context.stores(), context.time());
     addRoutes(
         new EventCancellationEndpoints(context.events(), cancellations, context.time()).routes());
@@ -54,7 +54,7 @@ public final class PaymentsFeature extends ApiFeature {
                 orders,
                 operations,
                 payments,
-                money.providers(),
+                settings.providers(),
                 paymentMethods,
                 checkoutGuard,
                 resale)
@@ -67,7 +67,7 @@ public final class PaymentsFeature extends ApiFeature {
             context.stores(),
             context.time());
     addRoutes(disputes.route());
-    addRoutes(new PaymentWebhookEndpoint(money.providers()).route());
+    addRoutes(new PaymentWebhookEndpoint(settings.providers()).route());
     addRoutes(
         new PaymentMethodEndpoints(
                 orders,
@@ -75,19 +75,20 @@ public final class PaymentsFeature extends ApiFeature {
                 sellers,
                 event ->
                     checkoutGuard.needsAddress(event)
-                        || (context.mail().sends()
+                        || (context.mail().isEnabled()
                             && !requiredDetails
-                                .of(event.workspace(), event.key())
+                                .get(event.workspace(), event.key())
                                 .record()
                                 .mailOptional()),
                 context.time())
             .routes());
     addRoutes(new TillEndpoints(orders, operations, tills).routes());
     ProviderEventHandler handler =
-        new ProviderEventHandler(orders, money, payments::lookAfter, disputes, context.time());
+        new ProviderEventHandler(
+            orders, settings, payments::reconcileLater, disputes, context.time());
     onClose(handler::close);
     PaymentReconciler paymentReconciler =
-        new PaymentReconciler(context.shards(), payments, money.settleAfter(), context.time());
+        new PaymentReconciler(context.shards(), payments, settings.settleAfter(), context.time());
     onStart(paymentReconciler::start);
     onClose(paymentReconciler::close);
     UnpaidOrderExpiry unpaid =
@@ -98,8 +99,8 @@ public final class PaymentsFeature extends ApiFeature {
     AutomaticRefunds refunds = new AutomaticRefunds(context.shards(), payments, context.time());
     schedule(refunds::start);
     schedule(new EventCancellationTask(context.shards(), cancellations, refunds)::start);
-    PaymentMetrics.watch(context.metrics(), payments, paymentReconciler);
-    PaymentMetrics.watch(context.metrics(), context.shards(), disputes);
+    PaymentMetrics.register(context.metrics(), payments, paymentReconciler);
+    PaymentMetrics.register(context.metrics(), context.shards(), disputes);
   }
 
   public PaymentMethods paymentMethods() {

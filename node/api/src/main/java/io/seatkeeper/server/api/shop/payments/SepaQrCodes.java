@@ -27,7 +27,8 @@ final class SepaQrCodes {
    * @param amount in minor units
    * @param purpose the remittance text
    */
-  static @Nullable GiroCode of(BankTransfer to, String currency, long amount, String purpose) {
+  static @Nullable GiroCode forTransfer(
+      BankTransfer to, String currency, long amount, String purpose) {
     String iban = to.iban();
     if (iban == null || iban.isEmpty() || !currency.equals(EURO) || amount > MAX_CENTS) {
       return null;
@@ -46,10 +47,10 @@ final class SepaQrCodes {
             "",
             "",
             purpose);
-    return text.getBytes(UTF_8).length > MAX_BYTES ? null : drawn(text);
+    return text.getBytes(UTF_8).length > MAX_BYTES ? null : render(text);
   }
 
-  private static GiroCode drawn(String text) {
+  private static GiroCode render(String text) {
     ByteMatrix modules;
     try {
       // The bytes are UTF-8, as the text's third line says; a mark of the QR code's own for that

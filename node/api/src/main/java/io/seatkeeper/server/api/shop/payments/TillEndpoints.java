@@ -18,7 +18,7 @@ import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.api.shop.payments.TillRequests.NewTill;
 import io.seatkeeper.server.api.shop.payments.TillRequests.Till;
 import io.seatkeeper.server.api.shop.payments.TillRequests.TillClosing;
@@ -44,7 +44,7 @@ public final class TillEndpoints {
   private static final String PATH = "/v1/tills";
   private static final int ID = 8;
   private static final int PAGE = 100;
-  private static final int LARGEST_PAGE = 1000;
+  private static final int MAX_PAGE_SIZE = 1000;
 
   private final OrderService orderService;
   private final OrderOperations operations;
@@ -62,8 +62,8 @@ public final class TillEndpoints {
             .allowing(READER, BOX_OFFICE)
             .returning(200, Tills.class)
             .handle(this::list),
-        page("/v1/open-tills", true),
-        page("/v1/closed-tills", false),
+        listPage("/v1/open-tills", true),
+        listPage("/v1/closed-tills", false),
         Route.post(PATH, WORKSPACE, SECRET)
             .allowing(BOX_OFFICE)
             .accepting(NewTill.class)
@@ -88,24 +88,24 @@ public final class TillEndpoints {
             .handle(this::close));
   }
 
-  private Route page(String path, boolean open) {
+  private Route listPage(String path, boolean open) {
     return Route.read(path, WORKSPACE, SECRET)
         .allowing(READER, BOX_OFFICE)
         .query("after")
         .integerQuery("limit")
         .returning(200, TillPage.class)
-        .handle(exchange -> page(exchange, open));
+        .handle(exchange -> listPage(exchange, open));
   }
 
-  private ApiResponse page(Exchange exchange, boolean open) {
+  private ApiResponse listPage(Exchange exchange, boolean open) {
     String workspace = exchange.credential().workspace();
-    int limit = (int) exchange.query("limit", 1, LARGEST_PAGE, PAGE);
-    TillPage page = tills.page(workspace, open, exchange.query(Route.AFTER), limit);
+    int limit = (int) exchange.query("limit", 1, MAX_PAGE_SIZE, PAGE);
+    TillPage page = tills.listPage(workspace, open, exchange.query(Route.AFTER), limit);
     return ApiResponse.json(200, page);
   }
 
   private ApiResponse list(Exchange exchange) {
-    return ApiResponse.json(200, new Tills(tills.all(exchange.credential().workspace())));
+    return ApiResponse.json(200, new Tills(tills.listAll(exchange.credential().workspace())));
   }
 
   private ApiResponse open(Exchange exchange) throws InterruptedException {
@@ -113,7 +113,7 @@ public final class TillEndpoints {
     if (body.name().isBlank()) {
       throw Problems.invalidValue("/name", "Give the till a name.");
     }
-    if (PriceBodies.digits(body.currency()) < 0) {
+    if (PriceBodies.currencyDecimals(body.currency()) < 0) {
       throw Problems.invalidValue(
           "/currency", "The currency must be an ISO 4217 code, such as EUR.");
     }
@@ -121,35 +121,35 @@ public final class TillEndpoints {
     long named = exchange.keys().requestKey("tills", null).identityHigh();
     String digits = "0".repeat(ID) + Long.toString(named >>> 1, Character.MAX_RADIX);
     String id = digits.substring(digits.length() - ID);
-    return answer(201, tills.open(exchange.credential().workspace(), id, body));
+    return tillResponse(201, tills.open(exchange.credential().workspace(), id, body));
   }
 
-  private static ApiResponse answer(int status, Till till) {
+  private static ApiResponse tillResponse(int status, Till till) {
     return ApiResponse.json(status, till);
   }
 
   private ApiResponse close(Exchange exchange) throws InterruptedException {
     TillClosing body = exchange.body(TillClosing.class);
     String workspace = exchange.credential().workspace();
-    return answer(200, tills.close(workspace, exchange.param("till"), body.counted()));
+    return tillResponse(200, tills.close(workspace, exchange.param("till"), body.counted()));
   }
 
   private ApiResponse pay(Exchange exchange) throws InterruptedException {
     TillPayment body = exchange.body(TillPayment.class);
     String till = exchange.param("till");
-    String reference = OrderKeys.reference(body.order());
-    EventMetadata metadata = event(exchange, body.event(), reference);
-    Found found = orderService.findLatest(metadata, reference);
+    String reference = OrderKeys.normaliseReference(body.order());
+    EventMetadata metadata = findEvent(exchange, body.event(), reference);
+    LoadedOrder found = orderService.findLatest(metadata, reference);
     RequestKey key = exchange.keys().commandKey("");
     if (!OrderOperations.wasApplied(found, key)) {
       tills.requireOpen(metadata.workspace(), till, found.order().currency());
-      Way way = Objects.requireNonNull(Way.named(body.way()));
-      take(found, new OfflinePayment(way, till, reference), key);
+      Way way = Objects.requireNonNull(Way.fromApiName(body.way()));
+      takePayment(found, new OfflinePayment(way, till, reference), key);
     }
-    return shown(exchange, metadata, till, reference);
+    return settleAndRespond(exchange, metadata, till, reference);
   }
 
-  private void take(Found found, OfflinePayment wanted, RequestKey key)
+  private void takePayment(LoadedOrder found, OfflinePayment wanted, RequestKey key)
       throws InterruptedException {
     OrderView order = found.order();
     if (order.state() == OrderState.OPEN && order.isFree()) {
@@ -157,10 +157,11 @@ public final class TillEndpoints {
     } else if (order.state() == OrderState.OPEN) {
       // Unlike a shop, a clerk can still decline the money: an order that has ended is refused.
       operations.confirm(found, wanted.reference(), null);
-      Found confirmed = orderService.find(found.event(), order.reference());
+      LoadedOrder confirmed = orderService.find(found.event(), order.reference());
       operations.capture(confirmed, wanted.reference(), 0, key);
-    } else if (order.state() == OrderState.CONFIRMED && OfflinePayment.later(order) != null) {
-      tills.collect(order.workspace(), TillTotals.name(order), wanted.about(), wanted.way());
+    } else if (order.state() == OrderState.CONFIRMED && OfflinePayment.deferredOf(order) != null) {
+      tills.claimOrder(
+          order.workspace(), TillTotals.claimName(order), wanted.deadlineOrTill(), wanted.way());
       operations.capture(found, order.payment(), 0, key);
     } else if (order.owed() > 0) {
       String payment = wanted.reference() + "/" + (order.corrections().payments().size() + 1);
@@ -168,7 +169,7 @@ public final class TillEndpoints {
     } else if (wanted.equals(OfflinePayment.of(order))) {
       operations.capture(found, order.payment(), 0, key);
     } else if (!isLastPaidAt(order, wanted)) {
-      throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name()).thrown();
+      throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name()).toException();
     }
   }
 
@@ -181,36 +182,36 @@ public final class TillEndpoints {
   private ApiResponse refund(Exchange exchange) throws InterruptedException {
     TillRefund body = exchange.body(TillRefund.class);
     String till = exchange.param("till");
-    String reference = OrderKeys.reference(body.order());
-    EventMetadata metadata = event(exchange, body.event(), reference);
-    Found found = orderService.findLatest(metadata, reference);
+    String reference = OrderKeys.normaliseReference(body.order());
+    EventMetadata metadata = findEvent(exchange, body.event(), reference);
+    LoadedOrder found = orderService.findLatest(metadata, reference);
     OrderView order = found.order();
     tills.requireOpen(metadata.workspace(), till, order.currency());
     String start = body.way() + "/" + till + "/" + reference + "/";
     boolean done =
         !order.refunds().isEmpty() && order.refunds().getLast().refund().startsWith(start);
     if (order.refundDue() == 0 && !done) {
-      throw Problem.of(Rejection.REFUND_NOT_DUE, reference).thrown();
+      throw Problem.of(Rejection.REFUND_NOT_DUE, reference).toException();
     }
     operations.refundAll(
         found,
-        payment -> start + (order.refunds().size() + order.paymentsDue().indexOf(payment) + 1),
+        payment -> start + (order.refunds().size() + order.paymentsToRefund().indexOf(payment) + 1),
         exchange.keys()::commandKey);
-    return shown(exchange, metadata, till, reference);
+    return settleAndRespond(exchange, metadata, till, reference);
   }
 
-  private EventMetadata event(Exchange exchange, String key, String reference) {
-    return orderService.event(WorkspaceScope.of(exchange), key, reference);
+  private EventMetadata findEvent(Exchange exchange, String key, String reference) {
+    return orderService.findEvent(WorkspaceScope.of(exchange), key, reference);
   }
 
   /** If the till was closed meanwhile, its totals are updated to include this transaction. */
-  private ApiResponse shown(
+  private ApiResponse settleAndRespond(
       Exchange exchange, EventMetadata metadata, String till, String reference)
       throws InterruptedException {
-    tills.settle(metadata.workspace(), till);
-    Found found = orderService.find(metadata, reference);
-    return CommandDispatcher.stamped(
-        ApiResponse.json(200, found.document(exchange, true)),
+    tills.storeTotalsIfClosed(metadata.workspace(), till);
+    LoadedOrder found = orderService.find(metadata, reference);
+    return CommandDispatcher.withCausalToken(
+        ApiResponse.json(200, found.toBody(exchange, true)),
         found.event().shard().status().token());
   }
 }

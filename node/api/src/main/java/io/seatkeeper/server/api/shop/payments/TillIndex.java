@@ -24,7 +24,7 @@ final class TillIndex {
 
   TillIndex(OrderIndex index, DocumentStore<KeptTill> tills) {
     this.index = index;
-    index.add(
+    index.register(
         new DocumentProjection(
             tills.kind().prefix(),
             SCHEMA,
@@ -35,23 +35,23 @@ final class TillIndex {
                   id,
                   document.workspace(),
                   name,
-                  position(till.openedAt(), name),
+                  sortKey(till.openedAt(), name),
                   till.openedAt(),
                   till.closedAt());
             }));
   }
 
   /** Sorts by opening time, and is the cursor for the tills that follow. */
-  static String position(String openedAt, String till) {
+  static String sortKey(String openedAt, String till) {
     return openedAt + "/" + till;
   }
 
   /**
    * The ids of the open or the closed tills, the latest first.
    *
-   * @param after a {@link #position}; null to begin with the latest
+   * @param after a {@link #sortKey}; null to begin with the latest
    */
-  List<String> page(String workspace, boolean open, @Nullable String after, int limit) {
+  List<String> listPage(String workspace, boolean open, @Nullable String after, int limit) {
     return index.query(
         sql ->
             sql.list(

@@ -18,36 +18,36 @@ public final class TillRequests {
   @Json
   @ApiDoc
   public record NewTill(
-      @ApiDoc("The till's name.") @FieldLimits(least = 1, most = NAME) String name,
-      @ApiDoc("The till's currency, ISO 4217.") @FieldLimits(least = 3, most = 3) String currency,
-      @ApiDoc("The opening float, in minor units.") @FieldLimits(most = MAX_CASH) long change) {}
+      @ApiDoc("The till's name.") @FieldLimits(min = 1, max = NAME) String name,
+      @ApiDoc("The till's currency, ISO 4217.") @FieldLimits(min = 3, max = 3) String currency,
+      @ApiDoc("The opening float, in minor units.") @FieldLimits(max = MAX_CASH) long change) {}
 
   @Json
   @ApiDoc
   public record TillPayment(
       @ApiDoc("The key of one of the order's events.")
-          @FieldLimits(least = 1, most = CommonRequests.KEY)
+          @FieldLimits(min = 1, max = CommonRequests.MAX_KEY)
           String event,
-      @ApiDoc("The order's reference.") @FieldLimits(least = 1, most = 20) String order,
+      @ApiDoc("The order's reference.") @FieldLimits(min = 1, max = 20) String order,
       @ApiDoc("How it was paid: in cash, or with the till's own card terminal.")
-          @FieldLimits(words = {"cash", "terminal"})
+          @FieldLimits(allowed = {"cash", "terminal"})
           String way) {}
 
   @Json
   @ApiDoc("Refunds the full amount due.")
   public record TillRefund(
       @ApiDoc("The key of one of the order's events.")
-          @FieldLimits(least = 1, most = CommonRequests.KEY)
+          @FieldLimits(min = 1, max = CommonRequests.MAX_KEY)
           String event,
-      @ApiDoc("The order's reference.") @FieldLimits(least = 1, most = 20) String order,
+      @ApiDoc("The order's reference.") @FieldLimits(min = 1, max = 20) String order,
       @ApiDoc("How it was refunded: in cash, or with the till's own card terminal.")
-          @FieldLimits(words = {"cash", "terminal"})
+          @FieldLimits(allowed = {"cash", "terminal"})
           String way) {}
 
   @Json
   @ApiDoc
   public record TillClosing(
-      @ApiDoc("The cash that was counted, in minor units.") @FieldLimits(most = MAX_CASH)
+      @ApiDoc("The cash that was counted, in minor units.") @FieldLimits(max = MAX_CASH)
           long counted) {}
 
   /**

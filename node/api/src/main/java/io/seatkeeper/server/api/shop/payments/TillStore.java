@@ -9,7 +9,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
 import io.seatkeeper.server.api.inventory.index.OrderIndex;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
@@ -63,7 +63,7 @@ public final class TillStore {
           Archiving.NEVER,
           QuotaClass.NORMAL);
 
-  private static final Duration CATCH_UP = Duration.ofSeconds(5);
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
 
   private final TimeSource time;
   private final ShardRouter shards;
@@ -82,57 +82,57 @@ public final class TillStore {
   }
 
   /** All tills, the latest first. */
-  List<Till> all(String workspace) {
-    return tills.all(workspace).values().stream()
-        .map(this::document)
+  List<Till> listAll(String workspace) {
+    return tills.list(workspace).values().stream()
+        .map(this::toBody)
         .sorted(Comparator.comparing(Till::openedAt).reversed())
         .toList();
   }
 
-  /** See {@link TillIndex#page}. */
-  TillPage page(String workspace, boolean open, @Nullable String after, int limit) {
-    List<String> ids = index.page(workspace, open, after, limit + 1);
-    List<Till> items = documents(workspace, ids.stream().limit(limit).toList());
+  /** See {@link TillIndex#listPage}. */
+  TillPage listPage(String workspace, boolean open, @Nullable String after, int limit) {
+    List<String> ids = index.listPage(workspace, open, after, limit + 1);
+    List<Till> items = loadTills(workspace, ids.stream().limit(limit).toList());
     String next =
         ids.size() > limit
-            ? TillIndex.position(items.getLast().openedAt(), items.getLast().till())
+            ? TillIndex.sortKey(items.getLast().openedAt(), items.getLast().till())
             : null;
     return new TillPage(items, next);
   }
 
   /** The tills that were open at some time between two others, the earliest first. */
   public List<Till> openBetween(String workspace, Instant from, Instant until) {
-    return documents(workspace, index.openBetween(workspace, from, until));
+    return loadTills(workspace, index.openBetween(workspace, from, until));
   }
 
-  private List<Till> documents(String workspace, List<String> ids) {
-    return ids.stream().map(id -> document(tills.of(workspace, id))).toList();
+  private List<Till> loadTills(String workspace, List<String> ids) {
+    return ids.stream().map(id -> toBody(tills.get(workspace, id))).toList();
   }
 
   /**
    * Returns the API name of an order's payment method, or of the till's if it was paid there later.
    */
-  public String paidBy(OrderView order) {
-    Collected collection = totals.collectionOf(order);
+  public String paymentMethodOf(OrderView order) {
+    Collected collection = totals.claimOf(order);
     return collection == null ? PaymentMethodName.of(order) : collection.way();
   }
 
-  private Till document(Kept<KeptTill> kept) {
+  private Till toBody(Versioned<KeptTill> kept) {
     TillSums settled = kept.record().sums();
-    return document(
+    return toBody(
         kept.name(),
         kept.record(),
-        settled == null ? totals.of(kept.workspace(), kept.name()) : settled);
+        settled == null ? totals.sumForTill(kept.workspace(), kept.name()) : settled);
   }
 
-  private static Till document(String id, KeptTill till, TillSums sums) {
+  private static Till toBody(String id, KeptTill till, TillSums sums) {
     long expected = till.change() + sums.cash() - sums.cashReturned();
     boolean closed = till.closedAt() != null;
     return new Till(
         id,
         till.name(),
         till.currency(),
-        PriceBodies.digits(till.currency()),
+        PriceBodies.currencyDecimals(till.currency()),
         till.openedAt(),
         till.closedAt(),
         till.change(),
@@ -148,13 +148,13 @@ public final class TillStore {
         new KeptTill(wanted.name(), wanted.currency(), wanted.change(), now(), null, 0, null);
     try {
       tills.store(workspace, id, 0, till);
-    } catch (ProblemException refused) {
-      if (!refused.problem().is(Rejection.PAPER_CHANGED)) {
-        throw refused;
+    } catch (ProblemException rejected) {
+      if (!rejected.problem().is(Rejection.PAPER_CHANGED)) {
+        throw rejected;
       }
-      till = tills.of(workspace, id).record();
+      till = tills.get(workspace, id).record();
     }
-    return document(id, till, Objects.requireNonNullElse(till.sums(), TillSums.NONE));
+    return toBody(id, till, Objects.requireNonNullElse(till.sums(), TillSums.NONE));
   }
 
   private String now() {
@@ -167,15 +167,15 @@ public final class TillStore {
    * @throws ProblemException otherwise
    */
   void requireOpen(String workspace, String id, String currency) {
-    Kept<KeptTill> kept = tills.of(workspace, id);
+    Versioned<KeptTill> kept = tills.get(workspace, id);
     if (kept.revision() == 0) {
-      throw unknown(id);
+      throw unknownTill(id);
     }
     if (kept.record().closedAt() != null) {
       throw Problem.of(
               ProblemCode.TILL_CLOSED,
               "The till " + kept.record().name() + " was closed. Open another one.")
-          .thrown();
+          .toException();
     }
     if (!currency.isEmpty() && !currency.equals(kept.record().currency())) {
       throw Problem.of(
@@ -185,35 +185,36 @@ public final class TillStore {
                   + ", but the order is in "
                   + currency
                   + ". Open a till in that currency.")
-          .thrown();
+          .toException();
     }
   }
 
-  private static RuntimeException unknown(String id) {
-    return Problem.of(ProblemCode.TILL_UNKNOWN, "There is no till " + id + ".").thrown();
+  private static RuntimeException unknownTill(String id) {
+    return Problem.of(ProblemCode.TILL_UNKNOWN, "There is no till " + id + ".").toException();
   }
 
   /**
    * Claims an order for a till before it is paid, so that two tills cannot both count its payment.
    *
-   * @param order from {@link TillTotals#name}
+   * @param order from {@link TillTotals#claimName}
    */
-  void collect(String workspace, String order, String till, Way way) throws InterruptedException {
-    Collected wanted = new Collected(till, way.word());
+  void claimOrder(String workspace, String order, String till, Way way)
+      throws InterruptedException {
+    Collected wanted = new Collected(till, way.apiName());
     try {
       collected.store(workspace, order, 0, wanted);
-    } catch (ProblemException refused) {
-      if (!refused.problem().is(Rejection.PAPER_CHANGED)) {
-        throw refused;
+    } catch (ProblemException rejected) {
+      if (!rejected.problem().is(Rejection.PAPER_CHANGED)) {
+        throw rejected;
       }
-      Kept<Collected> first = collected.of(workspace, order);
+      Versioned<Collected> first = collected.get(workspace, order);
       if (!first.record().till().equals(till)) {
         throw Problem.of(
                 ProblemCode.PAYMENT_ELSEWHERE,
                 "This order is being paid at the till "
-                    + tills.of(workspace, first.record().till()).record().name()
+                    + tills.get(workspace, first.record().till()).record().name()
                     + ". Do not take payment for it here.")
-            .thrown();
+            .toException();
       }
       collected.store(workspace, order, first.revision(), wanted);
     }
@@ -225,9 +226,9 @@ public final class TillStore {
    * @throws ProblemException when there is none
    */
   Till close(String workspace, String id, long counted) throws InterruptedException {
-    Kept<KeptTill> kept = tills.of(workspace, id);
+    Versioned<KeptTill> kept = tills.get(workspace, id);
     if (kept.revision() == 0) {
-      throw unknown(id);
+      throw unknownTill(id);
     }
     KeptTill till = kept.record();
     if (till.closedAt() == null) {
@@ -237,22 +238,22 @@ public final class TillStore {
       tills.store(workspace, id, kept.revision(), closed);
     }
     if (till.sums() == null) {
-      settle(workspace, id);
+      storeTotalsIfClosed(workspace, id);
     }
-    return document(tills.of(workspace, id));
+    return toBody(tills.get(workspace, id));
   }
 
   /**
    * Stores the sums of a closed till. A transaction that raced with the closing calls this again,
    * so that nothing is missed.
    */
-  void settle(String workspace, String id) throws InterruptedException {
-    KeptTill till = tills.of(workspace, id).record();
+  void storeTotalsIfClosed(String workspace, String id) throws InterruptedException {
+    KeptTill till = tills.get(workspace, id).record();
     if (till.closedAt() == null) {
       return;
     }
-    CommandDispatcher.catchUp(shards.ofEvents(), CATCH_UP);
-    TillSums sums = totals.of(workspace, id);
+    CommandDispatcher.catchUp(shards.eventShards(), CATCH_UP_TIMEOUT);
+    TillSums sums = totals.sumForTill(workspace, id);
     tills.store(
         workspace,
         id,
@@ -273,30 +274,30 @@ public final class TillStore {
    * @throws ProblemException when there is one
    */
   public void requireClosed(EventMetadata metadata) {
-    for (String till : totals.of(metadata).keySet()) {
-      Kept<KeptTill> kept = tills.of(metadata.workspace(), till);
+    for (String till : totals.sumByTill(metadata).keySet()) {
+      Versioned<KeptTill> kept = tills.get(metadata.workspace(), till);
       if (kept.revision() != 0 && kept.record().closedAt() == null) {
         throw Problem.of(
                 ProblemCode.TILL_OPEN,
                 "The till "
                     + kept.record().name()
                     + " holds money from this event. Count and close it first.")
-            .thrown();
+            .toException();
       }
     }
   }
 
   /** Removes the tills' claims on the orders of a purged event, which were already counted. */
   public void removeCollectedOrders(EventMetadata metadata) throws InterruptedException {
-    for (String order : collected.names(metadata.workspace(), metadata.group() + ".")) {
+    for (String order : collected.listNames(metadata.workspace(), metadata.group() + ".")) {
       if (metadata.shard().read(view -> !hasOrder(view, metadata.workspace(), order))) {
-        collected.forget(metadata.workspace(), order);
+        collected.delete(metadata.workspace(), order);
       }
     }
   }
 
   private static boolean hasOrder(ShardView view, String workspace, String name) {
-    OrderView order = view.indexes().order(TillTotals.key(name));
+    OrderView order = view.indexes().order(TillTotals.parseClaimName(name));
     return order != null && order.workspace().equals(workspace);
   }
 }

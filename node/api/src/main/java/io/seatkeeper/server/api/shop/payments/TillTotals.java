@@ -7,7 +7,7 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView.OrderKey;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.inventory.index.DocumentProjection;
 import io.seatkeeper.server.api.inventory.index.OrderIndex;
 import io.seatkeeper.server.api.inventory.index.OrderProjection;
@@ -47,8 +47,8 @@ final class TillTotals implements OrderProjection {
   TillTotals(OrderIndex index, DocumentStore<Collected> collected) {
     this.index = index;
     this.collected = collected;
-    index.add(this);
-    index.add(
+    index.register(this);
+    index.register(
         new DocumentProjection(
             collected.kind().prefix(),
             """
@@ -63,8 +63,8 @@ final class TillTotals implements OrderProjection {
                     id,
                     document.workspace(),
                     collected.parse(document).till(),
-                    key(name).group(),
-                    key(name).reference())));
+                    parseClaimName(name).group(),
+                    parseClaimName(name).reference())));
   }
 
   @Override
@@ -80,71 +80,73 @@ final class TillTotals implements OrderProjection {
   @Override
   public void insert(Sql sql, long id, OrderView order) throws SQLException {
     Map<String, TillSums> sums = new HashMap<>();
-    count(order, null, sums);
+    addOrder(order, null, sums);
     for (String till : sums.keySet()) {
       sql.update("INSERT INTO till_orders VALUES (?, ?)", id, till);
     }
   }
 
-  TillSums of(String workspace, String till) {
+  TillSums sumForTill(String workspace, String till) {
     List<OrderKey> keys =
-        index.query(sql -> sql.list(ORDERS_OF_TILL, OrderIndex::key, workspace, till));
+        index.query(sql -> sql.list(ORDERS_OF_TILL, OrderIndex::keyOfRow, workspace, till));
     List<OrderView> orders =
         index.read(keys).stream()
-            .map(OrderIndex.Located::order)
+            .map(OrderIndex.LocatedOrder::order)
             .filter(order -> order.workspace().equals(workspace))
             .toList();
-    return of(orders).getOrDefault(till, TillSums.NONE);
+    return sumByTill(orders).getOrDefault(till, TillSums.NONE);
   }
 
   /** The sums of one event's orders, by till. */
-  Map<String, TillSums> of(EventMetadata event) {
-    return of(event.shard().<List<OrderView>>read(view -> view.orders(event.number())));
+  Map<String, TillSums> sumByTill(EventMetadata event) {
+    return sumByTill(event.shard().<List<OrderView>>read(view -> view.orders(event.number())));
   }
 
-  private Map<String, TillSums> of(List<OrderView> orders) {
+  private Map<String, TillSums> sumByTill(List<OrderView> orders) {
     Map<String, TillSums> sums = new HashMap<>();
-    orders.forEach(order -> count(order, collectionOf(order), sums));
+    orders.forEach(order -> addOrder(order, claimOf(order), sums));
     return sums;
   }
 
   /** Returns the claim on a pay-later order; null if no till collects it. */
-  @Nullable Collected collectionOf(OrderView order) {
-    Kept<Collected> kept =
-        OfflinePayment.later(order) == null ? null : collected.of(order.workspace(), name(order));
+  @Nullable Collected claimOf(OrderView order) {
+    Versioned<Collected> kept =
+        OfflinePayment.deferredOf(order) == null
+            ? null
+            : collected.get(order.workspace(), claimName(order));
     return kept == null || kept.revision() == 0 ? null : kept.record();
   }
 
   /** Returns the name of the document that records which till collects an order's payment. */
-  static String name(OrderView order) {
+  static String claimName(OrderView order) {
     return order.group() + "." + order.reference();
   }
 
-  /** The inverse of {@link #name}; a group has no dot. */
-  static OrderKey key(String name) {
+  /** The inverse of {@link #claimName}; a group has no dot. */
+  static OrderKey parseClaimName(String name) {
     int dot = name.indexOf('.');
     return new OrderKey(name.substring(0, dot), name.substring(dot + 1));
   }
 
-  private static void count(
+  private static void addOrder(
       OrderView order, @Nullable Collected claim, Map<String, TillSums> sums) {
     OfflinePayment payment = OfflinePayment.of(order);
-    if (payment != null && !payment.way().isLater() && TAKEN.contains(order.state())) {
-      add(sums, payment.about(), taken(payment.way(), order.charged()));
+    if (payment != null && !payment.way().isDeferred() && TAKEN.contains(order.state())) {
+      add(sums, payment.deadlineOrTill(), paymentSums(payment.way(), order.charged()));
     } else if (claim != null && payment != null && isPaid(order.state())) {
-      Way way = Objects.requireNonNull(Way.named(claim.way()));
-      add(sums, claim.till(), taken(way, order.charged()));
+      Way way = Objects.requireNonNull(Way.fromApiName(claim.way()));
+      add(sums, claim.till(), paymentSums(way, order.charged()));
     }
     for (FurtherPayment further : order.corrections().payments()) {
-      TillTransaction at = TillTransaction.of(further.payment());
+      TillTransaction at = TillTransaction.parse(further.payment());
       if (at != null) {
-        add(sums, at.till(), taken(at.way(), further.amount()));
+        add(sums, at.till(), paymentSums(at.way(), further.amount()));
       }
     }
     for (Refund refund : order.refunds()) {
-      TillTransaction at = TillTransaction.of(refund.refund());
+      TillTransaction at = TillTransaction.parse(refund.refund());
       if (at != null) {
-        add(sums, at.till(), returned(at.way(), refund.amount()));
+        add(sums, at.till(), refundSums(at.way(), refund.amount()));
       }
     }
   }
@@ -153,11 +155,11 @@ final class TillTotals implements OrderProjection {
     return TAKEN.contains(state) && state != OrderState.CONFIRMED;
   }
 
-  private static TillSums taken(Way way, long amount) {
+  private static TillSums paymentSums(Way way, long amount) {
     return way == Way.CASH ? new TillSums(1, amount, 0, 0, 0) : new TillSums(1, 0, amount, 0, 0);
   }
 
-  private static TillSums returned(Way way, long amount) {
+  private static TillSums refundSums(Way way, long amount) {
     return way == Way.CASH ? new TillSums(0, 0, 0, amount, 0) : new TillSums(0, 0, 0, 0, amount);
   }
 

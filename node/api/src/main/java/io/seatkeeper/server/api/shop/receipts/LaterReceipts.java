@@ -32,17 +32,18 @@ public record LaterReceipts(ShardView restored, ShardView later) {
    * @param number its number in the restored cluster
    * @param lastIssuedMillis no receipt of the event is later
    */
-  public List<StorePaper> ofEvent(EventView event, int number, long lastIssuedMillis) {
+  public List<StorePaper> eventDocuments(EventView event, int number, long lastIssuedMillis) {
     String workspace = event.workspace();
     List<StorePaper> documents = new ArrayList<>();
     Show show =
         DocumentStore.read(
             later, workspace, EventDetailsStore.KIND.prefix() + event.key(), Show.class);
     EventWording wording =
-        ReceiptWordingArchive.wording(
-            ReceiptWordingArchive.Named.of(event), Objects.requireNonNullElse(show, Show.NONE));
+        ReceiptWordingArchive.eventWording(
+            ReceiptWordingArchive.WordingSnapshot.of(event),
+            Objects.requireNonNullElse(show, Show.NONE));
     documents.add(
-        wording(
+        wordingDocument(
             workspace,
             Integer.toString(event.event()),
             Integer.toString(number),
@@ -57,30 +58,32 @@ public record LaterReceipts(ShardView restored, ShardView later) {
       TaxVersion abandoned = taxes.latest();
       if (current != null && abandoned != null && !current.taxes().equals(abandoned.taxes())) {
         long since = Math.max(lastIssuedMillis, abandoned.sinceWallMillis()) + 1;
-        taxes = taxes.with(since, current.taxes());
+        taxes = taxes.withVersion(since, current.taxes());
       }
-      documents.add(DocumentStore.replace(workspace, name, TaxHistory.class, taxes));
+      documents.add(DocumentStore.replaceCommand(workspace, name, TaxHistory.class, taxes));
     }
     return documents;
   }
 
   /** The document for the seller of a workspace's receipts up to a time. */
-  public StorePaper ofSeller(String workspace, long lastIssuedMillis) {
+  public StorePaper sellerDocument(String workspace, long lastIssuedMillis) {
     Seller seller = DocumentStore.read(later, workspace, SellerEndpoints.DOCUMENT, Seller.class);
     ReceiptSeller wording =
-        ReceiptWordingArchive.wording(Objects.requireNonNullElse(seller, Seller.NONE));
+        ReceiptWordingArchive.sellerWording(Objects.requireNonNullElse(seller, Seller.NONE));
     String name = ReceiptWordingArchive.SELLER;
-    return wording(workspace, name, name, new WordingVersion(lastIssuedMillis, null, wording));
+    return wordingDocument(
+        workspace, name, name, new WordingVersion(lastIssuedMillis, null, wording));
   }
 
-  private StorePaper wording(String workspace, String from, String to, WordingVersion last) {
-    String folder = ReceiptWordingArchive.KIND.prefix();
+  private StorePaper wordingDocument(
+      String workspace, String from, String to, WordingVersion last) {
+    String prefix = ReceiptWordingArchive.KIND.prefix();
     WordingHistory history =
-        DocumentStore.read(later, workspace, folder + from, WordingHistory.class);
-    return DocumentStore.replace(
+        DocumentStore.read(later, workspace, prefix + from, WordingHistory.class);
+    return DocumentStore.replaceCommand(
         workspace,
-        folder + to,
+        prefix + to,
         WordingHistory.class,
-        Objects.requireNonNullElse(history, WordingHistory.NONE).with(last));
+        Objects.requireNonNullElse(history, WordingHistory.NONE).withVersion(last));
   }
 }

@@ -15,7 +15,7 @@ import io.seatkeeper.server.api.inventory.context.EventAuditLog;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
 import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.ticketing.receipt.OrderRevision;
-import io.seatkeeper.server.ticketing.receipt.OrderRevision.Taken;
+import io.seatkeeper.server.ticketing.receipt.OrderRevision.AddedTickets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,42 +28,43 @@ import java.util.TreeSet;
  * The revisions of orders since they were paid. Most orders are unchanged and need no lookup; for
  * the rest, their events' audit logs are read. Not for event loops.
  *
- * @param booked the states in which an order has its places: when it comes into one of them, its
- *     past begins
+ * @param bookedStates the states in which an order has its places: when it comes into one of them,
+ *     its past begins
  */
-public record PaidOrderHistory(EventAuditLog trail, LaterSales laterSales, Set<OrderState> booked) {
-  public PaidOrderHistory(EventAuditLog auditLog, Restores restores, OrderState... booked) {
-    this(auditLog, restores.laterSales(), Set.of(booked));
+public record PaidOrderHistory(
+    EventAuditLog auditLog, LaterSales laterSales, Set<OrderState> bookedStates) {
+  public PaidOrderHistory(EventAuditLog auditLog, Restores restores, OrderState... bookedStates) {
+    this(auditLog, restores.laterSales(), Set.of(bookedStates));
   }
 
   /**
    * By time first, because log indexes start over when a group moves. Within an entry, an order
    * follows its places.
    */
-  private static final Comparator<AuditRecord> IN_TURN =
+  private static final Comparator<AuditRecord> CHRONOLOGICAL =
       Comparator.comparingLong(AuditRecord::wallMillis)
           .thenComparingLong(AuditRecord::index)
           .thenComparing(record -> record.change() instanceof OrderChanged);
 
   /** Returns an order's revisions, oldest first; empty if its places were never paid. */
-  public List<OrderRevision> of(OrderView order) {
-    if (isAsPaid(order)) {
-      return List.of(asPaid(order));
+  public List<OrderRevision> revisionsOf(OrderView order) {
+    if (isUnchangedSincePayment(order)) {
+      return List.of(initialRevision(order));
     }
     List<AuditRecord> records = new ArrayList<>();
     for (int event : order.events()) {
-      read(event, new About.OneOrder(order.reference()), records::add);
+      readAuditLog(event, new About.OneOrder(order.reference()), records::add);
     }
-    return turns(order, records);
+    return buildRevisions(order, records);
   }
 
   /** Returns the revisions of many orders by reference, reading each audit log once. */
-  public Map<String, List<OrderRevision>> of(List<OrderView> orders) {
+  public Map<String, List<OrderRevision>> revisionsOf(List<OrderView> orders) {
     Map<String, List<AuditRecord>> records = new HashMap<>();
     Set<Integer> events = new TreeSet<>();
     Set<String> corrected = new TreeSet<>();
     for (OrderView order : orders) {
-      if (!isAsPaid(order)) {
+      if (!isUnchangedSincePayment(order)) {
         records.put(order.reference(), new ArrayList<>());
         events.addAll(order.events());
       }
@@ -72,35 +73,37 @@ public record PaidOrderHistory(EventAuditLog trail, LaterSales laterSales, Set<O
       }
     }
     for (int event : events) {
-      read(
+      readAuditLog(
           event,
           new About.Everything(),
           record -> {
-            String reference = reference(record, corrected);
+            String reference = orderReference(record, corrected);
             List<AuditRecord> its = reference.isEmpty() ? null : records.get(reference);
             if (its != null) {
               its.add(record);
             }
           });
     }
-    Map<String, List<OrderRevision>> turns = new HashMap<>();
+    Map<String, List<OrderRevision>> revisions = new HashMap<>();
     for (OrderView order : orders) {
       List<AuditRecord> its = records.get(order.reference());
-      turns.put(order.reference(), its == null ? List.of(asPaid(order)) : turns(order, its));
+      revisions.put(
+          order.reference(),
+          its == null ? List.of(initialRevision(order)) : buildRevisions(order, its));
     }
-    return turns;
+    return revisions;
   }
 
-  private static boolean isAsPaid(OrderView order) {
+  private static boolean isUnchangedSincePayment(OrderView order) {
     return order.state() == OrderState.CAPTURED && order.ledger().isEmpty();
   }
 
-  private static OrderRevision asPaid(OrderView order) {
+  private static OrderRevision initialRevision(OrderView order) {
     return new OrderRevision(order.changedWallMillis(), true, order.total(), 0, List.of());
   }
 
   /** The order that a record matters to; empty for none. */
-  private static String reference(AuditRecord record, Set<String> corrected) {
+  private static String orderReference(AuditRecord record, Set<String> corrected) {
     return switch (record.change()) {
       case OrderChanged order -> order.order();
       case ObjectChanged object when corrected.contains(object.order()) -> object.order();
@@ -108,29 +111,29 @@ public record PaidOrderHistory(EventAuditLog trail, LaterSales laterSales, Set<O
     };
   }
 
-  private interface Taker {
-    void take(AuditRecord record);
+  private interface RecordConsumer {
+    void accept(AuditRecord record);
   }
 
-  private void read(int event, About about, Taker taker) {
+  private void readAuditLog(int event, About about, RecordConsumer consumer) {
     AuditQuery query =
-        new AuditQuery(event, Direction.OLDEST_FIRST, 0, 0, about, AuditQuery.LARGEST_LIMIT);
+        new AuditQuery(event, Direction.OLDEST_FIRST, 0, 0, about, AuditQuery.MAX_LIMIT);
     while (true) {
-      AuditPage page = trail.read(query);
-      page.records().forEach(taker::take);
+      AuditPage page = auditLog.read(query);
+      page.records().forEach(consumer::accept);
       if (page.next() == 0) {
         return;
       }
-      query = query.next(page);
+      query = query.nextPage(page);
     }
   }
 
-  private List<OrderRevision> turns(OrderView order, List<AuditRecord> records) {
+  private List<OrderRevision> buildRevisions(OrderView order, List<AuditRecord> records) {
     if (order.events().size() > 1) {
-      records.sort(IN_TURN);
+      records.sort(CHRONOLOGICAL);
     }
-    List<OrderRevision> turns = new ArrayList<>();
-    List<Taken> taken = new ArrayList<>();
+    List<OrderRevision> revisions = new ArrayList<>();
+    List<AddedTickets> taken = new ArrayList<>();
     int returned = 0;
     for (AuditRecord record : laterSales.withHistory(order, records)) {
       // The audit log may be ahead of the order that was read.
@@ -140,23 +143,24 @@ public record PaidOrderHistory(EventAuditLog trail, LaterSales laterSales, Set<O
       if (record.change() instanceof ObjectChanged object) {
         returned += object.reason() == Reason.RELEASED ? 1 : 0;
         if (object.reason() == Reason.BOOKED) {
-          taken.add(new Taken(object.event(), object.object(), object.quantity()));
+          taken.add(new AddedTickets(object.event(), object.object(), object.quantity()));
         }
       } else if (record.change() instanceof OrderChanged turned) {
         // A reservation that lost all that cost something counts from when it became free.
         boolean unpaid = turned.state() == OrderState.CONFIRMED && turned.total() > 0;
-        boolean has = booked.contains(turned.state()) && !unpaid;
+        boolean has = bookedStates.contains(turned.state()) && !unpaid;
         if (turned.action() == TicketAction.RESELL) {
           // Its place was released when the ticket was offered.
-          turns.add(new OrderRevision(record.wallMillis(), has, turned.total(), 1, List.of()));
-        } else if (turned.action() == TicketAction.NONE && (has || !turns.isEmpty())) {
-          turns.add(new OrderRevision(record.wallMillis(), has, turned.total(), returned, taken));
+          revisions.add(new OrderRevision(record.wallMillis(), has, turned.total(), 1, List.of()));
+        } else if (turned.action() == TicketAction.NONE && (has || !revisions.isEmpty())) {
+          revisions.add(
+              new OrderRevision(record.wallMillis(), has, turned.total(), returned, taken));
         }
         returned = 0;
         taken.clear();
       }
     }
     // Another node's audit log may begin later than the order.
-    return turns.isEmpty() && order.isPaid() ? List.of(asPaid(order)) : turns;
+    return revisions.isEmpty() && order.isPaid() ? List.of(initialRevision(order)) : revisions;
   }
 }

@@ -47,7 +47,7 @@ public final class PaidOrders {
   private final SalesPeriods periods;
 
   /** Tickets that cost nothing count from when they are booked. */
-  private final PaidOrderHistory free;
+  private final PaidOrderHistory freeOrderHistory;
 
   PaidOrders(
       ShardRouter shards,
@@ -62,7 +62,8 @@ public final class PaidOrders {
     this.archive = archive;
     this.service = service;
     this.periods = new SalesPeriods(shards, orderIndex);
-    this.free = new PaidOrderHistory(auditLog, restores, OrderState.CONFIRMED, OrderState.CAPTURED);
+    this.freeOrderHistory =
+        new PaidOrderHistory(auditLog, restores, OrderState.CONFIRMED, OrderState.CAPTURED);
   }
 
   /**
@@ -83,20 +84,21 @@ public final class PaidOrders {
    *
    * @param listener returns the visitor, given the event's number
    */
-  public void tellOfEvent(String key, Credential asking, IntFunction<Consumer<Account>> listener) {
-    Source source = ofEvent(key, asking).getFirst();
-    tell(asking.workspace(), source, _ -> true, listener.apply(source.event()));
+  public void forEachInEvent(
+      String key, Credential credential, IntFunction<Consumer<Account>> listener) {
+    Source source = sourcesForEvent(key, credential).getFirst();
+    forEachInSource(credential.workspace(), source, _ -> true, listener.apply(source.event()));
   }
 
   /**
    * Visits once each order that gained or lost tickets in a date range. Orders of nearby days may
    * be included.
    */
-  public void tellOfDays(
+  public void forEachInDateRange(
       String workspace, LocalDate from, LocalDate until, Consumer<Account> listener) {
-    Period period = Period.around(from, until);
-    for (Source source : ofPeriod(workspace, period)) {
-      tell(
+    Period period = Period.coveringDays(from, until);
+    for (Source source : sourcesForPeriod(workspace, period)) {
+      forEachInSource(
           workspace,
           source,
           order -> order.event() == source.event() && period.overlaps(order),
@@ -104,97 +106,100 @@ public final class PaidOrders {
     }
   }
 
-  private List<Source> ofPeriod(String workspace, Period period) {
-    return periods.events(workspace, period).stream()
-        .flatMap(event -> Stream.ofNullable(source(event)))
+  private List<Source> sourcesForPeriod(String workspace, Period period) {
+    return periods.eventsInPeriod(workspace, period).stream()
+        .flatMap(event -> Stream.ofNullable(orderSource(event)))
         .toList();
   }
 
-  private @Nullable Source source(int event) {
-    Shard home = shards.having(event);
+  private @Nullable Source orderSource(int event) {
+    Shard home = shards.shardWithEvent(event);
     if (home != null) {
-      return source(home, event);
+      return orderSource(home, event);
     }
-    EventArchive.Past past = archive.purged(event);
-    return past == null ? null : source(past);
+    EventArchive.PastEvent past = archive.purgedEvent(event);
+    return past == null ? null : orderSource(past);
   }
 
-  private static Source source(Shard shard, int event) {
+  private static Source orderSource(Shard shard, int event) {
     return new Source(
         event, shard, Set.of(), () -> shard.read(view -> view.orders(event)).stream());
   }
 
-  private Source source(EventArchive.Past past) {
+  private Source orderSource(EventArchive.PastEvent past) {
     return new Source(
-        past.name().number(), null, Set.of(), () -> past.orders().map(archive::latest));
+        past.name().number(), null, Set.of(), () -> past.orders().map(archive::latestOrderState));
   }
 
-  private void tell(
+  private void forEachInSource(
       String workspace, Source source, Predicate<OrderView> wanted, Consumer<Account> listener) {
     Map<Boolean, List<OrderView>> byPrice =
         source
             .orders()
             .get()
-            .filter(wanted.and(PaidOrders::mayHaveCounted))
+            .filter(wanted.and(PaidOrders::mayCountAsSale))
             .collect(Collectors.partitioningBy(OrderView::isFree));
-    ReceiptBuilder builder = service.maker(workspace, source.home());
+    ReceiptBuilder builder = service.newBuilder(workspace, source.home());
     OrderMapper mapper = new OrderMapper(archive, source.home());
-    IntFunction<ReceiptEventDetails> shows = builder::facts;
+    IntFunction<ReceiptEventDetails> shows = builder::eventDetails;
     byPrice.forEach(
         (isFree, orders) -> {
-          Map<String, List<OrderRevision>> turns = (isFree ? free : service.trail()).of(orders);
+          Map<String, List<OrderRevision>> revisions =
+              (isFree ? freeOrderHistory : service.orderHistory()).revisionsOf(orders);
           for (OrderView order : orders) {
-            List<OrderRevision> its = turns.getOrDefault(order.reference(), List.of());
+            List<OrderRevision> its = revisions.getOrDefault(order.reference(), List.of());
             if (!its.isEmpty()) {
               listener.accept(
                   new Account(
                       order,
-                      builder.changes(order, its),
+                      builder.chargeHistory(order, its),
                       shows,
-                      line -> mapper.lines(List.of(line)).getFirst()));
+                      line -> mapper.mapLines(List.of(line)).getFirst()));
             }
           }
         });
   }
 
-  static boolean mayHaveCounted(OrderView order) {
-    return order.isTaken()
+  static boolean mayCountAsSale(OrderView order) {
+    return order.wasCaptured()
         || (order.isFree() && (order.state().isBooked() || order.state() == OrderState.CANCELLED));
   }
 
-  List<Source> ofEvent(String key, Credential asking) {
-    EventMetadata living = events.findOrNull(WorkspaceScope.of(asking), key);
+  List<Source> sourcesForEvent(String key, Credential credential) {
+    EventMetadata living = events.findOrNull(WorkspaceScope.of(credential), key);
     Shard home = living == null ? null : living.shard();
     return archive.read(
         key,
-        asking,
+        credential,
         (event, orders) -> {
           List<OrderView> its = orders.get().toList();
           Set<Integer> dates = new HashSet<>();
-          its.stream().filter(OrderView::isTaken).forEach(order -> dates.addAll(order.events()));
+          its.stream()
+              .filter(OrderView::wasCaptured)
+              .forEach(order -> dates.addAll(order.events()));
           return List.of(new Source(event.event(), home, dates, its::stream));
         });
   }
 
-  List<Source> ofAll(String workspace) {
+  List<Source> sourcesForWorkspace(String workspace) {
     List<Source> all = new ArrayList<>();
     Set<Integer> listed = new HashSet<>();
-    for (EventArchive.Past event : archive.of(workspace)) {
+    for (EventArchive.PastEvent event : archive.listDeleted(workspace)) {
       listed.add(event.name().number());
-      all.add(source(event));
+      all.add(orderSource(event));
     }
-    for (Shard shard : shards.ofEvents()) {
+    for (Shard shard : shards.eventShards()) {
       Set<String> left = shards.groupsThatLeft(shard);
-      for (int event : shard.read(view -> eventsHere(view, workspace, left))) {
+      for (int event : shard.read(view -> eventsOnShard(view, workspace, left))) {
         if (listed.add(event)) {
-          all.add(source(shard, event));
+          all.add(orderSource(shard, event));
         }
       }
     }
     return all;
   }
 
-  private static List<Integer> eventsHere(ShardView view, String workspace, Set<String> left) {
+  private static List<Integer> eventsOnShard(ShardView view, String workspace, Set<String> left) {
     return view.events(workspace).stream()
         .filter(event -> !left.contains(event.group()))
         .map(EventView::event)
@@ -205,10 +210,10 @@ public final class PaidOrders {
    * All events, because their tax rates are a table's columns. Only those that can have receipts in
    * the month have orders.
    */
-  List<Source> ofMonth(String workspace, YearMonth month) {
-    Period period = Period.around(month.atDay(1), month.atEndOfMonth());
-    Set<Integer> active = Set.copyOf(periods.events(workspace, period));
-    return ofAll(workspace).stream()
+  List<Source> sourcesForMonth(String workspace, YearMonth month) {
+    Period period = Period.coveringDays(month.atDay(1), month.atEndOfMonth());
+    Set<Integer> active = Set.copyOf(periods.eventsInPeriod(workspace, period));
+    return sourcesForWorkspace(workspace).stream()
         .map(
             source ->
                 active.contains(source.event())

@@ -6,7 +6,7 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Line;
 import io.seatkeeper.server.api.shop.orders.OrderMapper;
-import io.seatkeeper.server.api.shop.receipts.ReceiptWordingArchive.Named;
+import io.seatkeeper.server.api.shop.receipts.ReceiptWordingArchive.WordingSnapshot;
 import io.seatkeeper.server.ticketing.receipt.OrderChargeReplay;
 import io.seatkeeper.server.ticketing.receipt.OrderRevision;
 import io.seatkeeper.server.ticketing.receipt.OrderRevisions;
@@ -67,47 +67,50 @@ final class ReceiptBuilder {
   /** An event as it is now, and as it was. */
   private final class Event {
     private final int number;
-    private final @Nullable Named named;
+    private final @Nullable WordingSnapshot snapshot;
     private final EventWording now;
     private final WordingHistory history;
     private final Map<Integer, OrderMapper> charts = new HashMap<>();
 
     Event(int number) {
       this.number = number;
-      this.named = archive.find(home, number);
-      this.now = named == null ? UNKNOWN : archive.current(named);
+      this.snapshot = archive.findEvent(home, number);
+      this.now = snapshot == null ? UNKNOWN : archive.currentWording(snapshot);
       this.history = archive.history(workspace, number);
     }
 
     String key() {
-      return named == null ? "" : named.key();
+      return snapshot == null ? "" : snapshot.key();
     }
 
-    EventWording at(long wallMillis) {
-      WordingVersion version = history.at(wallMillis);
+    EventWording wordingAt(long wallMillis) {
+      WordingVersion version = history.versionAt(wallMillis);
       return version == null ? now : Objects.requireNonNullElse(version.event(), now);
     }
 
-    Line place(OrderLine line, int chartVersion) {
-      return charts.computeIfAbsent(chartVersion, this::wordsOf).lines(List.of(line)).getFirst();
+    Line mapLine(OrderLine line, int chartVersion) {
+      return charts
+          .computeIfAbsent(chartVersion, this::mapperForChart)
+          .mapLines(List.of(line))
+          .getFirst();
     }
 
-    private OrderMapper wordsOf(int chartVersion) {
+    private OrderMapper mapperForChart(int chartVersion) {
       Venue earlier =
-          named == null || chartVersion == now.chartVersion()
+          snapshot == null || chartVersion == now.chartVersion()
               ? null
-              : archive.venue(named, chartVersion);
+              : archive.venueAtVersion(snapshot, chartVersion);
       return earlier == null ? mapper : mapper.withVenue(number, earlier);
     }
   }
 
-  private Event event(int number) {
+  private Event cachedEvent(int number) {
     return events.computeIfAbsent(number, Event::new);
   }
 
   /** The event's current key, name, start and time zone. */
-  ReceiptEventDetails facts(int number) {
-    Event event = event(number);
+  ReceiptEventDetails eventDetails(int number) {
+    Event event = cachedEvent(number);
     return new ReceiptEventDetails(
         event.key(), event.now.name(), event.now.startsAt(), ZoneId.of(event.now.timeZone()));
   }
@@ -115,54 +118,56 @@ final class ReceiptBuilder {
   /**
    * Returns the taxes of an order's first event; null if it has none.
    *
-   * @param turns its revisions since payment; empty if it was never paid
+   * @param revisions its revisions since payment; empty if it was never paid
    */
-  @Nullable Taxes taxes(OrderView order, List<OrderRevision> turns) {
-    return rates(order, turns).apply(order.event()).taxes();
+  @Nullable Taxes taxesOf(OrderView order, List<OrderRevision> revisions) {
+    return taxRatesByEvent(order, revisions).apply(order.event()).taxes();
   }
 
-  private IntFunction<TaxRates> rates(OrderView order, List<OrderRevision> turns) {
+  private IntFunction<TaxRates> taxRatesByEvent(OrderView order, List<OrderRevision> revisions) {
     return event -> {
-      TaxHistory history = taxes.of(workspace, event);
+      TaxHistory history = taxes.historyOf(workspace, event);
       boolean untaxed =
           history.untaxedUntilWallMillis() > 0
-              && !turns.isEmpty()
-              && OrderRevisions.of(order, turns).since(event) <= history.untaxedUntilWallMillis();
-      return (untaxed ? TaxHistory.NONE : history).at(order.openedWallMillis());
+              && !revisions.isEmpty()
+              && OrderRevisions.of(order, revisions).firstBilledMillis(event)
+                  <= history.untaxedUntilWallMillis();
+      return (untaxed ? TaxHistory.NONE : history).ratesAt(order.openedWallMillis());
     };
   }
 
   /** Empty if the order's places were never paid. */
-  List<Receipt> receipts(OrderView order, List<OrderRevision> turns) {
-    if (turns.isEmpty()) {
+  List<Receipt> buildReceipts(OrderView order, List<OrderRevision> revisions) {
+    if (revisions.isEmpty()) {
       return List.of();
     }
-    Taxes told = taxes(order, turns);
-    Event event = event(order.event());
-    String first = numbers.of(order, event.key());
+    Taxes orderTaxes = taxesOf(order, revisions);
+    Event event = cachedEvent(order.event());
+    String first = numbers.firstReceiptNumber(order, event.key());
     // A ticket that is given back is called what it was when it was sold.
     Map<OrderLine, Long> soldAt = new HashMap<>();
     List<Receipt> receipts = new ArrayList<>();
     for (ReceiptAmounts receiptAmounts :
-        OrderChargeReplay.statements(order, turns, rates(order, turns), isIncluded(told))) {
+        OrderChargeReplay.receiptAmounts(
+            order, revisions, taxRatesByEvent(order, revisions), isTaxIncluded(orderTaxes))) {
       long issued = receiptAmounts.wallMillis();
       List<ReceiptLine> lines = new ArrayList<>();
       for (TaxedPriceComponent charge : receiptAmounts.charges()) {
         if (charge.line() != null && charge.quantity() > 0) {
           soldAt.put(charge.line(), issued);
         }
-        lines.add(line(charge, told, soldAt.getOrDefault(charge.line(), issued)));
+        lines.add(buildLine(charge, orderTaxes, soldAt.getOrDefault(charge.line(), issued)));
       }
       int count = receipts.size();
       receipts.add(
           new Receipt(
-              count == 0 ? first : ReceiptNumbers.correction(first, count),
+              count == 0 ? first : ReceiptNumbers.correctionNumber(first, count),
               count == 0 ? null : first,
               LocalDate.ofInstant(
-                      Instant.ofEpochMilli(issued), ZoneId.of(event.at(issued).timeZone()))
+                      Instant.ofEpochMilli(issued), ZoneId.of(event.wordingAt(issued).timeZone()))
                   .toString(),
               lines,
-              told == null ? null : taxSums(receiptAmounts),
+              orderTaxes == null ? null : taxSums(receiptAmounts),
               receiptAmounts.net(),
               receiptAmounts.gross() - receiptAmounts.net(),
               receiptAmounts.gross()));
@@ -171,29 +176,33 @@ final class ReceiptBuilder {
   }
 
   /** Returns the charges behind an order's receipts. Requires at least one revision. */
-  List<ReceiptAmounts> changes(OrderView order, List<OrderRevision> turns) {
-    return OrderChargeReplay.changes(
-        order, turns, rates(order, turns), isIncluded(taxes(order, turns)));
+  List<ReceiptAmounts> chargeHistory(OrderView order, List<OrderRevision> revisions) {
+    return OrderChargeReplay.itemisedChanges(
+        order,
+        revisions,
+        taxRatesByEvent(order, revisions),
+        isTaxIncluded(taxesOf(order, revisions)));
   }
 
-  private static boolean isIncluded(@Nullable Taxes told) {
-    return told == null || told.included();
+  private static boolean isTaxIncluded(@Nullable Taxes orderTaxes) {
+    return orderTaxes == null || orderTaxes.included();
   }
 
-  private ReceiptLine line(
-      TaxedPriceComponent charge, @Nullable Taxes told, long wordedWallMillis) {
-    long price = isIncluded(told) ? charge.each() : charge.rate().net(charge.each());
+  private ReceiptLine buildLine(
+      TaxedPriceComponent charge, @Nullable Taxes orderTaxes, long wordedWallMillis) {
+    long price =
+        isTaxIncluded(orderTaxes) ? charge.unitPrice() : charge.rate().net(charge.unitPrice());
     String kind = charge.kind().name().toLowerCase(Locale.ROOT);
-    String percent = told == null ? null : charge.rate().percent();
+    String percent = orderTaxes == null ? null : charge.rate().percent();
     int quantity = charge.quantity();
     OrderLine line = charge.line();
     if (line == null) {
       return new ReceiptLine(
           kind, "", "", null, "", "", null, "", quantity, price, price * quantity, percent);
     }
-    Event event = event(line.event());
-    EventWording wording = event.at(wordedWallMillis);
-    Line place = event.place(line, wording.chartVersion());
+    Event event = cachedEvent(line.event());
+    EventWording wording = event.wordingAt(wordedWallMillis);
+    Line place = event.mapLine(line, wording.chartVersion());
     return new ReceiptLine(
         kind,
         event.key(),

@@ -9,7 +9,7 @@ import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
 import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -20,7 +20,7 @@ import io.seatkeeper.server.text.NormalizedText;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.page.ReceiptTexts;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
 import io.seatkeeper.server.ticketing.personaldata.ReceiptRecipientStore;
 import io.seatkeeper.server.ticketing.personaldata.ReceiptRecipientStore.KeptRecipient;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipt;
@@ -41,22 +41,22 @@ public final class ReceiptEndpoints {
 
   private final OrderService orders;
   private final ReceiptService receipts;
-  private final PersonalDataStore people;
+  private final PersonalDataStore personalData;
   private final ReceiptRecipientStore recipients;
-  private final BuyerRetentionPolicy policy;
+  private final BuyerRetentionPolicy retention;
   private final PageTexts texts;
 
   public ReceiptEndpoints(
       OrderService orders,
       ReceiptService receipts,
-      PersonalDataStore people,
-      BuyerRetentionPolicy policy,
+      PersonalDataStore personalData,
+      BuyerRetentionPolicy retention,
       PageTexts texts) {
     this.orders = orders;
     this.receipts = receipts;
-    this.people = people;
-    this.recipients = new ReceiptRecipientStore(people);
-    this.policy = policy;
+    this.personalData = personalData;
+    this.recipients = new ReceiptRecipientStore(personalData);
+    this.retention = retention;
     this.texts = texts;
   }
 
@@ -75,39 +75,40 @@ public final class ReceiptEndpoints {
             .integerQuery(CORRECTION)
             .query("lang")
             .returning(200, Content.PDF)
-            .handle(this::print),
+            .handle(this::renderPdf),
         Route.put(PATH + "/recipient", ORDER, OPTIONAL)
             .allowing(BOX_OFFICE)
             .with(NEEDS_LINK_KEY)
             .accepting(NewRecipient.class)
             .returning(204)
-            .handle(this::makeOutTo));
+            .handle(this::setRecipient));
   }
 
   private ApiResponse read(Exchange exchange) {
-    return ApiResponse.json(200, find(exchange));
+    return ApiResponse.json(200, findReceipts(exchange));
   }
 
-  private Receipts find(Exchange exchange) {
-    return receipts.of(
-        orders.show(exchange, OrderEndpoints.reference(exchange)), exchange.buyersOrigin());
+  private Receipts findReceipts(Exchange exchange) {
+    return receipts.receiptsOf(
+        orders.findAuthorised(exchange, OrderEndpoints.pathReference(exchange)),
+        exchange.buyersOrigin());
   }
 
-  private ApiResponse print(Exchange exchange) {
+  private ApiResponse renderPdf(Exchange exchange) {
     int correction = (int) exchange.query(CORRECTION, 0, MAX_CORRECTIONS, 0);
-    Receipts found = find(exchange);
+    Receipts found = findReceipts(exchange);
     if (correction >= found.receipts().size()) {
-      throw Problem.of(ProblemCode.RECEIPT_NOT_READY, missing(found)).thrown();
+      throw Problem.of(ProblemCode.RECEIPT_NOT_READY, missingReceiptMessage(found)).toException();
     }
     String language = Objects.requireNonNullElse(exchange.query("lang"), "en");
     Receipt receipt = found.receipts().get(correction);
-    byte[] paper = new ReceiptPdf(new ReceiptTexts(texts, language)).print(found, receipt);
+    byte[] pdf = new ReceiptPdf(new ReceiptTexts(texts, language)).print(found, receipt);
     String name = receipt.number().replace('/', '-');
-    return ApiResponse.of(200, "application/pdf", paper)
-        .with("content-disposition", "inline; filename=\"" + name + ".pdf\"");
+    return ApiResponse.of(200, "application/pdf", pdf)
+        .withHeader("content-disposition", "inline; filename=\"" + name + ".pdf\"");
   }
 
-  private static String missing(Receipts found) {
+  private static String missingReceiptMessage(Receipts found) {
     return switch (found.state()) {
       case "unpaid" ->
           "Order %s is not paid yet. A receipt will be available once payment is received."
@@ -119,45 +120,46 @@ public final class ReceiptEndpoints {
     };
   }
 
-  private ApiResponse makeOutTo(Exchange exchange) throws InterruptedException {
+  private ApiResponse setRecipient(Exchange exchange) throws InterruptedException {
     NewRecipient body = exchange.body(NewRecipient.class);
-    String order = OrderEndpoints.reference(exchange);
-    EventMetadata metadata = orders.event(exchange, order);
-    orders.permit(metadata, order, exchange, body.key());
-    Found found = orders.find(metadata, order);
-    String name = NormalizedText.clean(body.name());
+    String order = OrderEndpoints.pathReference(exchange);
+    EventMetadata metadata = orders.findEvent(exchange, order);
+    orders.authorise(metadata, order, exchange, body.key());
+    LoadedOrder found = orders.find(metadata, order);
+    String name = NormalizedText.stripInvisible(body.name());
     if (name.isEmpty()) {
-      recipients.forget(metadata.workspace(), metadata.group(), order);
+      recipients.erase(metadata.workspace(), metadata.group(), order);
     } else {
-      keep(metadata, found, name, body);
+      storeRecipient(metadata, found, name, body);
     }
     return ApiResponse.empty(204);
   }
 
-  private void keep(EventMetadata metadata, Found found, String name, NewRecipient body)
+  private void storeRecipient(
+      EventMetadata metadata, LoadedOrder found, String name, NewRecipient body)
       throws InterruptedException {
     String order = found.order().reference();
     if (!found.isBought()) {
       throw Problem.of(
               ProblemCode.RECEIPT_NOT_READY,
               "Nothing is booked under order %s, so it will have no receipt.".formatted(order))
-          .thrown();
+          .toException();
     }
-    Kept buyer = people.buyer(metadata.workspace(), metadata.group(), order);
-    recipients.keep(
+    StoredBuyer buyer = personalData.buyer(metadata.workspace(), metadata.group(), order);
+    recipients.save(
         metadata.workspace(),
         metadata.group(),
-        policy.endWallMillis(metadata.workspace(), metadata.key(), true),
+        retention.endWallMillis(metadata.workspace(), metadata.key(), true),
         new KeptRecipient(
             metadata.key(),
             order,
             buyer == null ? "" : buyer.buyer().mail(),
             name,
-            text(body.address()),
-            text(body.vatNumber())));
+            stripOrEmpty(body.address()),
+            stripOrEmpty(body.vatNumber())));
   }
 
-  private static String text(@Nullable String text) {
+  private static String stripOrEmpty(@Nullable String text) {
     return Objects.requireNonNullElse(text, "").strip();
   }
 }

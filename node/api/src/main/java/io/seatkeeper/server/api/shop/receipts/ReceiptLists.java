@@ -31,7 +31,7 @@ public final class ReceiptLists {
   private static final Pattern MONTHS = Pattern.compile("\\d{4}-(0[1-9]|1[0-2])");
   private static final int MAX_DOWNLOADS = 2;
 
-  private final PaidOrders paid;
+  private final PaidOrders paidOrders;
   private final ReceiptService service;
   private final Function<OrderView, String> paidBy;
   private final Semaphore downloads = new Semaphore(MAX_DOWNLOADS);
@@ -39,8 +39,9 @@ public final class ReceiptLists {
   /**
    * @param paidBy names an order's payment method as the settlement does
    */
-  public ReceiptLists(PaidOrders paid, ReceiptService service, Function<OrderView, String> paidBy) {
-    this.paid = paid;
+  public ReceiptLists(
+      PaidOrders paidOrders, ReceiptService service, Function<OrderView, String> paidBy) {
+    this.paidOrders = paidOrders;
     this.service = service;
     this.paidBy = paidBy;
   }
@@ -49,54 +50,55 @@ public final class ReceiptLists {
     Supplier<TableExport> csv = CsvTable::new;
     Supplier<TableExport> sheet = () -> new XlsxTable("Receipts", ZoneOffset.UTC);
     Function<Exchange, List<Source>> one =
-        each -> paid.ofEvent(each.param("event"), each.credential());
+        each -> paidOrders.sourcesForEvent(each.param("event"), each.credential());
     Function<Exchange, List<Source>> all =
         each ->
-            month(each).isEmpty()
-                ? paid.ofAll(each.credential().workspace())
-                : paid.ofMonth(each.credential().workspace(), YearMonth.parse(month(each)));
+            parseMonth(each).isEmpty()
+                ? paidOrders.sourcesForWorkspace(each.credential().workspace())
+                : paidOrders.sourcesForMonth(
+                    each.credential().workspace(), YearMonth.parse(parseMonth(each)));
     String ofEvent = "/v1/events/{event}/receipts";
     return List.of(
         Route.read(ofEvent + ".csv", EVENT, SECRET)
             .allowing(READER, BOX_OFFICE)
             .query(MONTH)
             .returning(200, Content.CSV)
-            .handleOnLoop(each -> send(each, csv, one)),
+            .handleOnLoop(each -> exportTable(each, csv, one)),
         Route.read(ofEvent + ".xlsx", EVENT, SECRET)
             .allowing(READER, BOX_OFFICE)
             .query(MONTH)
             .returning(200, Content.XLSX)
-            .handleOnLoop(each -> send(each, sheet, one)),
+            .handleOnLoop(each -> exportTable(each, sheet, one)),
         Route.read("/v1/receipts.csv", WORKSPACE, SECRET)
             .allowing(READER, BOX_OFFICE)
             .query(MONTH)
             .returning(200, Content.CSV)
-            .handleOnLoop(each -> send(each, csv, all)),
+            .handleOnLoop(each -> exportTable(each, csv, all)),
         Route.read("/v1/receipts.xlsx", WORKSPACE, SECRET)
             .allowing(READER, BOX_OFFICE)
             .query(MONTH)
             .returning(200, Content.XLSX)
-            .handleOnLoop(each -> send(each, sheet, all)));
+            .handleOnLoop(each -> exportTable(each, sheet, all)));
   }
 
-  private void send(
+  private void exportTable(
       Exchange exchange, Supplier<TableExport> format, Function<Exchange, List<Source>> sources) {
     exchange.offload(
         () -> {
-          String month = month(exchange);
+          String month = parseMonth(exchange);
           List<Source> wanted = sources.apply(exchange);
           String workspace = exchange.credential().workspace();
           ReceiptRows rows =
               new ReceiptRows(workspace, wanted, service, month, paidBy, format.get());
           if (!downloads.tryAcquire()) {
-            throw Problems.overloaded(2).thrown();
+            throw Problems.overloaded(2).toException();
           }
           return rows;
         },
-        rows -> TableDownload.send(exchange, name(exchange), rows, downloads::release));
+        rows -> TableDownload.send(exchange, fileName(exchange), rows, downloads::release));
   }
 
-  private static String month(Exchange exchange) {
+  private static String parseMonth(Exchange exchange) {
     String month = Objects.requireNonNullElse(exchange.query(MONTH), "");
     if (!month.isEmpty() && !MONTHS.matcher(month).matches()) {
       throw Problems.invalidQuery(MONTH, "Specify the month as year and month, such as 2027-03.");
@@ -104,10 +106,10 @@ public final class ReceiptLists {
     return month;
   }
 
-  private static String name(Exchange exchange) {
+  private static String fileName(Exchange exchange) {
     boolean all = exchange.request().path().startsWith("/v1/receipts");
     return "receipts"
         + (all ? "" : "-" + exchange.param("event"))
-        + (month(exchange).isEmpty() ? "" : "-" + month(exchange));
+        + (parseMonth(exchange).isEmpty() ? "" : "-" + parseMonth(exchange));
   }
 }

@@ -60,7 +60,7 @@ public final class ReceiptNumbers {
   private final DocumentStore<Series> pinned;
   private final DocumentStore<Series> prefixes;
   private final DocumentStore<CheckoutSettings> settings;
-  private final Map<Integer, String> beginnings = new ConcurrentHashMap<>();
+  private final Map<Integer, String> prefixCache = new ConcurrentHashMap<>();
 
   /** An event's ordinal among those that have had its key, from 1. */
   @io.avaje.jsonb.Json
@@ -78,18 +78,18 @@ public final class ReceiptNumbers {
    *
    * @param event the key of its first event
    */
-  String of(OrderView order, String event) {
-    String beginning = beginnings.get(order.event());
+  String firstReceiptNumber(OrderView order, String event) {
+    String beginning = prefixCache.get(order.event());
     if (beginning == null) {
-      int series = series(order.workspace(), order.event(), event);
+      int series = assignSeries(order.workspace(), order.event(), event);
       String name = event + "." + series;
       beginning =
-          prefixes.of(order.workspace(), name).revision() != 0 || isShort(order, event)
-              ? "E" + prefix(order.workspace(), name) + "/"
+          prefixes.get(order.workspace(), name).revision() != 0 || usesShortNumbers(order, event)
+              ? "E" + assignShortPrefix(order.workspace(), name) + "/"
               : event.toUpperCase(Locale.ROOT) + (series == 1 ? "" : "/" + series);
-      beginnings.put(order.event(), beginning);
+      prefixCache.put(order.event(), beginning);
     }
-    int restored = order.marks().receiptSeries();
+    int restored = order.annotations().receiptSeries();
     if (beginning.endsWith("/")) {
       return beginning
           + (restored == 0 ? "" : "R%06X/".formatted(restored))
@@ -101,28 +101,28 @@ public final class ReceiptNumbers {
         + (order.receipt() == 0 ? order.reference() : "%06d".formatted(order.receipt()));
   }
 
-  private boolean isShort(OrderView order, String event) {
-    boolean living = archive.living(null, order.event(), EventView::key) != null;
+  private boolean usesShortNumbers(OrderView order, String event) {
+    boolean living = archive.readUnpurged(null, order.event(), EventView::key) != null;
     CheckoutSettings its =
         living
-            ? settings.of(order.workspace(), event).record()
-            : settings.ofDeleted(order.workspace(), order.event());
+            ? settings.get(order.workspace(), event).record()
+            : settings.getDeleted(order.workspace(), order.event());
     return Boolean.TRUE.equals(its.shortReceiptNumbers());
   }
 
-  private int prefix(String workspace, String name) {
-    int known = prefixes.of(workspace, name).record().series;
+  private int assignShortPrefix(String workspace, String name) {
+    int known = prefixes.get(workspace, name).record().series;
     if (known > 0) {
       return known;
     }
-    Series next = change(prefixes, workspace, "last", last -> new Series(last.series + 1));
-    return change(prefixes, workspace, name, was -> was.series > 0 ? was : next).series;
+    Series next = updateSeries(prefixes, workspace, "last", last -> new Series(last.series + 1));
+    return updateSeries(prefixes, workspace, name, was -> was.series > 0 ? was : next).series;
   }
 
-  private static Series change(
+  private static Series updateSeries(
       DocumentStore<Series> store, String workspace, String name, UnaryOperator<Series> change) {
     try {
-      return store.change(workspace, name, change).record();
+      return store.update(workspace, name, change).record();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while storing a receipt series", e);
@@ -133,28 +133,30 @@ public final class ReceiptNumbers {
    * Deleted events that sold nothing are purged without a trace, so counting again could give
    * another number. It is therefore stored before a receipt first shows it.
    */
-  private int series(String workspace, int number, String key) {
-    int series = stored(workspace, number);
+  private int assignSeries(String workspace, int number, String key) {
+    int series = storedSeries(workspace, number);
     if (series > 0) {
       return series;
     }
     series = 1;
     Comparator<Integer> byCreation = archive.byCreation();
-    for (EventArchive.Past earlier : archive.named(WorkspaceScope.any(), key).reversed()) {
+    for (EventArchive.PastEvent earlier :
+        archive.findDeleted(WorkspaceScope.any(), key).reversed()) {
       if (byCreation.compare(earlier.name().number(), number) < 0) {
-        series = Math.max(series, stored(earlier.name().workspace(), earlier.name().number())) + 1;
+        series =
+            Math.max(series, storedSeries(earlier.name().workspace(), earlier.name().number())) + 1;
       }
     }
-    return series == 1 ? 1 : pin(workspace, number, new Series(series));
+    return series == 1 ? 1 : pinSeries(workspace, number, new Series(series));
   }
 
-  private int stored(String workspace, int number) {
-    return pinned.of(workspace, Integer.toString(number)).record().series;
+  private int storedSeries(String workspace, int number) {
+    return pinned.get(workspace, Integer.toString(number)).record().series;
   }
 
-  private int pin(String workspace, int number, Series series) {
+  private int pinSeries(String workspace, int number, Series series) {
     try {
-      return change(
+      return updateSeries(
               pinned, workspace, Integer.toString(number), was -> was.series > 0 ? was : series)
           .series;
     } catch (ProblemException e) {
@@ -165,7 +167,7 @@ public final class ReceiptNumbers {
     }
   }
 
-  static String correction(String first, int count) {
+  static String correctionNumber(String first, int count) {
     return first + "-" + count;
   }
 }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * two columns, so columns can be summed.
  */
 final class ReceiptRows implements TableRows {
-  private static final int ORDERS_A_PART = 100;
+  private static final int ORDERS_PER_CHUNK = 100;
   private static final Comparator<OrderView> BY_NUMBER =
       Comparator.comparingInt(OrderView::receipt)
           .thenComparingLong(OrderView::openedWallMillis)
@@ -43,7 +43,7 @@ final class ReceiptRows implements TableRows {
   private final TableExport table;
   private @Nullable ReceiptBuilder builder;
   private Iterator<OrderView> orders = Collections.emptyIterator();
-  private Map<String, List<OrderRevision>> turns = Map.of();
+  private Map<String, List<OrderRevision>> revisions = Map.of();
   private boolean finished;
 
   /**
@@ -78,7 +78,7 @@ final class ReceiptRows implements TableRows {
     Set<Integer> events = new TreeSet<>();
     sources.forEach(source -> events.add(source.event));
     sources.forEach(source -> events.addAll(source.otherDates));
-    rates.addAll(service.rates(workspace, events));
+    rates.addAll(service.taxRates(workspace, events));
     Stream<String> first =
         Stream.of(
             "number", "corrects", "date", "order", "event", "currency", "net", "tax", "total");
@@ -87,7 +87,7 @@ final class ReceiptRows implements TableRows {
             .map(BigDecimal::toPlainString)
             .flatMap(rate -> Stream.of("net " + rate + " %", "tax " + rate + " %"));
     this.table =
-        table.head(
+        table.headerRow(
             Stream.of(first, ofRates, Stream.of("paid by"))
                 .flatMap(names -> names)
                 .toArray(String[]::new));
@@ -104,21 +104,21 @@ final class ReceiptRows implements TableRows {
   }
 
   @Override
-  public byte[] next() {
-    for (int count = 0; count < ORDERS_A_PART; count++) {
+  public byte[] nextChunk() {
+    for (int count = 0; count < ORDERS_PER_CHUNK; count++) {
       if (orders.hasNext()) {
-        add(orders.next());
+        writeOrder(orders.next());
       } else if (sources.hasNext()) {
-        begin(sources.next());
+        openSource(sources.next());
       } else {
         finished = true;
         return table.finish();
       }
     }
-    return table.take();
+    return table.drainBytes();
   }
 
-  private void begin(Source source) {
+  private void openSource(Source source) {
     List<OrderView> paid =
         source
             .orders
@@ -126,23 +126,23 @@ final class ReceiptRows implements TableRows {
             .filter(order -> order.event() == source.event && !order.isFree())
             .sorted(BY_NUMBER)
             .toList();
-    builder = service.maker(workspace, source.home);
-    turns = service.trail().of(paid);
+    builder = service.newBuilder(workspace, source.home);
+    revisions = service.orderHistory().revisionsOf(paid);
     orders = paid.iterator();
   }
 
-  private void add(OrderView order) {
+  private void writeOrder(OrderView order) {
     ReceiptBuilder its = Objects.requireNonNull(builder);
-    List<OrderRevision> past = turns.getOrDefault(order.reference(), List.of());
-    for (Receipt receipt : its.receipts(order, past)) {
+    List<OrderRevision> past = revisions.getOrDefault(order.reference(), List.of());
+    for (Receipt receipt : its.buildReceipts(order, past)) {
       if (receipt.date().startsWith(month)) {
-        add(order, its.facts(order.event()).key(), receipt);
+        writeRow(order, its.eventDetails(order.event()).key(), receipt);
       }
     }
   }
 
-  private void add(OrderView order, String event, Receipt receipt) {
-    int digits = PriceBodies.digits(order.currency());
+  private void writeRow(OrderView order, String event, Receipt receipt) {
+    int digits = PriceBodies.currencyDecimals(order.currency());
     table
         .cell(receipt.number())
         .cell(Objects.requireNonNullElse(receipt.corrects(), ""))
@@ -150,16 +150,16 @@ final class ReceiptRows implements TableRows {
         .cell(order.reference())
         .cell(event)
         .cell(order.currency())
-        .amount(receipt.net(), digits)
-        .amount(receipt.tax(), digits)
-        .amount(receipt.total(), digits);
+        .amountCell(receipt.net(), digits)
+        .amountCell(receipt.tax(), digits)
+        .amountCell(receipt.total(), digits);
     List<ReceiptTax> taxes = Objects.requireNonNullElse(receipt.taxes(), List.of());
     for (BigDecimal rate : rates) {
       List<ReceiptTax> its =
           taxes.stream().filter(tax -> new BigDecimal(tax.percent()).compareTo(rate) == 0).toList();
-      table.amount(its.stream().mapToLong(ReceiptTax::net).sum(), digits);
-      table.amount(its.stream().mapToLong(ReceiptTax::tax).sum(), digits);
+      table.amountCell(its.stream().mapToLong(ReceiptTax::net).sum(), digits);
+      table.amountCell(its.stream().mapToLong(ReceiptTax::tax).sum(), digits);
     }
-    table.cell(paidBy.apply(order)).end();
+    table.cell(paidBy.apply(order)).endRow();
   }
 }

@@ -11,7 +11,7 @@ import io.seatkeeper.server.api.inventory.index.OrderIndex;
 import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.shop.orders.OrderMapper;
-import io.seatkeeper.server.api.shop.orders.OrderService.Shown;
+import io.seatkeeper.server.api.shop.orders.OrderService.AuthorisedOrder;
 import io.seatkeeper.server.api.shop.orders.PaymentMethodName;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.ReceiptRecipientStore;
@@ -36,89 +36,91 @@ public final class ReceiptService {
   private final ReceiptWordingArchive receiptWordingArchive;
   private final TaxStore taxes;
   private final TaxRateIndex rates;
-  private final PersonalDataStore people;
+  private final PersonalDataStore personalData;
   private final ReceiptRecipientStore recipients;
   private final ReceiptNumbers numbers;
 
   ReceiptService(
       OrderIndex orderIndex,
-      PersonalDataStore people,
+      PersonalDataStore personalData,
       EventArchive archive,
       EventAuditLog auditLog,
       Restores restores,
       DocumentStores stores,
       ReceiptWordingArchive receiptWordingArchive,
       TaxStore taxes) {
-    this.people = people;
+    this.personalData = personalData;
     this.archive = archive;
     this.receiptWordingArchive = receiptWordingArchive;
     this.taxes = taxes;
     this.history = new PaidOrderHistory(auditLog, restores, OrderState.CAPTURED);
     this.rates = new TaxRateIndex(orderIndex, taxes.documents());
-    this.recipients = new ReceiptRecipientStore(people);
+    this.recipients = new ReceiptRecipientStore(personalData);
     this.numbers = new ReceiptNumbers(archive, stores);
   }
 
-  PaidOrderHistory trail() {
+  PaidOrderHistory orderHistory() {
     return history;
   }
 
   /** Derives the link to the receipt page from the link to the order's page. */
-  public static String page(String ofOrder) {
+  public static String pageLink(String ofOrder) {
     return ofOrder.replace("?key=", "/receipt?key=");
   }
 
   /** All rates that the receipts of some events can have. */
-  List<BigDecimal> rates(String workspace, Set<Integer> events) {
-    return rates.of(workspace, events);
+  List<BigDecimal> taxRates(String workspace, Set<Integer> events) {
+    return rates.ratesOf(workspace, events);
   }
 
-  public Receipts of(Shown shown, String origin) {
+  public Receipts receiptsOf(AuthorisedOrder shown, String origin) {
     OrderView order = shown.order();
-    ReceiptBuilder builder = maker(shown.workspace(), shown.home());
-    List<OrderRevision> turns = history.of(order);
-    List<Receipt> receipts = builder.receipts(order, turns);
+    ReceiptBuilder builder = newBuilder(shown.workspace(), shown.home());
+    List<OrderRevision> revisions = history.revisionsOf(order);
+    List<Receipt> receipts = builder.buildReceipts(order, revisions);
     boolean awaited = order.state() == OrderState.OPEN || order.state() == OrderState.CONFIRMED;
     boolean unpaid = awaited && !order.isFree();
-    ReceiptEventDetails event = builder.facts(order.event());
-    Taxes told = builder.taxes(order, turns);
+    ReceiptEventDetails event = builder.eventDetails(order.event());
+    Taxes orderTaxes = builder.taxesOf(order, revisions);
     String link =
-        page(
-            OrderMapper.link(
+        pageLink(
+            OrderMapper.pagePath(
                 event.key(),
                 order.reference(),
-                shown.keys().key(order.group(), order.reference())));
+                shown.keys().orderKey(order.group(), order.reference())));
     return new Receipts(
         order.reference(),
         event.key(),
         unpaid ? "unpaid" : receipts.isEmpty() ? "none" : "paid",
         unpaid ? order.total() : order.owed(),
         order.currency(),
-        PriceBodies.digits(order.currency()),
-        archive.mode(shown.workspace()) == Mode.TEST,
-        receiptWordingArchive.seller(
-            shown.workspace(), turns.isEmpty() ? Long.MAX_VALUE : turns.getFirst().wallMillis()),
-        recipient(shown.workspace(), order),
-        told == null ? null : told.included(),
-        told == null ? null : told.name(),
+        PriceBodies.currencyDecimals(order.currency()),
+        archive.workspaceMode(shown.workspace()) == Mode.TEST,
+        receiptWordingArchive.sellerAt(
+            shown.workspace(),
+            revisions.isEmpty() ? Long.MAX_VALUE : revisions.getFirst().wallMillis()),
+        findRecipient(shown.workspace(), order),
+        orderTaxes == null ? null : orderTaxes.included(),
+        orderTaxes == null ? null : orderTaxes.name(),
         receipts.isEmpty() ? null : PaymentMethodName.of(order),
         receipts,
         link,
         origin + link);
   }
 
-  private @Nullable Recipient recipient(String workspace, OrderView order) {
-    KeptRecipient said = recipients.of(workspace, order.group(), order.reference());
-    if (said != null) {
-      return new Recipient(said.name(), said.address(), said.vatNumber());
+  private @Nullable Recipient findRecipient(String workspace, OrderView order) {
+    KeptRecipient stored = recipients.find(workspace, order.group(), order.reference());
+    if (stored != null) {
+      return new Recipient(stored.name(), stored.address(), stored.vatNumber());
     }
-    PersonalDataStore.Kept buyer = people.buyer(workspace, order.group(), order.reference());
+    PersonalDataStore.StoredBuyer buyer =
+        personalData.buyer(workspace, order.group(), order.reference());
     return buyer == null || buyer.buyer().name().isEmpty()
         ? null
         : new Recipient(buyer.buyer().name(), "", "");
   }
 
-  ReceiptBuilder maker(String workspace, @Nullable Shard home) {
+  ReceiptBuilder newBuilder(String workspace, @Nullable Shard home) {
     return new ReceiptBuilder(
         workspace, home, new OrderMapper(archive, home), receiptWordingArchive, taxes, numbers);
   }

@@ -20,7 +20,7 @@ import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
 import io.seatkeeper.server.api.inventory.salesrules.SaleBodies;
 import io.seatkeeper.server.api.inventory.salesrules.SaleScheduleBuilder;
@@ -67,11 +67,11 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
           QuotaClass.ESSENTIAL);
 
   static final String SELLER = "seller";
-  private static final Duration CATCH_UP = Duration.ofSeconds(5);
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
 
   private final ShardRouter shardRouter;
   private final EventArchive archive;
-  private final EventDetailsStore shows;
+  private final EventDetailsStore eventDetails;
   private final SellerEndpoints sellers;
 
   /** By the number of the event, which outlives its key. */
@@ -81,33 +81,33 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
       ShardRouter shardRouter,
       EventArchive archive,
       DocumentStores stores,
-      EventDetailsStore shows,
+      EventDetailsStore eventDetails,
       SellerEndpoints sellers) {
     this.shardRouter = shardRouter;
     this.archive = archive;
-    this.shows = shows;
+    this.eventDetails = eventDetails;
     this.sellers = sellers;
     this.histories = stores.of(KIND);
   }
 
   @Override
-  public @Nullable Refused before(Shard shard, Command command) throws InterruptedException {
+  public @Nullable Refused intercept(Shard shard, Command command) throws InterruptedException {
     return switch (command) {
-      case UpdateEvent update -> freeze(shard, update.event(), command);
-      case SetPrices prices -> freeze(shard, prices.event(), command);
-      case ScheduleSale schedule -> freeze(shard, schedule.event(), command);
-      case ChangeChart chart -> freeze(shard, chart.event(), command);
-      case DeleteEvent delete -> freeze(shard, delete.event(), command);
-      case BringEventBack back -> freeze(shard, back.event(), command);
+      case UpdateEvent update -> freezeEventWording(shard, update.event(), command);
+      case SetPrices prices -> freezeEventWording(shard, prices.event(), command);
+      case ScheduleSale schedule -> freezeEventWording(shard, schedule.event(), command);
+      case ChangeChart chart -> freezeEventWording(shard, chart.event(), command);
+      case DeleteEvent delete -> freezeEventWording(shard, delete.event(), command);
+      case BringEventBack back -> freezeEventWording(shard, back.event(), command);
       case StorePaper paper when EventDetailsStore.KIND.matches(paper.name()) -> {
         String key = EventDetailsStore.KIND.stripPrefix(paper.name());
-        Shard home = shardRouter.having(key);
+        Shard home = shardRouter.shardWithEvent(key);
         if (home == null) {
           yield null;
         }
-        yield freeze(
+        yield freezeEventWording(
             home,
-            home.read(view -> WorkspaceScope.of(paper.workspace()).number(view, key)),
+            home.read(view -> WorkspaceScope.of(paper.workspace()).eventNumber(view, key)),
             command);
       }
       case StorePaper paper when SellerRequests.SELLER.matches(paper.name()) -> {
@@ -119,61 +119,64 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
   }
 
   /** Stores nothing for a rejected command, which must change no state. */
-  private @Nullable Refused freeze(Shard shard, int number, Command command)
+  private @Nullable Refused freezeEventWording(Shard shard, int number, Command command)
       throws InterruptedException {
-    long lastIssued = lastIssued(shard, number);
-    Named event = lastIssued == 0 ? null : archive.living(shard, number, Named::of);
+    long lastIssued = lastIssuedMillis(shard, number);
+    WordingSnapshot event =
+        lastIssued == 0 ? null : archive.readUnpurged(shard, number, WordingSnapshot::of);
     if (event == null || lastIssued <= history(event.workspace, number).untilWallMillis()) {
       return null;
     }
-    Refused refused = shard.whyRefused(command);
+    Refused refused = shard.findRejection(command);
     if (refused == null) {
-      CommandDispatcher.catchUp(List.of(shardRouter.catalogue()), CATCH_UP);
-      keep(
+      CommandDispatcher.catchUp(List.of(shardRouter.catalogue()), CATCH_UP_TIMEOUT);
+      appendVersion(
           event.workspace,
           Integer.toString(number),
-          new WordingVersion(lastIssued, current(event), null));
+          new WordingVersion(lastIssued, currentWording(event), null));
     }
     return refused;
   }
 
   /** Returns an upper bound for the time of an event's receipts; 0 if it has none. */
-  static long lastIssued(Shard shard, int event) {
-    CommandDispatcher.catchUp(List.of(shard), CATCH_UP);
+  static long lastIssuedMillis(Shard shard, int event) {
+    CommandDispatcher.catchUp(List.of(shard), CATCH_UP_TIMEOUT);
     return shard.read(view -> view.orders(event)).stream()
-        .filter(OrderView::isTaken)
+        .filter(OrderView::wasCaptured)
         .mapToLong(OrderView::changedWallMillis)
         .max()
         .orElse(0);
   }
 
   private void freezeSeller(String workspace) throws InterruptedException {
-    CommandDispatcher.catchUp(shardRouter.shards(), CATCH_UP);
-    List<Shard> shards = shardRouter.ofEvents();
+    CommandDispatcher.catchUp(shardRouter.shards(), CATCH_UP_TIMEOUT);
+    List<Shard> shards = shardRouter.eventShards();
     boolean sold =
         shards.stream()
                 .anyMatch(
-                    shard -> shard.read(view -> view.orderCount() + view.archived().orders()) > 0)
-            || !archive.of(workspace).isEmpty();
+                    shard ->
+                        shard.read(view -> view.orderCount() + view.archiveTotals().orders()) > 0)
+            || !archive.listDeleted(workspace).isEmpty();
     if (sold) {
       long now =
           shards.stream().mapToLong(shard -> shard.read(ShardView::wallMillis)).max().orElseThrow();
-      keep(workspace, SELLER, new WordingVersion(now, null, currentSeller(workspace)));
+      appendVersion(workspace, SELLER, new WordingVersion(now, null, currentSeller(workspace)));
     }
   }
 
-  private void keep(String workspace, String name, WordingVersion version)
+  private void appendVersion(String workspace, String name, WordingVersion version)
       throws InterruptedException {
-    histories.change(workspace, name, history -> history.with(version));
+    histories.update(workspace, name, history -> history.withVersion(version));
   }
 
   /** An event's identity and current wording, from the engine's state. */
-  record Named(String workspace, String key, String chart, boolean deleted, EventWording wording) {
-    static Named of(EventView event) {
+  record WordingSnapshot(
+      String workspace, String key, String chart, boolean deleted, EventWording wording) {
+    static WordingSnapshot of(EventView event) {
       Map<String, String> types = new TreeMap<>();
       event.prices().ticketTypes().forEach(type -> types.put(type.key(), type.name()));
       String zone = SaleBodies.timeZone(event.sale().schedule());
-      return new Named(
+      return new WordingSnapshot(
           event.workspace(),
           event.key(),
           event.chart(),
@@ -183,26 +186,26 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
   }
 
   /** Also finds purged events; null if nothing is stored any more. */
-  @Nullable Named find(@Nullable Shard home, int number) {
-    Named living = archive.living(home, number, Named::of);
-    Named gone = living == null ? archive.deleted(number, Named::of) : null;
+  @Nullable WordingSnapshot findEvent(@Nullable Shard home, int number) {
+    WordingSnapshot living = archive.readUnpurged(home, number, WordingSnapshot::of);
+    WordingSnapshot gone = living == null ? archive.readPurged(number, WordingSnapshot::of) : null;
     return gone == null
         ? living
-        : new Named(gone.workspace, gone.key, gone.chart, true, gone.wording);
+        : new WordingSnapshot(gone.workspace, gone.key, gone.chart, true, gone.wording);
   }
 
   /**
    * Returns the wording for a receipt issued now. A deleted event's key may belong to another
    * event.
    */
-  EventWording current(Named event) {
-    return wording(event, shows.of(event.workspace, event.key).record());
+  EventWording currentWording(WordingSnapshot event) {
+    return eventWording(event, eventDetails.get(event.workspace, event.key).record());
   }
 
-  static EventWording wording(Named event, Show ofKey) {
+  static EventWording eventWording(WordingSnapshot event, Show ofKey) {
     Show show = event.deleted ? Show.NONE : ofKey;
     EventWording own = event.wording;
-    String zone = SaleScheduleBuilder.timeZone(show.timeZone());
+    String zone = SaleScheduleBuilder.parseTimeZone(show.timeZone());
     return new EventWording(
         own.name(),
         show.startsAt(),
@@ -212,11 +215,11 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
   }
 
   WordingHistory history(String workspace, int event) {
-    return histories.of(workspace, Integer.toString(event)).record();
+    return histories.get(workspace, Integer.toString(event)).record();
   }
 
   /** An earlier version of an event's chart; null when the catalogue does not have it. */
-  @Nullable Venue venue(Named event, int chartVersion) {
+  @Nullable Venue venueAtVersion(WordingSnapshot event, int chartVersion) {
     ChartView chart =
         shardRouter
             .catalogue()
@@ -225,11 +228,11 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
   }
 
   /** The earlier versions of a chart by which issued receipts name their places. Reads archives. */
-  public Set<Integer> chartVersions(String workspace, String chart) {
+  public Set<Integer> chartVersionsInUse(String workspace, String chart) {
     Set<Integer> versions = new HashSet<>();
-    for (Kept<WordingHistory> history : histories.all(workspace).values()) {
-      Named event =
-          history.name().equals(SELLER) ? null : find(null, Integer.parseInt(history.name()));
+    for (Versioned<WordingHistory> history : histories.list(workspace).values()) {
+      WordingSnapshot event =
+          history.name().equals(SELLER) ? null : findEvent(null, Integer.parseInt(history.name()));
       if (event != null && event.chart.equals(chart)) {
         history.record().versions().stream()
             .flatMap(version -> Stream.ofNullable(version.event()))
@@ -239,26 +242,26 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
     return versions;
   }
 
-  ReceiptSeller seller(String workspace, long issuedWallMillis) {
+  ReceiptSeller sellerAt(String workspace, long issuedWallMillis) {
     // In this order: the old seller is stored before the new one is.
     ReceiptSeller now = currentSeller(workspace);
-    WordingVersion version = histories.of(workspace, SELLER).record().at(issuedWallMillis);
+    WordingVersion version = histories.get(workspace, SELLER).record().versionAt(issuedWallMillis);
     return version == null ? now : Objects.requireNonNullElse(version.seller(), now);
   }
 
   private ReceiptSeller currentSeller(String workspace) {
-    return wording(sellers.of(workspace));
+    return sellerWording(sellers.sellerOf(workspace));
   }
 
-  static ReceiptSeller wording(Seller seller) {
+  static ReceiptSeller sellerWording(Seller seller) {
     return new ReceiptSeller(
-        text(seller.name()),
-        text(seller.address()),
-        text(seller.taxNumber()),
-        text(seller.vatNumber()));
+        orEmpty(seller.name()),
+        orEmpty(seller.address()),
+        orEmpty(seller.taxNumber()),
+        orEmpty(seller.vatNumber()));
   }
 
-  private static String text(@Nullable String text) {
+  private static String orEmpty(@Nullable String text) {
     return Objects.requireNonNullElse(text, "");
   }
 }

@@ -27,7 +27,7 @@ public final class ReceiptsFeature extends ApiFeature {
     wordingArchive =
         new ReceiptWordingArchive(
             context.shards(), context.archive(), context.stores(), eventDetails, sellers);
-    context.dispatcher().listen(wordingArchive);
+    context.dispatcher().addListener(wordingArchive);
     receipts =
         new ReceiptService(
             context.orderIndex(),

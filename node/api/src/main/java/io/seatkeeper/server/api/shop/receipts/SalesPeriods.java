@@ -49,8 +49,8 @@ final class SalesPeriods implements OrderProjection {
 
   SalesPeriods(ShardRouter shardRouter, OrderIndex index) {
     this.index = index;
-    index.add(this);
-    index.add(new PurgedEvents(shardRouter));
+    index.register(this);
+    index.register(new PurgedEvents(shardRouter));
   }
 
   @Override
@@ -68,39 +68,42 @@ final class SalesPeriods implements OrderProjection {
   }
 
   private static void insertWeeks(Sql sql, OrderView order) throws SQLException {
-    if (PaidOrders.mayHaveCounted(order)) {
-      for (long week = week(firstMillis(order)); week <= week(order.changedWallMillis()); week++) {
+    if (PaidOrders.mayCountAsSale(order)) {
+      for (long week = weekOf(earliestReceiptMillis(order));
+          week <= weekOf(order.changedWallMillis());
+          week++) {
         sql.update(INSERT_WEEK, order.workspace(), week, order.event());
       }
     }
   }
 
-  private static long firstMillis(OrderView order) {
+  private static long earliestReceiptMillis(OrderView order) {
     return Math.min(order.openedWallMillis(), order.changedWallMillis()) - CLOCK_SLACK_MILLIS;
   }
 
-  private static long week(long wallMillis) {
+  private static long weekOf(long wallMillis) {
     return Math.floorDiv(wallMillis, WEEK_MILLIS);
   }
 
   /** A range of wall time, both ends included. */
   record Period(long fromMillis, long untilMillis) {
     /** Contains the days in every time zone. */
-    static Period around(LocalDate from, LocalDate until) {
-      return new Period(millis(from.toEpochDay() - 1), millis(until.toEpochDay() + 2));
+    static Period coveringDays(LocalDate from, LocalDate until) {
+      return new Period(
+          startOfDayMillis(from.toEpochDay() - 1), startOfDayMillis(until.toEpochDay() + 2));
     }
 
-    private static long millis(long epochDay) {
+    private static long startOfDayMillis(long epochDay) {
       return TimeUnit.DAYS.toMillis(epochDay);
     }
 
     boolean overlaps(OrderView order) {
-      return firstMillis(order) <= untilMillis && order.changedWallMillis() >= fromMillis;
+      return earliestReceiptMillis(order) <= untilMillis && order.changedWallMillis() >= fromMillis;
     }
   }
 
   /** The numbers of the events, ascending. */
-  List<Integer> events(String workspace, Period period) {
+  List<Integer> eventsInPeriod(String workspace, Period period) {
     return index.queryComplete(
         period.fromMillis,
         period.untilMillis,
@@ -113,8 +116,8 @@ final class SalesPeriods implements OrderProjection {
                 """,
                 row -> row.getInt(1),
                 workspace,
-                week(period.fromMillis),
-                week(period.untilMillis),
+                weekOf(period.fromMillis),
+                weekOf(period.untilMillis),
                 EVERY_WEEK));
   }
 
@@ -139,35 +142,36 @@ final class SalesPeriods implements OrderProjection {
 
     @Override
     public void catchUp(Sql sql) throws SQLException {
-      for (Shard shard : shards.ofEvents()) {
+      for (Shard shard : shards.eventShards()) {
         Changes<Integer> changes =
             shard.read(view -> view.indexes().changedEvents(cursors.get(shard)));
-        for (DeletedEvents.Name name : purged(shard, changes.keys())) {
-          add(sql, shard, name);
+        for (DeletedEvents.Name name : findPurged(shard, changes.keys())) {
+          indexEvent(sql, shard, name);
         }
         cursors.put(shard, changes.next());
       }
     }
 
-    private List<DeletedEvents.Name> purged(Shard shard, @Nullable List<Integer> changed) {
+    private List<DeletedEvents.Name> findPurged(Shard shard, @Nullable List<Integer> changed) {
       if (changed == null) {
         return shards.catalogue().read(ShardView::workspaces).stream()
-            .flatMap(workspace -> shard.deletedEvents().of(workspace.workspace()).stream())
+            .flatMap(workspace -> shard.deletedEvents().inWorkspace(workspace.workspace()).stream())
             .toList();
       }
       return changed.stream()
           .distinct()
           .filter(event -> shard.read(view -> view.event(event) == null))
-          .flatMap(event -> Stream.ofNullable(shard.deletedEvents().numbered(event)))
+          .flatMap(event -> Stream.ofNullable(shard.deletedEvents().findByNumber(event)))
           .toList();
     }
 
-    private static void add(Sql sql, Shard shard, DeletedEvents.Name name) throws SQLException {
-      if (sql.number("SELECT count(*) FROM purged_events WHERE event = ?", name.number()) > 0) {
+    private static void indexEvent(Sql sql, Shard shard, DeletedEvents.Name name)
+        throws SQLException {
+      if (sql.queryLong("SELECT count(*) FROM purged_events WHERE event = ?", name.number()) > 0) {
         return;
       }
       try {
-        Iterator<OrderView> orders = EventArchive.purged(shard, name).orders().iterator();
+        Iterator<OrderView> orders = EventArchive.purgedEvent(shard, name).orders().iterator();
         while (orders.hasNext()) {
           insertWeeks(sql, orders.next());
         }

@@ -24,10 +24,10 @@ public final class SellerEndpoints {
   private static final String NAME = "workspace";
   static final String DOCUMENT = SellerRequests.SELLER.prefix() + NAME;
 
-  private final DocumentStore<Seller> folder;
+  private final DocumentStore<Seller> store;
 
-  public SellerEndpoints(DocumentStore<Seller> folder) {
-    this.folder = folder;
+  public SellerEndpoints(DocumentStore<Seller> store) {
+    this.store = store;
   }
 
   public List<Route> routes() {
@@ -42,26 +42,26 @@ public final class SellerEndpoints {
             .handle(this::set));
   }
 
-  public Seller of(String workspace) {
-    return folder.of(workspace, NAME).record();
+  public Seller sellerOf(String workspace) {
+    return store.get(workspace, NAME).record();
   }
 
   private ApiResponse read(Exchange exchange) {
-    return ApiResponse.json(200, of(exchange.credential().workspace()));
+    return ApiResponse.json(200, sellerOf(exchange.credential().workspace()));
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
     Seller seller = exchange.body(Seller.class);
-    check("/terms", seller.terms());
-    check("/privacy", seller.privacy());
-    check("/imprint", seller.imprint());
-    return CommandDispatcher.stamped(
+    validateUrl("/terms", seller.terms());
+    validateUrl("/privacy", seller.privacy());
+    validateUrl("/imprint", seller.imprint());
+    return CommandDispatcher.withCausalToken(
         ApiResponse.json(200, seller),
-        folder.store(exchange.credential().workspace(), NAME, PaperCommand.ANY_REVISION, seller));
+        store.store(exchange.credential().workspace(), NAME, PaperCommand.ANY_REVISION, seller));
   }
 
-  private static void check(String place, @Nullable String address) {
-    if (address != null && !address.isEmpty() && !UrlInput.isPage(address)) {
+  private static void validateUrl(String place, @Nullable String address) {
+    if (address != null && !address.isEmpty() && !UrlInput.isWebUrl(address)) {
       throw Problems.invalidValue(place, "Enter the full URL, starting with https://.");
     }
   }

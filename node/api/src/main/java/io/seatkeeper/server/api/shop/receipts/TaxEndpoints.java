@@ -47,19 +47,19 @@ public final class TaxEndpoints {
   }
 
   private ApiResponse read(Exchange exchange) {
-    return shown(events.find(exchange));
+    return taxesResponse(events.find(exchange));
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
     Taxes taxes = exchange.body(Taxes.class);
     EventMetadata metadata = events.find(exchange);
-    check(taxes);
-    store.tell(metadata, taxes);
-    return shown(metadata);
+    validateTaxes(taxes);
+    store.setTaxes(metadata, taxes);
+    return taxesResponse(metadata);
   }
 
-  private ApiResponse shown(EventMetadata metadata) {
-    TaxVersion latest = store.of(metadata.workspace(), metadata.number()).latest();
+  private ApiResponse taxesResponse(EventMetadata metadata) {
+    TaxVersion latest = store.historyOf(metadata.workspace(), metadata.number()).latest();
     return ApiResponse.json(
         200,
         latest == null
@@ -67,18 +67,18 @@ public final class TaxEndpoints {
             : new KeptTaxes(metadata.key(), latest.since(), latest.taxes()));
   }
 
-  private static void check(Taxes taxes) {
-    check("/tickets", taxes.tickets().percent(), taxes.tickets().reason());
+  private static void validateTaxes(Taxes taxes) {
+    validateRate("/tickets", taxes.tickets().percent(), taxes.tickets().reason());
     Rate fees = taxes.fees();
     if (fees != null) {
-      check("/fees", fees.percent(), fees.reason());
+      validateRate("/fees", fees.percent(), fees.reason());
     }
     List<TypeRate> types = Objects.requireNonNullElse(taxes.ticketTypes(), List.of());
     Set<String> named = new HashSet<>();
     for (int at = 0; at < types.size(); at++) {
       TypeRate type = types.get(at);
       String place = "/ticketTypes/" + at;
-      check(place, type.percent(), type.reason());
+      validateRate(place, type.percent(), type.reason());
       if (!named.add(type.ticketType())) {
         throw Problems.invalidValue(
             place + "/ticketType",
@@ -87,7 +87,7 @@ public final class TaxEndpoints {
     }
   }
 
-  private static void check(String place, String percent, @Nullable String reason) {
+  private static void validateRate(String place, String percent, @Nullable String reason) {
     if (!TaxRate.isPercent(percent)) {
       throw Problems.invalidValue(
           place + "/percent",

@@ -25,7 +25,7 @@ final class TaxRateIndex {
 
   TaxRateIndex(OrderIndex index, DocumentStore<TaxHistory> documents) {
     this.index = index;
-    index.add(
+    index.register(
         new DocumentProjection(
             documents.kind().prefix(),
             SCHEMA,
@@ -44,7 +44,7 @@ final class TaxRateIndex {
   }
 
   /** Every rate that some events have had. Not for event loops. */
-  List<BigDecimal> of(String workspace, Set<Integer> events) {
+  List<BigDecimal> ratesOf(String workspace, Set<Integer> events) {
     // The text of a list of numbers is a JSON array.
     String numbers = List.copyOf(events).toString();
     return index.query(

@@ -3,7 +3,7 @@ package io.seatkeeper.server.api.shop.receipts;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
@@ -38,19 +38,19 @@ public final class TaxStore {
   private static final int MAX_VERSIONS = 500;
 
   private final TimeSource time;
-  private final DocumentStore<TaxHistory> folder;
+  private final DocumentStore<TaxHistory> documents;
 
-  public TaxStore(DocumentStore<TaxHistory> folder, TimeSource time) {
-    this.folder = folder;
+  public TaxStore(DocumentStore<TaxHistory> documents, TimeSource time) {
+    this.documents = documents;
     this.time = time;
   }
 
   DocumentStore<TaxHistory> documents() {
-    return folder;
+    return documents;
   }
 
-  TaxHistory of(String workspace, int event) {
-    return folder.of(workspace, Integer.toString(event)).record();
+  TaxHistory historyOf(String workspace, int event) {
+    return documents.get(workspace, Integer.toString(event)).record();
   }
 
   /**
@@ -58,18 +58,18 @@ public final class TaxStore {
    *
    * @throws io.seatkeeper.server.problem.ProblemException if it is rejected
    */
-  void tell(EventMetadata event, Taxes taxes) throws InterruptedException {
-    tell(
+  void setTaxes(EventMetadata event, Taxes taxes) throws InterruptedException {
+    setTaxes(
         event.workspace(),
         event.number(),
         taxes,
-        ReceiptWordingArchive.lastIssued(event.shard(), event.number()));
+        ReceiptWordingArchive.lastIssuedMillis(event.shard(), event.number()));
   }
 
-  private void tell(String workspace, int event, Taxes taxes, long lastIssuedWallMillis)
+  private void setTaxes(String workspace, int event, Taxes taxes, long lastIssuedWallMillis)
       throws InterruptedException {
     String name = Integer.toString(event);
-    Kept<TaxHistory> kept = folder.of(workspace, name);
+    Versioned<TaxHistory> kept = documents.get(workspace, name);
     TaxVersion latest = kept.record().latest();
     if (latest != null && latest.taxes().equals(taxes)) {
       return;
@@ -80,20 +80,20 @@ public final class TaxStore {
               "This event's tax rates have been changed "
                   + MAX_VERSIONS
                   + " times, which is the maximum.")
-          .thrown();
+          .toException();
     }
     TaxHistory before =
         latest == null ? new TaxHistory(List.of(), lastIssuedWallMillis) : kept.record();
-    TaxHistory longer = before.with(time.millis(), taxes);
-    folder.store(workspace, name, kept.revision(), longer);
+    TaxHistory longer = before.withVersion(time.millis(), taxes);
+    documents.store(workspace, name, kept.revision(), longer);
   }
 
   /** Copies an event's latest taxes to an event of another workspace, unless that has some. */
-  public void hand(String workspace, int event, String toWorkspace, int toEvent)
+  public void copyTaxes(String workspace, int event, String toWorkspace, int toEvent)
       throws InterruptedException {
-    TaxVersion latest = of(workspace, event).latest();
-    if (latest != null && of(toWorkspace, toEvent).latest() == null) {
-      tell(toWorkspace, toEvent, latest.taxes(), 0);
+    TaxVersion latest = historyOf(workspace, event).latest();
+    if (latest != null && historyOf(toWorkspace, toEvent).latest() == null) {
+      setTaxes(toWorkspace, toEvent, latest.taxes(), 0);
     }
   }
 }

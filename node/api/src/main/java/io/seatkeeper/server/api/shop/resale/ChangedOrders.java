@@ -32,7 +32,7 @@ final class ChangedOrders {
    */
   void collect(Shard shard) {
     Cursor after = cursors.get(shard);
-    Seen seen = shard.read(view -> Seen.of(view, after));
+    JournalPage seen = shard.read(view -> JournalPage.of(view, after));
     List<OrderKey> keys = seen.changes.keys();
     if (keys == null) {
       seen.workspaces.forEach((group, workspace) -> pending.add(new Scope(workspace, group, null)));
@@ -47,25 +47,25 @@ final class ChangedOrders {
     cursors.put(shard, seen.changes.next());
   }
 
-  /** A copy of the scopes that were collected and are not {@linkplain #done done}. */
-  List<Scope> pending() {
+  /** A copy of the scopes that were collected and are not {@linkplain #markDone done}. */
+  List<Scope> pendingScopes() {
     return List.copyOf(pending);
   }
 
-  void done(Scope scope) {
+  void markDone(Scope scope) {
     pending.remove(scope);
   }
 
   /**
    * @param workspaces by placement group, without archived and deleted events
    */
-  private record Seen(Changes<OrderKey> changes, Map<String, String> workspaces) {
-    static Seen of(ShardView view, @Nullable Cursor after) {
+  private record JournalPage(Changes<OrderKey> changes, Map<String, String> workspaces) {
+    static JournalPage of(ShardView view, @Nullable Cursor after) {
       Map<String, String> workspaces = new HashMap<>();
       view.residentEvents().stream()
           .filter(event -> !event.deleted())
           .forEach(event -> workspaces.put(event.group(), event.workspace()));
-      return new Seen(view.indexes().changedOrders(after), workspaces);
+      return new JournalPage(view.indexes().changedOrders(after), workspaces);
     }
   }
 }

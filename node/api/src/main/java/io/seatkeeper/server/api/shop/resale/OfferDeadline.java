@@ -16,7 +16,7 @@ final class OfferDeadline {
   private OfferDeadline() {}
 
   /** The deadline of an offer that starts now; never after the list closes. */
-  static Instant of(Instant now, Duration length, ZoneId zone, Instant closes) {
+  static Instant compute(Instant now, Duration length, ZoneId zone, Instant closes) {
     Duration left = length;
     for (LocalDate day = LocalDate.ofInstant(now, zone); ; day = day.plusDays(1)) {
       Instant from = Collections.max(List.of(now, day.atTime(MORNING).atZone(zone).toInstant()));

@@ -38,16 +38,16 @@ final class OfferNotifications {
   private final TimeSource time;
   private final WaitingListService lists;
   private final WaitingContacts contacts;
-  private final CheckoutGuard limits;
+  private final CheckoutGuard checkoutGuard;
   private final EventCancellationStore cancellations;
   private final MailOutbox outbox;
-  private final Map<Integer, Watched> watched = new HashMap<>();
+  private final Map<Integer, LastRound> lastRounds = new HashMap<>();
 
   /**
    * An event in its last round, with the entries that had offers. Without one, all contacts are
    * read.
    */
-  private record Watched(List<Long> entries, boolean cancelled) {}
+  private record LastRound(List<Long> entries, boolean cancelled) {}
 
   OfferNotifications(
       PersonalDataStore personalData,
@@ -55,37 +55,38 @@ final class OfferNotifications {
       TimeSource time,
       WaitingListService lists,
       WaitingContacts contacts,
-      CheckoutGuard limits,
+      CheckoutGuard checkoutGuard,
       EventCancellationStore cancellations) {
     this.personalData = personalData;
     this.mailServer = mailServer;
     this.time = time;
     this.lists = lists;
     this.contacts = contacts;
-    this.limits = limits;
+    this.checkoutGuard = checkoutGuard;
     this.cancellations = cancellations;
     this.outbox = new MailOutbox(personalData, time);
   }
 
   /** Drops the state of all other events. */
-  void watchOnly(Set<Integer> events) {
-    watched.keySet().retainAll(events);
+  void retainEvents(Set<Integer> events) {
+    lastRounds.keySet().retainAll(events);
   }
 
-  void follow(EventMetadata event) throws InterruptedException {
-    long cancelledAt = cancellations.wallMillis(event);
+  void advanceOffers(EventMetadata event) throws InterruptedException {
+    long cancelledAt = cancellations.cancelledAtMillis(event);
     boolean cancelled = cancelledAt != Long.MAX_VALUE;
-    if (cancelledAt < time.millis() - NotificationService.NEWS.toMillis()) {
+    if (cancelledAt < time.millis() - NotificationService.MAX_NOTICE_AGE.toMillis()) {
       return;
     }
-    Watched before = watched.remove(event.number());
+    LastRound before = lastRounds.remove(event.number());
     List<Long> offers =
-        lists.read(event, (_, seen) -> seen.waitingList().offers()).stream()
+        lists.readEvent(event, (_, seen) -> seen.waitingList().offers()).stream()
             .map(WaitingListEntry::id)
             .toList();
     for (int left = offers.size(); left > 0; left--) {
-      long token = lists.read(event, OfferQuotes::overdrawn);
-      if (token == 0 || !sent(event, new WaitingListCommand.SuspendOffer(event.number(), token))) {
+      long token = lists.readEvent(event, OfferQuotes::nextOverdrawnOffer);
+      if (token == 0
+          || !trySubmit(event, new WaitingListCommand.SuspendOffer(event.number(), token))) {
         break;
       }
     }
@@ -94,50 +95,52 @@ final class OfferNotifications {
     ids.addAll(
         before != null && before.cancelled == cancelled
             ? before.entries
-            : contacts.ids(event, contact -> cancelled || contact.notified() != 0));
+            : contacts.matchingIds(event, contact -> cancelled || contact.notified() != 0));
     List<PersonalDataChange> emails = new ArrayList<>();
     List<Long> next = new ArrayList<>();
     for (long id : ids) {
-      WaitingListEntry entry = lists.entry(event, id);
+      WaitingListEntry entry = lists.findEntry(event, id);
       if (entry != null && entry.status().isActive()) {
-        emails.addAll(advance(event, entry, cancelled));
+        emails.addAll(advanceEntry(event, entry, cancelled));
         if (entry.status().hasOffer()) {
           next.add(id);
         }
       }
     }
-    ResaleTask.change(personalData, emails.stream());
-    watched.put(event.number(), new Watched(next, cancelled));
+    ResaleTask.applyInBatches(personalData, emails.stream());
+    lastRounds.put(event.number(), new LastRound(next, cancelled));
   }
 
   /** Takes an entry's next step, and returns the changes that queue its email. */
-  private List<PersonalDataChange> advance(
+  private List<PersonalDataChange> advanceEntry(
       EventMetadata event, WaitingListEntry entry, boolean cancelled) throws InterruptedException {
-    boolean buyable = !cancelled && entry.status().hasOffer() && lists.quote(event, entry) != null;
+    boolean buyable =
+        !cancelled && entry.status().hasOffer() && lists.quoteOffer(event, entry) != null;
     if (buyable && entry.status() == Status.OFFERED) {
       return List.of();
     }
     StoredContact stored = contacts.find(event, entry.id());
     if (stored == null) {
-      skipErased(event, entry);
+      removeIfErased(event, entry);
       return List.of();
     }
-    long told = stored.contact().notified();
+    long notified = stored.contact().notified();
     if (cancelled) {
-      return told == CANCELLATION
+      return notified == CANCELLATION
           ? List.of()
-          : telling(event, entry, stored, WaitingListService.ENDED_MAIL, CANCELLATION);
+          : notificationChanges(event, entry, stored, WaitingListService.ENDED_MAIL, CANCELLATION);
     }
     if (buyable) {
-      return begin(event, entry, stored);
+      return beginOffer(event, entry, stored);
     }
-    return suspend(event, entry) && told != 0 && told != CANCELLATION
-        ? telling(event, entry, stored, WaitingListService.ENDED_MAIL, 0)
+    return suspendOffer(event, entry) && notified != 0 && notified != CANCELLATION
+        ? notificationChanges(event, entry, stored, WaitingListService.ENDED_MAIL, 0)
         : List.of();
   }
 
   /** The person's data was erased, unless it has not reached this node yet. */
-  private void skipErased(EventMetadata event, WaitingListEntry entry) throws InterruptedException {
+  private void removeIfErased(EventMetadata event, WaitingListEntry entry)
+      throws InterruptedException {
     if (entry.status() == Status.ALLOCATED) {
       personalData.catchUp(event.workspace());
       if (contacts.find(event, entry.id()) == null) {
@@ -147,7 +150,7 @@ final class OfferNotifications {
   }
 
   /** Starts an offer once its email has left the outbox. */
-  private List<PersonalDataChange> begin(
+  private List<PersonalDataChange> beginOffer(
       EventMetadata event, WaitingListEntry entry, StoredContact stored)
       throws InterruptedException {
     if (stored.contact().notified() == entry.token()) {
@@ -155,36 +158,43 @@ final class OfferNotifications {
           event.workspace(),
           event.group(),
           WaitingListService.OFFER_MAIL,
-          WaitingContacts.id(entry.id()))) {
-        OrderOperations.tolerating(
-            () -> lists.start(event, entry), Rejection.OFFER_ENDED, Rejection.ORDER_STILL_OPEN);
+          WaitingContacts.formatId(entry.id()))) {
+        OrderOperations.tryRun(
+            () -> lists.startOffer(event, entry),
+            Rejection.OFFER_ENDED,
+            Rejection.ORDER_STILL_OPEN);
       }
       return List.of();
     }
-    if (limits.allows(event, stored.contact().mail(), entry.demand().quantity())) {
-      return telling(event, entry, stored, WaitingListService.OFFER_MAIL, entry.token());
+    if (checkoutGuard.isWithinLimit(event, stored.contact().mail(), entry.demand().quantity())) {
+      return notificationChanges(
+          event, entry, stored, WaitingListService.OFFER_MAIL, entry.token());
     }
-    return sent(event, new WaitingListCommand.LeaveWaitingList(event.number(), entry.id()))
-        ? telling(event, entry, stored, WaitingListService.ENDED_MAIL, 0)
+    return trySubmit(event, new WaitingListCommand.LeaveWaitingList(event.number(), entry.id()))
+        ? notificationChanges(event, entry, stored, WaitingListService.ENDED_MAIL, 0)
         : List.of();
   }
 
   /** Returns whether the entry has no running offer now. */
-  private boolean suspend(EventMetadata event, WaitingListEntry entry) throws InterruptedException {
+  private boolean suspendOffer(EventMetadata event, WaitingListEntry entry)
+      throws InterruptedException {
     boolean rests =
         entry.status() != Status.OFFERED
-            && !lists.read(
+            && !lists.readEvent(
                 event, (view, seen) -> new OfferQuotes(view, seen, entry.token()).isRevoked());
-    return rests || sent(event, new WaitingListCommand.SuspendOffer(event.number(), entry.token()));
+    return rests
+        || trySubmit(event, new WaitingListCommand.SuspendOffer(event.number(), entry.token()));
   }
 
-  private boolean sent(EventMetadata event, WaitingListCommand command)
+  private boolean trySubmit(EventMetadata event, WaitingListCommand command)
       throws InterruptedException {
-    return OrderOperations.tolerating(
-        () -> lists.send(event, command), Rejection.ORDER_STILL_OPEN, Rejection.BEHAVIOUR_TOO_OLD);
+    return OrderOperations.tryRun(
+        () -> lists.submit(event, command),
+        Rejection.ORDER_STILL_OPEN,
+        Rejection.BEHAVIOUR_TOO_OLD);
   }
 
-  private List<PersonalDataChange> telling(
+  private List<PersonalDataChange> notificationChanges(
       EventMetadata event,
       WaitingListEntry entry,
       StoredContact stored,
@@ -194,15 +204,15 @@ final class OfferNotifications {
     QueuedEmail email =
         new QueuedEmail(
             event.key(),
-            WaitingContacts.id(entry.id()),
+            WaitingContacts.formatId(entry.id()),
             kind,
             entry.sequence(),
             time.millis(),
             false);
-    return !mailServer.sends()
+    return !mailServer.isEnabled()
         ? List.of()
         : List.of(
-            WaitingContacts.storing(
+            WaitingContacts.storeChange(
                 event,
                 entry.id(),
                 stored.revision(),
@@ -213,6 +223,7 @@ final class OfferNotifications {
                     contact.request(),
                     contact.confirmed(),
                     notified)),
-            MailOutbox.queueing(event.workspace(), event.group(), email, stored.endsWallMillis()));
+            MailOutbox.enqueueChange(
+                event.workspace(), event.group(), email, stored.endsWallMillis()));
   }
 }

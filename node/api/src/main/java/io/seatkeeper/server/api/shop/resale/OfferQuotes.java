@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 record OfferQuotes(ShardView view, EventView event, long token) {
 
   /** One item without a type for each held object. */
-  List<OrderItem> places() {
+  List<OrderItem> heldItems() {
     TokenView holds = view.token(token);
     return Stream.ofNullable(holds)
         .flatMap(each -> each.selections().stream())
@@ -45,19 +45,20 @@ record OfferQuotes(ShardView view, EventView event, long token) {
   /** Whether the engine would take the places back if the offer were suspended. */
   boolean isRevoked() {
     TierBudget budget = new TierBudget(view, event, 0);
-    return isWithdrawn() || places().stream().anyMatch(place -> budget.isOverdrawn(place.object()));
+    return isWithdrawn()
+        || heldItems().stream().anyMatch(place -> budget.isOverdrawn(place.object()));
   }
 
   /**
    * The next offer to end because the tiers have too few tickets for all: one to which its fan has
    * added places, or else the last. 0 for none.
    */
-  static long overdrawn(ShardView view, EventView event) {
+  static long nextOverdrawnOffer(ShardView view, EventView event) {
     TierBudget budget = new TierBudget(view, event, 0);
     long last = 0;
     for (WaitingListEntry entry :
         event.prices().hasTiers() ? event.waitingList().offers() : List.<WaitingListEntry>of()) {
-      List<OrderItem> places = new OfferQuotes(view, event, entry.token()).places();
+      List<OrderItem> places = new OfferQuotes(view, event, entry.token()).heldItems();
       if (view.openOrders(entry.token()).isEmpty()
           && places.stream().anyMatch(place -> budget.isOverdrawn(place.object()))) {
         last = entry.token();
@@ -70,7 +71,7 @@ record OfferQuotes(ShardView view, EventView event, long token) {
   }
 
   private boolean isWithdrawn() {
-    return places().stream()
+    return heldItems().stream()
         .anyMatch(
             place ->
                 !event.forSale(place.object()) || !event.blockReason(place.object()).isEmpty());
@@ -84,32 +85,32 @@ record OfferQuotes(ShardView view, EventView event, long token) {
     if (!open.isEmpty()) {
       OrderView order = open.getFirst();
       return new Quote(
-          order.currency(), order.lines(), order.orderFee(), order.total(), order.saved());
+          order.currency(), order.lines(), order.orderFee(), order.total(), order.discount());
     }
     if (event.sale().state() != SaleState.ON_SALE || isWithdrawn()) {
       return null;
     }
-    Quote usual = price(places());
+    Quote usual = priceItems(heldItems());
     return usual != null
             && usual.lines().stream()
-                .noneMatch(line -> isHidden(line.ticketType()) || isOver(line.ticketType()))
+                .noneMatch(line -> isHiddenType(line.ticketType()) || isTierOver(line.ticketType()))
         ? usual
-        : ticketByTicket();
+        : quoteTicketByTicket();
   }
 
-  private @Nullable Quote ticketByTicket() {
+  private @Nullable Quote quoteTicketByTicket() {
     List<OrderItem> items = new ArrayList<>();
-    for (OrderItem place : places()) {
+    for (OrderItem place : heldItems()) {
       for (int count = 0; count < place.quantity(); count++) {
         Optional<Quote> next =
             event.prices().ticketTypes().stream()
-                .filter(type -> !isHidden(type.key()))
-                .sorted(Comparator.comparing(type -> isOver(type.key())))
+                .filter(type -> !isHiddenType(type.key()))
+                .sorted(Comparator.comparing(type -> isTierOver(type.key())))
                 .map(type -> new OrderItem(place.event(), place.object(), 1, type.key()))
                 .flatMap(
                     item ->
                         Stream.ofNullable(
-                            price(Stream.concat(items.stream(), Stream.of(item)).toList())))
+                            priceItems(Stream.concat(items.stream(), Stream.of(item)).toList())))
                 .findFirst();
         if (next.isEmpty()) {
           return null;
@@ -124,7 +125,7 @@ record OfferQuotes(ShardView view, EventView event, long token) {
         }
       }
     }
-    return price(
+    return priceItems(
         items.stream()
             .distinct()
             .map(
@@ -140,7 +141,7 @@ record OfferQuotes(ShardView view, EventView event, long token) {
   /**
    * The checkout proposes such a type only for a returned place, and only if no other is on sale.
    */
-  private boolean isOver(String key) {
+  private boolean isTierOver(String key) {
     Prices.TicketType type = event.prices().ticketType(key);
     return type != null
         && List.of(TierStatus.ENDED, TierStatus.SOLD_OUT)
@@ -148,11 +149,11 @@ record OfferQuotes(ShardView view, EventView event, long token) {
                 TierStatus.of(type, event.prices(), event::ticketsOrdered, view.wallMillis()));
   }
 
-  private boolean isHidden(String type) {
+  private boolean isHiddenType(String type) {
     return event.waitingList().header().hiddenTypes().contains(type);
   }
 
-  private @Nullable Quote price(List<OrderItem> items) {
+  private @Nullable Quote priceItems(List<OrderItem> items) {
     CheckoutPricer pricer =
         new CheckoutPricer(
             view,

@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.shop.resale;
 
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.api.shop.payments.DisputeStore;
 import io.seatkeeper.server.api.shop.tickets.HeldTicket;
 import io.seatkeeper.server.api.shop.tickets.ScanStore;
@@ -21,18 +21,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A valid ticket, with its order as it was read. */
-record OrderTicket(Found order, HeldTicket held, TicketPlaces places) {
+record OrderTicket(LoadedOrder order, HeldTicket held, TicketPlaces places) {
 
   /** The first matching ticket; null if there is none, or the order has no valid tickets. */
   static @Nullable OrderTicket find(
-      Found order, TicketHolders holders, TicketPlaceLookup places, Predicate<HeldTicket> wanted) {
+      LoadedOrder order,
+      TicketHolders holders,
+      TicketPlaceLookup places,
+      Predicate<HeldTicket> wanted) {
     Shard home = order.event().shard();
     return !TicketEligibility.hasTickets(order.order())
         ? null
-        : holders.of(home, order.order()).stream()
+        : holders.ticketsOf(home, order.order()).stream()
             .filter(wanted)
             .findFirst()
-            .map(held -> new OrderTicket(order, held, places.of(home, order.order())))
+            .map(held -> new OrderTicket(order, held, places.placesOf(home, order.order())))
             .orElse(null);
   }
 
@@ -41,14 +44,14 @@ record OrderTicket(Found order, HeldTicket held, TicketPlaces places) {
   }
 
   /** Whether it was scanned under its current or an earlier code. */
-  boolean isAmong(Set<PhoneScans.Ticket> scanned) {
+  boolean wasScanned(Set<PhoneScans.Ticket> scanned) {
     TicketPlace place = place();
     long number = TicketCode.orderNumber(order.order().reference());
     return Stream.concat(
             Stream.of(place),
             places.former().stream()
-                .filter(former -> former.now().equals(place))
-                .map(TicketPlaces.Former::ticket))
+                .filter(former -> former.replacement().equals(place))
+                .map(TicketPlaces.FormerTicket::ticket))
         .anyMatch(
             each ->
                 each.event() == place.event()
@@ -57,13 +60,13 @@ record OrderTicket(Found order, HeldTicket held, TicketPlaces places) {
   }
 
   /** Rejects a ticket that was scanned, or whose payment is disputed. */
-  void requireUnencumbered(ScanStore scans, DisputeStore disputes) {
+  void requireUnusedAndUndisputed(ScanStore scans, DisputeStore disputes) {
     EventMetadata event = order.event();
-    if (isAmong(scans.scanned(event.workspace(), event.key()))) {
+    if (wasScanned(scans.scannedTickets(event.workspace(), event.key()))) {
       throw Problem.of(
               ProblemCode.TICKET_USED,
               "This ticket has been scanned, so it cannot be returned or transferred.")
-          .thrown();
+          .toException();
     }
     if (disputes
         .disputedOrders(event.workspace(), event.group())
@@ -71,7 +74,7 @@ record OrderTicket(Found order, HeldTicket held, TicketPlaces places) {
       throw Problem.of(
               ProblemCode.PAYMENT_DISPUTED,
               "The payment for this ticket is disputed, so it cannot be returned or transferred.")
-          .thrown();
+          .toException();
     }
   }
 }

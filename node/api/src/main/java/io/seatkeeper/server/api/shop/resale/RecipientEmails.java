@@ -6,9 +6,9 @@ import io.seatkeeper.server.api.shop.mails.ContactMails.Draft;
 import io.seatkeeper.server.api.shop.mails.EventMessages;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.orders.OrderMapper;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.api.shop.resale.ResaleBodies.Transfer;
-import io.seatkeeper.server.api.shop.tickets.OrderEventDetails.Evening;
+import io.seatkeeper.server.api.shop.tickets.OrderEventDetails.EventDescription;
 import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.mail.GreetingName;
 import io.seatkeeper.server.ticketing.page.EmailTexts;
@@ -17,7 +17,7 @@ import io.seatkeeper.server.ticketing.personaldata.MailAddress;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Recipient;
-import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Stored;
+import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.StoredRecipient;
 import io.seatkeeper.server.ticketing.ticket.ResaleTexts;
 import java.util.List;
 import java.util.Objects;
@@ -41,32 +41,34 @@ record RecipientEmails(
   private record Link(String event, String number, Transfer transfer, String path) {}
 
   @Override
-  public @Nullable Draft write(Waiting mail, String pages) {
+  public @Nullable Draft compose(Waiting mail, String pages) {
     String subject = mail.mail().order();
     String kind = mail.mail().kind().substring(TransferService.MAIL.length());
-    return recipients.ofOrder(mail.workspace(), mail.group(), subject.substring(ID_DIGITS)).stream()
-        .filter(stored -> stored.recipient().subject().equals(subject))
+    return recipients
+        .findByOrder(mail.workspace(), mail.group(), subject.substring(ID_DIGITS))
+        .stream()
+        .filter(stored -> stored.recipient().outboxKey().equals(subject))
         .findFirst()
         .map(
             stored ->
                 kind.equals(RecipientNotifications.LINKS)
-                    ? lostLinks(stored, pages)
-                    : write(kind, stored, pages))
+                    ? draftLinkRecovery(stored, pages)
+                    : composeKind(kind, stored, pages))
         .orElse(null);
   }
 
-  private @Nullable Draft write(String kind, Stored stored, String pages) {
+  private @Nullable Draft composeKind(String kind, StoredRecipient stored, String pages) {
     Recipient recipient = stored.recipient();
-    Found order = transfers.orderOf(stored);
-    Evening event =
+    LoadedOrder order = transfers.orderOf(stored);
+    EventDescription event =
         order == null ? null : transfers.eventOf(order, transfers.ticketOf(order, recipient));
     if (event == null) {
       return null;
     }
     EmailTexts words = new EmailTexts(texts, recipient.language());
-    Link link = link(stored);
+    Link link = ticketLink(stored);
     if (EventMessages.isMessage(kind)) {
-      return messages.draft(
+      return messages.draftEmail(
           stored.workspace(),
           event,
           kind,
@@ -78,15 +80,15 @@ record RecipientEmails(
     EmailBody body =
         new EmailBody()
             .title(event.name())
-            .paragraph(words.greeting(GreetingName.of(recipient.nameOrEmpty())));
+            .paragraph(words.greeting(GreetingName.sanitise(recipient.nameOrEmpty())));
     if (link == null) {
-      return ended(kind, recipient, event, resale, body);
+      return draftTicketEnded(kind, recipient, event, resale, body);
     }
-    String facts = ContactMails.facts(event, words) + "\n" + link.transfer.displayedLabel();
+    String facts = ContactMails.formatEvent(event, words) + "\n" + link.transfer.displayedLabel();
     if (kind.equals(TransferService.INVITATION)) {
       body.paragraph(resale.transfer(link.transfer.sender()))
           .panel(facts)
-          .button(resale.transferOpen(), pages + link.path);
+          .button(resale.transferLinkLabel(), pages + link.path);
       // By ticket, so that a group's leader gets them all. MailGuard limits the order.
       return new Draft(
           recipient.mail(),
@@ -100,36 +102,40 @@ record RecipientEmails(
           case NotificationService.UPDATED ->
               new Wording(words.updatedSubject(event.name()), resale.transferMoved());
           case NotificationService.CHANGED ->
-              new Wording(words.changedSubject(event.name()), words.changed());
+              new Wording(words.changedSubject(event.name()), words.eventChangedIntro());
           case NotificationService.REMINDER ->
               new Wording(words.reminderSubject(event.name()), words.reminder());
           default -> new Wording(words.ticketsSubject(event.name()), resale.transferReceived());
         };
-    body.paragraph(text.introduction).panel(facts).button(words.open(), pages + link.path);
+    body.paragraph(text.introduction).panel(facts).button(words.openLinkLabel(), pages + link.path);
     List<Link> all =
-        links(stored).stream()
+        linksOfAddress(stored).stream()
             .filter(each -> each.event.equals(link.event) && each.transfer.link() != null)
             .toList();
     if (all.size() > 1) {
-      list(body.paragraph(words.each()), all, pages);
+      addLinks(body.paragraph(words.ticketLinksIntro()), all, pages);
     }
     return new Draft(recipient.mail(), words, text.subject, body, null);
   }
 
   private record Wording(String subject, String introduction) {}
 
-  private static @Nullable Draft ended(
-      String kind, Recipient recipient, Evening event, ResaleTexts resale, EmailBody body) {
-    EmailTexts words = resale.words();
-    String facts = ContactMails.facts(event, words);
-    var cancellation = event.calledOff();
+  private static @Nullable Draft draftTicketEnded(
+      String kind,
+      Recipient recipient,
+      EventDescription event,
+      ResaleTexts resale,
+      EmailBody body) {
+    EmailTexts words = resale.emailTexts();
+    String facts = ContactMails.formatEvent(event, words);
+    var cancellation = event.cancellation();
     return switch (kind) {
       case RecipientNotifications.PASSED_ON ->
           new Draft(
               recipient.mail(),
               words,
               resale.acceptedSubject(),
-              body.paragraph(resale.accepted()).panel(facts),
+              body.paragraph(resale.transferAccepted()).panel(facts),
               null);
       case NotificationService.UPDATED ->
           new Draft(
@@ -137,7 +143,7 @@ record RecipientEmails(
               words,
               cancellation == null
                   ? words.cancelledSubject(event.name())
-                  : words.calledOffSubject(event.name()),
+                  : words.eventCancelledSubject(event.name()),
               body.paragraph(resale.transferCancelled())
                   .paragraph(cancellation == null ? "" : cancellation.note())
                   .panel(facts),
@@ -146,26 +152,26 @@ record RecipientEmails(
     };
   }
 
-  private @Nullable Draft lostLinks(Stored stored, String pages) {
+  private @Nullable Draft draftLinkRecovery(StoredRecipient stored, String pages) {
     String to = stored.recipient().mail();
     EmailTexts words = new EmailTexts(texts, stored.recipient().language());
     EmailBody body =
         new EmailBody()
             .paragraph(words.greeting(""))
             .paragraph(new ResaleTexts(words, "").receivedLinks());
-    List<Link> links = links(stored);
-    list(body, links, pages);
+    List<Link> links = linksOfAddress(stored);
+    addLinks(body, links, pages);
     return links.isEmpty()
         ? null
         : new Draft(
             to,
             words,
             words.ordersSubject(),
-            body.paragraph(words.ordersNot()),
+            body.paragraph(words.ordersIgnoreHint()),
             MailAddress.mailbox(to));
   }
 
-  private static void list(EmailBody body, List<Link> links, String pages) {
+  private static void addLinks(EmailBody body, List<Link> links, String pages) {
     links.forEach(
         link ->
             body.link(
@@ -175,16 +181,16 @@ record RecipientEmails(
   }
 
   /** Returns the links of all tickets sent to a recipient's address. */
-  private List<Link> links(Stored stored) {
-    return recipients.withAddress(stored.workspace(), stored.recipient().mail()).stream()
-        .flatMap(each -> Stream.ofNullable(link(each)))
+  private List<Link> linksOfAddress(StoredRecipient stored) {
+    return recipients.findByAddress(stored.workspace(), stored.recipient().mail()).stream()
+        .flatMap(each -> Stream.ofNullable(ticketLink(each)))
         .limit(MAX_LINKS)
         .toList();
   }
 
-  private @Nullable Link link(Stored stored) {
+  private @Nullable Link ticketLink(StoredRecipient stored) {
     Recipient recipient = stored.recipient();
-    Found order = transfers.orderOf(stored);
+    LoadedOrder order = transfers.orderOf(stored);
     OrderTicket ticket = order == null ? null : transfers.ticketOf(order, recipient);
     if (order == null
         || ticket == null
@@ -194,11 +200,11 @@ record RecipientEmails(
     }
     Transfer transfer = transfers.describe(order, recipient);
     String invitation =
-        OrderMapper.link(recipient.event(), recipient.reference())
+        OrderMapper.pagePath(recipient.event(), recipient.reference())
             + "/"
             + recipient.ticket()
             + "#transfer="
-            + transfers.keyOf(order, recipient);
+            + transfers.invitationKey(order, recipient);
     return new Link(
         ticket.order().event().key(),
         recipient.reference() + "-" + ticket.held().number(),

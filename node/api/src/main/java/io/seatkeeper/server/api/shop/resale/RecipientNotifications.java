@@ -9,12 +9,12 @@ import io.seatkeeper.server.api.shop.mails.ContactMails;
 import io.seatkeeper.server.api.shop.mails.EventMessages;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Recipient;
-import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Stored;
+import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.StoredRecipient;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -39,7 +39,7 @@ final class RecipientNotifications implements ContactMails.Audience {
   /** Noted with the time at which the ticket was found to have ended. */
   private static final String ENDED = "ended";
 
-  private final PersonalDataStore people;
+  private final PersonalDataStore personalData;
   private final TicketRecipientStore recipients;
   private final TransferService transfers;
   private final BuyerRetentionPolicy retention;
@@ -47,13 +47,13 @@ final class RecipientNotifications implements ContactMails.Audience {
   private final TimeSource time;
 
   RecipientNotifications(
-      PersonalDataStore people,
+      PersonalDataStore personalData,
       TransferService transfers,
       BuyerRetentionPolicy retention,
       EventCancellationStore cancellations,
       TimeSource time) {
-    this.people = people;
-    this.recipients = new TicketRecipientStore(people);
+    this.personalData = personalData;
+    this.recipients = new TicketRecipientStore(personalData);
     this.transfers = transfers;
     this.retention = retention;
     this.cancellations = cancellations;
@@ -61,35 +61,37 @@ final class RecipientNotifications implements ContactMails.Audience {
   }
 
   @Override
-  public List<ContactMails.Holder> holders(EventMetadata event, String kind) {
+  public List<ContactMails.Holder> ticketHolders(EventMetadata event, String kind) {
     long cancelled =
         EventMessages.isMessage(kind) || kind.isEmpty()
-            ? cancellations.wallMillis(event)
+            ? cancellations.cancelledAtMillis(event)
             : Long.MAX_VALUE;
-    Map<String, Stored> byAddress = new LinkedHashMap<>();
-    for (Stored stored : recipients.ofGroup(event.workspace(), event.group())) {
-      if (holds(stored, event, cancelled)) {
+    Map<String, StoredRecipient> byAddress = new LinkedHashMap<>();
+    for (StoredRecipient stored : recipients.findByGroup(event.workspace(), event.group())) {
+      if (holdsTicket(stored, event, cancelled)) {
         byAddress.merge(
-            address(stored),
+            normalisedAddress(stored),
             stored,
             BinaryOperator.maxBy(
                 Comparator.comparing(
-                    (Stored each) -> each.recipient().notified().getOrDefault(kind, 0L))));
+                    (StoredRecipient each) -> each.recipient().notified().getOrDefault(kind, 0L))));
       }
     }
     return byAddress.values().stream()
         .map(
             stored ->
                 new ContactMails.Holder(
-                    address(stored),
+                    normalisedAddress(stored),
                     transfers.lastMail(stored, kind),
-                    number -> transfers.notifying(stored, stored.recipient(), kind, number)))
+                    number ->
+                        transfers.notificationChanges(stored, stored.recipient(), kind, number)))
         .toList();
   }
 
-  private boolean holds(Stored stored, EventMetadata event, long cancelledWallMillis) {
+  private boolean holdsTicket(
+      StoredRecipient stored, EventMetadata event, long cancelledWallMillis) {
     Recipient recipient = stored.recipient();
-    Found order = transfers.orderOf(stored);
+    LoadedOrder order = transfers.orderOf(stored);
     if (order == null || !TransferService.isAccepted(order, recipient)) {
       return false;
     }
@@ -103,22 +105,23 @@ final class RecipientNotifications implements ContactMails.Audience {
                 >= cancelledWallMillis;
   }
 
-  private static String address(Stored stored) {
-    return PersonalDataStore.normalised(stored.recipient().mail());
+  private static String normalisedAddress(StoredRecipient stored) {
+    return PersonalDataStore.normaliseAddress(stored.recipient().mail());
   }
 
   @Override
   public void sendLinks(String workspace, String address, Duration pause)
       throws InterruptedException {
-    List<Stored> all = recipients.withAddress(workspace, address);
+    List<StoredRecipient> all = recipients.findByAddress(workspace, address);
     if (!all.isEmpty()
         && all.stream()
             .allMatch(
                 each ->
                     time.millis() - each.recipient().notified().getOrDefault(LINKS, 0L)
                         > pause.toMillis())) {
-      people.change(
-          transfers.notifying(all.getFirst(), all.getFirst().recipient(), LINKS, time.millis()));
+      personalData.apply(
+          transfers.notificationChanges(
+              all.getFirst(), all.getFirst().recipient(), LINKS, time.millis()));
     }
   }
 
@@ -128,42 +131,43 @@ final class RecipientNotifications implements ContactMails.Audience {
    *
    * @return false while an erasure waits for its email
    */
-  boolean followTickets(ChangedOrders.Scope scope) throws InterruptedException {
+  boolean updateRecipients(ChangedOrders.Scope scope) throws InterruptedException {
     String reference = scope.reference();
-    Set<List<Object>> told = new HashSet<>();
+    Set<List<Object>> notified = new HashSet<>();
     boolean done = true;
-    for (Stored stored :
+    for (StoredRecipient stored :
         reference == null
-            ? recipients.ofGroup(scope.workspace(), scope.group())
-            : recipients.ofOrder(scope.workspace(), scope.group(), reference)) {
-      Found order = transfers.orderOf(stored);
-      if (order != null && hasPassedOn(order.order().marks().tickets(), stored.recipient())) {
-        done &= dismiss(stored);
+            ? recipients.findByGroup(scope.workspace(), scope.group())
+            : recipients.findByOrder(scope.workspace(), scope.group(), reference)) {
+      LoadedOrder order = transfers.orderOf(stored);
+      if (order != null && hasPassedOn(order.order().annotations().tickets(), stored.recipient())) {
+        done &= notifyThenErase(stored);
       } else if (order != null) {
-        follow(stored, order, told);
+        updateRecipient(stored, order, notified);
       }
     }
     return done;
   }
 
   private static boolean hasPassedOn(TicketHistory history, Recipient recipient) {
-    int ordinal = history.ordinalAfter(recipient.transfer());
+    int ordinal = history.ordinalAfter(recipient.transferId());
     return history.transfers().stream().anyMatch(next -> next.ordinal() == ordinal);
   }
 
-  private boolean dismiss(Stored stored) throws InterruptedException {
+  private boolean notifyThenErase(StoredRecipient stored) throws InterruptedException {
     BuyerMail last = transfers.lastMail(stored, PASSED_ON);
-    boolean told = last != null && !last.state().equals(BuyerMail.WAITING);
-    if (last == null || told) {
-      people.change(
-          told
-              ? List.of(stored.erased())
-              : transfers.notifying(stored, stored.recipient(), PASSED_ON, 1));
+    boolean notified = last != null && !last.state().equals(BuyerMail.WAITING);
+    if (last == null || notified) {
+      personalData.apply(
+          notified
+              ? List.of(stored.eraseChange())
+              : transfers.notificationChanges(stored, stored.recipient(), PASSED_ON, 1));
     }
-    return told;
+    return notified;
   }
 
-  private void follow(Stored stored, Found order, Set<List<Object>> told)
+  private void updateRecipient(
+      StoredRecipient stored, LoadedOrder order, Set<List<Object>> notified)
       throws InterruptedException {
     Recipient before = stored.recipient();
     boolean accepted = TransferService.isAccepted(order, before);
@@ -172,36 +176,40 @@ final class RecipientNotifications implements ContactMails.Audience {
     }
     OrderTicket ticket = transfers.ticketOf(order, before);
     Recipient now =
-        before.at(
+        before.withPlace(
             ticket == null ? before.event() : ticket.order().event().key(),
-            accepted ? TransferService.placeOf(ticket) : before.place());
+            accepted ? TransferService.placeKey(ticket) : before.place());
     if (accepted && ticket == null && !before.place().isEmpty()) {
-      now = now.notified(ENDED, order.order().changedWallMillis());
+      now = now.withNotification(ENDED, order.order().changedWallMillis());
     }
-    String kind = news(before, now, accepted, ticket != null);
+    String kind = dueMailKind(before, now, accepted, ticket != null);
     long ends =
         now.event().equals(before.event())
             ? stored.endsWallMillis()
             : retention.endWallMillis(stored.workspace(), now.event(), true);
     long number = kind == null ? 0 : before.notified().getOrDefault(kind, 0L) + 1;
     if (kind != null
-        && told.add(List.of(address(stored), now.reference(), now.event(), kind, ticket == null))) {
-      people.change(
-          transfers.notifying(
-              new Stored(stored.workspace(), stored.group(), stored.revision(), ends, before),
+        && notified.add(
+            List.of(
+                normalisedAddress(stored), now.reference(), now.event(), kind, ticket == null))) {
+      personalData.apply(
+          transfers.notificationChanges(
+              new StoredRecipient(
+                  stored.workspace(), stored.group(), stored.revision(), ends, before),
               now,
               kind,
               number));
     } else if (kind != null || !now.equals(before)) {
-      people.change(
-          List.of(stored.replacedBy(kind == null ? now : now.notified(kind, number), ends)));
+      personalData.apply(
+          List.of(
+              stored.replaceChange(kind == null ? now : now.withNotification(kind, number), ends)));
     }
   }
 
   /**
    * The kind of email that a change needs; null for none. An invitation is told only of its end.
    */
-  private static @Nullable String news(
+  private static @Nullable String dueMailKind(
       Recipient before, Recipient now, boolean accepted, boolean valid) {
     if (accepted && valid && !before.notified().containsKey(RECEIVED)) {
       return RECEIVED;
@@ -214,12 +222,12 @@ final class RecipientNotifications implements ContactMails.Audience {
   }
 
   /** Returns the changes that set the end of retention for an event's recipients. */
-  Stream<PersonalDataChange> keepingUntil(EventMetadata event, long endsWallMillis) {
-    return recipients.ofGroup(event.workspace(), event.group()).stream()
+  Stream<PersonalDataChange> retentionChanges(EventMetadata event, long endsWallMillis) {
+    return recipients.findByGroup(event.workspace(), event.group()).stream()
         .filter(
             stored ->
                 stored.recipient().event().equals(event.key())
                     && stored.endsWallMillis() != endsWallMillis)
-        .map(stored -> stored.replacedBy(stored.recipient(), endsWallMillis));
+        .map(stored -> stored.replaceChange(stored.recipient(), endsWallMillis));
   }
 }

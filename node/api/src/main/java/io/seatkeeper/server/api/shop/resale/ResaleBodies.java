@@ -22,35 +22,34 @@ public final class ResaleBodies {
   @ApiDoc
   public record NewEntry(
       @ApiDoc("The fan's email address. An event's list has one entry per address.")
-          @FieldLimits(least = 3, most = 254)
+          @FieldLimits(min = 3, max = 254)
           String mail,
-      @ApiDoc("The number of tickets.") @FieldLimits(least = 1, most = Limits.PARTY_SIZE)
-          int quantity,
-      @ApiDoc(each = "The key of an acceptable category. Defaults to any.")
-          @FieldLimits(most = Limits.CHART_CATEGORIES, each = 128)
+      @ApiDoc("The number of tickets.") @FieldLimits(min = 1, max = Limits.PARTY_SIZE) int quantity,
+      @ApiDoc(itemDescription = "The key of an acceptable category. Defaults to any.")
+          @FieldLimits(max = Limits.CHART_CATEGORIES, maxItemLength = 128)
           @Nullable List<String> categories,
       @ApiDoc("Whether the party accepts seats that are not adjacent. Defaults to false.")
           @Nullable Boolean split,
-      @ApiDoc(LANGUAGE) @FieldLimits(words = {"de", "en", "es", "fr", "it"})
+      @ApiDoc(LANGUAGE) @FieldLimits(allowed = {"de", "en", "es", "fr", "it"})
           @Nullable String language,
       @Nullable QueuePlace queue) {}
 
   @Json
   @ApiDoc("The fan's place in the event's waiting room, whose position the waiting list keeps.")
   public record QueuePlace(
-      @ApiDoc("The secret with which the fan joined the queue.") @FieldLimits(least = 22, most = 22)
+      @ApiDoc("The secret with which the fan joined the queue.") @FieldLimits(min = 22, max = 22)
           String secret,
-      @ApiDoc("From the response to joining the queue.") @FieldLimits(most = Limits.SLIP_BATCHES)
+      @ApiDoc("From the response to joining the queue.") @FieldLimits(max = Limits.JOIN_BATCHES)
           int batch,
-      @ApiDoc("From the response to joining the queue.") @FieldLimits(most = Limits.SLIPS_PER_BATCH)
+      @ApiDoc("From the response to joining the queue.") @FieldLimits(max = Limits.JOINS_PER_BATCH)
           int leaf,
-      @ApiDoc("From the response to joining the queue.") @FieldLimits(most = 2000) String path) {}
+      @ApiDoc("From the response to joining the queue.") @FieldLimits(max = 2000) String path) {}
 
   /** The key from an email's link. */
   @Json
   @ApiDoc
   public record EntryKey(
-      @ApiDoc("The entry's key, from its link. A shop omits it.") @FieldLimits(least = 1, most = 64)
+      @ApiDoc("The entry's key, from its link. A shop omits it.") @FieldLimits(min = 1, max = 64)
           @Nullable String key) {}
 
   /** The key that authorises a change to a ticket. */
@@ -58,21 +57,21 @@ public final class ResaleBodies {
   @ApiDoc
   public record TicketKey(
       @ApiDoc("The order's key, or the transfer's key to accept it. A shop omits the order's key.")
-          @FieldLimits(least = 1, most = 64)
+          @FieldLimits(min = 1, max = 64)
           @Nullable String key,
       @ApiDoc("Only to accept a transfer: the recipient's name, by which staff find the ticket.")
-          @FieldLimits(most = 200)
+          @FieldLimits(max = 200)
           @Nullable String name) {}
 
   @Json
-  @ResponseSchema(as = "WaitingListEntry")
+  @ResponseSchema(schemaName = "WaitingListEntry")
   public record Entry(
       @ApiDoc("The entry's id.") String entry,
       @ApiDoc(
               "`allocated`: places are held, but the offer's time has not started. `offered`: it"
                   + " has.")
           @FieldLimits(
-              words = {
+              allowed = {
                 "unconfirmed",
                 "waiting",
                 "allocated",
@@ -93,7 +92,7 @@ public final class ResaleBodies {
 
   /** The places held for an entry. */
   @Json
-  @ResponseSchema(as = "WaitingListOffer")
+  @ResponseSchema(schemaName = "WaitingListOffer")
   public record EntryOffer(
       @ApiDoc("The held seats and standing places.") List<OfferedPlace> places,
       @ApiDoc(
@@ -124,29 +123,29 @@ public final class ResaleBodies {
 
   /** The public state of a waiting list. */
   @Json
-  @ResponseSchema(as = "WaitingList")
+  @ResponseSchema(schemaName = "WaitingList")
   public record ListStatus(
       @ApiDoc("The event's display name.") String eventName,
       @ApiDoc("The time zone in which the event's times are shown.") String timeZone,
-      @ApiDoc(STATE) @FieldLimits(words = {"off", "open", "paused", "closed"}) String state,
+      @ApiDoc(STATE) @FieldLimits(allowed = {"off", "open", "paused", "closed"}) String state,
       @ApiDoc("The most tickets that an entry may ask for.") int maxQuantity,
       @ApiDoc("Whether the event has seats, as opposed to only standing areas.") boolean seated,
       @ApiDoc("The event's categories.") List<ListCategory> categories) {}
 
   @Json
-  @ResponseSchema(as = "WaitingListCategory")
+  @ResponseSchema(schemaName = "WaitingListCategory")
   public record ListCategory(
       @ApiDoc("The category's key.") String category, @ApiDoc("Its display name.") String name) {}
 
   /** The organiser's report. */
   @Json
-  @ResponseSchema(as = "WaitingListDemand")
+  @ResponseSchema(schemaName = "WaitingListDemand")
   public record ListDemand(
-      @ApiDoc(STATE) @FieldLimits(words = {"off", "open", "paused", "closed"}) String state,
+      @ApiDoc(STATE) @FieldLimits(allowed = {"off", "open", "paused", "closed"}) String state,
       @ApiDoc(
               "Why those who wait get no offer; absent if nobody waits. `no-fit`: the places set"
                   + " aside suit nobody yet.")
-          @FieldLimits(words = {"closed", "paused", "not-on-sale", "mail", "no-fit", "no-places"})
+          @FieldLimits(allowed = {"closed", "paused", "not-on-sale", "mail", "no-fit", "no-places"})
           @Nullable String blockedBy,
       @ApiDoc("The number of waiting entries.") int waiting,
       @ApiDoc("The number of entries that have an offer.") int offers,
@@ -171,16 +170,16 @@ public final class ResaleBodies {
   @Json
   @ApiDoc
   public record NewTransfer(
-      @ApiDoc("The recipient's email address.") @FieldLimits(least = 3, most = 254) String mail,
-      @ApiDoc(LANGUAGE) @FieldLimits(words = {"de", "en", "es", "fr", "it"})
+      @ApiDoc("The recipient's email address.") @FieldLimits(min = 3, max = 254) String mail,
+      @ApiDoc(LANGUAGE) @FieldLimits(allowed = {"de", "en", "es", "fr", "it"})
           @Nullable String language,
       @ApiDoc("The order's key, or the key of a received ticket. A shop omits it.")
-          @FieldLimits(least = 1, most = 64)
+          @FieldLimits(min = 1, max = 64)
           @Nullable String key) {}
 
   /** A transfer as its recipient sees it. */
   @Json
-  @ResponseSchema(as = "TicketTransfer")
+  @ResponseSchema(schemaName = "TicketTransfer")
   public record Transfer(
       @ApiDoc("The event's display name.") String eventName,
       @ApiDoc("The label of the seat or standing area that buyers see.") String displayedLabel,

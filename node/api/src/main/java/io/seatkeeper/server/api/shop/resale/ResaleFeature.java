@@ -98,13 +98,13 @@ public final class ResaleFeature extends ApiFeature {
     RecipientNotifications recipients =
         new RecipientNotifications(
             context.personalData(), transfers, retention, cancellations, context.time());
-    contactMails.register(
+    contactMails.registerWriter(
         WaitingListService.MAIL, new WaitingListEmails(context.events(), lists, contacts, texts));
-    contactMails.register(
+    contactMails.registerWriter(
         TransferService.MAIL,
         new RecipientEmails(
             new TicketRecipientStore(context.personalData()), transfers, messages, texts));
-    contactMails.include(recipients);
+    contactMails.addAudience(recipients);
     addRoutes(
         new ResaleSettingsEndpoints(
                 context.catalogue(), context.mail(), context.events(), resalePolicy, lists)

@@ -72,60 +72,60 @@ final class ResaleSettingsEndpoints {
         Route.read("/v1/events/{event}/waiting-list/demand", EVENT, SECRET)
             .allowing(KeyRole.READER, KeyRole.BOX_OFFICE)
             .returning(200, ListDemand.class)
-            .handle(this::demand));
+            .handle(this::readDemand));
   }
 
   private ApiResponse read(Exchange exchange) {
     EventMetadata event = events.find(exchange);
-    return ApiResponse.json(200, policy.store().of(event.workspace(), event.key()).record());
+    return ApiResponse.json(200, policy.store().get(event.workspace(), event.key()).record());
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
     ResaleSettings settings = exchange.body(ResaleSettings.class);
     EventMetadata event = events.find(exchange);
-    CommandVersionGuard.require(catalogue, VersionedFeature.RESALE);
+    CommandVersionGuard.requireFeature(catalogue, VersionedFeature.RESALE);
     Reply reply =
         policy.store().store(event.workspace(), event.key(), PaperCommand.ANY_REVISION, settings);
     service.applySettings(event);
-    return CommandDispatcher.stamped(ApiResponse.json(200, settings), reply);
+    return CommandDispatcher.withCausalToken(ApiResponse.json(200, settings), reply);
   }
 
-  private ApiResponse demand(Exchange exchange) {
+  private ApiResponse readDemand(Exchange exchange) {
     EventMetadata event = events.find(exchange);
-    ResalePolicy.Current current = policy.of(event);
+    ResalePolicy.EffectiveSettings current = policy.currentSettings(event);
     List<TicketChange> changes =
-        service.read(event, (view, seen) -> view.orders(seen.event())).stream()
-            .flatMap(order -> order.marks().tickets().changes().stream())
+        service.readEvent(event, (view, seen) -> view.orders(seen.event())).stream()
+            .flatMap(order -> order.annotations().tickets().changes().stream())
             .filter(change -> change.event() == event.number())
             .toList();
     boolean payable = service.canBePaid(event);
     ListDemand demand =
-        service.read(
+        service.readEvent(
             event,
             (view, seen) -> {
               WaitingListView list = seen.waitingList();
-              List<CategoryDemand> categories = categories(view, seen);
+              List<CategoryDemand> categories = demandByCategory(view, seen);
               return new ListDemand(
-                  WaitingListEndpoints.state(current),
-                  blockedBy(view, seen, current, categories, payable),
+                  WaitingListEndpoints.stateName(current),
+                  offerBlockReason(view, seen, current, categories, payable),
                   list.count(Status.WAITING),
                   list.count(Status.ALLOCATED) + list.count(Status.OFFERED),
                   list.count(Status.PURCHASED),
                   list.count(Status.EXPIRED) + list.count(Status.DECLINED),
                   categories,
-                  seen.returns().size(),
-                  count(changes, TicketAction.RESELL),
-                  count(changes, TicketAction.TRANSFER),
-                  mailServer.sends());
+                  seen.returnOffers().size(),
+                  countActions(changes, TicketAction.RESELL),
+                  countActions(changes, TicketAction.TRANSFER),
+                  mailServer.isEnabled());
             });
     return ApiResponse.json(200, demand);
   }
 
-  private static int count(List<TicketChange> changes, TicketAction action) {
+  private static int countActions(List<TicketChange> changes, TicketAction action) {
     return (int) changes.stream().filter(change -> change.action() == action).count();
   }
 
-  private static List<CategoryDemand> categories(ShardView view, EventView event) {
+  private static List<CategoryDemand> demandByCategory(ShardView view, EventView event) {
     List<Category> categories = event.venue().categories();
     int[] setAside = new int[categories.size()];
     TokenView token = view.token(event.waitingList().header().holdToken());
@@ -145,10 +145,10 @@ final class ResaleSettingsEndpoints {
         .toList();
   }
 
-  private static @Nullable String blockedBy(
+  private static @Nullable String offerBlockReason(
       ShardView view,
       EventView event,
-      ResalePolicy.Current current,
+      ResalePolicy.EffectiveSettings current,
       List<CategoryDemand> categories,
       boolean payable) {
     WaitingListView list = event.waitingList();

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * log. Each step follows from stored state, so another node resumes without gaps or repeats.
  */
 final class ResaleTask {
-  private static final long EVERY_MILLIS = 1000;
+  private static final long INTERVAL_MILLIS = 1000;
   private static final long RETENTION_ROUNDS = 60;
   private static final int BATCH = 200;
 
@@ -76,31 +76,31 @@ final class ResaleTask {
   }
 
   /** The state of an event at the start of a round. */
-  private record Seen(
+  private record ResaleState(
       int number, String workspace, String key, boolean hasList, List<ReturnIndex.Offer> returns) {
 
-    static Seen of(EventView event) {
+    static ResaleState of(EventView event) {
       WaitingListView list = event.waitingList();
-      return new Seen(
+      return new ResaleState(
           event.event(),
           event.workspace(),
           event.key(),
           list.header().joins() > 0 || list.header().mode() != Mode.CLOSED,
-          event.returns());
+          event.returnOffers());
     }
   }
 
   ScheduledTask start(Scheduler scheduler) {
-    return PeriodicTask.every(scheduler, EVERY_MILLIS, "resale", this::round);
+    return PeriodicTask.every(scheduler, INTERVAL_MILLIS, "resale", this::runRound);
   }
 
-  private void round() throws InterruptedException {
+  private void runRound() throws InterruptedException {
     if (!personalData.isLeader()) {
-      offers.watchOnly(Set.of());
+      offers.retainEvents(Set.of());
       return;
     }
-    List<Seen> events =
-        shards.ofEvents().stream()
+    List<ResaleState> events =
+        shards.eventShards().stream()
             .flatMap(
                 shard ->
                     shard
@@ -108,53 +108,55 @@ final class ResaleTask {
                             view ->
                                 view.residentEvents().stream()
                                     .filter(event -> !event.deleted())
-                                    .map(Seen::of)
+                                    .map(ResaleState::of)
                                     .toList())
                         .stream())
             .toList();
-    Set<Integer> numbers = events.stream().map(Seen::number).collect(Collectors.toSet());
-    offers.watchOnly(numbers);
+    Set<Integer> numbers = events.stream().map(ResaleState::number).collect(Collectors.toSet());
+    offers.retainEvents(numbers);
     tierChanges.keySet().retainAll(numbers);
-    for (Seen seen : events) {
+    for (ResaleState seen : events) {
       if (seen.hasList || !seen.returns.isEmpty()) {
-        PeriodicTask.attempt(
+        PeriodicTask.runLoggingFailure(
             "resale",
-            () -> follow(eventDirectory.find(WorkspaceScope.of(seen.workspace), seen.key), seen));
+            () ->
+                processEvent(
+                    eventDirectory.find(WorkspaceScope.of(seen.workspace), seen.key), seen));
       }
     }
-    followRecipients();
+    updateRecipients();
     if (++rounds % RETENTION_ROUNDS == 0) {
-      followRetention(events);
+      updateRetention(events);
     }
   }
 
-  private void followRecipients() throws InterruptedException {
-    shards.ofEvents().forEach(changedOrders::collect);
-    for (ChangedOrders.Scope scope : changedOrders.pending()) {
-      PeriodicTask.attempt(
+  private void updateRecipients() throws InterruptedException {
+    shards.eventShards().forEach(changedOrders::collect);
+    for (ChangedOrders.Scope scope : changedOrders.pendingScopes()) {
+      PeriodicTask.runLoggingFailure(
           "resale",
           () -> {
-            if (recipients.followTickets(scope)) {
-              changedOrders.done(scope);
+            if (recipients.updateRecipients(scope)) {
+              changedOrders.markDone(scope);
             }
           });
     }
   }
 
-  private void follow(EventMetadata event, Seen seen) throws InterruptedException {
+  private void processEvent(EventMetadata event, ResaleState seen) throws InterruptedException {
     lists.applySettings(event);
     if (!seen.returns.isEmpty()) {
       returns.withdrawUnsellable(event, seen.returns);
     }
-    followTiers(event);
-    offers.follow(event);
+    reallocateOnTierChange(event);
+    offers.advanceOffers(event);
   }
 
   /** The engine does not notice that a tier has started or ended by its date. */
-  private void followTiers(EventMetadata event) throws InterruptedException {
+  private void reallocateOnTierChange(EventMetadata event) throws InterruptedException {
     long passed = time.millis() - CLOCK_SKEW_MILLIS;
     long latest =
-        lists.read(event, (_, seen) -> seen.prices()).ticketTypes().stream()
+        lists.readEvent(event, (_, seen) -> seen.prices()).ticketTypes().stream()
             .flatMapToLong(
                 type -> LongStream.of(type.tier().fromWallMillis(), type.tier().untilWallMillis()))
             .filter(at -> at <= passed)
@@ -167,18 +169,18 @@ final class ResaleTask {
   }
 
   /** Keeps addresses for as long as buyers' data, also after the event is rescheduled. */
-  private void followRetention(List<Seen> events) throws InterruptedException {
+  private void updateRetention(List<ResaleState> events) throws InterruptedException {
     Map<Integer, Instant> ends = new HashMap<>();
-    for (Seen seen : events) {
-      Instant end = retention.end(seen.workspace, seen.key);
+    for (ResaleState seen : events) {
+      Instant end = retention.retentionEnd(seen.workspace, seen.key);
       if (end != null && end.isAfter(time.instant())) {
         if (!end.equals(retainedUntil.get(seen.number))) {
           EventMetadata event = eventDirectory.find(WorkspaceScope.of(seen.workspace), seen.key);
-          change(
+          applyInBatches(
               personalData,
               Stream.concat(
-                  contacts.keepingUntil(event, end.toEpochMilli()),
-                  recipients.keepingUntil(event, end.toEpochMilli())));
+                  contacts.retentionChanges(event, end.toEpochMilli()),
+                  recipients.retentionChanges(event, end.toEpochMilli())));
         }
         ends.put(seen.number, end);
       }
@@ -187,10 +189,10 @@ final class ResaleTask {
   }
 
   /** The batch size is even, so that an email and its contact's update are written together. */
-  static void change(PersonalDataStore people, Stream<PersonalDataChange> changes)
+  static void applyInBatches(PersonalDataStore personalData, Stream<PersonalDataChange> changes)
       throws InterruptedException {
     for (List<PersonalDataChange> batch : changes.gather(Gatherers.windowFixed(BATCH)).toList()) {
-      people.change(batch);
+      personalData.apply(batch);
     }
   }
 }

@@ -17,7 +17,7 @@ import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.shop.orders.ExternallyPaidOrders;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.api.shop.payments.DisputeStore;
 import io.seatkeeper.server.api.shop.tickets.ResalePolicy;
 import io.seatkeeper.server.api.shop.tickets.ScanStore;
@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
 /** Offers tickets for return and withdraws them. The engine resells them. Not for event loops. */
 final class ReturnService {
   private static final Logger LOG = LoggerFactory.getLogger(ReturnService.class);
-  private static final Duration CATCH_UP = Duration.ofSeconds(2);
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
 
   private final Shard catalogue;
   private final OrderService orders;
@@ -72,26 +72,26 @@ final class ReturnService {
     this.disputes = disputes;
   }
 
-  Reply offer(OrderTicket ticket) throws InterruptedException {
+  Reply offerForReturn(OrderTicket ticket) throws InterruptedException {
     EventMetadata event = ticket.order().event();
-    if (!resalePolicy.of(event).returns()) {
+    if (!resalePolicy.currentSettings(event).returns()) {
       throw Problem.of(
               ProblemCode.RESALE_NOT_OFFERED,
               "Event " + event.key() + " does not take returns now. Ask the organiser.")
-          .thrown();
+          .toException();
     }
-    if (ExternallyPaidOrders.is(ticket.order().order())) {
+    if (ExternallyPaidOrders.includes(ticket.order().order())) {
       throw Problem.of(
               ProblemCode.RESALE_NOT_OFFERED,
               "This ticket was not paid here, so it cannot be refunded. Ask the organiser.")
-          .thrown();
+          .toException();
     }
-    ticket.requireUnencumbered(scans, disputes);
+    ticket.requireUnusedAndUndisputed(scans, disputes);
     if (!ticket.held().invitations().isEmpty()) {
       throw Problem.of(
               ProblemCode.TRANSFER_PENDING,
               "This ticket has been sent to somebody. Cancel the transfer first.")
-          .thrown();
+          .toException();
     }
     Reply offered =
         operations.changeTicket(ticket.order(), TicketAction.OFFER_RETURN, ticket.place(), 0);
@@ -100,7 +100,7 @@ final class ReturnService {
   }
 
   /** The seller is then shown, and gets, the right refund. */
-  private void recordGoodwill(Found seller) throws InterruptedException {
+  private void recordGoodwill(LoadedOrder seller) throws InterruptedException {
     try {
       operations.recordGoodwill(seller);
     } catch (ProblemException e) {
@@ -119,8 +119,8 @@ final class ReturnService {
     Map<String, List<ReturnIndex.Offer>> claims =
         near.shard().read(view -> claimsByEvent(view, view.order(near.number(), reference)));
     for (Map.Entry<String, List<ReturnIndex.Offer>> each : claims.entrySet()) {
-      CommandDispatcher.catchUp(List.of(catalogue), CATCH_UP);
-      EventMetadata event = orders.event(WorkspaceScope.of(near), each.getKey(), reference);
+      CommandDispatcher.catchUp(List.of(catalogue), CATCH_UP_TIMEOUT);
+      EventMetadata event = orders.findEvent(WorkspaceScope.of(near), each.getKey(), reference);
       for (String seller :
           each.getValue().stream().map(ReturnIndex.Offer::order).distinct().toList()) {
         recordGoodwill(orders.find(event, seller));
@@ -133,7 +133,7 @@ final class ReturnService {
       ShardView view, @Nullable OrderView order) {
     return order == null
         ? Map.of()
-        : view.claimedBy(order).stream()
+        : view.returnsClaimedBy(order).stream()
             .collect(
                 Collectors.groupingBy(
                     offer -> Objects.requireNonNull(view.event(offer.ticket().event())).key()));
@@ -149,32 +149,32 @@ final class ReturnService {
    */
   synchronized void withdrawUnsellable(EventMetadata event, List<ReturnIndex.Offer> offers)
       throws InterruptedException {
-    ResalePolicy.Current current = resalePolicy.of(event);
-    Set<PhoneScans.Ticket> scanned = scans.scanned(event.workspace(), event.key());
+    ResalePolicy.EffectiveSettings current = resalePolicy.currentSettings(event);
+    Set<PhoneScans.Ticket> scanned = scans.scannedTickets(event.workspace(), event.key());
     Set<String> disputed = disputes.disputedOrders(event.workspace(), event.group());
     for (ReturnIndex.Offer offer : offers) {
       TicketChange ticket = offer.ticket();
-      Found seller = orders.find(event, offer.order());
+      LoadedOrder seller = orders.find(event, offer.order());
       OrderTicket held =
           scanned.isEmpty()
               ? null
               : OrderTicket.find(
                   seller, holders, places, each -> each.place().equals(placeOf(ticket)));
-      boolean used = held != null && held.isAmong(scanned);
+      boolean used = held != null && held.wasScanned(scanned);
       TicketChange offered =
           seller
               .order()
-              .marks()
+              .annotations()
               .tickets()
               .offerOf(ticket.event(), ticket.object(), ticket.ordinal());
       boolean sellable =
           current.returns()
               && !used
               && !disputed.contains(offer.order())
-              && !ExternallyPaidOrders.is(seller.order());
+              && !ExternallyPaidOrders.includes(seller.order());
       if (!sellable && offered != null) {
-        OrderOperations.tolerating(
-            () -> end(seller, offered, used, current.cancelled()),
+        OrderOperations.tryRun(
+            () -> tryEndOffer(seller, offered, used, current.cancelled()),
             Rejection.RETURN_RESERVED,
             Rejection.ORDER_CORRECTED,
             Rejection.ORDER_STEP_NOT_POSSIBLE,
@@ -189,30 +189,31 @@ final class ReturnService {
    *
    * @param quietly whether the seller is not told, because the event is cancelled
    */
-  private boolean end(Found seller, TicketChange ticket, boolean used, boolean quietly)
+  private boolean tryEndOffer(
+      LoadedOrder seller, TicketChange ticket, boolean used, boolean quietly)
       throws InterruptedException {
     if (!ticket.buyerOrder().isEmpty()) {
-      Found buyer = orders.find(seller.event(), ticket.buyerOrder());
+      LoadedOrder buyer = orders.find(seller.event(), ticket.buyerOrder());
       if (buyer.order().state() == OrderState.OPEN) {
         operations.cancel(buyer, null);
       } else if (!used) {
         return false;
-      } else if (OfflinePayment.later(buyer.order()) == null) {
+      } else if (OfflinePayment.deferredOf(buyer.order()) == null) {
         operations.voidPayment(buyer, null);
       } else {
         String type =
-            buyer.order().lines().stream().anyMatch(ticket::isIn) ? ticket.ticketType() : "";
-        operations.giveBack(
+            buyer.order().lines().stream().anyMatch(ticket::matchesLine) ? ticket.ticketType() : "";
+        operations.removePlaces(
             buyer, List.of(new OrderItem(ticket.event(), ticket.object(), 1, type)));
       }
     }
-    boolean tells =
+    boolean notifies =
         !quietly
-            && VersionedFeature.RETURN_CLAIMS.isIn(
+            && VersionedFeature.RETURN_CLAIMS.isEnabledAt(
                 seller.event().shard().read(ShardView::behaviourVersion));
     operations.changeTicket(
         seller,
-        tells ? TicketAction.EXPIRE_RETURN : TicketAction.WITHDRAW_RETURN,
+        notifies ? TicketAction.EXPIRE_RETURN : TicketAction.WITHDRAW_RETURN,
         placeOf(ticket),
         0);
     return true;

@@ -13,7 +13,7 @@ import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.shop.mailguard.MailGuard;
 import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
 import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.api.shop.resale.ResaleBodies.NewTransfer;
 import io.seatkeeper.server.api.shop.resale.ResaleBodies.TicketKey;
 import io.seatkeeper.server.api.shop.resale.ResaleBodies.Transfer;
@@ -30,7 +30,7 @@ import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.text.NormalizedText;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
-import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Stored;
+import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.StoredRecipient;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 final class TicketChangeEndpoints {
   private static final String TICKET = "/v1/events/{event}/orders/{order}/tickets/{ticket}";
 
-  private final MailGuard guard;
+  private final MailGuard mailGuard;
   private final OrderService orders;
   private final TicketPlaceLookup places;
   private final TicketAccess ticketAccess;
@@ -54,14 +54,14 @@ final class TicketChangeEndpoints {
       TicketHolders holders,
       ReturnService returns,
       TransferService transfers,
-      MailGuard guard) {
+      MailGuard mailGuard) {
     this.orders = orders;
     this.places = places;
     this.ticketAccess = ticketAccess;
     this.holders = holders;
     this.returns = returns;
     this.transfers = transfers;
-    this.guard = guard;
+    this.mailGuard = mailGuard;
   }
 
   List<Route> routes() {
@@ -71,90 +71,97 @@ final class TicketChangeEndpoints {
             .with(NEEDS_LINK_KEY)
             .accepting(TicketKey.class)
             .returning(204)
-            .handle(this::offer),
+            .handle(this::offerReturn),
         Route.delete(TICKET + "/return", ORDER, OPTIONAL)
             .allowing(KeyRole.BOX_OFFICE)
             .with(NEEDS_LINK_KEY)
             .query("key")
             .returning(204)
-            .handle(this::withdraw),
+            .handle(this::withdrawReturn),
         Route.put(TICKET + "/transfer", ORDER, OPTIONAL)
             .allowing(KeyRole.BOX_OFFICE)
             .with(NEEDS_LINK_KEY)
             .accepting(NewTransfer.class)
             .returning(204)
-            .handle(this::send),
+            .handle(this::sendTransfer),
         Route.delete(TICKET + "/transfer", ORDER, OPTIONAL)
             .allowing(KeyRole.BOX_OFFICE)
             .with(NEEDS_LINK_KEY)
             .query("key")
             .returning(204)
-            .handle(this::cancel),
+            .handle(this::cancelTransfer),
         Route.read(TICKET + "/transfer", ORDER, OPEN)
             .query("key")
             .returning(200, Transfer.class)
-            .handle(this::show),
+            .handle(this::readTransfer),
         Route.put(TICKET + "/transfer/acceptance", ORDER, OPEN)
             .replaying(Route.Replay.BY_ENDPOINT)
             .accepting(TicketKey.class)
             .returning(200, Transfer.class)
-            .handle(this::accept));
+            .handle(this::acceptTransfer));
   }
 
-  private ApiResponse offer(Exchange exchange) throws InterruptedException {
-    return done(returns.offer(ticket(exchange, exchange.body(TicketKey.class).key(), false)));
+  private ApiResponse offerReturn(Exchange exchange) throws InterruptedException {
+    return noContentResponse(
+        returns.offerForReturn(
+            findAuthorisedTicket(exchange, exchange.body(TicketKey.class).key(), false)));
   }
 
-  private ApiResponse withdraw(Exchange exchange) throws InterruptedException {
-    return done(returns.withdraw(ticket(exchange, exchange.query("key"), false)));
+  private ApiResponse withdrawReturn(Exchange exchange) throws InterruptedException {
+    return noContentResponse(
+        returns.withdraw(findAuthorisedTicket(exchange, exchange.query("key"), false)));
   }
 
-  private static ApiResponse done(Reply reply) {
-    return CommandDispatcher.stamped(ApiResponse.empty(204), reply);
+  private static ApiResponse noContentResponse(Reply reply) {
+    return CommandDispatcher.withCausalToken(ApiResponse.empty(204), reply);
   }
 
-  private ApiResponse send(Exchange exchange) throws InterruptedException {
+  private ApiResponse sendTransfer(Exchange exchange) throws InterruptedException {
     NewTransfer body = exchange.body(NewTransfer.class);
-    String mail = MailAddress.required(body.mail(), "/mail");
-    OrderTicket ticket = ticket(exchange, body.key(), true);
-    guard.admit(exchange, mail, ticket.order().event(), ticket.order().order().reference());
-    transfers.send(
+    String mail = MailAddress.parseRequired(body.mail(), "/mail");
+    OrderTicket ticket = findAuthorisedTicket(exchange, body.key(), true);
+    mailGuard.admitRequest(
+        exchange, mail, ticket.order().event(), ticket.order().order().reference());
+    transfers.sendInvitation(
         ticket,
         mail,
         Objects.requireNonNullElse(body.language(), "en"),
-        guard.networkOf(exchange) == null);
+        mailGuard.networkOf(exchange) == null);
     return ApiResponse.empty(204);
   }
 
-  private ApiResponse cancel(Exchange exchange) throws InterruptedException {
-    transfers.cancel(ticket(exchange, exchange.query("key"), true));
+  private ApiResponse cancelTransfer(Exchange exchange) throws InterruptedException {
+    transfers.cancel(findAuthorisedTicket(exchange, exchange.query("key"), true));
     return ApiResponse.empty(204);
   }
 
-  private ApiResponse show(Exchange exchange) {
-    Found order = order(exchange);
-    return describe(
-        order, transfers.withKey(order, exchange.param("ticket"), exchange.query("key")));
+  private ApiResponse readTransfer(Exchange exchange) {
+    LoadedOrder order = findOrder(exchange);
+    return transferResponse(
+        order, transfers.findInvitation(order, exchange.param("ticket"), exchange.query("key")));
   }
 
-  private ApiResponse accept(Exchange exchange) throws InterruptedException {
+  private ApiResponse acceptTransfer(Exchange exchange) throws InterruptedException {
     TicketKey body = exchange.body(TicketKey.class);
-    String name = NormalizedText.clean(Objects.requireNonNullElse(body.name(), "").strip());
+    String name =
+        NormalizedText.stripInvisible(Objects.requireNonNullElse(body.name(), "").strip());
     if (NormalizedText.hasControls(name)) {
       throw Problems.invalidValue("/name", "Enter the name on one line.");
     }
-    Found order = order(exchange);
-    Stored invitation = transfers.withKey(order, exchange.param("ticket"), body.key());
+    LoadedOrder order = findOrder(exchange);
+    StoredRecipient invitation =
+        transfers.findInvitation(order, exchange.param("ticket"), body.key());
     transfers.accept(order, invitation, name);
-    return describe(orders.find(order.event(), order.order().reference()), invitation);
+    return transferResponse(orders.find(order.event(), order.order().reference()), invitation);
   }
 
-  private ApiResponse describe(Found order, Stored invitation) {
+  private ApiResponse transferResponse(LoadedOrder order, StoredRecipient invitation) {
     return ApiResponse.json(200, transfers.describe(order, invitation.recipient()));
   }
 
-  private Found order(Exchange exchange) {
-    return orders.findLatest(orders.events().find(exchange), OrderEndpoints.reference(exchange));
+  private LoadedOrder findOrder(Exchange exchange) {
+    return orders.findLatest(
+        orders.events().find(exchange), OrderEndpoints.pathReference(exchange));
   }
 
   /**
@@ -163,34 +170,34 @@ final class TicketChangeEndpoints {
    *
    * @param byRecipient whether the recipient of a transfer may ask too
    */
-  private OrderTicket ticket(Exchange exchange, @Nullable String key, boolean byRecipient)
-      throws InterruptedException {
+  private OrderTicket findAuthorisedTicket(
+      Exchange exchange, @Nullable String key, boolean byRecipient) throws InterruptedException {
     EventMetadata event = orders.events().find(exchange);
     String name = exchange.param("ticket");
-    String reference = OrderEndpoints.reference(exchange);
-    Holder holder = ticketAccess.permit(exchange, event, reference, name, key);
+    String reference = OrderEndpoints.pathReference(exchange);
+    Holder holder = ticketAccess.authorise(exchange, event, reference, name, key);
     // Another node may just have stored an invitation.
     transfers.catchUp(event);
-    Found order = order(exchange);
+    LoadedOrder order = findOrder(exchange);
     OrderTicket ticket =
         OrderTicket.find(
             order,
             holders,
             places,
-            held -> TicketAccess.isNamed(order.order(), held.place(), event.number(), name));
+            held -> TicketAccess.matchesName(order.order(), held.place(), event.number(), name));
     if (ticket == null || ticket.place().event() != event.number()) {
-      throw TicketService.unknown(name);
+      throw TicketService.unknownTicket(name);
     }
     boolean received = ticket.held().transferred();
     if (received && (holder == Holder.ORDER_KEY || !byRecipient)) {
-      throw Problem.of(Rejection.TICKET_TRANSFERRED, reference).thrown();
+      throw Problem.of(Rejection.TICKET_TRANSFERRED, reference).toException();
     }
     if (!received && holder == Holder.TICKET_KEY) {
       throw Problem.of(
               ProblemCode.ORDER_KEY_NEEDED,
               "Only the buyer can return or transfer this ticket. Send the order's key.")
-          .about("key")
-          .thrown();
+          .withField("key")
+          .toException();
     }
     return ticket;
   }

@@ -15,11 +15,11 @@ import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.api.shop.payments.DisputeStore;
 import io.seatkeeper.server.api.shop.resale.ResaleBodies.Transfer;
 import io.seatkeeper.server.api.shop.tickets.OrderEventDetails;
-import io.seatkeeper.server.api.shop.tickets.OrderEventDetails.Evening;
+import io.seatkeeper.server.api.shop.tickets.OrderEventDetails.EventDescription;
 import io.seatkeeper.server.api.shop.tickets.ResalePolicy;
 import io.seatkeeper.server.api.shop.tickets.ScanStore;
 import io.seatkeeper.server.api.shop.tickets.TicketAccess;
@@ -38,7 +38,7 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Recipient;
-import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Stored;
+import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.StoredRecipient;
 import io.seatkeeper.server.ticketing.personaldata.UndeliveredMails;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -78,7 +78,7 @@ final class TransferService {
   private final TicketAccess ticketAccess;
   private final TicketHolders holders;
   private final DisputeStore disputes;
-  private final NotificationService mails;
+  private final NotificationService notifications;
   private final OrderEventDetails details;
   private final TicketRecipientStore recipients;
   private final SecureRandom random = new SecureRandom();
@@ -96,7 +96,7 @@ final class TransferService {
       TicketAccess ticketAccess,
       TicketHolders holders,
       DisputeStore disputes,
-      NotificationService mails,
+      NotificationService notifications,
       OrderEventDetails details) {
     this.personalData = personalData;
     this.time = time;
@@ -110,30 +110,31 @@ final class TransferService {
     this.ticketAccess = ticketAccess;
     this.holders = holders;
     this.disputes = disputes;
-    this.mails = mails;
+    this.notifications = notifications;
     this.details = details;
     this.recipients = new TicketRecipientStore(personalData);
   }
 
   /** Invites an address, in place of any other. */
-  void send(OrderTicket ticket, String mail, String language, boolean byStaff)
+  void sendInvitation(OrderTicket ticket, String mail, String language, boolean byStaff)
       throws InterruptedException {
     requireTransferable(ticket);
-    mails.requireServer();
-    List<Stored> earlier = ticket.held().invitations();
+    notifications.requireMailServer();
+    List<StoredRecipient> earlier = ticket.held().invitations();
     long now = time.millis();
-    for (Stored same : earlier) {
+    for (StoredRecipient same : earlier) {
       if (same.recipient().mail().equalsIgnoreCase(mail)) {
         BuyerMail last = lastMail(same, INVITATION);
-        if (last == null || last.isMissed() || now - last.number() > RESEND_MILLIS) {
-          personalData.change(notifying(same, same.recipient(), INVITATION, now, byStaff));
+        if (last == null || last.isUndelivered() || now - last.number() > RESEND_MILLIS) {
+          personalData.apply(notificationChanges(same, same.recipient(), INVITATION, now, byStaff));
         }
         return;
       }
     }
     EventMetadata event = ticket.order().event();
     boolean numbered =
-        VersionedFeature.TICKET_HOLDERS.isIn(event.shard().read(ShardView::behaviourVersion));
+        VersionedFeature.TICKET_HOLDERS.isEnabledAt(
+            event.shard().read(ShardView::behaviourVersion));
     Recipient recipient =
         new Recipient(
             mail,
@@ -147,17 +148,17 @@ final class TransferService {
             Map.of(),
             numbered ? ticket.held().number() : null,
             null);
-    Stored stored =
-        new Stored(
+    StoredRecipient stored =
+        new StoredRecipient(
             event.workspace(),
             event.group(),
             0,
             retention.endWallMillis(event.workspace(), event.key(), true),
             recipient);
-    personalData.change(
+    personalData.apply(
         Stream.concat(
-                cancelling(earlier).stream(),
-                notifying(stored, recipient, INVITATION, now, byStaff).stream())
+                cancellationChanges(earlier).stream(),
+                notificationChanges(stored, recipient, INVITATION, now, byStaff).stream())
             .toList());
   }
 
@@ -166,125 +167,134 @@ final class TransferService {
   }
 
   void cancel(OrderTicket ticket) throws InterruptedException {
-    personalData.change(cancelling(ticket.held().invitations()));
+    personalData.apply(cancellationChanges(ticket.held().invitations()));
   }
 
   /** A recipient's latest email of a kind, dated by its number; null for none. */
-  @Nullable BuyerMail lastMail(Stored stored, String kind) {
+  @Nullable BuyerMail lastMail(StoredRecipient stored, String kind) {
     Long number = stored.recipient().notified().get(kind);
     if (number == null) {
       return null;
     }
     MailOutbox outbox = new MailOutbox(personalData, time);
-    String subject = stored.recipient().subject();
+    String subject = stored.recipient().outboxKey();
     String state =
         outbox.isQueued(stored.workspace(), stored.group(), MAIL + kind, subject)
             ? BuyerMail.WAITING
-            : outbox.undelivered().has(stored.workspace(), stored.group(), MAIL + kind, subject)
+            : outbox
+                    .undelivered()
+                    .hasFailed(stored.workspace(), stored.group(), MAIL + kind, subject)
                 ? BuyerMail.REFUSED
                 : BuyerMail.SENT;
     return new BuyerMail(kind, number, state, Instant.ofEpochMilli(number).toString(), "");
   }
 
-  private List<PersonalDataChange> cancelling(List<Stored> invitations) {
+  private List<PersonalDataChange> cancellationChanges(List<StoredRecipient> invitations) {
     if (invitations.stream()
         .anyMatch(each -> time.millis() - each.recipient().acceptedMillis() < ACCEPTING_MILLIS)) {
       throw Problem.of(
               ProblemCode.TRANSFER_PENDING,
               "The recipient is accepting this ticket right now. Read the tickets again.")
-          .thrown();
+          .toException();
     }
     UndeliveredMails failures = new UndeliveredMails(personalData, time);
     List<PersonalDataChange> changes = new ArrayList<>();
-    for (Stored each : invitations) {
-      changes.add(each.erased());
-      changes.addAll(failures.erasure(each.workspace(), each.group(), each.recipient().subject()));
+    for (StoredRecipient each : invitations) {
+      changes.add(each.eraseChange());
+      changes.addAll(
+          failures.erasureChanges(each.workspace(), each.group(), each.recipient().outboxKey()));
     }
     return changes;
   }
 
   private void requireTransferable(OrderTicket ticket) {
     EventMetadata event = ticket.order().event();
-    if (!resalePolicy.of(event).transfers()) {
+    if (!resalePolicy.currentSettings(event).transfers()) {
       throw Problem.of(
               ProblemCode.RESALE_NOT_OFFERED,
               "Event " + event.key() + " does not allow transfers. Ask the organiser.")
-          .thrown();
+          .toException();
     }
     if (ticket.held().offered()) {
-      throw Problem.of(Rejection.RETURN_PENDING, ticket.order().order().reference()).thrown();
+      throw Problem.of(Rejection.RETURN_PENDING, ticket.order().order().reference()).toException();
     }
-    ticket.requireUnencumbered(scans, disputes);
+    ticket.requireUnusedAndUndisputed(scans, disputes);
   }
 
   /** The changes that update a recipient and queue an email, which must be made together. */
-  List<PersonalDataChange> notifying(Stored stored, Recipient next, String kind, long number) {
-    return notifying(stored, next, kind, number, false);
+  List<PersonalDataChange> notificationChanges(
+      StoredRecipient stored, Recipient next, String kind, long number) {
+    return notificationChanges(stored, next, kind, number, false);
   }
 
-  private List<PersonalDataChange> notifying(
-      Stored stored, Recipient next, String kind, long number, boolean byStaff) {
+  private List<PersonalDataChange> notificationChanges(
+      StoredRecipient stored, Recipient next, String kind, long number, boolean byStaff) {
     QueuedEmail email =
-        new QueuedEmail(next.event(), next.subject(), MAIL + kind, number, time.millis(), byStaff);
+        new QueuedEmail(
+            next.event(), next.outboxKey(), MAIL + kind, number, time.millis(), byStaff);
     return List.of(
-        stored.replacedBy(next.notified(kind, number), stored.endsWallMillis()),
-        MailOutbox.queueing(stored.workspace(), stored.group(), email, stored.endsWallMillis()));
+        stored.replaceChange(next.withNotification(kind, number), stored.endsWallMillis()),
+        MailOutbox.enqueueChange(
+            stored.workspace(), stored.group(), email, stored.endsWallMillis()));
   }
 
-  String keyOf(Found order, Recipient recipient) {
+  String invitationKey(LoadedOrder order, Recipient recipient) {
     return order
         .keys()
         .mailCode(order.event().group(), recipient.reference(), "transfer/" + recipient.id());
   }
 
-  Stored withKey(Found order, String ticket, @Nullable String key) {
+  StoredRecipient findInvitation(LoadedOrder order, String ticket, @Nullable String key) {
     byte[] shown = Objects.requireNonNullElse(key, "").getBytes(StandardCharsets.UTF_8);
     return recipients
-        .ofOrder(order.order().workspace(), order.order().group(), order.order().reference())
+        .findByOrder(order.order().workspace(), order.order().group(), order.order().reference())
         .stream()
         .filter(each -> each.recipient().ticket().equals(ticket))
         .filter(
             each ->
                 MessageDigest.isEqual(
-                    keyOf(order, each.recipient()).getBytes(StandardCharsets.UTF_8), shown))
+                    invitationKey(order, each.recipient()).getBytes(StandardCharsets.UTF_8), shown))
         .findFirst()
-        .orElseThrow(TransferService::unknown);
+        .orElseThrow(TransferService::unknownTransfer);
   }
 
   /** The record is updated first, so that the sender's cancellation either wins or fails. */
-  void accept(Found order, Stored invitation, String name) throws InterruptedException {
+  void accept(LoadedOrder order, StoredRecipient invitation, String name)
+      throws InterruptedException {
     Recipient recipient = invitation.recipient();
     if (isAccepted(order, recipient)) {
       return;
     }
     OrderTicket ticket = ticketOf(order, recipient);
     if (ticket == null) {
-      throw unknown();
+      throw unknownTransfer();
     }
     requireTransferable(ticket);
-    personalData.change(
+    personalData.apply(
         List.of(
-            invitation.replacedBy(
-                recipient.accepting(time.millis(), name).at(recipient.event(), placeOf(ticket)),
+            invitation.replaceChange(
+                recipient
+                    .withAcceptance(time.millis(), name)
+                    .withPlace(recipient.event(), placeKey(ticket)),
                 invitation.endsWallMillis())));
-    operations.changeTicket(order, TicketAction.TRANSFER, ticket.place(), recipient.transfer());
+    operations.changeTicket(order, TicketAction.TRANSFER, ticket.place(), recipient.transferId());
   }
 
-  static boolean isAccepted(Found order, Recipient recipient) {
-    return order.order().marks().tickets().ordinalAfter(recipient.transfer()) >= 0;
+  static boolean isAccepted(LoadedOrder order, Recipient recipient) {
+    return order.order().annotations().tickets().ordinalAfter(recipient.transferId()) >= 0;
   }
 
   /** The order of a recipient's ticket; null if it is gone. */
-  @Nullable Found orderOf(Stored stored) {
+  @Nullable LoadedOrder orderOf(StoredRecipient stored) {
     return orders.findOrNull(
         stored.workspace(), stored.recipient().event(), stored.recipient().reference());
   }
 
   /** The valid ticket that a recipient has or is invited to, under its own event; null for none. */
-  @Nullable OrderTicket ticketOf(Found order, Recipient recipient) {
+  @Nullable OrderTicket ticketOf(LoadedOrder order, Recipient recipient) {
     OrderTicket ticket =
         OrderTicket.find(order, holders, places, held -> held.isOfTransfer(recipient.id()));
-    Evening other =
+    EventDescription other =
         ticket == null || ticket.place().event() == order.event().number()
             ? null
             : eventOf(order, ticket);
@@ -292,22 +302,22 @@ final class TransferService {
       return ticket;
     }
     EventMetadata event =
-        orders.event(WorkspaceScope.of(order.event()), other.event(), recipient.reference());
+        orders.findEvent(WorkspaceScope.of(order.event()), other.event(), recipient.reference());
     return new OrderTicket(
-        new Found(event, order.order(), order.keys(), order.words(), order.logMillis()),
+        new LoadedOrder(event, order.order(), order.keys(), order.mapper(), order.logMillis()),
         ticket.held(),
         ticket.places());
   }
 
   /** Changes whenever the recipient needs to be told. */
-  static String placeOf(@Nullable OrderTicket ticket) {
+  static String placeKey(@Nullable OrderTicket ticket) {
     return ticket == null ? "" : ticket.place().event() + "/" + ticket.place().object();
   }
 
   /** The event of a ticket, or else of its order; null if it is gone. */
-  @Nullable Evening eventOf(Found order, @Nullable OrderTicket ticket) {
+  @Nullable EventDescription eventOf(LoadedOrder order, @Nullable OrderTicket ticket) {
     return details
-        .of(
+        .describe(
             order.event(),
             List.of(ticket == null ? order.event().number() : ticket.place().event()))
         .stream()
@@ -315,43 +325,44 @@ final class TransferService {
         .orElse(null);
   }
 
-  Transfer describe(Found order, Recipient recipient) {
+  Transfer describe(LoadedOrder order, Recipient recipient) {
     OrderTicket ticket = ticketOf(order, recipient);
-    Evening event = eventOf(order, ticket);
+    EventDescription event = eventOf(order, ticket);
     if (ticket == null || event == null) {
-      throw unknown();
+      throw unknownTransfer();
     }
     int object = ticket.place().object();
-    Venue venue = ticket.order().event().venueWith(object);
+    Venue venue = ticket.order().event().venueContaining(object);
     String link =
         isAccepted(order, recipient)
-            ? ticketAccess.link(
+            ? ticketAccess.ticketLink(
                 order.event(), recipient.reference(), order.order(), event.event(), ticket.place())
             : null;
-    Letterhead house = tickets.letterhead(order.event());
+    Letterhead letterhead = tickets.letterhead(order.event());
     return new Transfer(
         event.name(),
-        SeatLabelRowSplitter.label(venue.object(object)),
+        SeatLabelRowSplitter.displayedLabel(venue.object(object)),
         link,
         link == null ? holderName(ticket) : "",
         event.show(),
-        house.name(),
-        house.logo());
+        letterhead.name(),
+        letterhead.logo());
   }
 
   private String holderName(OrderTicket ticket) {
     OrderView order = ticket.order().order();
-    PersonalDataStore.Kept buyer =
+    PersonalDataStore.StoredBuyer buyer =
         ticket.held().transferred()
             ? null
             : personalData.buyer(order.workspace(), order.group(), order.reference());
-    return GreetingName.of(buyer == null ? ticket.held().recipientName() : buyer.buyer().name());
+    return GreetingName.sanitise(
+        buyer == null ? ticket.held().recipientName() : buyer.buyer().name());
   }
 
-  private static ProblemException unknown() {
+  private static ProblemException unknownTransfer() {
     return Problem.of(
             ProblemCode.TRANSFER_UNKNOWN,
             "This transfer was cancelled, or its ticket is no longer valid. Ask the sender.")
-        .thrown();
+        .toException();
   }
 }

@@ -22,10 +22,10 @@ public final class WaitingContacts {
   public static final PersonalDataKind<Contact> KIND =
       new PersonalDataKind<>("waiting", Contact.class, BelongsTo.EVENT, OnGoLive.SKIP_SALES);
 
-  private final PersonalDataStore people;
+  private final PersonalDataStore personalData;
 
-  WaitingContacts(PersonalDataStore people) {
-    this.people = people;
+  WaitingContacts(PersonalDataStore personalData) {
+    this.personalData = personalData;
   }
 
   /**
@@ -55,24 +55,25 @@ public final class WaitingContacts {
   record StoredContact(long revision, long endsWallMillis, Contact contact) {}
 
   @Nullable StoredContact find(EventMetadata event, long entry) {
-    PersonalDataRecord record = people.record(event.workspace(), KIND, key(event, entry));
+    PersonalDataRecord record =
+        personalData.record(event.workspace(), KIND, recordKey(event, entry));
     return record == null
         ? null
         : new StoredContact(record.revision(), record.endsWallMillis(), KIND.parse(record));
   }
 
-  static PersonalDataChange storing(
+  static PersonalDataChange storeChange(
       EventMetadata event, long entry, long revision, long endsWallMillis, Contact contact) {
-    return KIND.put(event.workspace(), key(event, entry), revision, endsWallMillis, contact);
+    return KIND.put(event.workspace(), recordKey(event, entry), revision, endsWallMillis, contact);
   }
 
-  void forget(EventMetadata event, long entry) throws InterruptedException {
-    people.forget(event.workspace(), KIND, key(event, entry));
+  void erase(EventMetadata event, long entry) throws InterruptedException {
+    personalData.erase(event.workspace(), KIND, recordKey(event, entry));
   }
 
   /** The ids of an event's contacts that match. */
-  List<Long> ids(EventMetadata event, Predicate<Contact> wanted) {
-    return people.records(event.workspace(), KIND, event.key() + "/").stream()
+  List<Long> matchingIds(EventMetadata event, Predicate<Contact> wanted) {
+    return personalData.records(event.workspace(), KIND, event.key() + "/").stream()
         .filter(record -> wanted.test(KIND.parse(record)))
         .map(
             record ->
@@ -81,8 +82,8 @@ public final class WaitingContacts {
   }
 
   /** Returns the changes that set the end of retention for an event's confirmed contacts. */
-  Stream<PersonalDataChange> keepingUntil(EventMetadata event, long endsWallMillis) {
-    return people.records(event.workspace(), KIND, event.key() + "/").stream()
+  Stream<PersonalDataChange> retentionChanges(EventMetadata event, long endsWallMillis) {
+    return personalData.records(event.workspace(), KIND, event.key() + "/").stream()
         .filter(record -> record.endsWallMillis() != endsWallMillis && KIND.parse(record).confirmed)
         .map(
             record ->
@@ -95,11 +96,11 @@ public final class WaitingContacts {
                     record.bytes()));
   }
 
-  private static String key(EventMetadata event, long entry) {
-    return event.key() + "/" + id(entry);
+  private static String recordKey(EventMetadata event, long entry) {
+    return event.key() + "/" + formatId(entry);
   }
 
-  static String id(long entry) {
+  static String formatId(long entry) {
     return HexFormat.of().toHexDigits(entry);
   }
 }

@@ -9,7 +9,7 @@ import io.seatkeeper.server.api.shop.mails.ContactMails.Draft;
 import io.seatkeeper.server.api.shop.resale.ResaleBodies.EntryOffer;
 import io.seatkeeper.server.api.shop.resale.ResaleBodies.OfferPrice;
 import io.seatkeeper.server.api.shop.resale.WaitingContacts.StoredContact;
-import io.seatkeeper.server.api.shop.tickets.OrderEventDetails.Evening;
+import io.seatkeeper.server.api.shop.tickets.OrderEventDetails.EventDescription;
 import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.ticketing.page.EmailTexts;
 import io.seatkeeper.server.ticketing.page.PageTexts;
@@ -27,7 +27,7 @@ record WaitingListEmails(
     EventDirectory events, WaitingListService service, WaitingContacts contacts, PageTexts texts)
     implements ContactMails.Writer {
   @Override
-  public @Nullable Draft write(Waiting mail, String pages) {
+  public @Nullable Draft compose(Waiting mail, String pages) {
     EventMetadata event =
         events.findOrNull(WorkspaceScope.of(mail.workspace()), mail.mail().event());
     long id = HexFormat.fromHexDigitsToLong(mail.mail().order());
@@ -36,14 +36,14 @@ record WaitingListEmails(
       return null;
     }
     EmailTexts words = new EmailTexts(texts, stored.contact().language());
-    Evening details = service.details(event);
+    EventDescription details = service.eventDetails(event);
     ResaleTexts resale = new ResaleTexts(words, details.name());
     EmailBody body = new EmailBody().title(details.name()).paragraph(words.greeting(""));
-    String link = pages + service.link(event, id);
+    String link = pages + service.entryLink(event, id);
     if (mail.mail().kind().equals(WaitingListService.CONFIRMATION_MAIL)) {
       body.paragraph(resale.waitingConfirm())
-          .button(resale.waitingOpen(), link)
-          .paragraph(resale.waitingNot());
+          .button(resale.waitingLinkLabel(), link)
+          .paragraph(resale.waitingIgnoreHint());
       return new Draft(
           stored.contact().mail(),
           words,
@@ -51,17 +51,21 @@ record WaitingListEmails(
           body,
           MailAddress.mailbox(stored.contact().mail()));
     }
-    WaitingListEntry entry = service.entry(event, id);
-    EntryOffer offer = entry == null ? null : service.offer(event, entry, false);
+    WaitingListEntry entry = service.findEntry(event, id);
+    EntryOffer offer = entry == null ? null : service.describeOffer(event, entry, false);
     OfferPrice price = offer == null ? null : offer.price();
     if (mail.mail().kind().equals(WaitingListService.ENDED_MAIL) && entry != null) {
-      var cancellation = details.calledOff();
+      var cancellation = details.cancellation();
       if (cancellation != null) {
         body.paragraph(resale.waitingCancelled())
             .paragraph(cancellation.note())
-            .panel(ContactMails.facts(details, words));
+            .panel(ContactMails.formatEvent(details, words));
         return new Draft(
-            stored.contact().mail(), words, words.calledOffSubject(details.name()), body, null);
+            stored.contact().mail(),
+            words,
+            words.eventCancelledSubject(details.name()),
+            body,
+            null);
       }
       body.paragraph(entry.status().isActive() ? resale.offerEnded() : resale.limitReached())
           .link(resale.waitingTitle(), link);
@@ -74,26 +78,27 @@ record WaitingListEmails(
       return null;
     }
     Instant deadline =
-        offer.expiresAt() == null ? service.deadline(event) : Instant.parse(offer.expiresAt());
+        offer.expiresAt() == null ? service.offerDeadline(event) : Instant.parse(offer.expiresAt());
     String places =
         price.lines().stream()
             .map(
                 line ->
-                    ContactMails.place(line, words)
+                    ContactMails.formatPlace(line, words)
                         + (line.ticketTypeName().isEmpty()
                                 || line.ticketTypeName().equals(line.displayedLabel())
                             ? ""
                             : " (" + line.ticketTypeName() + ")"))
             .collect(Collectors.joining("\n"));
     body.paragraph(
-            resale.offer(words.ofTickets().starts(deadline, ZoneId.of(details.show().timeZone()))))
-        .panel(ContactMails.facts(details, words) + "\n" + places)
+            resale.offer(
+                words.ticketTexts().formatStart(deadline, ZoneId.of(details.show().timeZone()))))
+        .panel(ContactMails.formatEvent(details, words) + "\n" + places)
         .paragraph(
             price.total() == 0
                 ? ""
                 : resale.total(
-                    words.amount(price.total(), price.currency(), price.currencyDigits())))
-        .button(resale.offerOpen(), link)
+                    words.formatAmount(price.total(), price.currency(), price.currencyDigits())))
+        .button(resale.offerLinkLabel(), link)
         .paragraph(resale.offerDecline());
     return new Draft(stored.contact().mail(), words, resale.offerSubject(), body, null);
   }

@@ -26,7 +26,7 @@ import io.seatkeeper.server.api.shop.resale.ResaleBodies.NewEntry;
 import io.seatkeeper.server.api.shop.resale.ResaleBodies.QueuePlace;
 import io.seatkeeper.server.api.shop.resale.WaitingContacts.Contact;
 import io.seatkeeper.server.api.shop.resale.WaitingContacts.StoredContact;
-import io.seatkeeper.server.api.shop.tickets.OrderEventDetails.Evening;
+import io.seatkeeper.server.api.shop.tickets.OrderEventDetails.EventDescription;
 import io.seatkeeper.server.api.shop.tickets.ResalePolicy;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.exchange.ApiResponse;
@@ -51,49 +51,49 @@ final class WaitingListEndpoints {
   private static final String ENTRY = LIST + "/entries/{entry}";
   private static final Pattern ID = Pattern.compile("[0-9a-f]{16}");
 
-  private final MailGuard guard;
-  private final CheckoutGuard limits;
+  private final MailGuard mailGuard;
+  private final CheckoutGuard checkoutGuard;
   private final EventDirectory events;
   private final WaitingListService service;
   private final WaitingContacts contacts;
   private final ResalePolicy policy;
-  private final NotificationService mails;
+  private final NotificationService notifications;
 
   WaitingListEndpoints(
       EventDirectory events,
       WaitingListService service,
       WaitingContacts contacts,
       ResalePolicy policy,
-      NotificationService mails,
-      MailGuard guard,
-      CheckoutGuard limits) {
+      NotificationService notifications,
+      MailGuard mailGuard,
+      CheckoutGuard checkoutGuard) {
     this.events = events;
     this.service = service;
     this.contacts = contacts;
     this.policy = policy;
-    this.mails = mails;
-    this.guard = guard;
-    this.limits = limits;
+    this.notifications = notifications;
+    this.mailGuard = mailGuard;
+    this.checkoutGuard = checkoutGuard;
   }
 
   List<Route> routes() {
     return List.of(
-        Route.read(LIST, EVENT, OPEN).returning(200, ListStatus.class).handle(this::status),
+        Route.read(LIST, EVENT, OPEN).returning(200, ListStatus.class).handle(this::readStatus),
         Route.postUnkeyed(LIST + "/requests", EVENT, OPEN)
             .accepting(NewEntry.class)
             .returning(204)
-            .handle(this::request),
+            .handle(this::requestToJoin),
         Route.postUnkeyed(LIST + "/entries", EVENT, SECRET)
             .allowing(KeyRole.BOX_OFFICE)
             .accepting(NewEntry.class)
             .returning(200, Entry.class)
-            .handle(this::add),
+            .handle(this::addEntry),
         Route.read(ENTRY, EVENT, OPTIONAL)
             .allowing(KeyRole.BOX_OFFICE)
             .with(NEEDS_LINK_KEY)
             .query("key")
             .returning(200, Entry.class)
-            .handle(this::show),
+            .handle(this::readEntry),
         Route.delete(ENTRY, EVENT, OPTIONAL)
             .allowing(KeyRole.BOX_OFFICE)
             .with(NEEDS_LINK_KEY)
@@ -113,92 +113,95 @@ final class WaitingListEndpoints {
             .replaying(Route.Replay.BY_ENDPOINT)
             .accepting(EntryKey.class)
             .returning(200, Entry.class)
-            .handle(this::claim));
+            .handle(this::claimOffer));
   }
 
-  static String state(ResalePolicy.Current current) {
+  static String stateName(ResalePolicy.EffectiveSettings current) {
     return current.hasWaitingList() ? current.mode().name().toLowerCase(Locale.ROOT) : "off";
   }
 
-  private ApiResponse status(Exchange exchange) {
+  private ApiResponse readStatus(Exchange exchange) {
     EventMetadata event = events.find(exchange);
-    Evening details = service.details(event);
+    EventDescription details = service.eventDetails(event);
     ListStatus status =
         new ListStatus(
             details.name(),
             details.show().timeZone(),
-            state(policy.of(event)),
+            stateName(policy.currentSettings(event)),
             service.maxQuantity(event),
             event.venue().seatCount() > 0,
             event.venue().categories().stream()
                 .map(each -> new ListCategory(each.key(), each.label()))
                 .toList());
-    return ApiResponse.json(200, status).forEverybody(CacheHeaders.CROWDS);
+    return ApiResponse.json(200, status).publiclyCacheable(CacheHeaders.CROWDS);
   }
 
   /** The response does not reveal whether the address is on the list. */
-  private ApiResponse request(Exchange exchange) throws InterruptedException {
+  private ApiResponse requestToJoin(Exchange exchange) throws InterruptedException {
     NewEntry body = exchange.body(NewEntry.class);
     EventMetadata event = events.find(exchange);
-    Contact wanted = checked(event, body);
-    mails.requireServer();
-    guard.admit(exchange, wanted.mail(), event, null);
-    service.request(event, wanted, guard.networkOf(exchange) == null);
+    Contact wanted = validateEntry(event, body);
+    notifications.requireMailServer();
+    mailGuard.admitRequest(exchange, wanted.mail(), event, null);
+    service.requestToJoin(event, wanted, mailGuard.networkOf(exchange) == null);
     return ApiResponse.empty(204);
   }
 
-  private ApiResponse add(Exchange exchange) throws InterruptedException {
+  private ApiResponse addEntry(Exchange exchange) throws InterruptedException {
     NewEntry body = exchange.body(NewEntry.class);
     EventMetadata event = events.find(exchange);
-    Contact wanted = checked(event, body);
-    long id = service.idOf(event, wanted.mail());
+    Contact wanted = validateEntry(event, body);
+    long id = service.entryId(event, wanted.mail());
     join(event, id, wanted);
-    return describe(exchange, event, id, false);
+    return entryResponse(exchange, event, id, false);
   }
 
   private void join(EventMetadata event, long id, Contact wanted) throws InterruptedException {
-    if (!limits.allows(event, wanted.mail(), wanted.demand().quantity())) {
+    if (!checkoutGuard.isWithinLimit(event, wanted.mail(), wanted.demand().quantity())) {
       throw Problem.of(
               Rejection.PURCHASE_LIMIT_EXCEEDED, Integer.toString(service.maxQuantity(event)))
-          .at("/quantity")
-          .thrown();
+          .withPointer("/quantity")
+          .toException();
     }
     service.join(event, id, wanted);
   }
 
-  private Contact checked(EventMetadata event, NewEntry body) {
-    if (policy.of(event).mode() == Mode.CLOSED) {
-      throw Problem.of(Rejection.WAITING_LIST_CLOSED, event.key()).thrown();
+  private Contact validateEntry(EventMetadata event, NewEntry body) {
+    if (policy.currentSettings(event).mode() == Mode.CLOSED) {
+      throw Problem.of(Rejection.WAITING_LIST_CLOSED, event.key()).toException();
     }
     Contact wanted =
-        new Contact(MailAddress.required(body.mail(), "/mail"), event.key(), body, false, 0);
-    int most = service.maxQuantity(event);
-    if (body.quantity() > most) {
-      throw Problem.of(Rejection.PURCHASE_LIMIT_EXCEEDED, Integer.toString(most))
-          .at("/quantity")
-          .thrown();
+        new Contact(MailAddress.parseRequired(body.mail(), "/mail"), event.key(), body, false, 0);
+    int max = service.maxQuantity(event);
+    if (body.quantity() > max) {
+      throw Problem.of(Rejection.PURCHASE_LIMIT_EXCEEDED, Integer.toString(max))
+          .withPointer("/quantity")
+          .toException();
     }
     for (String category : wanted.demand().categories()) {
       if (event.venue().categoryIndexOf(category) < 0) {
-        throw Problem.of(Rejection.CATEGORY_UNKNOWN, category).at("/categories").thrown();
+        throw Problem.of(Rejection.CATEGORY_UNKNOWN, category)
+            .withPointer("/categories")
+            .toException();
       }
     }
     QueuePlace queue = body.queue();
     if (queue != null) {
-      QueueRequests.bytes(queue.secret(), "/queue/secret");
-      QueueRequests.bytes(queue.path(), "/queue/path");
+      QueueRequests.decodeBase64Url(queue.secret(), "/queue/secret");
+      QueueRequests.decodeBase64Url(queue.path(), "/queue/path");
     }
     return wanted;
   }
 
-  private ApiResponse show(Exchange exchange) {
+  private ApiResponse readEntry(Exchange exchange) {
     EventMetadata event = events.find(exchange);
-    return describe(exchange, event, permit(exchange, event, exchange.query("key")), false);
+    return entryResponse(
+        exchange, event, authoriseEntry(exchange, event, exchange.query("key")), false);
   }
 
   private ApiResponse leave(Exchange exchange) throws InterruptedException {
     EventMetadata event = events.find(exchange);
-    long id = permit(exchange, event, exchange.query("key"));
+    long id = authoriseEntry(exchange, event, exchange.query("key"));
     service.leave(event, id);
     return ApiResponse.empty(204);
   }
@@ -207,14 +210,14 @@ final class WaitingListEndpoints {
   private ApiResponse confirm(Exchange exchange) throws InterruptedException {
     String key = exchange.body(EntryKey.class).key();
     EventMetadata event = events.find(exchange);
-    long id = permit(exchange, event, key);
+    long id = authoriseEntry(exchange, event, key);
     service.catchUp(event);
     StoredContact stored = contacts.find(event, id);
-    if (stored != null && isUnconfirmed(stored, service.entry(event, id))) {
+    if (stored != null && isUnconfirmed(stored, service.findEntry(event, id))) {
       join(event, id, stored.contact());
-      guard.confirmed(guard.networkOf(exchange), stored.contact().mail(), event);
+      mailGuard.onAddressConfirmed(mailGuard.networkOf(exchange), stored.contact().mail(), event);
     }
-    return describe(exchange, event, id, false);
+    return entryResponse(exchange, event, id, false);
   }
 
   /** A contact without an entry was rejected, or joined after the point of a restore. */
@@ -222,58 +225,59 @@ final class WaitingListEndpoints {
     return entry == null || (!stored.contact().confirmed() && !entry.status().isActive());
   }
 
-  private ApiResponse claim(Exchange exchange) throws InterruptedException {
+  private ApiResponse claimOffer(Exchange exchange) throws InterruptedException {
     String key = exchange.body(EntryKey.class).key();
     EventMetadata event = events.find(exchange);
-    long id = permit(exchange, event, key);
+    long id = authoriseEntry(exchange, event, key);
     service.catchUp(event);
-    WaitingListEntry entry = service.entry(event, id);
+    WaitingListEntry entry = service.findEntry(event, id);
     if (entry == null || !entry.status().hasOffer()) {
-      throw Problem.of(Rejection.OFFER_ENDED, event.key()).thrown();
+      throw Problem.of(Rejection.OFFER_ENDED, event.key()).toException();
     }
-    if (service.quote(event, entry) != null) {
-      service.start(event, entry);
+    if (service.quoteOffer(event, entry) != null) {
+      service.startOffer(event, entry);
     }
-    return describe(exchange, event, id, true);
+    return entryResponse(exchange, event, id, true);
   }
 
-  private long permit(Exchange exchange, EventMetadata event, @Nullable String key) {
+  private long authoriseEntry(Exchange exchange, EventMetadata event, @Nullable String key) {
     String id = exchange.param("entry");
-    Credential credential = exchange.credentialAt(event.workspace());
+    Credential credential = exchange.credentialFor(event.workspace());
     if (credential != null) {
-      event.permit(credential);
+      event.checkAccess(credential);
     }
     if (!ID.matcher(id).matches()) {
-      throw unknown();
+      throw unknownEntry();
     }
     long entry = HexFormat.fromHexDigitsToLong(id);
     boolean permitted =
         key == null
             ? credential != null && credential.secret()
             : MessageDigest.isEqual(
-                service.keyOf(event, entry).getBytes(StandardCharsets.UTF_8),
+                service.entryKey(event, entry).getBytes(StandardCharsets.UTF_8),
                 key.getBytes(StandardCharsets.UTF_8));
     if (!permitted) {
       throw Problem.of(
               ProblemCode.ORDER_KEY_NEEDED,
               "The entry's key is required. Take it from the entry's link, and send it as key. A"
                   + " shop needs only its secret key.")
-          .about("key")
-          .thrown();
+          .withField("key")
+          .toException();
     }
     return entry;
   }
 
-  private ApiResponse describe(Exchange exchange, EventMetadata event, long id, boolean withToken) {
+  private ApiResponse entryResponse(
+      Exchange exchange, EventMetadata event, long id, boolean withToken) {
     StoredContact stored = contacts.find(event, id);
-    WaitingListEntry entry = service.entry(event, id);
-    String url = exchange.buyersOrigin() + service.link(event, id);
+    WaitingListEntry entry = service.findEntry(event, id);
+    String url = exchange.buyersOrigin() + service.entryLink(event, id);
     Entry described;
     if (stored != null && isUnconfirmed(stored, entry)) {
       Demand demand = stored.contact().demand();
       described =
           new Entry(
-              WaitingContacts.id(id),
+              WaitingContacts.formatId(id),
               "unconfirmed",
               demand.quantity(),
               demand.categories(),
@@ -285,29 +289,29 @@ final class WaitingListEndpoints {
       Demand demand = entry.demand();
       Integer position =
           entry.status() == Status.WAITING
-              ? service.read(event, (_, seen) -> seen.waitingList().position(entry))
+              ? service.readEvent(event, (_, seen) -> seen.waitingList().position(entry))
               : null;
       described =
           new Entry(
-              WaitingContacts.id(id),
+              WaitingContacts.formatId(id),
               entry.status().name().toLowerCase(Locale.ROOT),
               demand.quantity(),
               demand.categories(),
               demand.split(),
               position,
-              service.offer(event, entry, withToken),
+              service.describeOffer(event, entry, withToken),
               url);
     } else {
-      throw unknown();
+      throw unknownEntry();
     }
     return ApiResponse.json(200, described);
   }
 
-  private static ProblemException unknown() {
+  private static ProblemException unknownEntry() {
     return Problem.of(
             ProblemCode.ENTRY_UNKNOWN,
             "There is no such waiting list entry. An unconfirmed one is erased after two days; join"
                 + " again.")
-        .thrown();
+        .toException();
   }
 }

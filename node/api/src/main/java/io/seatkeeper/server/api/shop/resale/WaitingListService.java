@@ -44,7 +44,7 @@ import io.seatkeeper.server.api.shop.resale.ResaleBodies.OfferedPlace;
 import io.seatkeeper.server.api.shop.resale.ResaleBodies.QueuePlace;
 import io.seatkeeper.server.api.shop.resale.WaitingContacts.Contact;
 import io.seatkeeper.server.api.shop.tickets.OrderEventDetails;
-import io.seatkeeper.server.api.shop.tickets.OrderEventDetails.Evening;
+import io.seatkeeper.server.api.shop.tickets.OrderEventDetails.EventDescription;
 import io.seatkeeper.server.api.shop.tickets.ResalePolicy;
 import io.seatkeeper.server.api.shop.tickets.TicketService;
 import io.seatkeeper.server.auth.Secret;
@@ -77,7 +77,7 @@ final class WaitingListService {
 
   static final String ENDED_MAIL = MAIL + "-ended";
 
-  private static final Duration CATCH_UP = Duration.ofSeconds(5);
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
 
   private final Shard catalogue;
   private final PersonalDataStore personalData;
@@ -126,10 +126,10 @@ final class WaitingListService {
   }
 
   /** Reads the event's current state. */
-  <T extends @Nullable Object> T read(
+  <T extends @Nullable Object> T readEvent(
       EventMetadata event, BiFunction<ShardView, EventView, T> reading) {
     for (int attempt = 0; attempt < 2; attempt++) {
-      EventMetadata home = attempt == 0 ? event : events.findAgain(event);
+      EventMetadata home = attempt == 0 ? event : events.reload(event);
       List<T> read =
           home.shard()
               .read(
@@ -143,124 +143,129 @@ final class WaitingListService {
         return read.getFirst();
       }
     }
-    throw Problems.eventUnknown(event.key()).thrown();
+    throw Problems.eventUnknown(event.key()).toException();
   }
 
-  @Nullable WaitingListEntry entry(EventMetadata event, long id) {
-    return this.<@Nullable WaitingListEntry>read(event, (_, seen) -> seen.waitingList().entry(id));
+  @Nullable WaitingListEntry findEntry(EventMetadata event, long id) {
+    return this.<@Nullable WaitingListEntry>readEvent(
+        event, (_, seen) -> seen.waitingList().entry(id));
   }
 
-  Evening details(EventMetadata event) {
-    return details.of(event, List.of(event.number())).stream()
+  EventDescription eventDetails(EventMetadata event) {
+    return details.describe(event, List.of(event.number())).stream()
         .findFirst()
-        .orElseThrow(() -> Problems.eventUnknown(event.key()).thrown());
+        .orElseThrow(() -> Problems.eventUnknown(event.key()).toException());
   }
 
   /** Gives the engine the mode that the settings and the time call for. */
   void applySettings(EventMetadata event) throws InterruptedException {
-    List<String> hidden = codes.of(event).hidden();
-    if (read(
+    List<String> hidden = codes.get(event).hidden();
+    if (readEvent(
         event,
         (view, seen) ->
-            VersionedFeature.RETURN_CLAIMS.isIn(view.behaviourVersion())
+            VersionedFeature.RETURN_CLAIMS.isEnabledAt(view.behaviourVersion())
                 && !seen.waitingList().header().hiddenTypes().equals(hidden))) {
-      send(event, new WaitingListCommand.HideTicketTypes(event.number(), hidden));
+      submit(event, new WaitingListCommand.HideTicketTypes(event.number(), hidden));
     }
-    if (read(event, (_, seen) -> seen.waitingList().header().mode()) != mode(event)) {
+    if (readEvent(event, (_, seen) -> seen.waitingList().header().mode()) != effectiveMode(event)) {
       // A node that lags behind must not undo a pause.
-      CommandDispatcher.catchUp(List.of(catalogue), CATCH_UP);
-      send(event, new SetWaitingList(event.number(), mode(event)));
+      CommandDispatcher.catchUp(List.of(catalogue), CATCH_UP_TIMEOUT);
+      submit(event, new SetWaitingList(event.number(), effectiveMode(event)));
     }
   }
 
   /** Makes the offers that have become possible without a command. */
   void reallocate(EventMetadata event) throws InterruptedException {
-    if (read(
+    if (readEvent(
         event,
         (view, seen) ->
-            VersionedFeature.RETURN_CLAIMS.isIn(view.behaviourVersion())
+            VersionedFeature.RETURN_CLAIMS.isEnabledAt(view.behaviourVersion())
                 && seen.waitingList().count(Status.WAITING) > 0)) {
-      send(event, new WaitingListCommand.HideTicketTypes(event.number(), codes.of(event).hidden()));
+      submit(
+          event, new WaitingListCommand.HideTicketTypes(event.number(), codes.get(event).hidden()));
     }
   }
 
-  private Mode mode(EventMetadata event) {
-    Mode mode = policy.of(event).mode();
+  private Mode effectiveMode(EventMetadata event) {
+    Mode mode = policy.currentSettings(event).mode();
     return mode == Mode.OPEN && !canBePaid(event) ? Mode.PAUSED : mode;
   }
 
   boolean canBePaid(EventMetadata event) {
-    return !methods.areExhausted(event, time.instant())
+    return !methods.haveAllClosed(event, time.instant())
         || PromoCodeStore.pricesOf(event).prices().stream().allMatch(price -> price.amount() == 0);
   }
 
   /** The price of an entry's offer; null while it cannot be bought. */
-  @Nullable Quote quote(EventMetadata event, WaitingListEntry entry) {
+  @Nullable Quote quoteOffer(EventMetadata event, WaitingListEntry entry) {
     return canBePaid(event)
-        ? this.<@Nullable Quote>read(
+        ? this.<@Nullable Quote>readEvent(
             event, (view, seen) -> new OfferQuotes(view, seen, entry.token()).quote())
         : null;
   }
 
   /** Waits until this node has the latest state of the event's entries. */
   void catchUp(EventMetadata event) {
-    CommandDispatcher.catchUp(List.of(event.shard()), CATCH_UP);
+    CommandDispatcher.catchUp(List.of(event.shard()), CATCH_UP_TIMEOUT);
   }
 
   int maxQuantity(EventMetadata event) {
-    int limit = read(event, (_, seen) -> seen.settings().purchaseLimit());
+    int limit = readEvent(event, (_, seen) -> seen.settings().purchaseLimit());
     return limit == 0 ? Limits.PARTY_SIZE : Math.min(limit, Limits.PARTY_SIZE);
   }
 
   /** The pseudonym of an address. Variants of one mailbox share it. */
-  long idOf(EventMetadata event, String mail) {
+  long entryId(EventMetadata event, String mail) {
     return HexFormat.fromHexDigitsToLong(
-        orders.keysOf(event).addressId(scope(event), MailAddress.mailbox(mail)), 0, 16);
+        orders.keysOf(event).addressId(keyScope(event), MailAddress.mailbox(mail)), 0, 16);
   }
 
-  String keyOf(EventMetadata event, long id) {
-    return orders.keysOf(event).mailCode(event.group(), scope(event), WaitingContacts.id(id));
+  String entryKey(EventMetadata event, long id) {
+    return orders
+        .keysOf(event)
+        .mailCode(event.group(), keyScope(event), WaitingContacts.formatId(id));
   }
 
   /** A later event may reuse the key. */
-  private static String scope(EventMetadata event) {
+  private static String keyScope(EventMetadata event) {
     return "waiting/" + event.key() + "/" + event.number();
   }
 
   /** The key is in the URL fragment, so that no server logs it. */
-  String link(EventMetadata event, long id) {
+  String entryLink(EventMetadata event, long id) {
     return "/e/"
         + event.key()
         + "/waiting-list#entry="
-        + WaitingContacts.id(id)
+        + WaitingContacts.formatId(id)
         + "."
-        + Secret.ORDER_KEY.shown(keyOf(event, id));
+        + Secret.ORDER_KEY.redactIfHidden(entryKey(event, id));
   }
 
   /**
    * Emails a confirmation link. An active entry stays as it is, and its owner gets the link again.
    */
-  void request(EventMetadata event, Contact wanted, boolean byStaff) throws InterruptedException {
-    long id = idOf(event, wanted.mail());
+  void requestToJoin(EventMetadata event, Contact wanted, boolean byStaff)
+      throws InterruptedException {
+    long id = entryId(event, wanted.mail());
     long now = time.millis();
     long ends = retention.endWallMillis(event.workspace(), event.key(), false);
     List<PersonalDataChange> changes = new ArrayList<>();
     if (!isActive(event, id) || contacts.find(event, id) == null) {
       changes.add(
-          WaitingContacts.storing(event, id, PersonalDataChange.ANY_REVISION, ends, wanted));
+          WaitingContacts.storeChange(event, id, PersonalDataChange.ANY_REVISION, ends, wanted));
     }
     changes.add(
-        MailOutbox.queueing(
+        MailOutbox.enqueueChange(
             event.workspace(),
             event.group(),
             new QueuedEmail(
-                event.key(), WaitingContacts.id(id), CONFIRMATION_MAIL, 1, now, byStaff),
+                event.key(), WaitingContacts.formatId(id), CONFIRMATION_MAIL, 1, now, byStaff),
             ends));
-    personalData.change(changes);
+    personalData.apply(changes);
   }
 
   private boolean isActive(EventMetadata event, long id) {
-    WaitingListEntry entry = entry(event, id);
+    WaitingListEntry entry = findEntry(event, id);
     return entry != null && entry.status().isActive();
   }
 
@@ -275,11 +280,12 @@ final class WaitingListService {
     applySettings(event);
     long ends = retention.endWallMillis(event.workspace(), event.key(), true);
     Contact confirmed = new Contact(wanted.mail(), event.key(), wanted.request(), true, 0);
-    personalData.change(
+    personalData.apply(
         List.of(
-            WaitingContacts.storing(event, id, PersonalDataChange.ANY_REVISION, ends, confirmed)));
+            WaitingContacts.storeChange(
+                event, id, PersonalDataChange.ANY_REVISION, ends, confirmed)));
     QueuePlace queue = wanted.request().queue();
-    send(
+    submit(
         event,
         queue == null
             ? new JoinWaitingList(event.number(), id, wanted.demand())
@@ -289,36 +295,39 @@ final class WaitingListService {
                 wanted.demand(),
                 Bytes.copyOf(
                     new QueueDrawHasher()
-                        .slip(event.key(), QueueRequests.bytes(queue.secret(), "/queue/secret"))),
+                        .entryHash(
+                            event.key(),
+                            QueueRequests.decodeBase64Url(queue.secret(), "/queue/secret"))),
                 new MerkleProof(
                     queue.batch(),
                     queue.leaf(),
-                    Bytes.copyOf(QueueRequests.bytes(queue.path(), "/queue/path")))));
+                    Bytes.copyOf(QueueRequests.decodeBase64Url(queue.path(), "/queue/path")))));
   }
 
   /** Leaves the list or declines the offer, and erases the address. */
   void leave(EventMetadata event, long id) throws InterruptedException {
-    send(event, new LeaveWaitingList(event.number(), id));
-    contacts.forget(event, id);
+    submit(event, new LeaveWaitingList(event.number(), id));
+    contacts.erase(event, id);
     UndeliveredMails failures = new UndeliveredMails(personalData, time);
-    personalData.change(failures.erasure(event.workspace(), event.group(), WaitingContacts.id(id)));
+    personalData.apply(
+        failures.erasureChanges(event.workspace(), event.group(), WaitingContacts.formatId(id)));
   }
 
   /** Returns the expiry of an offer that starts now. */
-  Instant deadline(EventMetadata event) {
-    ResalePolicy.Current current = policy.of(event);
-    return OfferDeadline.of(
+  Instant offerDeadline(EventMetadata event) {
+    ResalePolicy.EffectiveSettings current = policy.currentSettings(event);
+    return OfferDeadline.compute(
         time.instant(),
         current.offerTime(),
-        ZoneId.of(details(event).show().timeZone()),
+        ZoneId.of(eventDetails(event).show().timeZone()),
         current.closes());
   }
 
   /** Starts an offer's time, unless it has started. */
-  Reply start(EventMetadata event, WaitingListEntry entry) throws InterruptedException {
+  Reply startOffer(EventMetadata event, WaitingListEntry entry) throws InterruptedException {
     long millis =
-        Math.max(Limits.AFTER_ORDER_MILLIS, deadline(event).toEpochMilli() - time.millis());
-    return ask(
+        Math.max(Limits.AFTER_ORDER_MILLIS, offerDeadline(event).toEpochMilli() - time.millis());
+    return buildAndSubmit(
         event,
         where ->
             new StartOffer(
@@ -326,24 +335,26 @@ final class WaitingListService {
   }
 
   /** The places of an entry's offer; null without one. */
-  @Nullable EntryOffer offer(EventMetadata event, WaitingListEntry entry, boolean withToken) {
-    TokenView token = this.<@Nullable TokenView>read(event, (view, _) -> view.token(entry.token()));
+  @Nullable EntryOffer describeOffer(
+      EventMetadata event, WaitingListEntry entry, boolean withToken) {
+    TokenView token =
+        this.<@Nullable TokenView>readEvent(event, (view, _) -> view.token(entry.token()));
     if (token == null) {
       return null;
     }
     List<OfferedPlace> places = new ArrayList<>();
     for (OrderItem held :
-        read(event, (view, seen) -> new OfferQuotes(view, seen, entry.token()).places())) {
-      Venue venue = event.venueWith(held.object());
+        readEvent(event, (view, seen) -> new OfferQuotes(view, seen, entry.token()).heldItems())) {
+      Venue venue = event.venueContaining(held.object());
       VenueObject object = venue.object(held.object());
       places.add(
           new OfferedPlace(
               object.label(),
-              SeatLabelRowSplitter.label(object),
+              SeatLabelRowSplitter.displayedLabel(object),
               venue.categories().get(object.category()).label(),
               held.quantity()));
     }
-    Quote quote = quote(event, entry);
+    Quote quote = quoteOffer(event, entry);
     WaitingContacts.StoredContact fan = withToken ? contacts.find(event, entry.id()) : null;
     long left = token.deadlineLogMillis() - event.shard().logMillis();
     return new EntryOffer(
@@ -352,25 +363,26 @@ final class WaitingListService {
             ? time.instant().plusMillis(left).truncatedTo(ChronoUnit.SECONDS).toString()
             : null,
         withToken
-            ? TicketService.signerOf(event.shard(), event.workspace())
-                .again(token.token(), leases.nowMillis(), left, "")
+            ? TicketService.holdTokenSigner(event.shard(), event.workspace())
+                .reissue(token.token(), leases.nowMillis(), left, "")
                 .text()
             : null,
         fan == null ? null : fan.contact().mail(),
         quote == null
             ? null
             : new OfferPrice(
-                new OrderMapper(archive, event.shard()).lines(quote.lines()),
+                new OrderMapper(archive, event.shard()).mapLines(quote.lines()),
                 quote.total(),
                 quote.currency(),
-                PriceBodies.digits(quote.currency())));
+                PriceBodies.currencyDecimals(quote.currency())));
   }
 
-  Reply send(EventMetadata event, WaitingListCommand command) throws InterruptedException {
-    return ask(event, _ -> command);
+  Reply submit(EventMetadata event, WaitingListCommand command) throws InterruptedException {
+    return buildAndSubmit(event, _ -> command);
   }
 
-  private Reply ask(EventMetadata event, Function<EventMetadata, WaitingListCommand> command)
+  private Reply buildAndSubmit(
+      EventMetadata event, Function<EventMetadata, WaitingListCommand> command)
       throws InterruptedException {
     return dispatcher.submit(event, where -> Request.unkeyed(command.apply(where)));
   }

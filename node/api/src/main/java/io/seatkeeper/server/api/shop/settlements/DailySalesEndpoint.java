@@ -38,7 +38,7 @@ final class DailySalesEndpoint {
   }
 
   private ApiResponse read(Exchange exchange) {
-    ZoneId zone = SettlementEndpoints.zone(exchange);
+    ZoneId zone = SettlementEndpoints.parseTimeZone(exchange);
     EventMetadata event = events.find(exchange);
     Map<String, DayOfSales> days = new TreeMap<>();
     for (OrderView order : event.shard().read(view -> view.orders(event.number()))) {
@@ -52,7 +52,7 @@ final class DailySalesEndpoint {
                   line.quantity(),
                   line.quantity() * (line.price() + line.fee()),
                   order.currency(),
-                  PriceBodies.digits(order.currency()));
+                  PriceBodies.currencyDecimals(order.currency()));
           days.merge(day + order.currency(), sold, DailySalesEndpoint::sum);
         }
       }

@@ -21,31 +21,37 @@ final class OrderCashFlow {
   /**
    * A payment, or a refund if the amount is negative.
    *
-   * @param way the API name of the payment method
+   * @param method the API name of the payment method
    */
-  record Move(String way, long amount) {}
+  record Movement(String method, long amount) {}
 
   /**
    * Returns the payments and refunds for each change.
    *
    * @param paidBy the method of the order's original payment
    */
-  static List<List<Move>> of(OrderView order, List<ReceiptAmounts> changes, String paidBy) {
-    Deque<Move> in = new ArrayDeque<>();
-    in.add(new Move(paidBy, order.isTaken() ? order.charged() : 0));
+  static List<List<Movement>> movementsByChange(
+      OrderView order, List<ReceiptAmounts> changes, String paidBy) {
+    Deque<Movement> in = new ArrayDeque<>();
+    in.add(new Movement(paidBy, order.wasCaptured() ? order.charged() : 0));
     for (FurtherPayment further : order.corrections().payments()) {
-      in.add(new Move(way(order, paidBy, further.payment(), further.payment()), further.amount()));
+      in.add(
+          new Movement(
+              paymentMethod(order, paidBy, further.payment(), further.payment()),
+              further.amount()));
     }
     for (String second : order.ledger().secondPayments()) {
-      in.add(new Move(way(order, paidBy, second, second), order.charged()));
+      in.add(new Movement(paymentMethod(order, paidBy, second, second), order.charged()));
     }
-    Deque<Move> out = new ArrayDeque<>();
+    Deque<Movement> out = new ArrayDeque<>();
     for (Refund refund : order.refunds()) {
-      out.add(new Move(way(order, paidBy, refund.refund(), refund.payment()), -refund.amount()));
+      out.add(
+          new Movement(
+              paymentMethod(order, paidBy, refund.refund(), refund.payment()), -refund.amount()));
     }
-    List<List<Move>> moves = new ArrayList<>();
+    List<List<Movement>> moves = new ArrayList<>();
     for (ReceiptAmounts change : changes) {
-      moves.add(take(change.gross() > 0 ? in : out, change.gross()));
+      moves.add(takeAmount(change.gross() > 0 ? in : out, change.gross()));
     }
     // Mistaken payments and their refunds.
     moves.getLast().addAll(in);
@@ -53,16 +59,16 @@ final class OrderCashFlow {
     return moves;
   }
 
-  private static List<Move> take(Deque<Move> waiting, long amount) {
-    List<Move> taken = new ArrayList<>();
+  private static List<Movement> takeAmount(Deque<Movement> waiting, long amount) {
+    List<Movement> taken = new ArrayList<>();
     long left = amount;
     while (left != 0 && !waiting.isEmpty()) {
-      Move next = waiting.remove();
+      Movement next = waiting.remove();
       long part = Math.abs(next.amount) <= Math.abs(left) ? next.amount : left;
-      taken.add(new Move(next.way, part));
+      taken.add(new Movement(next.method, part));
       left -= part;
       if (part != next.amount) {
-        waiting.addFirst(new Move(next.way, next.amount - part));
+        waiting.addFirst(new Movement(next.method, next.amount - part));
       }
     }
     return taken;
@@ -74,12 +80,14 @@ final class OrderCashFlow {
    * @param reference of the payment or the refund
    * @param payment the same, or the payment that the refund is of
    */
-  private static String way(OrderView order, String paidBy, String reference, String payment) {
-    TillTransaction transaction = TillTransaction.of(reference);
+  private static String paymentMethod(
+      OrderView order, String paidBy, String reference, String payment) {
+    TillTransaction transaction = TillTransaction.parse(reference);
     if (transaction != null) {
-      return transaction.way().word();
+      return transaction.way().apiName();
     }
-    String came = payment.equals(order.payment()) ? paidBy : PaymentMethodName.ofOthers(payment);
+    String came =
+        payment.equals(order.payment()) ? paidBy : PaymentMethodName.ofOnlinePayment(payment);
     // No till has counted it, so it is not to stand with their money.
     return came.equals("cash") || came.equals("terminal") ? "shop" : came;
   }

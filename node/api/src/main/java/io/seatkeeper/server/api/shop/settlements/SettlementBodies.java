@@ -17,7 +17,7 @@ public final class SettlementBodies {
 
   /** The settlement of an event or a date range. */
   @Json
-  @ResponseSchema(as = "Settlement")
+  @ResponseSchema(schemaName = "Settlement")
   public record Books(
       @ApiDoc("One sheet per currency.") List<BooksSheet> sheets,
       @ApiDoc("For a date range: the tills that were open during it.") List<Till> tills) {}
@@ -38,7 +38,7 @@ public final class SettlementBodies {
       @ApiDoc("The currency's number of decimal places.") int currencyDigits) {}
 
   @Json
-  @ResponseSchema(as = "SettlementSheet")
+  @ResponseSchema(schemaName = "SettlementSheet")
   public record BooksSheet(
       @ApiDoc("ISO 4217; empty for events without prices.") String currency,
       @ApiDoc("The currency's number of decimal places.") int currencyDigits,
@@ -62,12 +62,12 @@ public final class SettlementBodies {
 
   /** Identical tickets, or one kind of order-level amount. */
   @Json
-  @ResponseSchema(as = "SettlementRow")
+  @ResponseSchema(schemaName = "SettlementRow")
   public record BooksRow(
       @ApiDoc(
               "`kept`: the amount retained for returned tickets. `allowance`: a goodwill refund"
                   + " without a returned ticket.")
-          @FieldLimits(words = {"ticket", "order-fee", "kept", "allowance"})
+          @FieldLimits(allowed = {"ticket", "order-fee", "kept", "allowance"})
           String kind,
       @ApiDoc("The category's display name; empty for other kinds.") String category,
       @ApiDoc("The ticket type's display name.") String ticketType,
@@ -77,7 +77,7 @@ public final class SettlementBodies {
 
   /** The columns of a settlement. */
   @Json
-  @ResponseSchema(as = "SettlementSums")
+  @ResponseSchema(schemaName = "SettlementSums")
   public record BooksSums(
       @ApiDoc("Tickets sold.") long sold,
       @ApiDoc("Tickets returned.") long returned,
@@ -101,18 +101,19 @@ public final class SettlementBodies {
   }
 
   @Json
-  @ResponseSchema(as = "SettlementTax")
+  @ResponseSchema(schemaName = "SettlementTax")
   public record BooksTax(String percent, long net, long tax, long total) {}
 
   @Json
-  @ResponseSchema(as = "SettlementMoney")
+  @ResponseSchema(schemaName = "SettlementMoney")
   public record BooksMoney(
-      @FieldLimits(words = {"cash", "terminal", "card", "transfer", "counter", "shop"}) String way,
+      @FieldLimits(allowed = {"cash", "terminal", "card", "transfer", "counter", "shop"})
+          String way,
       long taken,
       long returned) {}
 
   @Json
-  @ResponseSchema(as = "SettlementEvening")
+  @ResponseSchema(schemaName = "SettlementEvening")
   public record BooksEvening(
       @ApiDoc("The event's key.") String event,
       String name,

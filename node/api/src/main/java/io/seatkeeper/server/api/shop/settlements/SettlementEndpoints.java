@@ -45,17 +45,17 @@ final class SettlementEndpoints {
   private static final String UNTIL = "until";
   private static final String ZONE = "timeZone";
 
-  private final PaidOrders paid;
+  private final PaidOrders paidOrders;
   private final TillStore tills;
   private final OrganiserProfileStore profiles;
   private final PageTexts texts;
 
   /** Limits concurrent settlements, because each reads many orders. */
-  private final Semaphore turns = new Semaphore(2);
+  private final Semaphore permits = new Semaphore(2);
 
   SettlementEndpoints(
-      PaidOrders paid, TillStore tills, OrganiserProfileStore profiles, PageTexts texts) {
-    this.paid = paid;
+      PaidOrders paidOrders, TillStore tills, OrganiserProfileStore profiles, PageTexts texts) {
+    this.paidOrders = paidOrders;
     this.tills = tills;
     this.profiles = profiles;
     this.texts = texts;
@@ -67,65 +67,68 @@ final class SettlementEndpoints {
             .allowing(READER, BOX_OFFICE)
             .with(BACKGROUND)
             .returning(200, Books.class)
-            .handle(each -> figures(ofEvent(each))),
+            .handle(each -> jsonResponse(eventSettlement(each))),
         Route.read(OF_EVENT + ".xlsx", EVENT, SECRET)
             .allowing(READER, BOX_OFFICE)
             .query(LANGUAGE)
             .returning(200, Content.XLSX)
-            .handle(each -> workbook(each, ofEvent(each), "", each.param("event"))),
+            .handle(each -> workbookResponse(each, eventSettlement(each), "", each.param("event"))),
         Route.read(OF_DAYS, WORKSPACE, SECRET)
             .allowing(READER, BOX_OFFICE)
             .with(BACKGROUND)
             .requiredQuery(FROM, UNTIL)
             .query(ZONE)
             .returning(200, Books.class)
-            .handle(each -> figures(ofDays(each))),
+            .handle(each -> jsonResponse(dateRangeSettlement(each))),
         Route.read(OF_DAYS + ".xlsx", WORKSPACE, SECRET)
             .allowing(READER, BOX_OFFICE)
             .requiredQuery(FROM, UNTIL)
             .query(ZONE, LANGUAGE)
             .returning(200, Content.XLSX)
-            .handle(this::workbookOfDays));
+            .handle(this::dateRangeWorkbook));
   }
 
-  private static ApiResponse figures(Books books) {
-    return ApiResponse.json(200, books);
+  private static ApiResponse jsonResponse(Books settlement) {
+    return ApiResponse.json(200, settlement);
   }
 
-  private ApiResponse workbookOfDays(Exchange exchange) {
-    Books books = ofDays(exchange);
-    LocalDate from = day(exchange, FROM);
-    LocalDate until = day(exchange, UNTIL);
-    return workbook(exchange, books, from + " – " + until, from + "-" + until);
+  private ApiResponse dateRangeWorkbook(Exchange exchange) {
+    Books settlement = dateRangeSettlement(exchange);
+    LocalDate from = parseDate(exchange, FROM);
+    LocalDate until = parseDate(exchange, UNTIL);
+    return workbookResponse(exchange, settlement, from + " – " + until, from + "-" + until);
   }
 
   /**
    * @param days empty for a single event
    */
-  private ApiResponse workbook(Exchange exchange, Books books, String days, String fileName) {
+  private ApiResponse workbookResponse(
+      Exchange exchange, Books settlement, String days, String fileName) {
     SettlementTexts settlementTexts =
         new SettlementTexts(texts, Objects.requireNonNullElse(exchange.query(LANGUAGE), "en"));
-    String house = profiles.letterhead(exchange.credential().workspace()).name();
-    return new SettlementWorkbook(settlementTexts, days.isEmpty() ? ZoneOffset.UTC : zone(exchange))
-        .write(books, house, days)
-        .answer("settlement-" + fileName);
+    String organiser = profiles.letterhead(exchange.credential().workspace()).name();
+    return new SettlementWorkbook(
+            settlementTexts, days.isEmpty() ? ZoneOffset.UTC : parseTimeZone(exchange))
+        .write(settlement, organiser, days)
+        .toResponse("settlement-" + fileName);
   }
 
-  private Books ofEvent(Exchange exchange) {
+  private Books eventSettlement(Exchange exchange) {
     Map<String, SettlementTotals> counts = new TreeMap<>();
-    inTurn(
+    runWithPermit(
         () ->
-            paid.tellOfEvent(
+            paidOrders.forEachInEvent(
                 exchange.param("event"),
                 exchange.credential(),
-                number -> account -> add(counts, account, _ -> true, event -> event == number)));
-    return new Books(sheets(counts), List.of());
+                number ->
+                    account -> addOrder(counts, account, _ -> true, event -> event == number)));
+    return new Books(toSheets(counts), List.of());
   }
 
-  private Books ofDays(Exchange exchange) {
-    LocalDate from = day(exchange, FROM);
-    LocalDate until = day(exchange, UNTIL);
-    ZoneId zone = zone(exchange);
+  private Books dateRangeSettlement(Exchange exchange) {
+    LocalDate from = parseDate(exchange, FROM);
+    LocalDate until = parseDate(exchange, UNTIL);
+    ZoneId zone = parseTimeZone(exchange);
     if (until.isBefore(from)) {
       throw Problems.invalidQuery(UNTIL, "The end date is before the start date. Swap them.");
     }
@@ -136,47 +139,47 @@ final class SettlementEndpoints {
           LocalDate day = LocalDate.ofInstant(Instant.ofEpochMilli(wallMillis), zone);
           return !day.isBefore(from) && !day.isAfter(until);
         };
-    inTurn(
+    runWithPermit(
         () ->
-            paid.tellOfDays(
-                workspace, from, until, account -> add(counts, account, days, _ -> true)));
+            paidOrders.forEachInDateRange(
+                workspace, from, until, account -> addOrder(counts, account, days, _ -> true)));
     List<Till> open =
         tills.openBetween(
             workspace,
             from.atStartOfDay(zone).toInstant(),
             until.atTime(LocalTime.MAX).atZone(zone).toInstant());
-    return new Books(sheets(counts), open);
+    return new Books(toSheets(counts), open);
   }
 
-  private void inTurn(Runnable count) {
-    if (!turns.tryAcquire()) {
-      throw Problems.overloaded(2).thrown();
+  private void runWithPermit(Runnable count) {
+    if (!permits.tryAcquire()) {
+      throw Problems.overloaded(2).toException();
     }
     try {
       count.run();
     } finally {
-      turns.release();
+      permits.release();
     }
   }
 
-  private void add(
+  private void addOrder(
       Map<String, SettlementTotals> counts,
       Account account,
       LongPredicate days,
       IntPredicate events) {
     counts
         .computeIfAbsent(account.order().currency(), SettlementTotals::new)
-        .add(account, tills.paidBy(account.order()), days, events);
+        .add(account, tills.paymentMethodOf(account.order()), days, events);
   }
 
-  private static List<BooksSheet> sheets(Map<String, SettlementTotals> counts) {
+  private static List<BooksSheet> toSheets(Map<String, SettlementTotals> counts) {
     return counts.values().stream()
         .filter(count -> !count.isEmpty())
-        .map(SettlementTotals::sheet)
+        .map(SettlementTotals::toSheet)
         .toList();
   }
 
-  private static LocalDate day(Exchange exchange, String parameter) {
+  private static LocalDate parseDate(Exchange exchange, String parameter) {
     try {
       return LocalDate.parse(Objects.requireNonNullElse(exchange.query(parameter), ""));
     } catch (DateTimeParseException _) {
@@ -185,7 +188,7 @@ final class SettlementEndpoints {
     }
   }
 
-  static ZoneId zone(Exchange exchange) {
+  static ZoneId parseTimeZone(Exchange exchange) {
     try {
       return ZoneId.of(Objects.requireNonNullElse(exchange.query(ZONE), "UTC"));
     } catch (DateTimeException _) {

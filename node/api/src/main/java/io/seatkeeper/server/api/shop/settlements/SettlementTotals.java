@@ -6,7 +6,7 @@ import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Line;
 import io.seatkeeper.server.api.shop.receipts.PaidOrders.Account;
 import io.seatkeeper.server.api.shop.receipts.ReceiptEventDetails;
-import io.seatkeeper.server.api.shop.settlements.OrderCashFlow.Move;
+import io.seatkeeper.server.api.shop.settlements.OrderCashFlow.Movement;
 import io.seatkeeper.server.api.shop.settlements.SettlementBodies.BooksEvening;
 import io.seatkeeper.server.api.shop.settlements.SettlementBodies.BooksMoney;
 import io.seatkeeper.server.api.shop.settlements.SettlementBodies.BooksRow;
@@ -30,22 +30,22 @@ import org.jspecify.annotations.Nullable;
 /** Sums the receipts of one currency for a settlement, so that the two match to the cent. */
 final class SettlementTotals {
   private static final List<String> KINDS = List.of("ticket", "order-fee", "kept", "allowance");
-  private static final List<String> WAYS =
+  private static final List<String> METHODS =
       List.of("cash", "terminal", "card", "transfer", "counter", "shop", "");
 
-  private static final Comparator<Key> IN_TURN =
-      Comparator.comparingInt((Key key) -> KINDS.indexOf(key.kind))
-          .thenComparing(Key::category)
-          .thenComparing(Comparator.comparingLong(Key::price).reversed())
-          .thenComparing(Key::ticketType)
-          .thenComparingInt(key -> WAYS.indexOf(key.paidBy));
+  private static final Comparator<RowKey> ROW_ORDER =
+      Comparator.comparingInt((RowKey key) -> KINDS.indexOf(key.kind))
+          .thenComparing(RowKey::category)
+          .thenComparing(Comparator.comparingLong(RowKey::price).reversed())
+          .thenComparing(RowKey::ticketType)
+          .thenComparingInt(key -> METHODS.indexOf(key.paidBy));
 
   private final String currency;
-  private final Map<Key, BooksSums> rows = new TreeMap<>(IN_TURN);
+  private final Map<RowKey, BooksSums> rows = new TreeMap<>(ROW_ORDER);
   private final Map<BigDecimal, BooksSums> taxes = new TreeMap<>(Comparator.reverseOrder());
   private final Map<String, BooksMoney> money =
-      new TreeMap<>(Comparator.comparingInt(WAYS::indexOf));
-  private final Map<ReceiptEventDetails, BooksSums> evenings = new HashMap<>();
+      new TreeMap<>(Comparator.comparingInt(METHODS::indexOf));
+  private final Map<ReceiptEventDetails, BooksSums> byEvent = new HashMap<>();
   private long toPay;
   private long toReturn;
 
@@ -53,16 +53,17 @@ final class SettlementTotals {
     this.currency = currency;
   }
 
-  private record Key(String kind, String category, String ticketType, String paidBy, long price) {}
+  private record RowKey(
+      String kind, String category, String ticketType, String paidBy, long price) {}
 
   /** The signed effect of one change on one row. */
-  private record Net(long tickets, long prices, long fees, long tax) {
-    Net plus(Net other) {
-      return new Net(
+  private record RowDelta(long tickets, long prices, long fees, long tax) {
+    RowDelta plus(RowDelta other) {
+      return new RowDelta(
           tickets + other.tickets, prices + other.prices, fees + other.fees, tax + other.tax);
     }
 
-    BooksSums sums() {
+    BooksSums toSums() {
       return new BooksSums(
           Math.max(0, tickets),
           Math.max(0, -tickets),
@@ -83,13 +84,13 @@ final class SettlementTotals {
    */
   void add(Account account, String paidBy, LongPredicate times, IntPredicate events) {
     OrderView order = account.order();
-    List<List<Move>> moves = OrderCashFlow.of(order, account.changes(), paidBy);
+    List<List<Movement>> moves = OrderCashFlow.movementsByChange(order, account.changes(), paidBy);
     long open = 0;
     for (int at = 0; at < moves.size(); at++) {
       ReceiptAmounts change = account.changes().get(at);
       if (times.test(change.wallMillis())) {
         add(account, change, order.isFree() ? "" : paidBy, events);
-        open += events.test(order.event()) ? change.gross() - add(moves.get(at)) : 0;
+        open += events.test(order.event()) ? change.gross() - addMovements(moves.get(at)) : 0;
       }
     }
     toPay += Math.max(0, open);
@@ -100,7 +101,7 @@ final class SettlementTotals {
    * Nets the charges first, so that an exchange for an equivalent seat does not count as a return.
    */
   private void add(Account account, ReceiptAmounts change, String paidBy, IntPredicate events) {
-    Map<Key, Net> changed = new HashMap<>();
+    Map<RowKey, RowDelta> changed = new HashMap<>();
     long[] tax = change.taxOfCharges();
     for (int at = 0; at < tax.length; at++) {
       TaxedPriceComponent charge = change.charges().get(at);
@@ -108,25 +109,26 @@ final class SettlementTotals {
       int event = line == null ? account.order().event() : line.event();
       if (events.test(event)) {
         boolean fee = charge.kind() == TaxedPriceComponent.Kind.FEE;
-        Net net =
-            new Net(
+        RowDelta net =
+            new RowDelta(
                 charge.line() == null ? 0 : charge.quantity(),
                 fee ? 0 : charge.amount(),
                 fee ? charge.amount() : 0,
                 tax[at]);
-        changed.merge(key(account, charge, line, paidBy), net, Net::plus);
-        taxes.merge(new BigDecimal(charge.rate().percent()), net.sums(), BooksSums::plus);
-        evenings.merge(account.shows().apply(event), net.sums(), BooksSums::plus);
+        changed.merge(rowKey(account, charge, line, paidBy), net, RowDelta::plus);
+        taxes.merge(new BigDecimal(charge.rate().percent()), net.toSums(), BooksSums::plus);
+        byEvent.merge(account.shows().apply(event), net.toSums(), BooksSums::plus);
       }
     }
-    changed.forEach((key, net) -> rows.merge(key, net.sums(), BooksSums::plus));
+    changed.forEach((key, net) -> rows.merge(key, net.toSums(), BooksSums::plus));
   }
 
-  private static Key key(
+  private static RowKey rowKey(
       Account account, TaxedPriceComponent charge, @Nullable OrderLine line, String paidBy) {
     if (line != null) {
       Line named = account.lines().apply(line);
-      return new Key("ticket", named.categoryName(), named.ticketTypeName(), paidBy, line.price());
+      return new RowKey(
+          "ticket", named.categoryName(), named.ticketTypeName(), paidBy, line.price());
     }
     String kind =
         switch (charge.kind()) {
@@ -134,17 +136,17 @@ final class SettlementTotals {
           case KEPT -> "kept";
           case ALLOWANCE -> "allowance";
         };
-    return new Key(kind, "", "", paidBy, 0);
+    return new RowKey(kind, "", "", paidBy, 0);
   }
 
   /** Returns their net amount. */
-  private long add(List<Move> moves) {
+  private long addMovements(List<Movement> moves) {
     long sum = 0;
-    for (Move move : moves) {
+    for (Movement move : moves) {
       if (move.amount() != 0) {
         money.merge(
-            move.way(),
-            new BooksMoney(move.way(), Math.max(0, move.amount()), Math.max(0, -move.amount())),
+            move.method(),
+            new BooksMoney(move.method(), Math.max(0, move.amount()), Math.max(0, -move.amount())),
             (one, other) ->
                 new BooksMoney(
                     one.way(), one.taken() + other.taken(), one.returned() + other.returned()));
@@ -158,42 +160,42 @@ final class SettlementTotals {
     return rows.isEmpty() && money.isEmpty();
   }
 
-  BooksSheet sheet() {
+  BooksSheet toSheet() {
     BooksSums sums = rows.values().stream().reduce(BooksSums.NONE, BooksSums::plus);
     long moved = money.values().stream().mapToLong(each -> each.taken() - each.returned()).sum();
     return new BooksSheet(
         currency,
-        Math.max(0, PriceBodies.digits(currency)),
+        Math.max(0, PriceBodies.currencyDecimals(currency)),
         rows.entrySet().stream()
             .filter(row -> !row.getValue().equals(BooksSums.NONE))
-            .map(row -> row(row.getKey(), row.getValue()))
+            .map(row -> toRow(row.getKey(), row.getValue()))
             .toList(),
         sums,
         taxes.entrySet().stream()
             .filter(rate -> rate.getValue().total() != 0 || rate.getValue().tax() != 0)
-            .map(rate -> tax(rate.getKey(), rate.getValue()))
+            .map(rate -> toTaxRow(rate.getKey(), rate.getValue()))
             .toList(),
         List.copyOf(money.values()),
         toPay,
         toReturn,
         sums.total() - moved - toPay + toReturn,
-        evenings.entrySet().stream()
-            .map(evening -> evening(evening.getKey(), evening.getValue()))
+        byEvent.entrySet().stream()
+            .map(evening -> toEventRow(evening.getKey(), evening.getValue()))
             .sorted(
                 Comparator.comparing(SettlementTotals::startOf).thenComparing(BooksEvening::event))
             .toList());
   }
 
-  private static BooksRow row(Key key, BooksSums sums) {
+  private static BooksRow toRow(RowKey key, BooksSums sums) {
     return new BooksRow(key.kind, key.category, key.ticketType, key.paidBy, key.price, sums);
   }
 
-  private static BooksTax tax(BigDecimal percent, BooksSums sums) {
+  private static BooksTax toTaxRow(BigDecimal percent, BooksSums sums) {
     return new BooksTax(
         percent.toPlainString(), sums.total() - sums.tax(), sums.tax(), sums.total());
   }
 
-  private static BooksEvening evening(ReceiptEventDetails show, BooksSums sums) {
+  private static BooksEvening toEventRow(ReceiptEventDetails show, BooksSums sums) {
     return new BooksEvening(
         show.key(),
         show.name(),

@@ -28,32 +28,32 @@ final class SettlementWorkbook {
    */
   SettlementWorkbook(SettlementTexts texts, ZoneId zone) {
     this.texts = texts;
-    this.table = new XlsxTable(texts.of("title"), zone).onOnePage();
+    this.table = new XlsxTable(texts.text("title"), zone).fitToPageWidth();
   }
 
   /**
    * @param days empty for a single event
    */
-  XlsxTable write(Books books, String house, String days) {
+  XlsxTable write(Books settlement, String organiser, String days) {
     String[] title = new String[COLUMNS];
     Arrays.fill(title, "");
-    title[0] = texts.of("title");
-    title[1] = house;
-    table.head(title);
+    title[0] = texts.text("title");
+    title[1] = organiser;
+    table.headerRow(title);
     if (!days.isEmpty()) {
-      table.heading(days);
+      table.boldRow(days);
     }
-    for (BooksSheet sheet : books.sheets()) {
-      evenings(sheet);
-      rows(sheet);
-      taxes(sheet);
-      money(sheet);
+    for (BooksSheet sheet : settlement.sheets()) {
+      writeEvents(sheet);
+      writeSalesRows(sheet);
+      writeTaxes(sheet);
+      writePayments(sheet);
     }
-    if (!books.tills().isEmpty()) {
+    if (!settlement.tills().isEmpty()) {
       table
-          .end()
-          .heading(
-              texts.all(
+          .endRow()
+          .boldRow(
+              texts.texts(
                   "till",
                   "opened",
                   "closed",
@@ -64,31 +64,31 @@ final class SettlementWorkbook {
                   "terminalReturned",
                   "counted",
                   "difference"));
-      books.tills().forEach(this::till);
+      settlement.tills().forEach(this::writeTill);
     }
     return table;
   }
 
-  private void evenings(BooksSheet sheet) {
+  private void writeEvents(BooksSheet sheet) {
     table
-        .end()
-        .heading(
-            texts.of("evening"),
-            texts.of("tickets"),
-            (texts.of("total") + " " + sheet.currency()).strip());
+        .endRow()
+        .boldRow(
+            texts.text("evening"),
+            texts.text("tickets"),
+            (texts.text("total") + " " + sheet.currency()).strip());
     for (BooksEvening evening : sheet.evenings()) {
       table
-          .cell(texts.evening(evening.name(), evening.startsAt(), evening.timeZone()))
+          .cell(texts.eventTitle(evening.name(), evening.startsAt(), evening.timeZone()))
           .cell(evening.tickets());
-      amounts(sheet.currencyDigits(), evening.total());
+      endRowWithAmounts(sheet.currencyDigits(), evening.total());
     }
   }
 
-  private void rows(BooksSheet sheet) {
+  private void writeSalesRows(BooksSheet sheet) {
     table
-        .end()
-        .heading(
-            texts.all(
+        .endRow()
+        .boldRow(
+            texts.texts(
                 "category",
                 "ticketType",
                 "paidBy",
@@ -103,20 +103,20 @@ final class SettlementWorkbook {
     for (BooksRow row : sheet.rows()) {
       boolean tickets = row.kind().equals("ticket");
       table
-          .cell(tickets ? row.category() : texts.of("kind." + row.kind()))
+          .cell(tickets ? row.category() : texts.text("kind." + row.kind()))
           .cell(row.ticketType())
-          .cell(texts.of("way." + (row.paidBy().isEmpty() ? "free" : row.paidBy())));
-      sums(
-          tickets ? table.amount(row.price(), sheet.currencyDigits()) : table.cell(""),
+          .cell(texts.text("way." + (row.paidBy().isEmpty() ? "free" : row.paidBy())));
+      writeSums(
+          tickets ? table.amountCell(row.price(), sheet.currencyDigits()) : table.cell(""),
           row.sums(),
           sheet);
     }
-    sums(table.cell(texts.of("total")).cell("").cell("").cell(""), sheet.sums(), sheet);
+    writeSums(table.cell(texts.text("total")).cell("").cell("").cell(""), sheet.sums(), sheet);
   }
 
-  private void sums(XlsxTable row, BooksSums sums, BooksSheet sheet) {
+  private void writeSums(XlsxTable row, BooksSums sums, BooksSheet sheet) {
     row.cell(sums.sold()).cell(sums.returned());
-    amounts(
+    endRowWithAmounts(
         sheet.currencyDigits(),
         sums.sales(),
         sums.fees(),
@@ -125,43 +125,43 @@ final class SettlementWorkbook {
         sums.tax());
   }
 
-  private void taxes(BooksSheet sheet) {
-    table.end().heading(texts.all("rate", "net", "tax", "total"));
+  private void writeTaxes(BooksSheet sheet) {
+    table.endRow().boldRow(texts.texts("rate", "net", "tax", "total"));
     for (BooksTax tax : sheet.taxes()) {
       table.cell(tax.percent() + " %");
-      amounts(sheet.currencyDigits(), tax.net(), tax.tax(), tax.total());
+      endRowWithAmounts(sheet.currencyDigits(), tax.net(), tax.tax(), tax.total());
     }
   }
 
-  private void money(BooksSheet sheet) {
-    table.end().heading(texts.all("money", "taken", "paidBack", "total"));
+  private void writePayments(BooksSheet sheet) {
+    table.endRow().boldRow(texts.texts("money", "taken", "paidBack", "total"));
     for (BooksMoney money : sheet.money()) {
-      table.cell(texts.of("way." + money.way()));
-      amounts(
+      table.cell(texts.text("way." + money.way()));
+      endRowWithAmounts(
           sheet.currencyDigits(),
           money.taken(),
           money.returned(),
           money.taken() - money.returned());
     }
-    rest("toPay", sheet.toPay(), sheet);
-    rest("toReturn", -sheet.toReturn(), sheet);
-    rest("otherDates", sheet.otherDates(), sheet);
-    table.cell(texts.of("total")).cell("").cell("");
-    amounts(sheet.currencyDigits(), sheet.sums().total());
+    writeBalanceRow("toPay", sheet.toPay(), sheet);
+    writeBalanceRow("toReturn", -sheet.toReturn(), sheet);
+    writeBalanceRow("otherDates", sheet.otherDates(), sheet);
+    table.cell(texts.text("total")).cell("").cell("");
+    endRowWithAmounts(sheet.currencyDigits(), sheet.sums().total());
   }
 
-  private void rest(String name, long amount, BooksSheet sheet) {
+  private void writeBalanceRow(String name, long amount, BooksSheet sheet) {
     if (amount != 0) {
-      table.cell(texts.of(name)).cell("").cell("");
-      amounts(sheet.currencyDigits(), amount);
+      table.cell(texts.text(name)).cell("").cell("");
+      endRowWithAmounts(sheet.currencyDigits(), amount);
     }
   }
 
-  private void till(Till till) {
-    table.cell(till.name()).time(Instant.parse(till.openedAt()).toEpochMilli());
+  private void writeTill(Till till) {
+    table.cell(till.name()).timeCell(Instant.parse(till.openedAt()).toEpochMilli());
     String closedAt = till.closedAt();
     XlsxTable row =
-        closedAt == null ? table.cell("") : table.time(Instant.parse(closedAt).toEpochMilli());
+        closedAt == null ? table.cell("") : table.timeCell(Instant.parse(closedAt).toEpochMilli());
     Stream.of(
             till.change(),
             till.sums().cash(),
@@ -171,14 +171,14 @@ final class SettlementWorkbook {
             till.counted(),
             till.difference())
         .filter(Objects::nonNull)
-        .forEach(amount -> row.amount(amount, till.currencyDigits()));
-    row.end();
+        .forEach(amount -> row.amountCell(amount, till.currencyDigits()));
+    row.endRow();
   }
 
-  private void amounts(int digits, long... amounts) {
+  private void endRowWithAmounts(int digits, long... amounts) {
     for (long amount : amounts) {
-      table.amount(amount, digits);
+      table.amountCell(amount, digits);
     }
-    table.end();
+    table.endRow();
   }
 }

@@ -32,18 +32,18 @@ public final class CheckInBodies {
   @Json
   @ApiDoc
   public record NewDoorPass(
-      @ApiDoc(each = "The key of an event whose tickets are scanned at this entrance.")
-          @FieldLimits(least = 1, most = MAX_EVENTS, each = CommonRequests.KEY)
+      @ApiDoc(itemDescription = "The key of an event whose tickets are scanned at this entrance.")
+          @FieldLimits(min = 1, max = MAX_EVENTS, maxItemLength = CommonRequests.MAX_KEY)
           List<String> events,
       @ApiDoc(
               "The entrance's name. If it matches an entrance of the chart's sections, tickets for"
                   + " other entrances are redirected to theirs.")
-          @FieldLimits(least = 1, most = ENTRANCE)
+          @FieldLimits(min = 1, max = ENTRANCE)
           String entrance,
       @ApiDoc(
               "When the scanner token expires, in ISO 8601; defaults to some hours after the last"
                   + " event.")
-          @FieldLimits(least = 1, most = SaleRequests.TIME)
+          @FieldLimits(min = 1, max = SaleRequests.MAX_TIME)
           @Nullable String until) {}
 
   /** An issued scanner token. */
@@ -64,7 +64,7 @@ public final class CheckInBodies {
   @ApiDoc
   public record OpenDoor(
       @ApiDoc("The scanner token, from the link shown in the box office.")
-          @FieldLimits(least = 1, most = ScannerTokenSigner.MAX_CHARACTERS)
+          @FieldLimits(min = 1, max = ScannerTokenSigner.MAX_CHARACTERS)
           String pass) {}
 
   /** The entrance and events of a scanner token. */
@@ -91,14 +91,13 @@ public final class CheckInBodies {
   @Json
   @ApiDoc
   public record AskPlaces(
-      @ApiDoc("The scanner token.")
-          @FieldLimits(least = 1, most = ScannerTokenSigner.MAX_CHARACTERS)
+      @ApiDoc("The scanner token.") @FieldLimits(min = 1, max = ScannerTokenSigner.MAX_CHARACTERS)
           String pass,
-      @ApiDoc("The event's key.") @FieldLimits(least = 1, most = CommonRequests.KEY) String event,
+      @ApiDoc("The event's key.") @FieldLimits(min = 1, max = CommonRequests.MAX_KEY) String event,
       @ApiDoc("The chart version that the scanner has; defaults to 0, meaning none.")
           @Nullable Integer chartVersion,
-      @ApiDoc(each = "The scanner's version of a part, in part order.")
-          @FieldLimits(most = CheckInList.PARTS, each = 32)
+      @ApiDoc(itemDescription = "The scanner's version of a part, in part order.")
+          @FieldLimits(max = CheckInList.PARTS, maxItemLength = 32)
           @Nullable List<String> versions) {}
 
   /**
@@ -213,29 +212,28 @@ public final class CheckInBodies {
   @Json
   @ApiDoc
   public record SendScans(
-      @ApiDoc("The scanner token.")
-          @FieldLimits(least = 1, most = ScannerTokenSigner.MAX_CHARACTERS)
+      @ApiDoc("The scanner token.") @FieldLimits(min = 1, max = ScannerTokenSigner.MAX_CHARACTERS)
           String pass,
-      @ApiDoc("The event's key.") @FieldLimits(least = 1, most = CommonRequests.KEY) String event,
+      @ApiDoc("The event's key.") @FieldLimits(min = 1, max = CommonRequests.MAX_KEY) String event,
       @ApiDoc("The scanner's own random id: 12 characters of 0-9 and a-f.")
-          @FieldLimits(least = PHONE, most = PHONE)
+          @FieldLimits(min = PHONE, max = PHONE)
           String phone,
       @ApiDoc("The number of scans that the scanner made for this event before these.")
-          @FieldLimits(most = 99_999)
+          @FieldLimits(max = 99_999)
           int from,
-      @ApiDoc(each = "A scan: 15 bytes in base64url.")
-          @FieldLimits(most = MAX_SCANS, each = Scan.CHARACTERS)
+      @ApiDoc(itemDescription = "A scan: 15 bytes in base64url.")
+          @FieldLimits(max = MAX_SCANS, maxItemLength = Scan.CHARACTERS)
           List<String> scans,
       @ApiDoc("How many of the other scanners' scans this scanner already has.")
-          @FieldLimits(most = 1000)
+          @FieldLimits(max = 1000)
           List<Heard> heard) {}
 
   /** The number of known scans of another scanner. */
   @Json
   @ApiDoc
   public record Heard(
-      @ApiDoc("The other scanner.") @FieldLimits(least = PHONE, most = PHONE) String phone,
-      @ApiDoc("How many of its scans are known.") @FieldLimits(most = 99_999) int count) {}
+      @ApiDoc("The other scanner.") @FieldLimits(min = PHONE, max = PHONE) String phone,
+      @ApiDoc("How many of its scans are known.") @FieldLimits(max = 99_999) int count) {}
 
   /** The response to a scanner's upload. */
   @Json

@@ -60,13 +60,13 @@ import java.util.regex.Pattern;
 
 /** The check-in routes for scanners and the box office. */
 public final class CheckInEndpoints {
-  private static final JsonType<Places> PLACES_ANSWER = Json.type(Places.class);
-  private static final Duration SCANS_TAKEN = Duration.ofDays(7);
+  private static final JsonType<Places> PLACES_JSON = Json.type(Places.class);
+  private static final Duration UPLOAD_GRACE = Duration.ofDays(7);
   private static final Pattern PHONE = Pattern.compile("[0-9a-f]{12}");
 
   private final TimeSource time;
   private final EventDirectory events;
-  private final EventDetailsStore shows;
+  private final EventDetailsStore eventDetails;
   private final ScanStore store;
   private final ScannerKeys keys;
   private final CheckInListCache cache;
@@ -74,13 +74,13 @@ public final class CheckInEndpoints {
   CheckInEndpoints(
       ScannerKeys keys,
       EventDirectory events,
-      EventDetailsStore shows,
+      EventDetailsStore eventDetails,
       ScanStore store,
       CheckInListCache lists,
       TimeSource time) {
     this.keys = keys;
     this.events = events;
-    this.shows = shows;
+    this.eventDetails = eventDetails;
     this.store = store;
     this.cache = lists;
     this.time = time;
@@ -93,44 +93,45 @@ public final class CheckInEndpoints {
             .with(ALLOWED_IN_QUARANTINE)
             .accepting(NewDoorPass.class)
             .returning(201, MadeDoorPass.class)
-            .handle(this::make),
+            .handle(this::issueToken),
         Route.delete("/v1/events/{event}/door-passes", EVENT, SECRET)
             .allowing(DOOR, BOX_OFFICE)
             .with(ALLOWED_IN_QUARANTINE)
             .returning(204)
-            .handle(this::endAll),
+            .handle(this::revokeTokens),
         Route.postUnkeyed("/v1/door", WORKSPACE, RouteAccess.OPEN)
             .with(ALLOWED_IN_QUARANTINE)
             .accepting(OpenDoor.class)
             .returning(200, OpenedDoor.class)
-            .handle(this::open),
+            .handle(this::startCheckIn),
         Route.postUnkeyed("/v1/door/places", WORKSPACE, RouteAccess.OPEN)
             .with(ALLOWED_IN_QUARANTINE)
             .accepting(AskPlaces.class)
             .returning(200, Places.class)
-            .handle(this::places),
+            .handle(this::readCheckInList),
         Route.postUnkeyed("/v1/door/scans", WORKSPACE, RouteAccess.OPEN)
             .with(ALLOWED_IN_QUARANTINE)
             .accepting(SendScans.class)
             .returning(200, Scans.class)
-            .handle(this::scans),
+            .handle(this::syncScans),
         Route.read("/v1/events/{event}/door", EVENT, SECRET)
             .allowing(READER, DOOR, BOX_OFFICE)
             .returning(200, DoorFigures.class)
-            .handle(this::figures));
+            .handle(this::readStatistics));
   }
 
-  private ApiResponse make(Exchange exchange) throws InterruptedException {
+  private ApiResponse issueToken(Exchange exchange) throws InterruptedException {
     NewDoorPass body = exchange.body(NewDoorPass.class);
     List<ShowTimeParser> times = new ArrayList<>();
     for (String key : body.events()) {
       EventMetadata metadata = events.find(WorkspaceScope.of(exchange), key);
-      times.add(ShowTimeParser.of(shows.of(metadata.workspace(), metadata.key()).record()));
+      times.add(ShowTimeParser.of(eventDetails.get(metadata.workspace(), metadata.key()).record()));
     }
     Instant until =
-        ScannerTokenExpiry.end(body.until(), times, time.instant()).truncatedTo(ChronoUnit.SECONDS);
+        ScannerTokenExpiry.compute(body.until(), times, time.instant())
+            .truncatedTo(ChronoUnit.SECONDS);
     ScannerToken token =
-        keys.make(exchange.credential(), body.events(), body.entrance().strip(), until);
+        keys.issueToken(exchange.credential(), body.events(), body.entrance().strip(), until);
     // The URL fragment stays in the browser, so no server logs it.
     String link = "/door#" + token.text();
     TicketQrCode code = TicketQrCode.of(exchange.origin() + link);
@@ -141,22 +142,22 @@ public final class CheckInEndpoints {
             token.until().toString(),
             link,
             exchange.origin() + link,
-            code.path(),
+            code.svgPath(),
             code.size());
     return ApiResponse.json(201, made);
   }
 
-  private ApiResponse endAll(Exchange exchange) throws InterruptedException {
+  private ApiResponse revokeTokens(Exchange exchange) throws InterruptedException {
     EventMetadata metadata = events.find(exchange);
-    keys.endAll(metadata);
+    keys.revokeAll(metadata);
     return ApiResponse.empty(204);
   }
 
-  private ApiResponse open(Exchange exchange) {
-    ScannerToken token = keys.verified(exchange.body(OpenDoor.class).pass());
+  private ApiResponse startCheckIn(Exchange exchange) {
+    ScannerToken token = keys.verifyToken(exchange.body(OpenDoor.class).pass());
     List<DoorEvent> found = new ArrayList<>();
     for (String key : token.events()) {
-      EventMetadata metadata = event(token, key);
+      EventMetadata metadata = findAuthorisedEvent(token, key);
       String name =
           metadata
               .shard()
@@ -165,7 +166,7 @@ public final class CheckInEndpoints {
                     EventView seen = view.event(metadata.number());
                     return seen == null ? "" : seen.name();
                   });
-      String startsAt = shows.of(metadata.workspace(), key).record().startsAt();
+      String startsAt = eventDetails.get(metadata.workspace(), key).record().startsAt();
       found.add(new DoorEvent(key, name, TicketCode.eventNumber(key), startsAt));
     }
     byte[] key = keys.ticketKey(token.workspace()).publicKey().getEncoded();
@@ -179,31 +180,31 @@ public final class CheckInEndpoints {
     return ApiResponse.json(200, door);
   }
 
-  private ApiResponse places(Exchange exchange) {
+  private ApiResponse readCheckInList(Exchange exchange) {
     AskPlaces body = exchange.body(AskPlaces.class);
-    EventMetadata metadata = event(keys.verified(body.pass()), body.event());
-    CheckInList list = cache.of(metadata);
-    boolean knowsHouse =
+    EventMetadata metadata = findAuthorisedEvent(keys.verifyToken(body.pass()), body.event());
+    CheckInList list = cache.get(metadata);
+    boolean hasChart =
         body.chartVersion() != null && body.chartVersion() == metadata.chartVersion();
     Places places =
         new Places(
             list.seconds(),
             list.people(),
             list.ticketTypes(),
-            knowsHouse ? null : house(metadata),
-            list.changedSince(body.versions() == null ? List.of() : body.versions()),
+            hasChart ? null : venueLabels(metadata),
+            list.changedParts(body.versions() == null ? List.of() : body.versions()),
             list.namesUntil() == null ? null : list.namesUntil().toString());
-    return CompressedResponse.of(exchange, PLACES_ANSWER.toJsonBytes(places));
+    return CompressedResponse.of(exchange, PLACES_JSON.toJsonBytes(places));
   }
 
-  private static House house(EventMetadata metadata) {
+  private static House venueLabels(EventMetadata metadata) {
     Venue venue = metadata.venue();
     List<String> labels = new ArrayList<>(venue.objectCount());
     List<String> rows = new ArrayList<>(venue.objectCount());
     List<Integer> sections = new ArrayList<>(venue.objectCount());
     SeatLabelRowSplitter names = new SeatLabelRowSplitter(venue);
     for (int object = 0; object < venue.objectCount(); object++) {
-      labels.add(SeatLabelRowSplitter.label(venue.object(object)));
+      labels.add(SeatLabelRowSplitter.displayedLabel(venue.object(object)));
       rows.add(names.rowOf(object));
       sections.add(venue.object(object).section());
     }
@@ -215,20 +216,21 @@ public final class CheckInEndpoints {
         venue.sections().stream()
             .map(
                 section ->
-                    new HouseSection(SeatLabelRowSplitter.label(section), section.entrance()))
+                    new HouseSection(
+                        SeatLabelRowSplitter.displayedLabel(section), section.entrance()))
             .toList());
   }
 
-  private ApiResponse scans(Exchange exchange) throws InterruptedException {
+  private ApiResponse syncScans(Exchange exchange) throws InterruptedException {
     SendScans body = exchange.body(SendScans.class);
-    ScannerToken token = keys.verified(body.pass(), SCANS_TAKEN);
-    EventMetadata metadata = event(token, body.event());
+    ScannerToken token = keys.verifyToken(body.pass(), UPLOAD_GRACE);
+    EventMetadata metadata = findAuthorisedEvent(token, body.event());
     if (!PHONE.matcher(body.phone()).matches()) {
       throw Problems.invalidValue("/phone", "The phone id must be 12 characters of 0-9 and a-f.");
     }
     List<Scan> scans = new ArrayList<>(body.scans().size());
     for (String text : body.scans()) {
-      Scan scan = Scan.of(text);
+      Scan scan = Scan.parse(text);
       if (scan == null) {
         throw Problems.invalidValue(
             "/scans/" + scans.size(),
@@ -245,33 +247,33 @@ public final class CheckInEndpoints {
             token.entrance(),
             body.from(),
             scans);
-    List<OtherScans> others = others(metadata, body);
+    List<OtherScans> others = scansOfOtherScanners(metadata, body);
     return CompressedResponse.of(
         exchange, Json.type(Scans.class).toJsonBytes(new Scans(time.millis(), kept, others)));
   }
 
-  private List<OtherScans> others(EventMetadata metadata, SendScans body) {
-    Map<String, Integer> heard = new HashMap<>();
+  private List<OtherScans> scansOfOtherScanners(EventMetadata metadata, SendScans body) {
+    Map<String, Integer> knownCounts = new HashMap<>();
     for (Heard each : body.heard()) {
-      heard.put(each.phone(), each.count());
+      knownCounts.put(each.phone(), each.count());
     }
-    heard.put(body.phone(), Integer.MAX_VALUE);
+    knownCounts.put(body.phone(), Integer.MAX_VALUE);
     List<OtherScans> others = new ArrayList<>();
-    for (PhoneScans phone : store.after(metadata.workspace(), metadata.key(), heard)) {
+    for (PhoneScans phone : store.scansAfter(metadata.workspace(), metadata.key(), knownCounts)) {
       if (!phone.scans().isEmpty()) {
-        List<String> more = phone.scans().stream().map(Scan::text).toList();
-        int from = heard.getOrDefault(phone.phone(), 0);
+        List<String> more = phone.scans().stream().map(Scan::toBase64).toList();
+        int from = knownCounts.getOrDefault(phone.phone(), 0);
         others.add(new OtherScans(phone.phone(), phone.entrance(), from, more));
       }
     }
     return others;
   }
 
-  private ApiResponse figures(Exchange exchange) {
+  private ApiResponse readStatistics(Exchange exchange) {
     EventMetadata metadata = events.find(exchange);
-    CheckInList list = cache.of(metadata);
+    CheckInList list = cache.get(metadata);
     CheckInTally tally =
-        CheckInTally.of(store.of(metadata.workspace(), metadata.key()), list.moved());
+        CheckInTally.of(store.scansOf(metadata.workspace(), metadata.key()), list.moved());
     List<EntranceFigures> entrances =
         tally.entrances().stream()
             .map(
@@ -282,37 +284,40 @@ public final class CheckInEndpoints {
                         each.in(),
                         each.out(),
                         each.byHand(),
-                        each.seconds() == 0 ? null : time(each.seconds())))
+                        each.seconds() == 0 ? null : formatTime(each.seconds())))
             .toList();
     List<TwiceIn> twice =
-        tally.twice().stream()
+        tally.duplicates().stream()
             .map(
                 each ->
                     new TwiceIn(
-                        label(metadata, each.ticket().object()),
-                        entered(each.first()),
-                        entered(each.second())))
+                        objectLabel(metadata, each.ticket().object()),
+                        toEntryBody(each.first()),
+                        toEntryBody(each.second())))
             .toList();
     int expected = list.people();
     return ApiResponse.json(200, new DoorFigures(expected, tally.inside(), entrances, twice));
   }
 
-  private static String label(EventMetadata metadata, int object) {
+  private static String objectLabel(EventMetadata metadata, int object) {
     Venue venue = metadata.venue();
-    return object < venue.objectCount() ? SeatLabelRowSplitter.label(venue.object(object)) : "";
+    return object < venue.objectCount()
+        ? SeatLabelRowSplitter.displayedLabel(venue.object(object))
+        : "";
   }
 
-  private static Entered entered(CheckInTally.Entry entry) {
-    return new Entered(entry.entrance(), time(entry.scan().seconds()), entry.scan().unsure());
+  private static Entered toEntryBody(CheckInTally.Entry entry) {
+    return new Entered(
+        entry.entrance(), formatTime(entry.scan().seconds()), entry.scan().clockSuspect());
   }
 
-  private static String time(long seconds) {
+  private static String formatTime(long seconds) {
     return Instant.ofEpochSecond(seconds).toString();
   }
 
-  private EventMetadata event(ScannerToken token, String key) {
+  private EventMetadata findAuthorisedEvent(ScannerToken token, String key) {
     if (!token.events().contains(key)) {
-      throw Problems.eventUnknown(key).thrown();
+      throw Problems.eventUnknown(key).toException();
     }
     return events.find(WorkspaceScope.of(token.workspace()), key);
   }

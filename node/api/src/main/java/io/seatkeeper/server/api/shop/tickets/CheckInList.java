@@ -68,16 +68,17 @@ record CheckInList(
    * @param holder 0 for the buyer; an order's recipients are counted from 1
    * @param name the recipient's
    */
-  private record Booked(
+  private record TicketRun(
       String reference,
       int object,
       int ordinal,
-      int people,
+      int quantity,
       int ticketType,
       int holder,
       String name) {
-    static Booked counted(String reference, int object, int people, int ticketType) {
-      return new Booked(reference, object, COUNTED, people, ticketType, 0, "");
+    static TicketRun withImplicitOrdinals(
+        String reference, int object, int people, int ticketType) {
+      return new TicketRun(reference, object, COUNTED, people, ticketType, 0, "");
     }
   }
 
@@ -87,21 +88,21 @@ record CheckInList(
    * @param changed orders with corrections or transfers, whose holders are resolved outside the
    *     lock
    */
-  record Seen(
+  record Snapshot(
       int event,
       long wallMillis,
       List<String> ticketTypes,
       Map<String, Integer> types,
-      List<Booked> places,
+      List<TicketRun> places,
       List<OrderView> changed,
       List<ResoldTicket> resold) {
     /** Null when the event is not there. */
-    static @Nullable Seen of(ShardView view, int number) {
+    static @Nullable Snapshot of(ShardView view, int number) {
       EventView event = view.event(number);
       if (event == null) {
         return null;
       }
-      List<Booked> places = new ArrayList<>();
+      List<TicketRun> places = new ArrayList<>();
       List<OrderView> changed = new ArrayList<>();
       List<ResoldTicket> resold = new ArrayList<>();
       Set<String> orders = new HashSet<>();
@@ -110,7 +111,7 @@ record CheckInList(
       known.forEach(type -> types.putIfAbsent(type.key(), types.size()));
       for (OrderView order : view.orders(number)) {
         orders.add(order.reference());
-        for (TicketChange resale : order.marks().tickets().of(TicketAction.RESELL)) {
+        for (TicketChange resale : order.annotations().tickets().changesOf(TicketAction.RESELL)) {
           if (resale.event() == number) {
             resold.add(
                 new ResoldTicket(
@@ -125,14 +126,16 @@ record CheckInList(
             for (OrderLine line : order.lines()) {
               if (line.event() == number) {
                 int type = types.getOrDefault(line.ticketType(), TicketCode.NO_TICKET_TYPE);
-                places.add(Booked.counted(order.reference(), line.object(), line.quantity(), type));
+                places.add(
+                    TicketRun.withImplicitOrdinals(
+                        order.reference(), line.object(), line.quantity(), type));
               }
             }
           }
         }
       }
-      addBookings(event, orders, places);
-      return new Seen(
+      addDirectBookings(event, orders, places);
+      return new Snapshot(
           number,
           view.wallMillis(),
           known.stream().map(TicketType::name).toList(),
@@ -155,14 +158,14 @@ record CheckInList(
       }
     }
 
-    Set<String> orders() {
+    Set<String> orderReferences() {
       return Stream.concat(
-              places.stream().map(Booked::reference), changed.stream().map(OrderView::reference))
+              places.stream().map(TicketRun::reference), changed.stream().map(OrderView::reference))
           .collect(Collectors.toSet());
     }
 
     /** The tickets of a changed order, one by one. */
-    private List<Booked> booked(OrderView order, List<HeldTicket> tickets) {
+    private List<TicketRun> ticketRunsOf(OrderView order, List<HeldTicket> tickets) {
       List<String> holders =
           Stream.concat(Stream.of(""), tickets.stream().map(HeldTicket::holderKey))
               .distinct()
@@ -171,7 +174,7 @@ record CheckInList(
           .filter(ticket -> ticket.place().event() == event)
           .map(
               ticket ->
-                  new Booked(
+                  new TicketRun(
                       order.reference(),
                       ticket.place().object(),
                       ticket.place().ordinal(),
@@ -183,7 +186,8 @@ record CheckInList(
     }
 
     /** Adds what was booked without an order: at the counter, or by a shop's server. */
-    private static void addBookings(EventView event, Set<String> orders, List<Booked> places) {
+    private static void addDirectBookings(
+        EventView event, Set<String> orders, List<TicketRun> places) {
       for (int object = 0; object < event.venue().objectCount(); object++) {
         Map<String, Integer> people = new LinkedHashMap<>();
         if (event.venue().areaOf(object) >= 0) {
@@ -198,7 +202,8 @@ record CheckInList(
         people.keySet().removeAll(orders);
         for (Map.Entry<String, Integer> each : people.entrySet()) {
           places.add(
-              Booked.counted(each.getKey(), object, each.getValue(), TicketCode.NO_TICKET_TYPE));
+              TicketRun.withImplicitOrdinals(
+                  each.getKey(), object, each.getValue(), TicketCode.NO_TICKET_TYPE));
         }
       }
     }
@@ -219,28 +224,29 @@ record CheckInList(
    * @param changed the places of orders with corrections or transfers, by reference
    */
   static CheckInList of(
-      Seen seen,
+      Snapshot snapshot,
       Map<String, TicketPlaces> changed,
       Function<OrderView, List<HeldTicket>> tickets,
       Names names,
       Map<String, List<ImportedBarcodeStore.Entry>> barcodes) {
-    List<Columns> parts = new ArrayList<>();
+    List<PartBuilder> parts = new ArrayList<>();
     for (int part = 0; part < PARTS; part++) {
-      parts.add(new Columns());
+      parts.add(new PartBuilder());
     }
-    List<Booked> places = new ArrayList<>(seen.places);
+    List<TicketRun> places = new ArrayList<>(snapshot.places);
     Map<PhoneScans.Ticket, PhoneScans.Ticket> moved = new HashMap<>();
-    for (OrderView order : seen.changed) {
+    for (OrderView order : snapshot.changed) {
       TicketPlaces its = changed.getOrDefault(order.reference(), TicketPlaces.of(order.lines()));
-      places.addAll(seen.booked(order, tickets.apply(order)));
+      places.addAll(snapshot.ticketRunsOf(order, tickets.apply(order)));
       long number = TicketCode.orderNumber(order.reference());
-      for (TicketPlaces.Former former : its.former()) {
-        if (former.ticket().event() == seen.event) {
+      for (TicketPlaces.FormerTicket former : its.former()) {
+        if (former.ticket().event() == snapshot.event) {
           parts
               .get((int) (number % PARTS))
-              .add(number, former, seen.event, order.marks().tickets());
-          if (former.now().event() == seen.event) {
-            moved.putIfAbsent(ticket(number, former.ticket()), ticket(number, former.now()));
+              .add(number, former, snapshot.event, order.annotations().tickets());
+          if (former.replacement().event() == snapshot.event) {
+            moved.putIfAbsent(
+                ticketId(number, former.ticket()), ticketId(number, former.replacement()));
           }
         }
       }
@@ -248,7 +254,7 @@ record CheckInList(
     int people = 0;
     String reference = "";
     long order = TicketCode.orderNumber(reference);
-    for (Booked place : places) {
+    for (TicketRun place : places) {
       if (!place.reference.equals(reference)) {
         reference = place.reference;
         order = TicketCode.orderNumber(reference);
@@ -258,7 +264,7 @@ record CheckInList(
               ? ""
               : place.holder == 0 ? names.byOrder.getOrDefault(reference, "") : place.name;
       parts.get((int) (order % PARTS)).add(order, place, name);
-      people += place.people;
+      people += place.quantity;
     }
     barcodes.forEach(
         (its, entries) -> {
@@ -271,21 +277,21 @@ record CheckInList(
                           new ImportedBarcode(
                               entry.hash(), number, entry.object(), entry.ordinal())));
         });
-    seen.resold.forEach(ticket -> parts.get((int) (ticket.order() % PARTS)).add(ticket));
+    snapshot.resold.forEach(ticket -> parts.get((int) (ticket.order() % PARTS)).add(ticket));
     List<PlacePart> described = new ArrayList<>();
     for (int part = 0; part < PARTS; part++) {
-      described.add(parts.get(part).described(part));
+      described.add(parts.get(part).build(part));
     }
     return new CheckInList(
-        seen.wallMillis / 1000, people, seen.ticketTypes, described, names.until, moved);
+        snapshot.wallMillis / 1000, people, snapshot.ticketTypes, described, names.until, moved);
   }
 
-  private static PhoneScans.Ticket ticket(long order, TicketPlace place) {
+  private static PhoneScans.Ticket ticketId(long order, TicketPlace place) {
     return new PhoneScans.Ticket(place.object(), place.ordinal(), order);
   }
 
   /** Returns the parts that differ from a scanner's versions, which are in part order. */
-  List<PlacePart> changedSince(List<String> versions) {
+  List<PlacePart> changedParts(List<String> versions) {
     return parts.stream()
         .filter(
             part ->
@@ -293,10 +299,10 @@ record CheckInList(
         .toList();
   }
 
-  private static final class Columns {
+  private static final class PartBuilder {
     private final List<Long> orders = new ArrayList<>();
     private final List<Integer> objects = new ArrayList<>();
-    private final List<Integer> people = new ArrayList<>();
+    private final List<Integer> quantities = new ArrayList<>();
     private final List<Integer> types = new ArrayList<>();
     private final List<String> names = new ArrayList<>();
     private final List<Integer> ordinals = new ArrayList<>();
@@ -305,39 +311,39 @@ record CheckInList(
     private final List<FormerTicket> former = new ArrayList<>();
     private final List<ImportedBarcode> barcodes = new ArrayList<>();
     private final Map<List<Long>, Integer> counted = new HashMap<>();
-    private boolean inTurn = true;
+    private boolean consecutive = true;
     private final MessageDigest digest = WorkspaceKeys.sha256();
     private final ByteBuffer row = ByteBuffer.allocate(28);
 
-    void add(long order, Booked place, String name) {
+    void add(long order, TicketRun place, String name) {
       orders.add(order);
       objects.add(place.object);
-      people.add(place.people);
+      quantities.add(place.quantity);
       types.add(place.ticketType);
       names.add(name);
       holders.add(place.holder);
-      int after = counted.merge(List.of(order, (long) place.object), place.people, Integer::sum);
-      int next = after - place.people;
+      int after = counted.merge(List.of(order, (long) place.object), place.quantity, Integer::sum);
+      int next = after - place.quantity;
       int ordinal = place.ordinal == COUNTED ? next : place.ordinal;
       ordinals.add(ordinal);
       // Phones count by themselves where no ticket is missing.
-      inTurn &= ordinal == next;
+      consecutive &= ordinal == next;
       row.clear();
       row.putLong(order).putInt(place.object).putInt(ordinal);
-      row.putInt(place.people).putInt(place.ticketType).putInt(place.holder);
+      row.putInt(place.quantity).putInt(place.ticketType).putInt(place.holder);
       digest.update(row.array());
       digest.update(name.getBytes(UTF_8));
     }
 
-    void add(long order, TicketPlaces.Former ticket, int event, TicketHistory history) {
-      boolean here = ticket.now().event() == event;
+    void add(long order, TicketPlaces.FormerTicket ticket, int event, TicketHistory history) {
+      boolean here = ticket.replacement().event() == event;
       FormerTicket added =
           new FormerTicket(
               order,
               ticket.ticket().object(),
               ticket.ticket().ordinal(),
-              here ? ticket.now().object() : null,
-              here ? ticket.now().ordinal() : null,
+              here ? ticket.replacement().object() : null,
+              here ? ticket.replacement().ordinal() : null,
               ticket.reusedWallMillis() / 1000,
               ticket.isTransferred(history) ? true : null);
       former.add(added);
@@ -354,7 +360,7 @@ record CheckInList(
       digest.update(barcode.toString().getBytes(UTF_8));
     }
 
-    PlacePart described(int part) {
+    PlacePart build(int part) {
       String version = HexFormat.of().formatHex(digest.digest(), 0, VERSION_BYTES);
       boolean named = names.stream().anyMatch(name -> !name.isEmpty());
       return new PlacePart(
@@ -362,10 +368,10 @@ record CheckInList(
           version,
           orders,
           objects,
-          people,
+          quantities,
           types,
           named ? names : null,
-          inTurn ? null : ordinals,
+          consecutive ? null : ordinals,
           former.isEmpty() ? null : former,
           barcodes.isEmpty() ? null : barcodes,
           holders.stream().allMatch(holder -> holder == 0) ? null : holders,

@@ -21,9 +21,9 @@ final class CheckInListCache {
   private final TicketPlaceLookup places;
   private final TicketHolders holders;
   private final ImportedBarcodeStore barcodes;
-  private final Map<String, Made> made = new ConcurrentHashMap<>();
+  private final Map<String, CachedList> cache = new ConcurrentHashMap<>();
 
-  private record Made(int event, long nanos, CheckInList list) {
+  private record CachedList(int event, long nanos, CheckInList list) {
     boolean isFresh(EventMetadata known, long nowNanos) {
       return event == known.number() && nowNanos - nanos < FRESH_NANOS;
     }
@@ -49,33 +49,34 @@ final class CheckInListCache {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when there is no such event
    */
-  CheckInList of(EventMetadata event) {
-    made.values().removeIf(each -> time.nanos() - each.nanos > 10 * FRESH_NANOS);
-    return made.compute(
+  CheckInList get(EventMetadata event) {
+    cache.values().removeIf(each -> time.nanos() - each.nanos > 10 * FRESH_NANOS);
+    return cache.compute(
             event.key(),
             (_, before) ->
-                before != null && before.isFresh(event, time.nanos()) ? before : make(event))
+                before != null && before.isFresh(event, time.nanos()) ? before : buildList(event))
         .list;
   }
 
-  private Made make(EventMetadata event) {
+  private CachedList buildList(EventMetadata event) {
     long nanos = time.nanos();
-    CheckInList.Seen seen = event.shard().read(view -> CheckInList.Seen.of(view, event.number()));
-    if (seen == null) {
+    CheckInList.Snapshot snapshot =
+        event.shard().read(view -> CheckInList.Snapshot.of(view, event.number()));
+    if (snapshot == null) {
       // It has moved to another shard, or was deleted.
-      EventMetadata there = events.findAgain(event);
-      seen = there.shard().read(view -> CheckInList.Seen.of(view, there.number()));
+      EventMetadata there = events.reload(event);
+      snapshot = there.shard().read(view -> CheckInList.Snapshot.of(view, there.number()));
     }
-    if (seen == null) {
-      throw Problems.eventUnknown(event.key()).thrown();
+    if (snapshot == null) {
+      throw Problems.eventUnknown(event.key()).toException();
     }
     CheckInList list =
         CheckInList.of(
-            seen,
-            places.of(event.shard(), seen.changed()),
-            order -> holders.asKnown(event.shard(), order),
-            names.of(event, seen.orders()),
-            barcodes.of(event));
-    return new Made(event.number(), nanos, list);
+            snapshot,
+            places.placesOf(event.shard(), snapshot.changed()),
+            order -> holders.ticketsBestEffort(event.shard(), order),
+            names.buyerNames(event, snapshot.orderReferences()),
+            barcodes.entriesByOrder(event));
+    return new CachedList(event.number(), nanos, list);
   }
 }

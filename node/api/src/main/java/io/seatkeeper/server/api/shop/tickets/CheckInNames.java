@@ -19,32 +19,37 @@ public final class CheckInNames {
   private static final Duration BEFORE = Duration.ofDays(1);
 
   private final TimeSource time;
-  private final PersonalDataStore people;
-  private final EventDetailsStore shows;
+  private final PersonalDataStore personalData;
+  private final EventDetailsStore eventDetails;
 
-  public CheckInNames(PersonalDataStore people, EventDetailsStore shows, TimeSource time) {
-    this.people = people;
-    this.shows = shows;
+  public CheckInNames(
+      PersonalDataStore personalData, EventDetailsStore eventDetails, TimeSource time) {
+    this.personalData = personalData;
+    this.eventDetails = eventDetails;
     this.time = time;
   }
 
   /** Returns no names outside the days of the event, or if it has no date. */
-  Names of(EventMetadata metadata, Set<String> orders) {
+  Names buyerNames(EventMetadata metadata, Set<String> orders) {
     ShowTimeParser show =
-        ShowTimeParser.of(shows.of(metadata.workspace(), metadata.key()).record());
-    Instant until = ScannerTokenExpiry.over(show);
+        ShowTimeParser.of(eventDetails.get(metadata.workspace(), metadata.key()).record());
+    Instant until = ScannerTokenExpiry.checkInEnd(show);
     Instant begins = show.starts() == null ? show.ends() : show.starts();
-    if (until == null || begins == null || !isNear(begins, until) || !people.isOpen()) {
+    if (until == null
+        || begins == null
+        || !isInCheckInWindow(begins, until)
+        || !personalData.isOpen()) {
       return Names.NONE;
     }
     try {
-      return new Names(people.names(metadata.workspace(), metadata.group(), orders), until);
+      return new Names(
+          personalData.buyerNames(metadata.workspace(), metadata.group(), orders), until);
     } catch (ProblemException _) {
       return Names.NONE;
     }
   }
 
-  private boolean isNear(Instant begins, Instant until) {
+  private boolean isInCheckInWindow(Instant begins, Instant until) {
     Instant now = time.instant();
     return now.isAfter(begins.minus(BEFORE)) && now.isBefore(until);
   }

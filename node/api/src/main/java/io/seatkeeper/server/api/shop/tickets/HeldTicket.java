@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.shop.tickets;
 
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
-import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Stored;
+import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.StoredRecipient;
 import io.seatkeeper.server.ticketing.ticket.TicketPlace;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,8 +22,8 @@ public record HeldTicket(
     OrderLine line,
     boolean offered,
     boolean transferred,
-    @Nullable Stored recipient,
-    List<Stored> invitations) {
+    @Nullable StoredRecipient recipient,
+    List<StoredRecipient> invitations) {
 
   /** The state as the API names it. */
   public String state() {
@@ -35,7 +35,7 @@ public record HeldTicket(
   /** Equal for the tickets of one holder within an order; empty for the buyer. */
   public String holderKey() {
     return recipient != null
-        ? PersonalDataStore.normalised(recipient.recipient().mail())
+        ? PersonalDataStore.normaliseAddress(recipient.recipient().mail())
         : transferred ? Integer.toString(number) : "";
   }
 

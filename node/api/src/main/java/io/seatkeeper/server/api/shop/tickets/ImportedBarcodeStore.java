@@ -59,26 +59,26 @@ public final class ImportedBarcodeStore {
   private final TicketPlaceLookup places;
 
   /** A barcode that is to admit one person of an order. */
-  public record Wanted(String order, int object, String barcode) {}
+  public record BarcodeRequest(String order, int object, String barcode) {}
 
   /**
-   * @param orders the entries of each order, as {@link Entry#text()}
+   * @param orders the entries of each order, as {@link Entry#encode()}
    */
   @Json
   record Part(Map<String, List<String>> orders) {}
 
   /** A barcode and its ticket. */
   record Entry(String hash, int object, int ordinal) {
-    static Entry of(String text) {
+    static Entry parse(String text) {
       String[] parts = text.split(" ", -1);
       return new Entry(parts[0], Integer.parseInt(parts[1]), Integer.parseInt(parts[2]));
     }
 
-    String text() {
+    String encode() {
       return hash + " " + object + " " + ordinal;
     }
 
-    boolean isFor(TicketPlace ticket) {
+    boolean isForTicket(TicketPlace ticket) {
       return ticket.object() == object && ticket.ordinal() == ordinal;
     }
   }
@@ -96,39 +96,40 @@ public final class ImportedBarcodeStore {
     return HexFormat.of().formatHex(digest, 0, HASH_BYTES);
   }
 
-  private static String name(EventMetadata event, int part) {
+  private static String documentName(EventMetadata event, int part) {
     return event.key() + ArchiveDocuments.PART + part;
   }
 
   /** An event's entries by order. */
-  Map<String, List<Entry>> of(EventMetadata event) {
+  Map<String, List<Entry>> entriesByOrder(EventMetadata event) {
     Map<String, List<Entry>> all = new TreeMap<>();
     for (int part = 0; part < PARTS; part++) {
       documents
-          .of(event.workspace(), name(event, part))
+          .get(event.workspace(), documentName(event, part))
           .record()
           .orders
-          .forEach((order, texts) -> all.put(order, texts.stream().map(Entry::of).toList()));
+          .forEach((order, texts) -> all.put(order, texts.stream().map(Entry::parse).toList()));
     }
     return all;
   }
 
   /** Adds barcodes, and removes those of cancelled rows and of their previous orders. */
-  public void update(EventMetadata event, List<Wanted> wanted, Set<String> ended)
+  public void update(EventMetadata event, List<BarcodeRequest> wanted, Set<String> ended)
       throws InterruptedException {
     Set<String> listed =
         ended.stream()
             .map(ImportedBarcodeStore::hash)
             .collect(Collectors.toCollection(HashSet::new));
-    Map<String, List<Wanted>> byOrder =
-        wanted.stream().collect(Collectors.groupingBy(Wanted::order));
+    Map<String, List<BarcodeRequest>> byOrder =
+        wanted.stream().collect(Collectors.groupingBy(BarcodeRequest::order));
     Set<String> kept = new HashSet<>();
-    for (Wanted each : wanted) {
+    for (BarcodeRequest each : wanted) {
       listed.add(hash(each.barcode));
       kept.add(each.order + " " + hash(each.barcode));
     }
     for (int part = 0; part < PARTS && !listed.isEmpty(); part++) {
-      DocumentStore.Kept<Part> before = documents.of(event.workspace(), name(event, part));
+      DocumentStore.Versioned<Part> before =
+          documents.get(event.workspace(), documentName(event, part));
       Map<String, List<String>> next = new TreeMap<>();
       Set<String> orders = new TreeSet<>(before.record().orders.keySet());
       int its = part;
@@ -138,32 +139,33 @@ public final class ImportedBarcodeStore {
       for (String order : orders) {
         List<Entry> entries =
             before.record().orders.getOrDefault(order, List.of()).stream()
-                .map(Entry::of)
+                .map(Entry::parse)
                 .filter(
                     entry ->
                         !listed.contains(entry.hash) || kept.contains(order + " " + entry.hash))
                 .collect(Collectors.toCollection(ArrayList::new));
-        assign(event, order, byOrder.getOrDefault(order, List.of()), entries);
+        assignToTickets(event, order, byOrder.getOrDefault(order, List.of()), entries);
         if (!entries.isEmpty()) {
-          next.put(order, entries.stream().map(Entry::text).toList());
+          next.put(order, entries.stream().map(Entry::encode).toList());
         }
       }
       if (!next.equals(before.record().orders)) {
-        documents.store(event.workspace(), name(event, part), before.revision(), new Part(next));
+        documents.store(
+            event.workspace(), documentName(event, part), before.revision(), new Part(next));
       }
     }
   }
 
   /** A barcode keeps its ticket while that is valid. Otherwise it gets one that has no barcode. */
-  private void assign(
-      EventMetadata event, String reference, List<Wanted> wanted, List<Entry> entries) {
+  private void assignToTickets(
+      EventMetadata event, String reference, List<BarcodeRequest> wanted, List<Entry> entries) {
     OrderView order =
         wanted.isEmpty() ? null : event.shard().read(view -> view.order(event.number(), reference));
     if (order == null) {
       return;
     }
-    TicketPlaces all = places.of(event.shard(), order);
-    TicketHistory history = order.marks().tickets();
+    TicketPlaces all = places.placesOf(event.shard(), order);
+    TicketHistory history = order.annotations().tickets();
     // A transferred or resold ticket keeps its barcode, which is void with it.
     List<TicketPlace> tickets =
         Stream.concat(
@@ -187,10 +189,10 @@ public final class ImportedBarcodeStore {
             .toList();
     List<Entry> unclaimed =
         entries.stream()
-            .filter(entry -> tickets.stream().anyMatch(entry::isFor))
+            .filter(entry -> tickets.stream().anyMatch(entry::isForTicket))
             .collect(Collectors.toCollection(ArrayList::new));
-    List<Wanted> fresh = new ArrayList<>();
-    for (Wanted each : wanted) {
+    List<BarcodeRequest> fresh = new ArrayList<>();
+    for (BarcodeRequest each : wanted) {
       String hash = hash(each.barcode);
       Optional<Entry> known =
           unclaimed.stream()
@@ -198,27 +200,28 @@ public final class ImportedBarcodeStore {
               .findFirst();
       known.ifPresentOrElse(unclaimed::remove, () -> fresh.add(each));
     }
-    for (Wanted each : fresh) {
+    for (BarcodeRequest each : fresh) {
       String hash = hash(each.barcode);
       List<TicketPlace> there =
           tickets.stream().filter(ticket -> ticket.object() == each.object).toList();
       // The old system has issued a new barcode if every ticket has one that the list lacks.
       there.stream()
-          .filter(ticket -> entries.stream().noneMatch(entry -> entry.isFor(ticket)))
+          .filter(ticket -> entries.stream().noneMatch(entry -> entry.isForTicket(ticket)))
           .findFirst()
           .or(
               () ->
                   there.stream()
-                      .filter(ticket -> unclaimed.stream().anyMatch(entry -> entry.isFor(ticket)))
+                      .filter(
+                          ticket -> unclaimed.stream().anyMatch(entry -> entry.isForTicket(ticket)))
                       .findFirst())
           .ifPresent(
               ticket -> {
-                unclaimed.removeIf(entry -> entry.isFor(ticket));
+                unclaimed.removeIf(entry -> entry.isForTicket(ticket));
                 entries.removeIf(
                     entry ->
-                        entry.isFor(ticket)
+                        entry.isForTicket(ticket)
                             || (entry.hash.equals(hash)
-                                && tickets.stream().noneMatch(entry::isFor)));
+                                && tickets.stream().noneMatch(entry::isForTicket)));
                 entries.add(new Entry(hash, ticket.object(), ticket.ordinal()));
               });
     }

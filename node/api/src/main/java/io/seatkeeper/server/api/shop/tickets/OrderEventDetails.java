@@ -18,34 +18,38 @@ import org.jspecify.annotations.Nullable;
  * event loops.
  */
 public record OrderEventDetails(
-    EventArchive past, EventDetailsStore shows, EventCancellationStore calledOff) {
+    EventArchive archive, EventDetailsStore eventDetails, EventCancellationStore cancellations) {
   /**
    * The details of one event.
    *
    * @param event its key
    * @param revision increases with each change to the details
-   * @param calledOff null unless it is cancelled
+   * @param cancellation null unless it is cancelled
    */
-  public record Evening(
-      String event, String name, TicketShow show, long revision, @Nullable CalledOff calledOff) {}
+  public record EventDescription(
+      String event,
+      String name,
+      TicketShow show,
+      long revision,
+      @Nullable CalledOff cancellation) {}
 
   /** Omits events that no longer exist. */
-  public List<Evening> of(EventMetadata near, Collection<Integer> events) {
+  public List<EventDescription> describe(EventMetadata near, Collection<Integer> events) {
     return events.stream()
         .distinct()
-        .map(event -> past.living(near.shard(), event, TicketEventDetails::of))
+        .map(event -> archive.readUnpurged(near.shard(), event, TicketEventDetails::of))
         .filter(Objects::nonNull)
-        .map(event -> of(near.workspace(), event))
+        .map(event -> describe(near.workspace(), event))
         .toList();
   }
 
-  private Evening of(String workspace, TicketEventDetails event) {
-    DocumentStore.Kept<Show> told = shows.of(workspace, event.key());
-    return new Evening(
+  private EventDescription describe(String workspace, TicketEventDetails event) {
+    DocumentStore.Versioned<Show> stored = eventDetails.get(workspace, event.key());
+    return new EventDescription(
         event.key(),
         event.name(),
-        event.show(told.record()),
-        told.revision(),
-        calledOff.of(workspace, event.key()));
+        event.toTicketShow(stored.record()),
+        stored.revision(),
+        cancellations.find(workspace, event.key()));
   }
 }

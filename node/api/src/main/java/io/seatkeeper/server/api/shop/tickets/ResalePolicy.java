@@ -72,12 +72,12 @@ public final class ResalePolicy {
       @ApiDoc(
               "How long an offer lasts, counting only 08:00 to 22:00 at the venue. Defaults to"
                   + " 240.")
-          @FieldLimits(least = 5, most = 10_080)
+          @FieldLimits(min = 5, max = 10_080)
           @Nullable Integer offerMinutes,
       @ApiDoc(
               "The waiting list and returns close this long before the doors open. Defaults to"
                   + " 120.")
-          @FieldLimits(most = 43_200)
+          @FieldLimits(max = 43_200)
           @Nullable Integer closesMinutesBefore) {}
 
   /**
@@ -85,7 +85,7 @@ public final class ResalePolicy {
    *
    * @param closes {@link Instant#MAX} if the event has no date
    */
-  public record Current(
+  public record EffectiveSettings(
       boolean hasWaitingList,
       Mode mode,
       boolean returns,
@@ -98,14 +98,14 @@ public final class ResalePolicy {
     return store;
   }
 
-  public Current of(String workspace, String event) {
-    ResaleSettings settings = store.of(workspace, event).record();
-    Instant closes = closes(workspace, event, settings);
+  public EffectiveSettings currentSettings(String workspace, String event) {
+    ResaleSettings settings = store.get(workspace, event).record();
+    Instant closes = closingTime(workspace, event, settings);
     boolean ended = !time.instant().isBefore(closes);
-    boolean takesPlace = cancellations.of(workspace, event) == null;
+    boolean takesPlace = cancellations.find(workspace, event) == null;
     boolean list = isOn(settings.waitingList);
     Mode mode = isOn(settings.paused) ? Mode.PAUSED : Mode.OPEN;
-    return new Current(
+    return new EffectiveSettings(
         list,
         list && takesPlace && !ended ? mode : Mode.CLOSED,
         isOn(settings.returns) && takesPlace && !ended,
@@ -115,12 +115,12 @@ public final class ResalePolicy {
         !takesPlace);
   }
 
-  public Current of(EventMetadata event) {
-    return of(event.workspace(), event.key());
+  public EffectiveSettings currentSettings(EventMetadata event) {
+    return currentSettings(event.workspace(), event.key());
   }
 
-  private Instant closes(String workspace, String event, ResaleSettings settings) {
-    ShowTimeParser show = ShowTimeParser.of(eventDetails.of(workspace, event).record());
+  private Instant closingTime(String workspace, String event, ResaleSettings settings) {
+    ShowTimeParser show = ShowTimeParser.of(eventDetails.get(workspace, event).record());
     Duration before =
         Duration.ofMinutes(
             Objects.requireNonNullElse(settings.closesMinutesBefore, CLOSES_MINUTES_BEFORE));

@@ -52,9 +52,9 @@ public final class ScanStore {
           QuotaClass.NORMAL);
 
   /** Precedes the scanner's id in a document name. */
-  private static final String PHONE = ArchiveDocuments.PART;
+  private static final String SCANNER_SEPARATOR = ArchiveDocuments.PART;
 
-  private static final int MAX_SHEETS = 10_000;
+  private static final int MAX_CHUNKS = 10_000;
 
   private final Shard catalogue;
   private final CommandDispatcher dispatcher;
@@ -74,33 +74,33 @@ public final class ScanStore {
   int append(
       String workspace, String event, String phone, String entrance, int from, List<Scan> scans)
       throws InterruptedException {
-    String folder = folder(event) + phone + ".";
+    String prefix = documentPrefix(event) + phone + ".";
     while (true) {
-      List<StoredDocument> papers = catalogue.read(view -> view.papers(workspace, folder));
-      StoredDocument last = papers.isEmpty() ? null : papers.getLast();
-      ScanChunk chunk = last == null ? new ScanChunk(entrance, List.of()) : toGoOn(last);
-      int kept = Math.max(0, papers.size() - 1) * ScanChunk.MOST + chunk.scans().size();
+      List<StoredDocument> documents = catalogue.read(view -> view.documents(workspace, prefix));
+      StoredDocument last = documents.isEmpty() ? null : documents.getLast();
+      ScanChunk chunk = last == null ? new ScanChunk(entrance, List.of()) : readForAppend(last);
+      int kept = Math.max(0, documents.size() - 1) * ScanChunk.MAX_SCANS + chunk.scans().size();
       int known = kept - from;
       if (known < 0 || known >= scans.size()) {
         return kept;
       }
-      boolean full = chunk.scans().size() == ScanChunk.MOST;
+      boolean full = chunk.scans().size() == ScanChunk.MAX_SCANS;
       if (full || last == null) {
-        requireRoom(workspace, event);
+        requireCapacity(workspace, event);
       }
       ScanChunk next =
           (full ? new ScanChunk(entrance, List.of()) : chunk)
-              .with(scans.subList(known, scans.size()));
-      String name = folder + "%04d".formatted(kept / ScanChunk.MOST);
-      store(workspace, name, full || last == null ? 0 : last.revision(), next);
+              .withScans(scans.subList(known, scans.size()));
+      String name = prefix + "%04d".formatted(kept / ScanChunk.MAX_SCANS);
+      storeChunk(workspace, name, full || last == null ? 0 : last.revision(), next);
     }
   }
 
   /** Older builds cannot read a chunk that records the revisions of its scans. */
-  private ScanChunk toGoOn(StoredDocument document) {
+  private ScanChunk readForAppend(StoredDocument document) {
     ScanChunk chunk = ScanChunk.read(document.bytes().toArray());
-    return VersionedFeature.DATING_SCANS.isIn(catalogue.read(ShardView::behaviourVersion))
-        ? chunk.dated(document.revision())
+    return VersionedFeature.SCAN_TIMESTAMPS.isEnabledAt(catalogue.read(ShardView::behaviourVersion))
+        ? chunk.withRevisions(document.revision())
         : chunk;
   }
 
@@ -110,22 +110,22 @@ public final class ScanStore {
    * @param number counts the scanner's scans from 0
    * @param revision of the document that first contained it
    */
-  public record Stored(
+  public record StoredScan(
       String event, String phone, String entrance, int number, long revision, Scan scan) {}
 
   /** The scans in one of this store's documents. */
-  public static List<Stored> scansIn(StoredDocument document) {
+  public static List<StoredScan> scansIn(StoredDocument document) {
     String name = document.name();
-    int mark = name.indexOf(PHONE);
+    int mark = name.indexOf(SCANNER_SEPARATOR);
     int dot = name.lastIndexOf('.');
     String event = name.substring(KIND.prefix().length(), mark);
-    String phone = name.substring(mark + PHONE.length(), dot);
-    int first = Integer.parseInt(name.substring(dot + 1)) * ScanChunk.MOST;
+    String phone = name.substring(mark + SCANNER_SEPARATOR.length(), dot);
+    int first = Integer.parseInt(name.substring(dot + 1)) * ScanChunk.MAX_SCANS;
     ScanChunk chunk = ScanChunk.read(document.bytes().toArray());
     return IntStream.range(0, chunk.scans().size())
         .mapToObj(
             at ->
-                new Stored(
+                new StoredScan(
                     event,
                     phone,
                     chunk.entrance(),
@@ -149,58 +149,60 @@ public final class ScanStore {
   }
 
   /** Otherwise the holder of a scanner token could exhaust the quota of all documents. */
-  private void requireRoom(String workspace, String event) {
-    String folder = folder(event);
-    if (catalogue.read(view -> view.papers(workspace, folder)).size() >= MAX_SHEETS) {
+  private void requireCapacity(String workspace, String event) {
+    String prefix = documentPrefix(event);
+    if (catalogue.read(view -> view.documents(workspace, prefix)).size() >= MAX_CHUNKS) {
       throw Problems.invalidValue(
           "/scans",
           "This event has reached the maximum of "
-              + MAX_SHEETS * ScanChunk.MOST
+              + MAX_CHUNKS * ScanChunk.MAX_SCANS
               + " scans. Scanners continue to work offline.");
     }
   }
 
-  private void store(String workspace, String name, long revision, ScanChunk chunk)
+  private void storeChunk(String workspace, String name, long revision, ScanChunk chunk)
       throws InterruptedException {
     try {
       dispatcher.submit(
           catalogue,
           Request.unkeyed(new StorePaper(workspace, name, revision, Bytes.copyOf(chunk.write()))));
-    } catch (ProblemException refused) {
+    } catch (ProblemException rejected) {
       // The scanner has also uploaded to another node; the caller reads the document again.
-      if (!refused.problem().is(Rejection.PAPER_CHANGED)) {
-        throw refused;
+      if (!rejected.problem().is(Rejection.PAPER_CHANGED)) {
+        throw rejected;
       }
     }
   }
 
   /** Returns an event's scans by scanner. */
-  public List<PhoneScans> of(String workspace, String event) {
-    return after(workspace, event, Map.of());
+  public List<PhoneScans> scansOf(String workspace, String event) {
+    return scansAfter(workspace, event, Map.of());
   }
 
   /** Returns the scans of a deleted event that can still be restored. */
-  public List<PhoneScans> ofDeleted(String workspace, int event) {
-    return in(workspace, DocumentStore.nameAfterDeletion(KIND, event) + PHONE, Map.of());
+  public List<PhoneScans> scansOfDeletedEvent(String workspace, int event) {
+    return readScans(
+        workspace, DocumentStore.nameAfterDeletion(KIND, event) + SCANNER_SEPARATOR, Map.of());
   }
 
   /**
    * Reads only the scans that the caller does not have.
    *
-   * @param heard the number of known scans, by scanner
+   * @param knownCounts the number of known scans, by scanner
    */
-  List<PhoneScans> after(String workspace, String event, Map<String, Integer> heard) {
-    return in(workspace, folder(event), heard);
+  List<PhoneScans> scansAfter(String workspace, String event, Map<String, Integer> knownCounts) {
+    return readScans(workspace, documentPrefix(event), knownCounts);
   }
 
-  private List<PhoneScans> in(String workspace, String folder, Map<String, Integer> heard) {
+  private List<PhoneScans> readScans(
+      String workspace, String prefix, Map<String, Integer> knownCounts) {
     Map<String, PhoneScans> phones = new TreeMap<>();
-    for (StoredDocument document : catalogue.read(view -> view.papers(workspace, folder))) {
+    for (StoredDocument document : catalogue.read(view -> view.documents(workspace, prefix))) {
       int dot = document.name().lastIndexOf('.');
-      String phone = document.name().substring(folder.length(), dot);
-      int first = Integer.parseInt(document.name().substring(dot + 1)) * ScanChunk.MOST;
-      int known = heard.getOrDefault(phone, 0) - first;
-      if (known < ScanChunk.MOST) {
+      String phone = document.name().substring(prefix.length(), dot);
+      int first = Integer.parseInt(document.name().substring(dot + 1)) * ScanChunk.MAX_SCANS;
+      int known = knownCounts.getOrDefault(phone, 0) - first;
+      if (known < ScanChunk.MAX_SCANS) {
         ScanChunk chunk = ScanChunk.read(document.bytes().toArray());
         List<Scan> scans = chunk.scans();
         phones
@@ -213,14 +215,14 @@ public final class ScanStore {
   }
 
   /** Event keys have no capital letters, so no other event's documents have this prefix. */
-  private static String folder(String event) {
-    return KIND.prefix() + event + PHONE;
+  private static String documentPrefix(String event) {
+    return KIND.prefix() + event + SCANNER_SEPARATOR;
   }
 
   /** Returns the tickets that any scanner has scanned, ignoring scans that were undone. */
-  public Set<PhoneScans.Ticket> scanned(String workspace, String event) {
-    return of(workspace, event).stream()
-        .flatMap(phone -> phone.standing().stream())
+  public Set<PhoneScans.Ticket> scannedTickets(String workspace, String event) {
+    return scansOf(workspace, event).stream()
+        .flatMap(phone -> phone.effectiveScans().stream())
         .map(PhoneScans.Ticket::of)
         .collect(Collectors.toSet());
   }

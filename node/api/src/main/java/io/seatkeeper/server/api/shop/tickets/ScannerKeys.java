@@ -16,7 +16,7 @@ import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.auth.RevokedSessions;
 import io.seatkeeper.server.auth.ScannerToken;
-import io.seatkeeper.server.auth.ScannerToken.Door;
+import io.seatkeeper.server.auth.ScannerToken.EventAccess;
 import io.seatkeeper.server.auth.ScannerTokenSigner;
 import io.seatkeeper.server.auth.SigningKey;
 import io.seatkeeper.server.auth.StaffGrants;
@@ -77,7 +77,7 @@ public final class ScannerKeys {
   @Json
   record Issued(String hash, long wallMillis) {}
 
-  private record Keys(ScannerTokenSigner passes, SigningKey tickets) {
+  private record Keys(ScannerTokenSigner tokenSigner, SigningKey tickets) {
     static @Nullable Keys of(ShardView view, String workspace) {
       for (WorkspaceView each : view.workspaces()) {
         if (each.workspace().equals(workspace)) {
@@ -102,22 +102,29 @@ public final class ScannerKeys {
   }
 
   /** Issues a token that is revoked together with the requesting key. */
-  ScannerToken make(Credential asking, List<String> events, String entrance, Instant until)
+  ScannerToken issueToken(
+      Credential credential, List<String> events, String entrance, Instant until)
       throws InterruptedException {
-    String workspace = asking.workspace();
-    ScannerTokenSigner passes = keys(workspace).passes;
-    long maker = listed(workspace).contains(asking.keyHash()) ? passes.maker(asking.keyHash()) : 0;
-    List<Door> doors =
-        events.stream().distinct().map(event -> new Door(event, series(workspace, event))).toList();
-    ScannerToken token = passes.make(maker, doors, entrance, until);
+    String workspace = credential.workspace();
+    ScannerTokenSigner signer = workspaceKeys(workspace).tokenSigner;
+    long maker =
+        revocableKeyHashes(workspace).contains(credential.keyHash())
+            ? signer.issuerFingerprint(credential.keyHash())
+            : 0;
+    List<EventAccess> doors =
+        events.stream()
+            .distinct()
+            .map(event -> new EventAccess(event, currentSeries(workspace, event)))
+            .toList();
+    ScannerToken token = signer.issue(maker, doors, entrance, until);
     // The same request gives the same token, which must not revive an abandoned one.
     while (isAbandoned(token)) {
-      token = passes.make(maker, doors, entrance, token.until().plusSeconds(1));
+      token = signer.issue(maker, doors, entrance, token.until().plusSeconds(1));
     }
-    if (issueOf(token).isEmpty()) {
+    if (findIssueRecord(token).isEmpty()) {
       Issued now = new Issued(hashOf(token), time.millis());
       try {
-        issued.change(
+        issued.update(
             workspace,
             ISSUED,
             known ->
@@ -134,12 +141,14 @@ public final class ScannerKeys {
 
   /** Whether a token was issued after the point of a restore. */
   private boolean isAbandoned(ScannerToken token) {
-    return issueOf(token).filter(issue -> restores.isAbandoned(issue.wallMillis)).isPresent();
+    return findIssueRecord(token)
+        .filter(issue -> restores.isAbandoned(issue.wallMillis))
+        .isPresent();
   }
 
-  private Optional<Issued> issueOf(ScannerToken token) {
+  private Optional<Issued> findIssueRecord(ScannerToken token) {
     String hash = hashOf(token);
-    return issued.of(token.workspace(), ISSUED).record().tokens.stream()
+    return issued.get(token.workspace(), ISSUED).record().tokens.stream()
         .filter(each -> each.hash.equals(hash))
         .findFirst();
   }
@@ -151,18 +160,18 @@ public final class ScannerKeys {
   }
 
   /** Revokes all tokens that cover an event. */
-  void endAll(EventMetadata event) throws InterruptedException {
+  void revokeAll(EventMetadata event) throws InterruptedException {
     String workspace = event.workspace();
-    DoorSeries next = new DoorSeries(series(workspace, event.key()) + 1);
+    DoorSeries next = new DoorSeries(currentSeries(workspace, event.key()) + 1);
     series.store(workspace, event.key(), PaperCommand.ANY_REVISION, next);
   }
 
-  private int series(String workspace, String event) {
-    return series.of(workspace, event).record().series();
+  private int currentSeries(String workspace, String event) {
+    return series.get(workspace, event).record().series();
   }
 
   /** The hashes of the API keys and staff accounts that can be revoked. */
-  private List<String> listed(String workspace) {
+  private List<String> revocableKeyHashes(String workspace) {
     WorkspaceView found =
         catalogue.read(ShardView::workspaces).stream()
             .filter(each -> each.workspace().equals(workspace))
@@ -170,7 +179,7 @@ public final class ScannerKeys {
             .orElseThrow();
     return Stream.concat(
             found.keys().stream().map(WorkspaceKey::hash),
-            staff.of(workspace, StaffGrants.NAME).record().grants().stream()
+            staff.get(workspace, StaffGrants.NAME).record().grants().stream()
                 .map(grant -> grant.keyHash(found)))
         .toList();
   }
@@ -180,40 +189,42 @@ public final class ScannerKeys {
    *
    * @throws io.seatkeeper.server.problem.ProblemException if it is invalid, expired or revoked
    */
-  ScannerToken verified(String text) {
-    return verified(text, Duration.ZERO);
+  ScannerToken verifyToken(String text) {
+    return verifyToken(text, Duration.ZERO);
   }
 
   /**
    * Verifies a token with a grace period after its expiry, so that a scanner that was offline can
    * still upload its scans.
    */
-  ScannerToken verified(String text, Duration afterEnd) {
-    ScannerToken token = ScannerTokenSigner.claimed(text);
+  ScannerToken verifyToken(String text, Duration afterEnd) {
+    ScannerToken token = ScannerTokenSigner.parseUnverified(text);
     String workspace = token.workspace();
-    ScannerTokenSigner passes = keys(workspace).passes;
-    passes.verify(token, time.instant().minus(afterEnd));
+    ScannerTokenSigner signer = workspaceKeys(workspace).tokenSigner;
+    signer.verify(token, time.instant().minus(afterEnd));
     boolean closed =
-        token.doors().stream().anyMatch(door -> door.series() != series(workspace, door.event()));
+        token.accesses().stream()
+            .anyMatch(door -> door.series() != currentSeries(workspace, door.event()));
     boolean revoked =
-        token.maker() != 0
-            && listed(workspace).stream().noneMatch(hash -> passes.maker(hash) == token.maker());
+        token.issuer() != 0
+            && revocableKeyHashes(workspace).stream()
+                .noneMatch(hash -> signer.issuerFingerprint(hash) == token.issuer());
     if (closed || revoked || isAbandoned(token)) {
-      throw ScannerTokenSigner.over();
+      throw ScannerTokenSigner.expiredToken();
     }
     return token;
   }
 
   SigningKey ticketKey(String workspace) {
-    return keys(workspace).tickets;
+    return workspaceKeys(workspace).tickets;
   }
 
-  private Keys keys(String workspace) {
+  private Keys workspaceKeys(String workspace) {
     Keys known = workspaces.get(workspace);
     if (known == null) {
       known = catalogue.read(view -> Keys.of(view, workspace));
       if (known == null) {
-        throw ScannerTokenSigner.invalid();
+        throw ScannerTokenSigner.invalidToken();
       }
       workspaces.put(workspace, known);
     }

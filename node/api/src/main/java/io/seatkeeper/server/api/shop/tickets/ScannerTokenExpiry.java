@@ -16,8 +16,8 @@ public final class ScannerTokenExpiry {
   private static final Duration AFTER_BEGIN = Duration.ofHours(10);
 
   private static final Duration AFTER_END = Duration.ofHours(4);
-  private static final Duration AT_LEAST = Duration.ofHours(24);
-  private static final Duration AT_MOST = Duration.ofDays(731);
+  private static final Duration DEFAULT_LIFETIME = Duration.ofHours(24);
+  private static final Duration MAX_LIFETIME = Duration.ofDays(731);
 
   private ScannerTokenExpiry() {}
 
@@ -27,18 +27,18 @@ public final class ScannerTokenExpiry {
    * @param wanted null for some hours after the last event, or one day if no event has a date
    * @throws io.seatkeeper.server.problem.ProblemException if it is past, or too far ahead
    */
-  static Instant end(@Nullable String wanted, List<ShowTimeParser> shows, Instant now) {
+  static Instant compute(@Nullable String wanted, List<ShowTimeParser> shows, Instant now) {
     if (wanted == null) {
       Instant last =
           shows.stream()
-              .map(ScannerTokenExpiry::over)
+              .map(ScannerTokenExpiry::checkInEnd)
               .filter(Objects::nonNull)
               .max(Instant::compareTo)
               .orElse(now);
-      return last.isAfter(now) ? last : now.plus(AT_LEAST);
+      return last.isAfter(now) ? last : now.plus(DEFAULT_LIFETIME);
     }
-    Instant until = Instant.ofEpochMilli(SaleScheduleBuilder.millis(wanted, "/until"));
-    if (!until.isAfter(now) || until.isAfter(now.plus(AT_MOST))) {
+    Instant until = Instant.ofEpochMilli(SaleScheduleBuilder.parseMillis(wanted, "/until"));
+    if (!until.isAfter(now) || until.isAfter(now.plus(MAX_LIFETIME))) {
       throw Problems.invalidValue(
           "/until", "A scanner token must expire in the future, within two years.");
     }
@@ -46,14 +46,14 @@ public final class ScannerTokenExpiry {
   }
 
   /** Returns the end of an event's check-in; null if it has no date. */
-  public static @Nullable Instant over(ShowTimeParser show) {
-    return Stream.of(after(show.starts(), AFTER_BEGIN), after(show.ends(), AFTER_END))
+  public static @Nullable Instant checkInEnd(ShowTimeParser show) {
+    return Stream.of(plusOrNull(show.starts(), AFTER_BEGIN), plusOrNull(show.ends(), AFTER_END))
         .filter(Objects::nonNull)
         .max(Instant::compareTo)
         .orElse(null);
   }
 
-  private static @Nullable Instant after(@Nullable Instant time, Duration later) {
+  private static @Nullable Instant plusOrNull(@Nullable Instant time, Duration later) {
     return time == null ? null : time.plus(later);
   }
 }

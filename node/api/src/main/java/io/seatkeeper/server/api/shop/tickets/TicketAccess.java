@@ -42,59 +42,60 @@ public final class TicketAccess {
    * @throws io.seatkeeper.server.problem.ProblemException when it opens neither the ticket nor the
    *     order
    */
-  public Holder permit(
+  public Holder authorise(
       Exchange exchange,
       EventMetadata event,
       String reference,
       @Nullable String name,
       @Nullable String key) {
-    TicketPlace place = name == null ? null : TicketPlace.named(event.number(), name);
+    TicketPlace place = name == null ? null : TicketPlace.parse(event.number(), name);
     if (place != null && key != null) {
       OrderView order = event.shard().read(view -> view.order(event.number(), reference));
       if (orders
           .keysOf(event)
-          .isTicketKey(event.group(), reference, subject(order, event.key(), place), key)) {
+          .isTicketKey(event.group(), reference, keySubject(order, event.key(), place), key)) {
         return Holder.TICKET_KEY;
       }
     }
-    return orders.permit(event, reference, exchange, key) && key == null
+    return orders.authorise(event, reference, exchange, key) && key == null
         ? Holder.STAFF
         : Holder.ORDER_KEY;
   }
 
   /** The path of a ticket's page, with its key. */
-  public String link(
+  public String ticketLink(
       EventMetadata near,
       String reference,
       @Nullable OrderView order,
       String event,
       TicketPlace place) {
     String key =
-        orders.keysOf(near).ticketKey(near.group(), reference, subject(order, event, place));
-    return OrderMapper.keyed(
-        OrderMapper.link(event, reference) + "/" + place.name(), Secret.TICKET.shown(key));
+        orders.keysOf(near).ticketKey(near.group(), reference, keySubject(order, event, place));
+    return OrderMapper.appendKey(
+        OrderMapper.pagePath(event, reference) + "/" + place.name(),
+        Secret.TICKET.redactIfHidden(key));
   }
 
   /**
    * A recipient's key is bound to the transfer: the sender cannot know it, and it survives a change
    * of seats.
    */
-  private static String subject(@Nullable OrderView order, String event, TicketPlace place) {
+  private static String keySubject(@Nullable OrderView order, String event, TicketPlace place) {
     TicketChange transfer = transferOf(order, place);
     return transfer == null ? event + "/" + place.name() : "transfer/" + transfer.transfer();
   }
 
   /** The transfer that issued a ticket; null for the buyer's own. */
   public static @Nullable TicketChange transferOf(@Nullable OrderView order, TicketPlace place) {
-    TicketHistory history = order == null ? TicketHistory.NONE : order.marks().tickets();
-    return place.ordinal() <= TicketHistory.HIGHEST_ORDINAL
+    TicketHistory history = order == null ? TicketHistory.NONE : order.annotations().tickets();
+    return place.ordinal() <= TicketHistory.MAX_ORDINAL
             && history.isTransferOrdinal(place.ordinal())
-        ? history.transfers().get(TicketHistory.HIGHEST_ORDINAL - place.ordinal())
+        ? history.transfers().get(TicketHistory.MAX_ORDINAL - place.ordinal())
         : null;
   }
 
   /** Whether a name in a link to an event means this ticket. */
-  public static boolean isNamed(
+  public static boolean matchesName(
       @Nullable OrderView order, TicketPlace place, int event, String name) {
     return transferOf(order, place) == null
         ? place.event() == event && place.name().equals(name)
@@ -102,8 +103,9 @@ public final class TicketAccess {
   }
 
   /** The state of a valid ticket; null if there is nothing to say or do. */
-  @Nullable TicketResale describe(OrderView order, String event, HeldTicket ticket, Holder holder) {
-    ResalePolicy.Current current = policy.of(order.workspace(), event);
+  @Nullable TicketResale resaleStatus(
+      OrderView order, String event, HeldTicket ticket, Holder holder) {
+    ResalePolicy.EffectiveSettings current = policy.currentSettings(order.workspace(), event);
     boolean buyer = holder != Holder.TICKET_KEY;
     Long refund = buyer ? refundFor(order, ticket.place()) : null;
     if (ticket.offered()) {
@@ -114,7 +116,7 @@ public final class TicketAccess {
         current.returns()
             && buyer
             && ticket.state().equals("none")
-            && !ExternallyPaidOrders.is(order);
+            && !ExternallyPaidOrders.includes(order);
     return own && (returnable || current.transfers() || !ticket.state().equals("none"))
         ? new TicketResale(
             ticket.state(), returnable, current.transfers(), returnable ? refund : null)
@@ -124,7 +126,7 @@ public final class TicketAccess {
   /** The refund that becomes due if a ticket is resold now. */
   private static long refundFor(OrderView order, TicketPlace ticket) {
     if (order.lines().size() == 1 && order.lines().getFirst().quantity() == 1) {
-      return order.givenBack(0, 0).refundDue() - order.refundDue();
+      return order.withAllReturned(0, 0).refundDue() - order.refundDue();
     }
     long price =
         order.lines().stream()
@@ -140,13 +142,13 @@ public final class TicketAccess {
   }
 
   /** The reason why a ticket is void; null if it was simply cancelled. */
-  static @Nullable TicketResale describeVoid(@Nullable OrderView order, TicketPlace place) {
+  static @Nullable TicketResale voidStatus(@Nullable OrderView order, TicketPlace place) {
     return Stream.ofNullable(order)
-        .flatMap(each -> each.marks().tickets().changes().reversed().stream())
+        .flatMap(each -> each.annotations().tickets().changes().reversed().stream())
         .filter(
             change ->
                 (change.action() == TicketAction.RESELL || change.action() == TicketAction.TRANSFER)
-                    && change.isOf(place.event(), place.object(), place.ordinal()))
+                    && change.isForTicket(place.event(), place.object(), place.ordinal()))
         .findFirst()
         .map(
             change ->

@@ -56,14 +56,14 @@ public final class TicketEndpoints {
             .with(NEEDS_LINK_KEY)
             .query("key", "ticket", Route.AFTER, "lang", "paper")
             .returning(200, Content.PDF)
-            .handle(this::print),
+            .handle(this::renderPdf),
         Route.get("/v1/ticket-key", WORKSPACE, PUBLIC)
             .allowing(READER, BOX_OFFICE)
             .returning(200, PublicTicketKey.class)
             .handle(this::publicKey));
   }
 
-  private ApiResponse print(Exchange exchange) {
+  private ApiResponse renderPdf(Exchange exchange) {
     Tickets tickets = service.read(exchange);
     if (!tickets.state().equals("valid")) {
       throw Problem.of(
@@ -73,30 +73,30 @@ public final class TicketEndpoints {
                       .formatted(tickets.order())
                   : "Nothing is booked under %s any more, so there is nothing to print."
                       .formatted(tickets.order()))
-          .thrown();
+          .toException();
     }
     if (tickets.tickets().isEmpty() && tickets.transferred() != null) {
-      throw Problem.of(Rejection.TICKET_TRANSFERRED, tickets.order()).thrown();
+      throw Problem.of(Rejection.TICKET_TRANSFERRED, tickets.order()).toException();
     }
     String language = Objects.requireNonNullElse(exchange.query("lang"), "en");
     byte[] paper =
         new TicketPdf(new TicketTexts(texts, language), service.letterhead(exchange))
-            .print(tickets.tickets(), service.buyerName(exchange, tickets), isForRoll(exchange));
+            .print(tickets.tickets(), service.buyerName(exchange, tickets), isRollPaper(exchange));
     return ApiResponse.of(200, "application/pdf", paper)
-        .with("content-disposition", "inline; filename=\"tickets.pdf\"");
+        .withHeader("content-disposition", "inline; filename=\"tickets.pdf\"");
   }
 
   private ApiResponse publicKey(Exchange exchange) {
     byte[] key =
         service
-            .keyOf(shards.catalogue(), exchange.credential().workspace())
+            .signingKeyOf(shards.catalogue(), exchange.credential().workspace())
             .publicKey()
             .getEncoded();
     return ApiResponse.json(
         200, new PublicTicketKey(ALGORITHM, Base64.getEncoder().encodeToString(key)));
   }
 
-  private static boolean isForRoll(Exchange exchange) {
+  private static boolean isRollPaper(Exchange exchange) {
     String paper = Objects.requireNonNullElse(exchange.query("paper"), "a4");
     if (!paper.equals("a4") && !paper.equals("roll")) {
       throw Problems.invalidQuery("paper", "The parameter paper must be a4 or roll.");

@@ -37,25 +37,25 @@ record TicketEventDetails(
   }
 
   /** An object's display names and entrance. */
-  record Named(
+  record PlaceLabels(
       String label, String kind, String entrance, String section, String row, String seat) {}
 
-  Named named(int object) {
+  PlaceLabels labelsOf(int object) {
     VenueObject drawn = venue.object(object);
     Section section = venue.sections().get(drawn.section());
-    String sectionName = SeatLabelRowSplitter.label(section);
+    String sectionName = SeatLabelRowSplitter.displayedLabel(section);
     String row = rows.rowOf(object);
-    String seat = without(sectionName, SeatLabelRowSplitter.label(drawn));
-    return new Named(
+    String seat = stripPrefix(sectionName, SeatLabelRowSplitter.displayedLabel(drawn));
+    return new PlaceLabels(
         drawn.label(),
         drawn.kind().name().toLowerCase(Locale.ROOT),
         section.entrance(),
         sectionName,
         row,
-        without(row, seat));
+        stripPrefix(row, seat));
   }
 
-  private static String without(String beginning, String label) {
+  private static String stripPrefix(String beginning, String label) {
     boolean begins = !beginning.isEmpty() && label.startsWith(beginning + "-");
     return begins ? label.substring(beginning.length() + 1) : label;
   }
@@ -65,33 +65,33 @@ record TicketEventDetails(
   }
 
   String ticketTypeName(String type) {
-    int place = ticketType(type);
+    int place = ticketTypeIndex(type);
     return place == TicketCode.NO_TICKET_TYPE ? type : prices.ticketTypes().get(place).name();
   }
 
   /** Returns a ticket type's index in the event's list, as barcodes encode it. */
-  int ticketType(String type) {
+  int ticketTypeIndex(String type) {
     List<String> types = prices.ticketTypes().stream().map(TicketType::key).toList();
     int place = types.indexOf(type);
     return place < 0 || place > TicketCode.NO_TICKET_TYPE ? TicketCode.NO_TICKET_TYPE : place;
   }
 
   /** The details' time zone overrides the sale's, and their venue name overrides the chart's. */
-  TicketShow show(Show told) {
-    Place place = told.place();
-    String zone = text(told.timeZone());
+  TicketShow toTicketShow(Show details) {
+    Place place = details.place();
+    String zone = orEmpty(details.timeZone());
     return new TicketShow(
-        text(told.subtitle()),
-        told.startsAt(),
-        told.doorsAt(),
+        orEmpty(details.subtitle()),
+        details.startsAt(),
+        details.doorsAt(),
         zone.isEmpty() ? timeZone : zone,
         place == null ? venue.name() : place.name(),
-        place == null ? "" : text(place.street()),
-        place == null ? "" : text(place.town()),
-        told.ageLimit() == null || told.ageLimit() == 0 ? null : told.ageLimit());
+        place == null ? "" : orEmpty(place.street()),
+        place == null ? "" : orEmpty(place.town()),
+        details.ageLimit() == null || details.ageLimit() == 0 ? null : details.ageLimit());
   }
 
-  private static String text(@Nullable String text) {
+  private static String orEmpty(@Nullable String text) {
     return Objects.requireNonNullElse(text, "");
   }
 }

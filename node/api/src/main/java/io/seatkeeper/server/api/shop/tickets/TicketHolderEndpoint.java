@@ -10,7 +10,7 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
 import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -41,15 +41,15 @@ record TicketHolderEndpoint(
   }
 
   private ApiResponse list(Exchange exchange) {
-    String reference = OrderEndpoints.reference(exchange);
-    Found found = orders.find(orders.event(exchange, reference), reference);
+    String reference = OrderEndpoints.pathReference(exchange);
+    LoadedOrder found = orders.find(orders.findEvent(exchange, reference), reference);
     OrderView order = found.order();
     List<TicketHolder> items = new ArrayList<>();
     for (HeldTicket ticket :
         TicketEligibility.hasTickets(order)
-            ? holders.of(found.event().shard(), order)
+            ? holders.ticketsOf(found.event().shard(), order)
             : List.<HeldTicket>of()) {
-      event(found, ticket.place())
+      findEvent(found, ticket.place())
           .ifPresent(
               event ->
                   items.add(
@@ -57,9 +57,9 @@ record TicketHolderEndpoint(
                           ticket.place().name(),
                           reference + "-" + ticket.number(),
                           event.key(),
-                          event.named(ticket.place().object()).label(),
+                          event.labelsOf(ticket.place().object()).label(),
                           Objects.requireNonNullElse(
-                              access.describe(
+                              access.resaleStatus(
                                   order, event.key(), ticket, TicketAccess.Holder.STAFF),
                               new TicketResale(ticket.state(), false, false, null)),
                           ticket.recipientName(),
@@ -69,18 +69,18 @@ record TicketHolderEndpoint(
                               .findFirst()
                               .orElse(""))));
     }
-    for (TicketChange resale : order.marks().tickets().of(TicketAction.RESELL)) {
+    for (TicketChange resale : order.annotations().tickets().changesOf(TicketAction.RESELL)) {
       TicketPlace place =
           new TicketPlace(resale.event(), resale.object(), resale.ordinal(), resale.ticketType());
-      event(found, place)
+      findEvent(found, place)
           .ifPresent(
               event ->
                   items.add(
                       new TicketHolder(
                           place.name(),
-                          number(found, resale, place),
+                          resoldTicketNumber(found, resale, place),
                           event.key(),
-                          event.named(place.object()).label(),
+                          event.labelsOf(place.object()).label(),
                           new TicketResale("resold", false, false, null),
                           "",
                           "",
@@ -90,16 +90,16 @@ record TicketHolderEndpoint(
   }
 
   /** The ticket that ended an order is still in its lines. */
-  private String number(Found found, TicketChange resale, TicketPlace place) {
-    TicketPlaces all = places.of(found.event().shard(), found.order());
+  private String resoldTicketNumber(LoadedOrder found, TicketChange resale, TicketPlace place) {
+    TicketPlaces all = places.placesOf(found.event().shard(), found.order());
     int at = all.places().indexOf(place);
     int number =
         all.resold().getOrDefault(resale.corrections(), at < 0 ? 0 : all.numbers().get(at));
     return found.order().reference() + (number == 0 ? "" : "-" + number);
   }
 
-  private Optional<TicketEventDetails> event(Found found, TicketPlace place) {
+  private Optional<TicketEventDetails> findEvent(LoadedOrder found, TicketPlace place) {
     return Optional.ofNullable(
-        events.living(found.event().shard(), place.event(), TicketEventDetails::of));
+        events.readUnpurged(found.event().shard(), place.event(), TicketEventDetails::of));
   }
 }

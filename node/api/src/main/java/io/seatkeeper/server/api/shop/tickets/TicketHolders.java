@@ -9,7 +9,7 @@ import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Recipient;
-import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Stored;
+import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.StoredRecipient;
 import io.seatkeeper.server.ticketing.ticket.TicketPlace;
 import io.seatkeeper.server.ticketing.ticket.TicketPlaces;
 import java.util.ArrayList;
@@ -27,45 +27,47 @@ public final class TicketHolders {
 
   private final TicketPlaceLookup lookup;
   private final EventArchive events;
-  private final PersonalDataStore people;
+  private final PersonalDataStore personalData;
 
-  TicketHolders(TicketPlaceLookup lookup, EventArchive events, PersonalDataStore people) {
+  TicketHolders(TicketPlaceLookup lookup, EventArchive events, PersonalDataStore personalData) {
     this.lookup = lookup;
     this.events = events;
-    this.people = people;
+    this.personalData = personalData;
   }
 
   /** The tickets in the order of the lines, whatever the order's state. */
-  public List<HeldTicket> of(Shard home, OrderView order) {
-    return of(home, order, recipients(order));
+  public List<HeldTicket> ticketsOf(Shard home, OrderView order) {
+    return ticketsOf(home, order, recipients(order));
   }
 
   /**
    * Omits recipients while personal data is unavailable, because tickets and check-in work without
    * names.
    */
-  List<HeldTicket> asKnown(Shard home, OrderView order) {
-    return of(home, order, people.isOpen() ? recipients(order) : List.of());
+  List<HeldTicket> ticketsBestEffort(Shard home, OrderView order) {
+    return ticketsOf(home, order, personalData.isOpen() ? recipients(order) : List.of());
   }
 
-  private List<Stored> recipients(OrderView order) {
-    return new TicketRecipientStore(people)
-        .ofOrder(order.workspace(), order.group(), order.reference());
+  private List<StoredRecipient> recipients(OrderView order) {
+    return new TicketRecipientStore(personalData)
+        .findByOrder(order.workspace(), order.group(), order.reference());
   }
 
-  private List<HeldTicket> of(Shard home, OrderView order, List<Stored> recipients) {
-    TicketPlaces places = lookup.of(home, order);
-    TicketHistory history = order.marks().tickets();
-    Map<Integer, Stored> byOrdinal = new HashMap<>();
-    Map<Integer, List<Stored>> invitedByNumber = new HashMap<>();
-    for (Stored stored : recipients) {
-      int ordinal = history.ordinalAfter(stored.recipient().transfer());
+  private List<HeldTicket> ticketsOf(
+      Shard home, OrderView order, List<StoredRecipient> recipients) {
+    TicketPlaces places = lookup.placesOf(home, order);
+    TicketHistory history = order.annotations().tickets();
+    Map<Integer, StoredRecipient> byOrdinal = new HashMap<>();
+    Map<Integer, List<StoredRecipient>> invitedByNumber = new HashMap<>();
+    for (StoredRecipient stored : recipients) {
+      int ordinal = history.ordinalAfter(stored.recipient().transferId());
       if (ordinal >= 0) {
         byOrdinal.put(ordinal, stored);
       } else {
         invitedByNumber
             .computeIfAbsent(
-                numberOf(stored.recipient(), home, places, history), _ -> new ArrayList<>())
+                invitedTicketNumber(stored.recipient(), home, places, history),
+                _ -> new ArrayList<>())
             .add(stored);
       }
     }
@@ -89,19 +91,20 @@ public final class TicketHolders {
   }
 
   /** An invitation without a number names the place that its ticket had then; 0 if that is gone. */
-  private int numberOf(Recipient invited, Shard home, TicketPlaces places, TicketHistory history) {
+  private int invitedTicketNumber(
+      Recipient invited, Shard home, TicketPlaces places, TicketHistory history) {
     if (invited.number() != null) {
       return invited.number();
     }
     Predicate<TicketPlace> named =
         place ->
             place.name().equals(invited.ticket())
-                && invited.event().equals(events.living(home, place.event(), EventView::key));
+                && invited.event().equals(events.readUnpurged(home, place.event(), EventView::key));
     return Stream.concat(
             places.places().stream().filter(named),
             places.former().stream()
                 .filter(former -> named.test(former.ticket()) && !former.isTransferred(history))
-                .map(TicketPlaces.Former::now))
+                .map(TicketPlaces.FormerTicket::replacement))
         .mapToInt(places.places()::indexOf)
         .filter(at -> at >= 0)
         .map(places.numbers()::get)

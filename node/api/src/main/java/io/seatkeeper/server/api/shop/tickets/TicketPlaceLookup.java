@@ -24,15 +24,15 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class TicketPlaceLookup {
   /** The cache size in orders. Scanners request the same ones every few seconds. */
-  private static final int MAX_KNOWN = 20_000;
+  private static final int MAX_CACHED = 20_000;
 
   private final EventArchive archive;
-  private final PaidOrderHistory trail;
-  private final Map<Version, TicketPlaces> known = new ConcurrentHashMap<>();
+  private final PaidOrderHistory history;
+  private final Map<Version, TicketPlaces> cache = new ConcurrentHashMap<>();
 
   public TicketPlaceLookup(EventArchive archive, EventAuditLog auditLog, Restores restores) {
     this.archive = archive;
-    this.trail =
+    this.history =
         new PaidOrderHistory(auditLog, restores, OrderState.CAPTURED, OrderState.CONFIRMED);
   }
 
@@ -45,24 +45,24 @@ public final class TicketPlaceLookup {
           order.reference(),
           order.openedWallMillis(),
           order.corrections().count(),
-          order.marks().tickets().transfers().size());
+          order.annotations().tickets().transfers().size());
     }
   }
 
-  public TicketPlaces of(Shard home, OrderView order) {
+  public TicketPlaces placesOf(Shard home, OrderView order) {
     if (!isChanged(order)) {
       return TicketPlaces.of(order.lines());
     }
-    TicketPlaces before = known.get(Version.of(order));
-    return before == null ? keep(home, order, trail.of(order)) : before;
+    TicketPlaces before = cache.get(Version.of(order));
+    return before == null ? computeAndCache(home, order, history.revisionsOf(order)) : before;
   }
 
   /** Returns the places of many changed orders by reference, reading each audit log once. */
-  public Map<String, TicketPlaces> of(Shard home, List<OrderView> changed) {
+  public Map<String, TicketPlaces> placesOf(Shard home, List<OrderView> changed) {
     Map<String, TicketPlaces> places = new HashMap<>();
     List<OrderView> unknown = new ArrayList<>();
     for (OrderView order : changed) {
-      TicketPlaces its = known.get(Version.of(order));
+      TicketPlaces its = cache.get(Version.of(order));
       if (its == null) {
         unknown.add(order);
       } else {
@@ -70,10 +70,11 @@ public final class TicketPlaceLookup {
       }
     }
     if (!unknown.isEmpty()) {
-      Map<String, List<OrderRevision>> turns = trail.of(unknown);
+      Map<String, List<OrderRevision>> revisions = history.revisionsOf(unknown);
       for (OrderView order : unknown) {
         places.put(
-            order.reference(), keep(home, order, turns.getOrDefault(order.reference(), List.of())));
+            order.reference(),
+            computeAndCache(home, order, revisions.getOrDefault(order.reference(), List.of())));
       }
     }
     return places;
@@ -81,23 +82,23 @@ public final class TicketPlaceLookup {
 
   /** Whether a ticket was given back, added or transferred since an order was booked. */
   public static boolean isChanged(OrderView order) {
-    return order.corrections().count() > 0 || !order.marks().tickets().transfers().isEmpty();
+    return order.corrections().count() > 0 || !order.annotations().tickets().transfers().isEmpty();
   }
 
-  private TicketPlaces keep(Shard home, OrderView order, List<OrderRevision> turns) {
-    TicketPlaces places = made(home, order, turns);
-    if (known.size() >= MAX_KNOWN) {
-      known.clear();
+  private TicketPlaces computeAndCache(Shard home, OrderView order, List<OrderRevision> revisions) {
+    TicketPlaces places = computePlaces(home, order, revisions);
+    if (cache.size() >= MAX_CACHED) {
+      cache.clear();
     }
-    known.put(Version.of(order), places);
+    cache.put(Version.of(order), places);
     return places;
   }
 
-  private TicketPlaces made(Shard home, OrderView order, List<OrderRevision> turns) {
+  private TicketPlaces computePlaces(Shard home, OrderView order, List<OrderRevision> revisions) {
     OrderRevisions its =
-        turns.isEmpty()
+        revisions.isEmpty()
             ? new OrderRevisions(0, order.lines(), 0, List.of())
-            : OrderRevisions.of(order, turns);
+            : OrderRevisions.of(order, revisions);
     List<Exchange> exchanges =
         its.corrections().stream()
             .map(each -> new Exchange(each.wallMillis(), each.returned(), each.taken()))
@@ -105,10 +106,15 @@ public final class TicketPlaceLookup {
     Areas areas =
         (event, object) ->
             Boolean.TRUE.equals(
-                archive.living(home, event, view -> view.venue().areaOf(object) >= 0));
+                archive.readUnpurged(home, event, view -> view.venue().areaOf(object) >= 0));
     // The correction that ends an order is no exchange.
     int corrections = order.state().isBooked() ? order.corrections().count() : exchanges.size();
     return TicketPlaces.of(
-        its.first(), exchanges, order.lines(), areas, order.marks().tickets(), corrections);
+        its.originalLines(),
+        exchanges,
+        order.lines(),
+        areas,
+        order.annotations().tickets(),
+        corrections);
   }
 }

@@ -22,7 +22,7 @@ import io.seatkeeper.server.api.shop.orders.DirectBookings;
 import io.seatkeeper.server.api.shop.orders.OrderMapper;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.tickets.TicketAccess.Holder;
-import io.seatkeeper.server.api.shop.tickets.TicketEventDetails.Named;
+import io.seatkeeper.server.api.shop.tickets.TicketEventDetails.PlaceLabels;
 import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.auth.Secret;
@@ -54,16 +54,16 @@ import org.jspecify.annotations.Nullable;
 /** Generates the tickets of orders on demand. Not for event loops. */
 public final class TicketService {
   /** The maximum number of tickets per request, because each must be signed. */
-  static final int MOST = 500;
+  static final int MAX_TICKETS = 500;
 
   private final TimeSource time;
   private final OrderService orders;
   private final EventArchive archive;
-  private final EventDetailsStore shows;
+  private final EventDetailsStore eventDetails;
   private final OrganiserProfileStore profiles;
-  private final DirectBookings booked;
+  private final DirectBookings directBookings;
   private final TicketHolders holders;
-  private final PersonalDataStore people;
+  private final PersonalDataStore personalData;
   private final TicketAccess access;
   private final Map<String, SigningKey> keys = new ConcurrentHashMap<>();
   private final TicketSigner signer = new TicketSigner();
@@ -71,22 +71,22 @@ public final class TicketService {
   public TicketService(
       OrderService orders,
       EventArchive archive,
-      EventDetailsStore shows,
+      EventDetailsStore eventDetails,
       OrganiserProfileStore profiles,
       EventAuditLog auditLog,
       TicketHolders holders,
       TicketAccess access,
-      PersonalDataStore people,
+      PersonalDataStore personalData,
       TimeSource time) {
     this.orders = orders;
     this.archive = archive;
-    this.shows = shows;
+    this.eventDetails = eventDetails;
     this.profiles = profiles;
     this.holders = holders;
     this.access = access;
-    this.people = people;
+    this.personalData = personalData;
     this.time = time;
-    this.booked = new DirectBookings(auditLog);
+    this.directBookings = new DirectBookings(auditLog);
   }
 
   private enum State {
@@ -108,8 +108,8 @@ public final class TicketService {
       @Nullable OrderView order,
       List<TicketPlace> places,
       List<HeldTicket> held) {
-    boolean isNamed(TicketPlace place, String ticket) {
-      return TicketAccess.isNamed(order, place, event.number(), ticket);
+    boolean matchesName(TicketPlace place, String ticket) {
+      return TicketAccess.matchesName(order, place, event.number(), ticket);
     }
 
     boolean isTransferred(TicketPlace place) {
@@ -117,19 +117,20 @@ public final class TicketService {
     }
 
     boolean hasTicket(String ticket) {
-      return places.stream().anyMatch(place -> isNamed(place, ticket));
+      return places.stream().anyMatch(place -> matchesName(place, ticket));
     }
   }
 
-  public static HoldTokenSigner signerOf(Shard shard, String workspace) {
-    return new HoldTokenSigner(workspace, shard.read(view -> secret(view, workspace)));
+  public static HoldTokenSigner holdTokenSigner(Shard shard, String workspace) {
+    return new HoldTokenSigner(workspace, shard.read(view -> workspaceSecret(view, workspace)));
   }
 
-  SigningKey keyOf(Shard shard, String workspace) {
-    return keys.computeIfAbsent(workspace, name -> SigningKey.ofTickets(signerOf(shard, name)));
+  SigningKey signingKeyOf(Shard shard, String workspace) {
+    return keys.computeIfAbsent(
+        workspace, name -> SigningKey.ofTickets(holdTokenSigner(shard, name)));
   }
 
-  private static byte[] secret(ShardView view, String workspace) {
+  private static byte[] workspaceSecret(ShardView view, String workspace) {
     for (WorkspaceView each : view.workspaces()) {
       if (each.workspace().equals(workspace)) {
         return each.tokenSecret().toArray();
@@ -145,17 +146,17 @@ public final class TicketService {
    */
   Tickets read(Exchange exchange) {
     EventMetadata event = orders.events().find(exchange);
-    String reference = reference(event, exchange.param("order"));
+    String reference = resolveReference(event, exchange.param("order"));
     String name = exchange.query("ticket");
     String shown = exchange.query("key");
-    Holder holder = access.permit(exchange, event, reference, name, shown);
-    Booking booking = find(event, reference, shown != null);
-    TicketPlace named = name == null ? null : TicketPlace.named(event.number(), name);
+    Holder holder = access.authorise(exchange, event, reference, name, shown);
+    Booking booking = findBooking(event, reference, shown != null);
+    TicketPlace named = name == null ? null : TicketPlace.parse(event.number(), name);
     if (named != null && holder == Holder.ORDER_KEY && booking.isTransferred(named)) {
-      throw unknown(named.name());
+      throw unknownTicket(named.name());
     }
     int after = (int) exchange.query("after", 0, Integer.MAX_VALUE, 0);
-    return document(booking, exchange.buyersOrigin(), name, after, holder, true);
+    return toBody(booking, exchange.buyersOrigin(), name, after, holder, true);
   }
 
   /**
@@ -164,8 +165,8 @@ public final class TicketService {
    * @param origin where buyers reach the pages
    * @throws ProblemException when there is no such order
    */
-  public Tickets of(EventMetadata event, String reference, String origin) {
-    return document(find(event, reference, false), origin, null, 0, Holder.ORDER_KEY, false);
+  public Tickets ticketsForEmail(EventMetadata event, String reference, String origin) {
+    return toBody(findBooking(event, reference, false), origin, null, 0, Holder.ORDER_KEY, false);
   }
 
   /**
@@ -175,7 +176,7 @@ public final class TicketService {
    * @param after the number of tickets to skip
    * @param paths whether to include QR codes as SVG paths
    */
-  private Tickets document(
+  private Tickets toBody(
       Booking booking,
       String origin,
       @Nullable String name,
@@ -183,8 +184,9 @@ public final class TicketService {
       Holder holder,
       boolean paths) {
     EventMetadata event = booking.event;
-    List<Ticket> tickets = new Maker(booking, origin, holder, paths).tickets(name, after);
-    boolean more = name == null && booking.places.size() - MOST > after;
+    List<Ticket> tickets =
+        new TicketBuilder(booking, origin, holder, paths).buildTickets(name, after);
+    boolean more = name == null && booking.places.size() - MAX_TICKETS > after;
     State state =
         name != null && booking.state == State.VALID && !booking.hasTicket(name)
             ? State.CANCELLED
@@ -195,26 +197,27 @@ public final class TicketService {
             : (int) booking.places.stream().filter(booking::isTransferred).count();
     String key =
         holder != Holder.TICKET_KEY
-            ? Secret.ORDER_KEY.shown(orders.keysOf(event).key(event.group(), booking.reference))
+            ? Secret.ORDER_KEY.redactIfHidden(
+                orders.keysOf(event).orderKey(event.group(), booking.reference))
             : null;
-    String link = key == null ? null : OrderMapper.link(event.key(), booking.reference, key);
+    String link = key == null ? null : OrderMapper.pagePath(event.key(), booking.reference, key);
     int resold =
         key == null || booking.order == null
             ? 0
-            : booking.order.marks().tickets().of(TicketAction.RESELL).size();
-    Letterhead house = letterhead(event);
+            : booking.order.annotations().tickets().changesOf(TicketAction.RESELL).size();
+    Letterhead letterhead = letterhead(event);
     return new Tickets(
         booking.reference,
         event.key(),
-        facts(event, event.number()).map(TicketEventDetails::name).orElse(""),
+        findEventDetails(event, event.number()).map(TicketEventDetails::name).orElse(""),
         state.name().toLowerCase(Locale.ROOT),
         tickets,
         key,
         link,
         link == null ? null : origin + link,
-        more ? Integer.toString(after + MOST) : null,
-        house.name().isEmpty() ? null : house.name(),
-        house.logo().isEmpty() ? null : house.logo(),
+        more ? Integer.toString(after + MAX_TICKETS) : null,
+        letterhead.name().isEmpty() ? null : letterhead.name(),
+        letterhead.logo().isEmpty() ? null : letterhead.logo(),
         transferred == 0 ? null : transferred,
         resold == 0 ? null : resold);
   }
@@ -226,38 +229,38 @@ public final class TicketService {
   /** The buyer's name, for a caller who may see the whole order; otherwise empty. */
   String buyerName(Exchange exchange, Tickets tickets) {
     EventMetadata event =
-        orders.events().findKept(WorkspaceScope.of(exchange), exchange.param("event"));
-    PersonalDataStore.Kept kept =
-        tickets.key() == null || !people.isOpen()
+        orders.events().findIncludingDeleted(WorkspaceScope.of(exchange), exchange.param("event"));
+    PersonalDataStore.StoredBuyer kept =
+        tickets.key() == null || !personalData.isOpen()
             ? null
-            : people.buyer(event.workspace(), event.group(), tickets.order());
+            : personalData.buyer(event.workspace(), event.group(), tickets.order());
     return kept == null ? "" : kept.buyer().name();
   }
 
   Letterhead letterhead(Exchange exchange) {
     return letterhead(
-        orders.events().findKept(WorkspaceScope.of(exchange), exchange.param("event")));
+        orders.events().findIncludingDeleted(WorkspaceScope.of(exchange), exchange.param("event")));
   }
 
   /** Normalises the reference of an order; that of a direct booking stays as typed. */
-  private static String reference(EventMetadata event, String typed) {
-    String folded = OrderKeys.reference(typed);
+  private static String resolveReference(EventMetadata event, String typed) {
+    String folded = OrderKeys.normaliseReference(typed);
     return event.shard().read(view -> view.order(event.number(), folded) != null) ? folded : typed;
   }
 
-  private Booking find(EventMetadata event, String reference, boolean keyed) {
+  private Booking findBooking(EventMetadata event, String reference, boolean keyed) {
     try {
-      OrderService.Found found = orders.find(event, reference);
+      OrderService.LoadedOrder found = orders.find(event, reference);
       OrderView order = found.order();
       State state =
           TicketEligibility.hasTickets(order)
               ? State.VALID
-              : TicketEligibility.isAwaited(order) ? State.UNPAID : State.CANCELLED;
+              : TicketEligibility.awaitsPayment(order) ? State.UNPAID : State.CANCELLED;
       if (EventDirectory.isDeleted(found.event())) {
         // Another event may have its key by now.
         state = State.CANCELLED;
       }
-      List<HeldTicket> held = holders.asKnown(found.event().shard(), order);
+      List<HeldTicket> held = holders.ticketsBestEffort(found.event().shard(), order);
       return new Booking(
           found.event(),
           reference,
@@ -269,7 +272,7 @@ public final class TicketService {
       if (!e.problem().is(Rejection.ORDER_UNKNOWN)) {
         throw e;
       }
-      List<TicketPlace> there = DirectBookings.of(event, reference);
+      List<TicketPlace> there = DirectBookings.findPlaces(event, reference);
       if (there.isEmpty() && !keyed) {
         throw e;
       }
@@ -279,36 +282,38 @@ public final class TicketService {
     }
   }
 
-  private Optional<TicketEventDetails> facts(EventMetadata near, int event) {
-    return Optional.ofNullable(archive.living(near.shard(), event, TicketEventDetails::of));
+  private Optional<TicketEventDetails> findEventDetails(EventMetadata near, int event) {
+    return Optional.ofNullable(archive.readUnpurged(near.shard(), event, TicketEventDetails::of));
   }
 
-  public static ProblemException unknown(String name) {
+  public static ProblemException unknownTicket(String name) {
     return Problem.of(ProblemCode.TICKET_UNKNOWN, "There is no ticket " + name + " in this order.")
-        .about("ticket")
-        .thrown();
+        .withField("ticket")
+        .toException();
   }
 
-  private final class Maker {
+  private final class TicketBuilder {
     private final Booking booking;
     private final String origin;
     private final boolean paths;
     private final SigningKey signingKey;
     private final Holder holder;
     private final Map<Integer, Optional<TicketEventDetails>> events = new HashMap<>();
-    private final Map<String, TicketShow> told = new HashMap<>();
+    private final Map<String, TicketShow> showsByEvent = new HashMap<>();
     private final Map<Integer, Long> bookedAt;
     private final long now = time.millis();
 
-    Maker(Booking booking, String origin, Holder holder, boolean paths) {
+    TicketBuilder(Booking booking, String origin, Holder holder, boolean paths) {
       this.booking = booking;
       this.origin = origin;
       this.holder = holder;
       this.paths = paths;
       EventMetadata event = booking.event;
-      this.signingKey = keyOf(event.shard(), event.workspace());
+      this.signingKey = signingKeyOf(event.shard(), event.workspace());
       this.bookedAt =
-          booking.order == null ? booked.times(event, booking.reference, booking.places) : Map.of();
+          booking.order == null
+              ? directBookings.bookingTimes(event, booking.reference, booking.places)
+              : Map.of();
     }
 
     /**
@@ -316,7 +321,7 @@ public final class TicketService {
      *
      * @param after the number of tickets to skip
      */
-    List<Ticket> tickets(@Nullable String name, int after) {
+    List<Ticket> buildTickets(@Nullable String name, int after) {
       List<Ticket> tickets = new ArrayList<>();
       int count = 0;
       for (TicketPlace place :
@@ -324,41 +329,45 @@ public final class TicketService {
         count++;
         boolean wanted =
             name == null
-                ? count > after && count - MOST <= after && !booking.isTransferred(place)
-                : booking.isNamed(place, name);
+                ? count > after && count - MAX_TICKETS <= after && !booking.isTransferred(place)
+                : booking.matchesName(place, name);
         if (wanted) {
           int number = count;
-          event(place).ifPresent(event -> tickets.add(ticket(event, place, number, true)));
+          eventOf(place).ifPresent(event -> tickets.add(buildTicket(event, place, number, true)));
         }
       }
       if (name != null && tickets.isEmpty()) {
-        tickets.add(past(name));
+        tickets.add(buildVoidTicket(name));
       }
       return tickets;
     }
 
-    private Ticket past(String name) {
-      TicketPlace place = TicketPlace.named(booking.event.number(), name);
-      TicketEventDetails event = place == null ? null : event(place).orElse(null);
+    private Ticket buildVoidTicket(String name) {
+      TicketPlace place = TicketPlace.parse(booking.event.number(), name);
+      TicketEventDetails event = place == null ? null : eventOf(place).orElse(null);
       if (place == null || event == null || place.object() >= event.venue().objectCount()) {
-        throw unknown(name);
+        throw unknownTicket(name);
       }
-      return ticket(event, place, 0, false);
+      return buildTicket(event, place, 0, false);
     }
 
-    private Optional<TicketEventDetails> event(TicketPlace place) {
-      return events.computeIfAbsent(place.event(), number -> facts(booking.event, number));
+    private Optional<TicketEventDetails> eventOf(TicketPlace place) {
+      return events.computeIfAbsent(
+          place.event(), number -> findEventDetails(booking.event, number));
     }
 
-    private Ticket ticket(TicketEventDetails event, TicketPlace place, int count, boolean valid) {
+    private Ticket buildTicket(
+        TicketEventDetails event, TicketPlace place, int count, boolean valid) {
       String code =
-          valid && Secret.TICKET.isShown() ? signer.sign(code(event, place), signingKey) : null;
-      Named named = event.named(place.object());
+          valid && Secret.TICKET.isVisible()
+              ? signer.sign(barcodeOf(event, place), signingKey)
+              : null;
+      PlaceLabels named = event.labelsOf(place.object());
       HeldTicket held = valid && booking.order != null ? booking.held.get(count - 1) : null;
       OrderLine line = held == null ? null : held.line();
       EventMetadata about = booking.event;
       OrderView order = booking.order;
-      String link = access.link(about, booking.reference, order, event.key(), place);
+      String link = access.ticketLink(about, booking.reference, order, event.key(), place);
       return new Ticket(
           place.name(),
           count == 0
@@ -366,8 +375,9 @@ public final class TicketService {
               : booking.reference + "-" + (held == null ? count : held.number()),
           event.key(),
           event.name(),
-          told.computeIfAbsent(
-              event.key(), show -> event.show(shows.of(about.workspace(), show).record())),
+          showsByEvent.computeIfAbsent(
+              event.key(),
+              show -> event.toTicketShow(eventDetails.get(about.workspace(), show).record())),
           named.label(),
           named.kind(),
           named.entrance(),
@@ -379,24 +389,26 @@ public final class TicketService {
           line == null ? event.ticketTypeName(place.ticketType()) : line.typeNameIn(event.prices()),
           about.mode() == Mode.TEST,
           code,
-          code == null || !paths ? null : TicketQrCode.of(code).path(),
+          code == null || !paths ? null : TicketQrCode.of(code).svgPath(),
           link,
           origin + link,
-          price(line),
+          priceOf(line),
           held != null && order != null
-              ? access.describe(order, event.key(), held, holder)
-              : TicketAccess.describeVoid(order, place));
+              ? access.resaleStatus(order, event.key(), held, holder)
+              : TicketAccess.voidStatus(order, place));
     }
 
-    private @Nullable TicketPrice price(@Nullable OrderLine line) {
+    private @Nullable TicketPrice priceOf(@Nullable OrderLine line) {
       OrderView order = booking.order;
       return line == null || order == null || line.amount() == 0
           ? null
           : new TicketPrice(
-              line.price() + line.fee(), order.currency(), PriceBodies.digits(order.currency()));
+              line.price() + line.fee(),
+              order.currency(),
+              PriceBodies.currencyDecimals(order.currency()));
     }
 
-    private TicketCode code(TicketEventDetails event, TicketPlace place) {
+    private TicketCode barcodeOf(TicketEventDetails event, TicketPlace place) {
       OrderView order = booking.order;
       long since =
           order == null ? bookedAt.getOrDefault(place.object(), now) : order.changedWallMillis();
@@ -408,7 +420,7 @@ public final class TicketService {
           place.object(),
           place.ordinal(),
           TicketCode.orderNumber(booking.reference),
-          event.ticketType(place.ticketType()),
+          event.ticketTypeIndex(place.ticketType()),
           since / 1000);
     }
   }

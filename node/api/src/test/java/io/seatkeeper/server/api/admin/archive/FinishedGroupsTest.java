@@ -19,8 +19,8 @@ class FinishedGroupsTest {
   void shouldNotEndBeforeAScheduledClosingOfTheSale() {
     Show show = Json.type(Show.class).fromJson(DETAILS.getBytes(UTF_8));
 
-    assertThat(FinishedGroups.end(show, false, () -> Instant.EPOCH)).isEqualTo(Instant.MAX);
-    assertThat(FinishedGroups.end(show, true, () -> Instant.EPOCH))
+    assertThat(FinishedGroups.endTime(show, false, () -> Instant.EPOCH)).isEqualTo(Instant.MAX);
+    assertThat(FinishedGroups.endTime(show, true, () -> Instant.EPOCH))
         .isEqualTo("2027-01-09T22:00:00Z");
   }
 }

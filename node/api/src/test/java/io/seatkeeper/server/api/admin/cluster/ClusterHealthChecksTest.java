@@ -7,7 +7,7 @@ import io.seatkeeper.replication.QuorumStatus.Member;
 import io.seatkeeper.replication.placement.FaultTolerance;
 import io.seatkeeper.server.api.admin.cluster.ClusterResponses.Check;
 import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterNode;
-import io.seatkeeper.server.api.admin.cluster.ClusterState.Known;
+import io.seatkeeper.server.api.admin.cluster.ClusterState.NodeReplicas;
 import io.seatkeeper.server.api.admin.cluster.NodeReport.ReplicaReport;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ClusterHealthChecksTest {
   private static final long ROOM = 50L << 30;
 
-  private final List<Known> nodes =
+  private final List<NodeReplicas> nodes =
       new ArrayList<>(
           List.of(
               known(node("n1", true, true, ROOM), copy("leader", 5_000, "a")),
@@ -36,8 +36,8 @@ class ClusterHealthChecksTest {
     return new QuorumStatus("s1", true, voters, List.of(), null);
   }
 
-  private static Known known(ClusterNode node, ReplicaReport replica) {
-    return new Known(node, List.of(replica));
+  private static NodeReplicas known(ClusterNode node, ReplicaReport replica) {
+    return new NodeReplicas(node, List.of(replica));
   }
 
   private static ClusterNode node(String name, boolean alive, boolean ready, long freeBytes) {
@@ -96,8 +96,9 @@ class ClusterHealthChecksTest {
     NodeReport own =
         new NodeReport("1", 1, 1L, true, false, true, 1L, 1L, 0, nodes.getFirst().replicas(), null);
     ShardReplicaListing table = ShardReplicaListing.of(nodes, own, votes);
-    return new ClusterHealthChecks(nodes.stream().map(Known::node).toList(), table.shards(), nodes)
-        .all(FaultTolerance.NONE);
+    return new ClusterHealthChecks(
+            nodes.stream().map(NodeReplicas::node).toList(), table.shards(), nodes)
+        .runAll(FaultTolerance.NONE);
   }
 
   private void assertFound(String check, String severity, String subject, String words) {
@@ -205,7 +206,7 @@ class ClusterHealthChecksTest {
 
   @Test
   void shouldSaySoOfTheCopyOfANodeThatSaysNothingMoreOfItself() {
-    nodes.set(2, new Known(nodes.getLast().node(), List.of()));
+    nodes.set(2, new NodeReplicas(nodes.getLast().node(), List.of()));
 
     assertThat(checks()).isEmpty();
   }

@@ -18,7 +18,7 @@ class OperatorsOrderTest {
         };
 
     assertThatExceptionOfType(ProblemException.class)
-        .isThrownBy(() -> ClusterEndpoints.carryOut(order))
+        .isThrownBy(() -> ClusterEndpoints.runAdminCall(order))
         .satisfies(refusal -> assertThat(refusal.problem().status()).isEqualTo(504));
   }
 
@@ -30,7 +30,7 @@ class OperatorsOrderTest {
         };
 
     assertThatExceptionOfType(ProblemException.class)
-        .isThrownBy(() -> ClusterEndpoints.carryOut(order))
+        .isThrownBy(() -> ClusterEndpoints.runAdminCall(order))
         .satisfies(refusal -> assertThat(refusal.problem().status()).isEqualTo(409));
   }
 }

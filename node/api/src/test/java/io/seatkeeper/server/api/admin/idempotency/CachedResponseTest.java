@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** How the idempotency cache stores responses, and which it evicts. */
 class CachedResponseTest {
   private static final ApiResponse ANSWER =
-      ApiResponse.json(201, "{\"secret\":\"whsec_1\"}".getBytes(UTF_8)).with("etag", "7");
+      ApiResponse.json(201, "{\"secret\":\"whsec_1\"}".getBytes(UTF_8)).withHeader("etag", "7");
 
   /** Each has 10 bytes, and was stored at the time of its revision. */
   private static final List<StoredDocument> STORED =
@@ -27,7 +27,7 @@ class CachedResponseTest {
           .toList();
 
   private static List<Long> evicted(long oldest, int responses, long bytes) {
-    return IdempotencyCache.evicted(STORED, oldest, new Bounds(responses, bytes)).stream()
+    return IdempotencyCache.selectForEviction(STORED, oldest, new Bounds(responses, bytes)).stream()
         .map(StoredDocument::revision)
         .toList();
   }
@@ -36,16 +36,17 @@ class CachedResponseTest {
   void shouldOpenWhatWasSealed() throws Exception {
     byte[] key = new byte[32];
 
-    assertThat(EncryptedResponse.open(EncryptedResponse.seal(ANSWER, key), key)).isEqualTo(ANSWER);
+    assertThat(EncryptedResponse.decrypt(EncryptedResponse.encrypt(ANSWER, key), key))
+        .isEqualTo(ANSWER);
   }
 
   @Test
   void shouldNotOpenWithAnotherKey() throws Exception {
     byte[] key = new byte[32];
-    byte[] sealed = EncryptedResponse.seal(ANSWER, key);
+    byte[] sealed = EncryptedResponse.encrypt(ANSWER, key);
     key[0] = 1;
 
-    assertThatThrownBy(() -> EncryptedResponse.open(sealed, key))
+    assertThatThrownBy(() -> EncryptedResponse.decrypt(sealed, key))
         .isInstanceOf(AEADBadTagException.class);
   }
 

@@ -24,22 +24,22 @@ class HeapGuardTest {
     private int cleared;
 
     @Override
-    public long most() {
+    public long maxBytes() {
       return 256 * MIB;
     }
 
     @Override
-    public long used() {
+    public long usedBytes() {
       return used;
     }
 
     @Override
-    public long lastNeeded() {
+    public long liveBytes() {
       return lastNeeded;
     }
 
     @Override
-    public void clear() {
+    public void collectGarbage() {
       cleared++;
       used = needed;
     }
@@ -49,7 +49,7 @@ class HeapGuardTest {
   void shouldTakeWhatHasRoom() {
     heap.used = 100 * MIB;
 
-    assertThatCode(() -> guard.require(100 * MIB)).doesNotThrowAnyException();
+    assertThatCode(() -> guard.requireFreeBytes(100 * MIB)).doesNotThrowAnyException();
     assertThat(heap.cleared).isZero();
   }
 
@@ -58,7 +58,7 @@ class HeapGuardTest {
     heap.used = 250 * MIB;
     heap.lastNeeded = 50 * MIB;
 
-    assertThatCode(() -> guard.require(100 * MIB)).doesNotThrowAnyException();
+    assertThatCode(() -> guard.requireFreeBytes(100 * MIB)).doesNotThrowAnyException();
     assertThat(heap.cleared).isZero();
   }
 
@@ -68,7 +68,7 @@ class HeapGuardTest {
     heap.lastNeeded = 250 * MIB;
     heap.needed = 60 * MIB;
 
-    assertThatCode(() -> guard.require(100 * MIB)).doesNotThrowAnyException();
+    assertThatCode(() -> guard.requireFreeBytes(100 * MIB)).doesNotThrowAnyException();
   }
 
   @Test
@@ -77,7 +77,7 @@ class HeapGuardTest {
     heap.lastNeeded = 250 * MIB;
     heap.needed = 200 * MIB;
 
-    assertThatThrownBy(() -> guard.require(100 * MIB))
+    assertThatThrownBy(() -> guard.requireFreeBytes(100 * MIB))
         .isInstanceOf(ProblemException.class)
         .hasMessageContaining("100 MiB")
         .hasMessageContaining("56 MiB");
@@ -87,18 +87,19 @@ class HeapGuardTest {
   void shouldRefuseTheSmallestImportWhenNearlyFull() {
     fillTo(230 * MIB);
 
-    assertThatThrownBy(() -> guard.require(1)).hasMessageContaining("needs 89 % of its memory");
+    assertThatThrownBy(() -> guard.requireFreeBytes(1))
+        .hasMessageContaining("needs 89 % of its memory");
   }
 
   @Test
   void shouldCollectOnceAMinuteWhileNearlyFull() {
     fillTo(230 * MIB);
 
-    assertThatThrownBy(() -> guard.require(1)).isInstanceOf(ProblemException.class);
+    assertThatThrownBy(() -> guard.requireFreeBytes(1)).isInstanceOf(ProblemException.class);
     heap.needed = 100 * MIB;
-    assertThatThrownBy(() -> guard.require(1)).isInstanceOf(ProblemException.class);
+    assertThatThrownBy(() -> guard.requireFreeBytes(1)).isInstanceOf(ProblemException.class);
     time.advance(Duration.ofMinutes(1));
-    guard.require(1);
+    guard.requireFreeBytes(1);
 
     assertThat(heap.cleared).isEqualTo(2);
   }

@@ -14,13 +14,14 @@ import org.junit.jupiter.api.Test;
 class ImportLimiterTest {
   @Test
   void shouldReadOutsideOfTheThreadsThatRequestsShare() throws Exception {
-    assertThat(ImportLimiter.<Boolean>compute(() -> Thread.currentThread().isVirtual())).isFalse();
+    assertThat(ImportLimiter.<Boolean>runOnOwnThread(() -> Thread.currentThread().isVirtual()))
+        .isFalse();
   }
 
   @Test
   void shouldHaveOnlySmallBodiesWaitForTheirTurn() {
-    assertThat(ImportLimiter.patienceMillis(30_000)).isPositive();
-    assertThat(ImportLimiter.patienceMillis(60 << 20)).isZero();
+    assertThat(ImportLimiter.timeoutMillis(30_000)).isPositive();
+    assertThat(ImportLimiter.timeoutMillis(60 << 20)).isZero();
   }
 
   @Test
@@ -29,11 +30,11 @@ class ImportLimiterTest {
         new ImportLimiter(
             256L << 20,
             new HeapGuard(new HeapUsage(new ShardRouter(List.of())), TimeSource.SYSTEM));
-    importLimiter.begin(0, 0);
+    importLimiter.acquire(0, 0);
 
-    assertThatThrownBy(() -> importLimiter.begin(0, 0)).isInstanceOf(ProblemException.class);
+    assertThatThrownBy(() -> importLimiter.acquire(0, 0)).isInstanceOf(ProblemException.class);
 
-    importLimiter.end();
-    assertThatCode(() -> importLimiter.begin(0, 0)).doesNotThrowAnyException();
+    importLimiter.release();
+    assertThatCode(() -> importLimiter.acquire(0, 0)).doesNotThrowAnyException();
   }
 }

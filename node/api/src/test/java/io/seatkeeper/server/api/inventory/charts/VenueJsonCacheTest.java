@@ -3,19 +3,19 @@ package io.seatkeeper.server.api.inventory.charts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.chart.Venue;
-import io.seatkeeper.server.api.inventory.charts.VenueJsonCache.Chart;
+import io.seatkeeper.server.api.inventory.charts.VenueJsonCache.ChartKey;
 import io.seatkeeper.server.charts.BenchmarkVenue;
 import io.seatkeeper.server.charts.DrawingImporter;
-import io.seatkeeper.server.charts.ImportResult.Imported;
+import io.seatkeeper.server.charts.ImportResult.Success;
 import org.junit.jupiter.api.Test;
 
 class VenueJsonCacheTest {
   private static final Venue VENUE =
-      ((Imported) DrawingImporter.read(BenchmarkVenue.small())).venue();
+      ((Success) DrawingImporter.read(BenchmarkVenue.small())).venue();
 
   private static void ask(VenueJsonCache cache, int charts) {
     for (int version = 1; version <= charts; version++) {
-      cache.of(new Chart("bolt", "hall", version), VENUE);
+      cache.get(new ChartKey("bolt", "hall", version), VENUE);
     }
   }
 
@@ -25,7 +25,7 @@ class VenueJsonCacheTest {
 
     ask(cache, 10);
 
-    assertThat(cache.count()).isEqualTo(8);
+    assertThat(cache.size()).isEqualTo(8);
   }
 
   @Test
@@ -34,6 +34,6 @@ class VenueJsonCacheTest {
 
     ask(cache, 10);
 
-    assertThat(cache.count()).isEqualTo(1);
+    assertThat(cache.size()).isEqualTo(1);
   }
 }

@@ -99,13 +99,13 @@ class CommandVersionGuardTest {
     int event = paidEvent();
     Request deletion = Request.unkeyed(new Command.DeleteEvent(event, true));
 
-    assertThatThrownBy(() -> commandVersionGuard.fitting(shard, deletion))
+    assertThatThrownBy(() -> commandVersionGuard.adaptToShard(shard, deletion))
         .isInstanceOfSatisfying(
             ProblemException.class,
             refused -> assertThat(refused.problem().code()).isEqualTo("BEHAVIOUR_TOO_OLD"));
-    done(new Command.SwitchBehaviour(VersionedFeature.KEEPING.since()));
+    done(new Command.SwitchBehaviour(VersionedFeature.SOFT_DELETION.sinceVersion()));
 
-    assertThat(commandVersionGuard.fitting(shard, deletion)).isSameAs(deletion);
+    assertThat(commandVersionGuard.adaptToShard(shard, deletion)).isSameAs(deletion);
   }
 
   /** An event of the behaviour before with a paid order in it. */
@@ -126,7 +126,7 @@ class CommandVersionGuardTest {
     done(
         new Command.CreateWorkspace(
             "main", Command.Mode.LIVE, hash, hash, Bytes.copyOf(new byte[] {1})));
-    done(new Command.SwitchBehaviour(VersionedFeature.KEEPING.since() - 1));
+    done(new Command.SwitchBehaviour(VersionedFeature.SOFT_DELETION.sinceVersion() - 1));
     done(new Command.StoreChartChunk("main", "hall", 7, 0, 1, venue));
     CreateEvent create =
         new CreateEvent("main", "show", "Show", "hall", 0, EventSettings.DEFAULT, false);
@@ -149,7 +149,7 @@ class CommandVersionGuardTest {
   @ParameterizedTest
   @MethodSource("takings")
   void shouldSellToBuyersAsToTheOrganiserWhereThereAreNoSaleStates(Command command) {
-    Command sent = commandVersionGuard.fitting(shard, Request.unkeyed(command)).command();
+    Command sent = commandVersionGuard.adaptToShard(shard, Request.unkeyed(command)).command();
 
     assertThat(sent.toString())
         .isEqualTo(command.toString().replace("Buyer[codeHash=]", "Organiser[]"))
@@ -159,7 +159,7 @@ class CommandVersionGuardTest {
   @ParameterizedTest
   @MethodSource("news")
   void shouldSendNothingThatAnOlderBuildCannotRead(Command command) {
-    assertThatThrownBy(() -> commandVersionGuard.fitting(shard, Request.unkeyed(command)))
+    assertThatThrownBy(() -> commandVersionGuard.adaptToShard(shard, Request.unkeyed(command)))
         .isInstanceOfSatisfying(
             ProblemException.class,
             refused -> assertThat(refused.problem().code()).isEqualTo("BEHAVIOUR_TOO_OLD"));
@@ -171,7 +171,7 @@ class CommandVersionGuardTest {
     engine.apply(1, 1, 1, Request.unkeyed(new Command.SwitchBehaviour(3)));
     Request request = Request.unkeyed(command);
 
-    assertThat(commandVersionGuard.fitting(shard, request)).isSameAs(request);
+    assertThat(commandVersionGuard.adaptToShard(shard, request)).isSameAs(request);
   }
 
   @Test
@@ -179,7 +179,7 @@ class CommandVersionGuardTest {
     engine.apply(1, 1, 1, Request.unkeyed(new Command.SwitchBehaviour(4)));
 
     assertThatThrownBy(
-            () -> commandVersionGuard.fitting(shard, Request.unkeyed(new Command.StopSale(1))))
+            () -> commandVersionGuard.adaptToShard(shard, Request.unkeyed(new Command.StopSale(1))))
         .isInstanceOf(ProblemException.class);
   }
 
@@ -189,7 +189,8 @@ class CommandVersionGuardTest {
         Request.unkeyed(
             new UpdateEvent(1, "Show", new SettingsChange.Builder().purchaseLimit(1).build()));
 
-    assertThat(commandVersionGuard.fitting(shard, asked.by("till 2"))).isEqualTo(asked);
+    assertThat(commandVersionGuard.adaptToShard(shard, asked.withCaller("till 2")))
+        .isEqualTo(asked);
   }
 
   @Test
@@ -198,7 +199,7 @@ class CommandVersionGuardTest {
 
     for (Command late :
         List.of(new ProlongOrder(1, "o-1", 1000), new RecordRefundFailure(1, "o-1", "re_1"))) {
-      assertThatThrownBy(() -> commandVersionGuard.fitting(shard, Request.unkeyed(late)))
+      assertThatThrownBy(() -> commandVersionGuard.adaptToShard(shard, Request.unkeyed(late)))
           .isInstanceOf(ProblemException.class);
     }
   }
@@ -210,7 +211,7 @@ class CommandVersionGuardTest {
         Request.unkeyed(
             new UpdateEvent(1, "Show", new SettingsChange.Builder().purchaseLimit(1).build()));
 
-    assertThat(commandVersionGuard.fitting(shard, tick)).isSameAs(tick);
-    assertThat(commandVersionGuard.fitting(shard, update)).isSameAs(update);
+    assertThat(commandVersionGuard.adaptToShard(shard, tick)).isSameAs(tick);
+    assertThat(commandVersionGuard.adaptToShard(shard, update)).isSameAs(update);
   }
 }

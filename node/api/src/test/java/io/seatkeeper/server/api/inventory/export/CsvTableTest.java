@@ -8,14 +8,15 @@ import org.junit.jupiter.api.Test;
 class CsvTableTest {
   @Test
   void shouldEndRowsAndSeparateCellsAsTheStandardSays() {
-    byte[] text = new CsvTable().head("a", "", "c").cell(7).cell("x").end().take();
+    byte[] text = new CsvTable().headerRow("a", "", "c").cell(7).cell("x").endRow().drainBytes();
 
     assertThat(text).asString(UTF_8).isEqualTo("a,,c\r\n7,x\r\n");
   }
 
   @Test
   void shouldQuoteWhatWouldEndACell() {
-    byte[] text = new CsvTable().head("a,b", "say \"yes\"", "two\nlines", "plain").take();
+    byte[] text =
+        new CsvTable().headerRow("a,b", "say \"yes\"", "two\nlines", "plain").drainBytes();
 
     assertThat(text)
         .asString(UTF_8)
@@ -25,7 +26,9 @@ class CsvTableTest {
   @Test
   void shouldKeepSpreadsheetProgramsFromReadingFormulas() {
     byte[] text =
-        new CsvTable().head("=1+1", "+1", "-1", "@SUM(A1)", "\tx", "=\"x\",1", "a=1").take();
+        new CsvTable()
+            .headerRow("=1+1", "+1", "-1", "@SUM(A1)", "\tx", "=\"x\",1", "a=1")
+            .drainBytes();
 
     assertThat(text)
         .asString(UTF_8)
@@ -35,7 +38,13 @@ class CsvTableTest {
   @Test
   void shouldPointAmountsAsTheirCurrencyDoes() {
     byte[] text =
-        new CsvTable().amount(6650, 2).amount(5, 2).amount(900, 0).amount(1, 3).end().take();
+        new CsvTable()
+            .amountCell(6650, 2)
+            .amountCell(5, 2)
+            .amountCell(900, 0)
+            .amountCell(1, 3)
+            .endRow()
+            .drainBytes();
 
     assertThat(text).asString(UTF_8).isEqualTo("66.50,0.05,900,0.001\r\n");
   }

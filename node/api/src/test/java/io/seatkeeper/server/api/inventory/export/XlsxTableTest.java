@@ -40,7 +40,7 @@ class XlsxTableTest {
       "TRUE",
       "Köln <&\"日本"
     };
-    XlsxTable table = utc().head(texts);
+    XlsxTable table = utc().headerRow(texts);
 
     Row row = sheets(table.finish()).getFirst().read().getFirst();
 
@@ -50,8 +50,13 @@ class XlsxTableTest {
 
   @Test
   void shouldGiveAmountsTheDigitsOfTheirCurrency() throws IOException {
-    XlsxTable table = utc().head("EUR", "JPY", "KWD", "EUR");
-    table.amount(6550, 2).amount(900, 0).amount(1, 3).amount(1_000_000_000_000L, 2).end();
+    XlsxTable table = utc().headerRow("EUR", "JPY", "KWD", "EUR");
+    table
+        .amountCell(6550, 2)
+        .amountCell(900, 0)
+        .amountCell(1, 3)
+        .amountCell(1_000_000_000_000L, 2)
+        .endRow();
 
     Row row = sheets(table.finish()).getFirst().read().get(1);
 
@@ -68,8 +73,8 @@ class XlsxTableTest {
   @Test
   void shouldTellTimesAsClocksAtTheVenueDo() throws IOException {
     XlsxTable table = new XlsxTable("Orders", ZoneId.of("Europe/Zurich"));
-    table.head("opened" + table.timesIn());
-    table.time(Instant.parse("2026-07-01T18:30:05.900Z").toEpochMilli()).end();
+    table.headerRow("opened" + table.timeZoneSuffix());
+    table.timeCell(Instant.parse("2026-07-01T18:30:05.900Z").toEpochMilli()).endRow();
 
     List<Row> rows = sheets(table.finish()).getFirst().read();
 
@@ -81,7 +86,7 @@ class XlsxTableTest {
   @Test
   void shouldKeepItsHeadInViewAndColumnsAsWideAsTheirTexts(@TempDir Path folder)
       throws IOException {
-    XlsxTable table = utc().head("place").cell("Block 104, row 12, seat 14").end();
+    XlsxTable table = utc().headerRow("place").cell("Block 104, row 12, seat 14").endRow();
     Path file = Files.write(folder.resolve("orders.xlsx"), table.finish());
 
     try (ZipFile parts = new ZipFile(file.toFile())) {
@@ -93,9 +98,9 @@ class XlsxTableTest {
 
   @Test
   void shouldGoOnOnAnotherSheetWhenOneIsFull() throws IOException {
-    XlsxTable table = new XlsxTable("Orders", ZoneOffset.UTC, 3).head("number");
+    XlsxTable table = new XlsxTable("Orders", ZoneOffset.UTC, 3).headerRow("number");
     for (int number = 1; number <= 4; number++) {
-      table.cell(number).end();
+      table.cell(number).endRow();
     }
 
     List<Sheet> sheets = sheets(table.finish());
@@ -108,13 +113,13 @@ class XlsxTableTest {
 
   @Test
   void shouldGiveAwayWhatItHasWhileItGrows() throws IOException {
-    XlsxTable table = utc().head("order", "total");
+    XlsxTable table = utc().headerRow("order", "total");
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     int largest = 0;
     for (int row = 1; row <= 100_000; row++) {
-      table.cell("order-" + row).amount(row, 2).end();
+      table.cell("order-" + row).amountCell(row, 2).endRow();
       if (row % 100 == 0) {
-        byte[] part = table.take();
+        byte[] part = table.drainBytes();
         largest = Math.max(largest, part.length);
         file.writeBytes(part);
       }

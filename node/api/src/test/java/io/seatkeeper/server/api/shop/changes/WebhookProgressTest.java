@@ -40,18 +40,18 @@ class WebhookProgressTest {
             .mapToObj(WebhookProgressTest::parcel)
             .toList();
     for (int round = 0; round < 12; round++) {
-      tried = tried.stream().map(each -> each.tried(receipt, START)).toList();
+      tried = tried.stream().map(each -> each.afterAttempt(receipt, START)).toList();
     }
-    return WebhookProgress.NONE.after(tried, "c", Map.of());
+    return WebhookProgress.NONE.afterRound(tried, "c", Map.of());
   }
 
   @Test
   void shouldTryWithGrowingPausesForThreeDays() {
     List<Long> pauses = new ArrayList<>();
-    Parcel parcel = parcel(1).tried(AWAY, START);
-    while (parcel.waits()) {
+    Parcel parcel = parcel(1).afterAttempt(AWAY, START);
+    while (parcel.isPending()) {
       pauses.add(parcel.nextMillis() - parcel.triedMillis());
-      parcel = parcel.tried(AWAY, parcel.nextMillis());
+      parcel = parcel.afterAttempt(AWAY, parcel.nextMillis());
     }
 
     assertThat(pauses.get(0)).isBetween(2_500L, 5_000L);
@@ -64,18 +64,20 @@ class WebhookProgressTest {
   void shouldLeaveChangesInTheirTrailsAndAskWithOneWhileManyWait() {
     WebhookProgress full = full();
 
-    assertThat(full.room(Set.copyOf(ChangeTypeFilter.ALL))).isZero();
-    assertThat(full.due(START + 29_000)).isEmpty();
-    assertThat(full.due(START + 30_000)).hasSize(1);
+    assertThat(full.freeRetryCapacity(Set.copyOf(ChangeTypeFilter.ALL))).isZero();
+    assertThat(full.dueRetries(START + 29_000)).isEmpty();
+    assertThat(full.dueRetries(START + 30_000)).hasSize(1);
   }
 
   @Test
   void shouldSendAllThatWaitsOnceTheAddressIsBack() {
     WebhookProgress full = full();
     Parcel arrived =
-        full.due(START + 30_000).getFirst().tried(new Receipt(204, ""), START + 30_000);
+        full.dueRetries(START + 30_000)
+            .getFirst()
+            .afterAttempt(new Receipt(204, ""), START + 30_000);
 
-    assertThat(full.after(List.of(arrived), "c", Map.of()).due(START + 30_001))
+    assertThat(full.afterRound(List.of(arrived), "c", Map.of()).dueRetries(START + 30_001))
         .hasSize(WebhookProgress.MAX_WAITING - 1);
   }
 
@@ -86,28 +88,30 @@ class WebhookProgressTest {
   @Test
   void shouldMakeRoomForOtherTypesWhenOneIsRejected() {
     WebhookProgress unblocked =
-        full(new Receipt(400, "")).unblocked(interest("order.paid", "scan.in"));
+        full(new Receipt(400, "")).unblockRetryQueue(interest("order.paid", "scan.in"));
 
     assertThat(unblocked.deferred()).isEqualTo(Map.of("order.paid", "c"));
-    assertThat(unblocked.waiting()).hasSize(WebhookProgress.MAX_WAITING);
-    assertThat(unblocked.room(Set.of("scan.in"))).isEqualTo(WebhookProgress.MAX_WAITING);
+    assertThat(unblocked.pendingDeliveries()).hasSize(WebhookProgress.MAX_WAITING);
+    assertThat(unblocked.freeRetryCapacity(Set.of("scan.in")))
+        .isEqualTo(WebhookProgress.MAX_WAITING);
   }
 
   @Test
   void shouldKeepTheOrderOfAllTypesThroughAnOutage() {
     for (WebhookProgress full : List.of(full(), full(new Receipt(503, "")))) {
-      assertThat(full.unblocked(interest("order.paid", "scan.in"))).isEqualTo(full);
+      assertThat(full.unblockRetryQueue(interest("order.paid", "scan.in"))).isEqualTo(full);
     }
   }
 
   @Test
   void shouldGiveUpWhatIsNotWantedAnyMore() {
-    assertThat(full().unblocked(interest("scan.in")).waiting()).isEmpty();
+    assertThat(full().unblockRetryQueue(interest("scan.in")).pendingDeliveries()).isEmpty();
   }
 
   private static WebhookProgress after(int status, long retryAfterSeconds) {
     Receipt receipt = new Receipt(status, "", Duration.ofSeconds(retryAfterSeconds));
-    return WebhookProgress.NONE.after(List.of(parcel(1).tried(receipt, START)), "c", Map.of());
+    return WebhookProgress.NONE.afterRound(
+        List.of(parcel(1).afterAttempt(receipt, START)), "c", Map.of());
   }
 
   @ParameterizedTest
@@ -126,15 +130,18 @@ class WebhookProgressTest {
   @Test
   void shouldDelayOnlyTheRejectedChangeByItsRetryAfter() {
     assertThat(after(409, 120).isThrottled(START)).isFalse();
-    assertThat(after(409, 120).due(START + 119_999)).isEmpty();
+    assertThat(after(409, 120).dueRetries(START + 119_999)).isEmpty();
   }
 
   @Test
   void shouldKeepAChangeThatWasPostponedBehindOneThatIsGivenUp() {
     Receipt busy = new Receipt(429, "");
-    Parcel last = parcel(1).tried(busy, START).tried(busy, START + Duration.ofDays(3).toMillis());
+    Parcel last =
+        parcel(1)
+            .afterAttempt(busy, START)
+            .afterAttempt(busy, START + Duration.ofDays(3).toMillis());
 
-    assertThat(last.waits()).isFalse();
-    assertThat(parcel(2).postponed(last).waits()).isTrue();
+    assertThat(last.isPending()).isFalse();
+    assertThat(parcel(2).postponeAfter(last).isPending()).isTrue();
   }
 }

@@ -17,33 +17,33 @@ class MailAllowancesTest {
 
   @BeforeEach
   void useUpTheSchoolsAllowance() {
-    assertThat(allowances.take(SCHOOL, "ada", false, 0)).isZero();
+    assertThat(allowances.tryAcquire(SCHOOL, "ada", false, 0)).isZero();
   }
 
   @Test
   void shouldSayWhenTheOldestEmailStopsCounting() {
-    assertThat(allowances.take(SCHOOL, "bob", false, 10)).isEqualTo(HOUR - 10);
-    assertThat(allowances.take(SCHOOL, "bob", false, HOUR)).isZero();
+    assertThat(allowances.tryAcquire(SCHOOL, "bob", false, 10)).isEqualTo(HOUR - 10);
+    assertThat(allowances.tryAcquire(SCHOOL, "bob", false, HOUR)).isZero();
   }
 
   @Test
   void shouldNotChargeTheEventForARefusedNetwork() {
-    allowances.take(SCHOOL, "bob", false, 0);
+    allowances.tryAcquire(SCHOOL, "bob", false, 0);
 
-    assertThat(allowances.take(List.of(EVENT), "cleo", false, 0)).isZero();
-    assertThat(allowances.take(List.of(EVENT), "dan", false, 0)).isPositive();
+    assertThat(allowances.tryAcquire(List.of(EVENT), "cleo", false, 0)).isZero();
+    assertThat(allowances.tryAcquire(List.of(EVENT), "dan", false, 0)).isPositive();
   }
 
   @Test
   void shouldCountARepeatedRequestButNotARetriedEmail() {
-    assertThat(allowances.take(SCHOOL, "ada", false, 0)).isPositive();
-    assertThat(allowances.take(SCHOOL, "ada", true, 0)).isZero();
+    assertThat(allowances.tryAcquire(SCHOOL, "ada", false, 0)).isPositive();
+    assertThat(allowances.tryAcquire(SCHOOL, "ada", true, 0)).isZero();
   }
 
   @Test
   void shouldMakeRoomWhenAnAddressIsConfirmed() {
-    allowances.giveBack(SCHOOL, "ada", 0);
+    allowances.release(SCHOOL, "ada", 0);
 
-    assertThat(allowances.take(SCHOOL, "bob", false, 0)).isZero();
+    assertThat(allowances.tryAcquire(SCHOOL, "bob", false, 0)).isZero();
   }
 }

@@ -19,11 +19,11 @@ class MailBackoffTest {
     Waiting other = queued("B2", NotificationService.TICKETS);
     List<Waiting> all = List.of(tickets, reminder, other);
 
-    backoff.begin(tickets);
-    backoff.retain(List.of());
+    backoff.beginAttempt(tickets);
+    backoff.evictUnqueued(List.of());
     assertThat(all).filteredOn(backoff::isDue).containsExactly(other);
 
-    backoff.end(tickets, Delay.NONE);
+    backoff.endAttempt(tickets, Delay.NONE);
     assertThat(all).allMatch(backoff::isDue);
   }
 

@@ -12,39 +12,39 @@ import org.junit.jupiter.api.Test;
 class MailRateLimiterTest {
   private static final long NOW = Instant.parse("2027-03-05T19:30:00Z").toEpochMilli();
   private static final long HOUR = Duration.ofHours(1).toMillis();
-  private static final List<String> ADA = List.of(MailRateLimiter.ofAddress("ada@example.org"));
+  private static final List<String> ADA = List.of(MailRateLimiter.addressKey("ada@example.org"));
 
   private final MailRateLimiter limiter = new MailRateLimiter();
 
   private void send(int mails) {
     for (int mail = 1; mail <= mails; mail++) {
-      assertThat(limiter.permits(ADA, String.valueOf(mail), NOW)).isTrue();
+      assertThat(limiter.tryAcquire(ADA, String.valueOf(mail), NOW)).isTrue();
     }
   }
 
   @Test
   void shouldLetAnAddressHaveMailsAgainAfterAnHour() {
-    send(MailRateLimiter.MAX_AN_HOUR);
+    send(MailRateLimiter.MAX_PER_HOUR);
 
-    assertThat(limiter.permits(ADA, "100", NOW + HOUR - 1)).isFalse();
-    assertThat(limiter.permits(ADA, "100", NOW + HOUR)).isTrue();
+    assertThat(limiter.tryAcquire(ADA, "100", NOW + HOUR - 1)).isFalse();
+    assertThat(limiter.tryAcquire(ADA, "100", NOW + HOUR)).isTrue();
   }
 
   @Test
   void shouldCountAMailOnceHoweverOftenItIsTried() {
-    send(MailRateLimiter.MAX_AN_HOUR - 1);
-    send(MailRateLimiter.MAX_AN_HOUR - 1);
+    send(MailRateLimiter.MAX_PER_HOUR - 1);
+    send(MailRateLimiter.MAX_PER_HOUR - 1);
 
-    assertThat(limiter.permits(ADA, "100", NOW)).isTrue();
-    assertThat(limiter.permits(ADA, "101", NOW)).isFalse();
-    assertThat(limiter.permits(ADA, "100", NOW)).isTrue();
+    assertThat(limiter.tryAcquire(ADA, "100", NOW)).isTrue();
+    assertThat(limiter.tryAcquire(ADA, "101", NOW)).isFalse();
+    assertThat(limiter.tryAcquire(ADA, "100", NOW)).isTrue();
   }
 
   @Test
   void shouldNotCountMailsWithoutALimit() {
-    send(MailRateLimiter.MAX_AN_HOUR);
+    send(MailRateLimiter.MAX_PER_HOUR);
 
-    assertThat(limiter.permits(List.of(), "100", NOW)).isTrue();
+    assertThat(limiter.tryAcquire(List.of(), "100", NOW)).isTrue();
   }
 
   @Test
@@ -56,8 +56,8 @@ class MailRateLimiterTest {
             BuyerMail.SENT,
             Instant.ofEpochMilli(NOW).toString(),
             "");
-    for (int order = 1; order <= MailRateLimiter.MAX_AN_HOUR; order++) {
-      limiter.learn(
+    for (int order = 1; order <= MailRateLimiter.MAX_PER_HOUR; order++) {
+      limiter.recoverCounts(
           "gala",
           new Buyer(
               "gala",
@@ -73,6 +73,6 @@ class MailRateLimiterTest {
               null));
     }
 
-    assertThat(limiter.permits(ADA, "100", NOW)).isFalse();
+    assertThat(limiter.tryAcquire(ADA, "100", NOW)).isFalse();
   }
 }

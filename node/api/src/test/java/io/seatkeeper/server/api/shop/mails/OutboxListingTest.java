@@ -17,7 +17,7 @@ class OutboxListingTest {
   @AutoClose private final MetricRegistry metrics = new MetricRegistry(time);
   private final MailBackoff backoff = new MailBackoff(time);
   private final OutboxListing listing =
-      new OutboxListing(backoff, new BackgroundBudget(time, metrics).share("mail"), time);
+      new OutboxListing(backoff, new BackgroundBudget(time, metrics).newShare("mail"), time);
 
   @Test
   void shouldListTicketsBeforeRequestedEmailsAndRemindersLast() {
@@ -28,19 +28,19 @@ class OutboxListingTest {
 
     listing.refresh(Stream.of(reminder, newer, older, requested));
 
-    assertThat(listing.undispatched()).containsExactly(older, newer, requested, reminder);
+    assertThat(listing.undispatchedMails()).containsExactly(older, newer, requested, reminder);
   }
 
   @Test
   void shouldLeaveDeferredEmailsOutOfTheWaitingTime() {
     Waiting deferred = queued(NotificationService.TICKETS, 5);
-    backoff.end(deferred, backoff.begin(deferred).afterDeferral(time.nanos()));
+    backoff.endAttempt(deferred, backoff.beginAttempt(deferred).afterDeferral(time.nanos()));
 
     listing.refresh(Stream.of(deferred, queued(NotificationService.TICKETS, 1)));
 
-    assertThat(listing.waiting()).isEqualTo(2);
-    assertThat(listing.deferred()).isOne();
-    assertThat(listing.waitingSeconds()).isBetween(3600L, 2 * 3600L);
+    assertThat(listing.queuedCount()).isEqualTo(2);
+    assertThat(listing.deferredCount()).isOne();
+    assertThat(listing.oldestAgeSeconds()).isBetween(3600L, 2 * 3600L);
   }
 
   private Waiting queued(String kind, int hoursAgo) {

@@ -15,7 +15,7 @@ class IbanTest {
         "NO9386011117947"
       })
   void shouldTakeAccountsAsPeopleTypeThem(String typed) {
-    assertThat(Iban.isRight(Iban.plain(typed))).isTrue();
+    assertThat(Iban.isValid(Iban.normalise(typed))).isTrue();
   }
 
   @ParameterizedTest
@@ -27,6 +27,6 @@ class IbanTest {
         "12345678901234567"
       })
   void shouldNoticeMistakes(String typed) {
-    assertThat(Iban.isRight(Iban.plain(typed))).isFalse();
+    assertThat(Iban.isValid(Iban.normalise(typed))).isFalse();
   }
 }

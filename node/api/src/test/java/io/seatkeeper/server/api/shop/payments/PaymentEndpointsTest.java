@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class PaymentEndpointsTest {
   @Test
   void shouldNotSayThatNothingWasExecutedWhenAPaymentStopsHalfWay() {
-    Problem told = PaymentEndpoints.halfWay(Problems.overloaded(1).thrown());
+    Problem told = PaymentEndpoints.toPaymentProblem(Problems.overloaded(1).toException());
 
     assertThat(told.status()).isEqualTo(504);
     assertThat(told.code()).isEqualTo("OUTCOME_UNKNOWN");

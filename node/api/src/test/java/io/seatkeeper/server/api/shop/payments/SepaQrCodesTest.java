@@ -38,7 +38,7 @@ class SepaQrCodesTest {
   void shouldFillInATransferInEuros() throws FormatException, ChecksumException {
     GiroCode code =
         Objects.requireNonNull(
-            SepaQrCodes.of(to("DE02120300000000202051"), "EUR", 9305, "K7Q2-9XFD"));
+            SepaQrCodes.forTransfer(to("DE02120300000000202051"), "EUR", 9305, "K7Q2-9XFD"));
 
     assertThat(read(code).split("\n", -1))
         .containsExactly(
@@ -57,7 +57,8 @@ class SepaQrCodesTest {
 
   @Test
   void shouldHaveNoneWhereBanksHaveNone() {
-    assertThat(SepaQrCodes.of(to("DE02120300000000202051"), "CHF", 9305, "K7Q2-9XFD")).isNull();
-    assertThat(SepaQrCodes.of(to(null), "EUR", 9305, "K7Q2-9XFD")).isNull();
+    assertThat(SepaQrCodes.forTransfer(to("DE02120300000000202051"), "CHF", 9305, "K7Q2-9XFD"))
+        .isNull();
+    assertThat(SepaQrCodes.forTransfer(to(null), "EUR", 9305, "K7Q2-9XFD")).isNull();
   }
 }

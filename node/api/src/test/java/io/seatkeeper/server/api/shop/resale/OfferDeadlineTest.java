@@ -23,7 +23,7 @@ class OfferDeadlineTest {
     "2027-03-27T21:00:00+01:00, 4, 2027-03-28T11:00:00+02:00"
   })
   void shouldCountOnlyDaytimeAtTheVenue(Instant now, int hours, Instant expected) {
-    assertThat(OfferDeadline.of(now, Duration.ofHours(hours), BERLIN, Instant.MAX))
+    assertThat(OfferDeadline.compute(now, Duration.ofHours(hours), BERLIN, Instant.MAX))
         .isEqualTo(expected);
   }
 
@@ -32,6 +32,6 @@ class OfferDeadlineTest {
     Instant now = Instant.parse("2027-01-10T11:00:00Z");
     Instant closes = now.plusSeconds(600);
 
-    assertThat(OfferDeadline.of(now, Duration.ofHours(4), BERLIN, closes)).isEqualTo(closes);
+    assertThat(OfferDeadline.compute(now, Duration.ofHours(4), BERLIN, closes)).isEqualTo(closes);
   }
 }

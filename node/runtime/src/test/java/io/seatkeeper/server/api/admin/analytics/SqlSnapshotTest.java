@@ -59,7 +59,7 @@ class SqlSnapshotTest {
         server
             .post("/v1/door-passes", "{\"events\":[\"gala\"],\"entrance\":\"North\"}")
             .json("pass");
-    String scan = new Scan(0, 0, 7, 1_800_000_000L, Scan.Step.IN, false, false).text();
+    String scan = new Scan(0, 0, 7, 1_800_000_000L, Scan.Step.IN, false, false).toBase64();
     JsonObject body =
         JsonObject.of(
             "pass",

@@ -28,11 +28,11 @@ class SqliteDownloadTest {
             ended::release);
     ByteArrayOutputStream received = new ByteArrayOutputStream();
     try {
-      received.writeBytes(download.next());
+      received.writeBytes(download.nextChunk());
       assertThat(received.size()).as("the keep-alive byte").isOne();
       responseBegun.release();
       while (!download.isFinished()) {
-        received.writeBytes(download.next());
+        received.writeBytes(download.nextChunk());
       }
 
       assertThat(received.toByteArray())

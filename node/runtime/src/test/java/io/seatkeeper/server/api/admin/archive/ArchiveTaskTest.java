@@ -139,7 +139,7 @@ class ArchiveTaskTest {
       TestArchives.all(node.server(), "gala");
       String from = node.placement("gala").shard();
       String to =
-          node.server().router().ofEvents().stream()
+          node.server().router().eventShards().stream()
               .map(Shard::name)
               .filter(name -> !name.equals(from))
               .findFirst()

@@ -87,7 +87,7 @@ class ArchivedEventTest {
         server
             .post("/v1/door-passes", "{\"events\":[\"gala\"],\"entrance\":\"North\"}")
             .json("pass");
-    String scan = new Scan(0, 0, 7, 1_800_000_000L, Scan.Step.IN, false, false).text();
+    String scan = new Scan(0, 0, 7, 1_800_000_000L, Scan.Step.IN, false, false).toBase64();
     JsonObject body =
         JsonObject.of("pass", pass, "event", "gala", "phone", "4f1c09ab37de", "from", 0)
             .put("scans", List.of(scan))

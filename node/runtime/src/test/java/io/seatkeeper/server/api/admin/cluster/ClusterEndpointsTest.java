@@ -136,11 +136,11 @@ class ClusterEndpointsTest {
   @Test
   void shouldTellAnOperatorsCommandAllThatItKnows() {
     try (ClusterSetup operator = first.operator()) {
-      assertThat(operator.report(operator.hellos(), ClusterEndpoints.WHOLE))
+      assertThat(operator.fetchReport(operator.hellos(), ClusterEndpoints.CLUSTER_SUBJECT))
           .hasValueSatisfying(
               report ->
                   assertThat(new String(report, UTF_8)).contains("\"silentMillis\"", "lossesLeft"));
-      assertThat(operator.report(operator.hellos(), "the weather")).isEmpty();
+      assertThat(operator.fetchReport(operator.hellos(), "the weather")).isEmpty();
     }
   }
 

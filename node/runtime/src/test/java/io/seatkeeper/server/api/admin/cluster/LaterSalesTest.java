@@ -166,7 +166,7 @@ class LaterSalesTest {
   }
 
   private static void backUp(TestServer server, Path copies) {
-    server.server().backUp(new BackupSettings(copies, 50, BackupSettings.KEEP_MILLIS), "n1");
+    server.server().startBackup(new BackupSettings(copies, 50, BackupSettings.KEEP_MILLIS), "n1");
   }
 
   private static Opened buy(TestShop shop, String name, String... seats) {

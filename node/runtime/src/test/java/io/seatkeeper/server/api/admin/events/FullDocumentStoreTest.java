@@ -71,7 +71,7 @@ class FullDocumentStoreTest {
         (String)
             sound(server.post("/v1/door-passes", "{\"events\":[\"gala\"],\"entrance\":\"N\"}"))
                 .json("pass");
-    String scan = new Scan(0, 0, 7, 1_800_000_000L, Scan.Step.IN, false, false).text();
+    String scan = new Scan(0, 0, 7, 1_800_000_000L, Scan.Step.IN, false, false).toBase64();
     JsonObject body =
         JsonObject.of(
             "pass",
@@ -132,7 +132,7 @@ class FullDocumentStoreTest {
           server.put(
               "/v1/webhooks/shop",
               JsonObject.of("url", url, "types", List.of("order.paid")).encode()));
-      fillTo(Limits.ALL_PAPER_BYTES);
+      fillTo(Limits.LEGACY_ALL_DOCUMENT_BYTES);
       assertThat(uploadPicture().body()).contains("TOO_MUCH_STATE", "pictures");
       sound(scan(0));
       sound(server.post("/v1/tills", "{\"name\":\"Foyer\",\"currency\":\"EUR\",\"change\":0}"));

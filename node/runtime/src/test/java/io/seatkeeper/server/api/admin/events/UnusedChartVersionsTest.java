@@ -77,7 +77,8 @@ class UnusedChartVersionsTest {
 
     sound(server.delete(UNUSED));
 
-    assertThat(versions(Objects.requireNonNull(server.router().having("gala")))).containsExactly(2);
+    assertThat(versions(Objects.requireNonNull(server.router().shardWithEvent("gala"))))
+        .containsExactly(2);
     assertThat(server.post("/v1/charts/house", TestVenue.DRAWING).number("version")).isEqualTo(3);
   }
 

@@ -241,7 +241,7 @@ class OwnCodesTest {
                 .<List<String>>read(
                     view ->
                         view.workspaces().stream()
-                            .flatMap(each -> view.papers(each.workspace(), "codes/").stream())
+                            .flatMap(each -> view.documents(each.workspace(), "codes/").stream())
                             .map(paper -> new String(paper.bytes().toArray(), UTF_8))
                             .toList()))
         .anyMatch(paper -> paper.contains("M-1001"))

@@ -85,7 +85,8 @@ class AddedShardRestoreTest {
   void shouldFinishAddingAShardThatWasOnlyAnnouncedAtTheRestorePoint() throws Exception {
     scene.server.addShards(1);
     long activated =
-        Objects.requireNonNull(scene.server.shard().read(AddedShards::in).activated().get("s1"));
+        Objects.requireNonNull(
+            scene.server.shard().read(AddedShards::readFrom).activated().get("s1"));
     scene.markAt(activated - 1);
 
     scene.restore(false);

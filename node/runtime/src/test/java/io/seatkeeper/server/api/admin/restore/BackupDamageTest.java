@@ -77,7 +77,7 @@ class BackupDamageTest {
         List.of(
             BackupEncryption.NONE, new BackupEncryption(List.of(keys.getPublic().toString())))) {
       SampleBackups backups =
-          SampleBackups.make(root.resolve(encryption.isOn() ? "age" : "plain"), encryption);
+          SampleBackups.make(root.resolve(encryption.isEnabled() ? "age" : "plain"), encryption);
       Path twice = backups.continuous().resolveSibling("twice");
       DurableFiles.copyTree(backups.continuous(), twice);
       Path node = twice.resolve(twice.relativize(files(twice, ".*").getFirst()).subpath(0, 2));
@@ -123,7 +123,7 @@ class BackupDamageTest {
           assertThat(restored.content).as(trial).isEqualTo(sample.intact.content);
         } else if (!restored.reportsLoss() && !restored.content.equals(sample.intact.content)) {
           assertThat(losesNewest).as(trial).isTrue();
-          assertThat(Objects.requireNonNull(restored.condition).reach())
+          assertThat(Objects.requireNonNull(restored.condition).intactUntil())
               .as(trial)
               .isEqualTo(restored.times);
         }
@@ -198,10 +198,12 @@ class BackupDamageTest {
       Path plain = backup;
       if (BackupDecryption.isNeeded(backup)) {
         plain = scratch.resolve("plain");
-        new BackupDecryption(root.resolve("identity")).copy(backup, plain);
+        new BackupDecryption(root.resolve("identity")).copyDecrypted(backup, plain);
       }
       BackupSource source =
-          RestorePoint.isIn(plain) ? RestorePoint.find(plain, null) : new FullBackup(plain);
+          RestorePoint.isContinuousBackup(plain)
+              ? RestorePoint.find(plain, null)
+              : new FullBackup(plain);
       Restored restored = new Restored(new TreeMap<>(), new TreeMap<>(), source.condition());
       if (!restored.reportsLoss()) {
         source.restore(scratch.resolve("data"), directory -> read(directory, restored));
@@ -217,7 +219,7 @@ class BackupDamageTest {
   private static void read(DataDirectory directory, Restored into) throws IOException {
     try (RestoredLogs logs = RestoredLogs.open(directory)) {
       Map<String, StateMachineProgressView> views = new TreeMap<>(logs.contents().logs());
-      views.put(NodeIdentity.PEOPLE, Objects.requireNonNull(logs.people()));
+      views.put(NodeIdentity.PEOPLE, Objects.requireNonNull(logs.personalData()));
       views.forEach((log, view) -> into.content.put(log, view.stateHash()));
       views.forEach((log, view) -> into.times.put(log, view.wallMillis()));
     }

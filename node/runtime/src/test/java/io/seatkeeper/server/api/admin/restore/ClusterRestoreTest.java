@@ -62,8 +62,8 @@ class ClusterRestoreTest {
                 route.method().name(),
                 route.template().replaceAll("\\{\\w+}", "gala"),
                 scene.server.secretKey(),
-                route.bodyBytes() == 0 ? null : "{}",
-                route.picture()
+                route.maxBodyBytes() == 0 ? null : "{}",
+                route.acceptsPicture()
                     ? Map.of("Content-Type", "image/png")
                     : Map.of("Idempotency-Key", UUID.randomUUID().toString()));
         if (!response.code().equals("QUARANTINED")) {

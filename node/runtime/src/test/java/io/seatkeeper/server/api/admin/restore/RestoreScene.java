@@ -53,13 +53,13 @@ final class RestoreScene implements AutoCloseable {
     this.directory = directory;
     this.cluster = cluster;
     if (cluster != null) {
-      DataDirectory.found(directory.resolve("data"), NodeIdentity.founder(1));
+      DataDirectory.initialise(directory.resolve("data"), NodeIdentity.founder(1));
     }
     server = TestServer.start(config("data"));
     server.awaitPeople();
     Path folder = Files.createDirectory(directory.resolve("backup"));
     long day = Duration.ofDays(1).toMillis();
-    server.server().backUp(new BackupSettings(folder, 100 * day, 100 * day), "n1");
+    server.server().startBackup(new BackupSettings(folder, 100 * day, 100 * day), "n1");
     gala = TestShop.open(server, "gala");
   }
 

@@ -35,11 +35,13 @@ record SampleBackups(Path full, Path continuous) {
     for (int seat = 1; seat <= 3; seat++) {
       server = server.joinedBy(config);
       server.awaitPeople();
-      server.server().backUp(new BackupSettings(continuous, 200, YEAR_MILLIS, encryption), "n1");
+      server
+          .server()
+          .startBackup(new BackupSettings(continuous, 200, YEAR_MILLIS, encryption), "n1");
       buy(gala.on(server), "Stalls-A-" + seat);
       server.closeWithBackup();
     }
-    if (!encryption.isOn()) {
+    if (!encryption.isEnabled()) {
       return new SampleBackups(full, continuous);
     }
     encryption.encryptBackup(full, directory.resolve("encrypted"));

@@ -21,7 +21,7 @@ class EventDirectoryTest {
             new EventDirectory(new ShardRouter(List.of(node.shard())), _ -> true)) {
       node.createEvent("show");
       String key = keyIn(pageKey(directory, "show"));
-      directory.forget(directory.find(WorkspaceScope.any(), "show"));
+      directory.evict(directory.find(WorkspaceScope.any(), "show"));
 
       CompletionStage<String> unread = pageKey(directory, "show");
 
@@ -36,7 +36,7 @@ class EventDirectoryTest {
 
   private static CompletionStage<String> pageKey(EventDirectory directory, String event) {
     return directory
-        .findLater(WorkspaceScope.any(), event)
+        .findAsync(WorkspaceScope.any(), event)
         .thenApply(found -> found.map(EventMetadata::pageKey).orElse(""));
   }
 }

@@ -68,7 +68,7 @@ class SignedBuyersTest {
   }
 
   private static String slip() {
-    return "\"slip\":\"" + Base64Url.of(new QueueDrawHasher().slip("gala", SECRET)) + "\"";
+    return "\"slip\":\"" + Base64Url.of(new QueueDrawHasher().entryHash("gala", SECRET)) + "\"";
   }
 
   /** What lets somebody in, but for who it is. */

@@ -72,6 +72,14 @@ class TypedRequestsTest {
   }
 
   @Test
+  void shouldNameOnlyTheUnknownLabels() {
+    Response rejected =
+        server.post("/v1/events/copied/bookings", "{\"objects\":[\"X-1\",\"Z-9\"]}");
+
+    assertThat(rejected.json("objects")).isEqualTo(List.of("Z-9"));
+  }
+
+  @Test
   void shouldSellWhatWasTyped() {
     Response booked =
         server.post("/v1/events/copied/bookings", "{\"objects\":[\"row 5-1\", \"S\u00dcD-1\"]}");

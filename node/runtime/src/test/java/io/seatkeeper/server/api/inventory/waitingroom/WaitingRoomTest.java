@@ -60,7 +60,7 @@ class WaitingRoomTest {
 
   private static Kept join(String event, String more) {
     byte[] secret = "%016d".formatted(PEOPLE.incrementAndGet()).getBytes(UTF_8);
-    byte[] slip = new QueueDrawHasher().slip(event, secret);
+    byte[] slip = new QueueDrawHasher().entryHash(event, secret);
     String body = "{\"slip\":\"%s\"%s}".formatted(TEXT.encodeToString(slip), more);
     return new Kept(
         TEXT.encodeToString(secret),
@@ -155,7 +155,7 @@ class WaitingRoomTest {
     assertThat(join("worked", "").place().code()).isEqualTo("PUZZLE_NOT_SOLVED");
 
     byte[] secret = "%016d".formatted(PEOPLE.incrementAndGet()).getBytes(UTF_8);
-    byte[] slip = new QueueDrawHasher().slip("worked", secret);
+    byte[] slip = new QueueDrawHasher().entryHash("worked", secret);
     String body =
         "{\"slip\":\"%s\",\"answers\":[%s]}"
             .formatted(TEXT.encodeToString(slip), solve(puzzle, slip, 4));

@@ -92,7 +92,7 @@ class BuyerIndexTest {
 
   private void change(List<Integer> numbers, IntFunction<PersonalDataChange> change) {
     for (List<Integer> batch : numbers.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
-      server.people().change(batch.stream().map(change::apply).toList()).join();
+      server.people().submitChanges(batch.stream().map(change::apply).toList()).join();
       search("nobody");
     }
   }
@@ -144,7 +144,7 @@ class BuyerIndexTest {
     change(
         erased,
         number ->
-            PersonalDataChange.forget(
+            PersonalDataChange.erase(
                 "main", "order", key(number), PersonalDataChange.ANY_REVISION));
 
     Until.holds(

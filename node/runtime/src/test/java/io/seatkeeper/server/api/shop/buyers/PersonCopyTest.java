@@ -154,7 +154,7 @@ class PersonCopyTest {
     JsonArray scans = new JsonArray();
     for (String each : new String[] {order.order(), "another"}) {
       long number = TicketCode.orderNumber(each);
-      scans.add(new Scan(place, 0, number, 1_800_000_000L, Step.IN, false, false).text());
+      scans.add(new Scan(place, 0, number, 1_800_000_000L, Step.IN, false, false).toBase64());
     }
     JsonObject body =
         new JsonObject()

@@ -161,7 +161,7 @@ class ChangesTest {
               false);
       String body =
           "{\"pass\":\"%s\",\"event\":\"gala\",\"phone\":\"4f1c09ab37de\",\"from\":%d,\"scans\":[\"%s\"],\"heard\":[]}"
-              .formatted(pass, number, scan.text());
+              .formatted(pass, number, scan.toBase64());
       sound(server.send("POST", "/v1/door/scans", null, body, Map.of()));
       told.addAll(prompt.read());
     }

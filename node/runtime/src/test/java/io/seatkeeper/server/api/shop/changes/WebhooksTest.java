@@ -299,7 +299,7 @@ class WebhooksTest {
         Duration.ofMinutes(1),
         () -> taken.stream().map(Posted::id).distinct().count() == 16);
 
-    assertThat(throttled.get()).isBetween(1, WebhookClient.AT_ONCE);
+    assertThat(throttled.get()).isBetween(1, WebhookClient.MAX_IN_FLIGHT);
     assertThat(taken).allMatch(each -> Long.parseLong(each.timestamp) >= beganMillis / 1000 + 600);
   }
 

@@ -97,7 +97,7 @@ class EncryptedMailTest {
       Thread.ofPlatform().daemon().start(received);
 
       assertThat(client.sendOn(0, email))
-          .isEqualTo(new SmtpClient.Answer(SmtpClient.Delivery.SENT, ""));
+          .isEqualTo(new SmtpClient.SendResult(SmtpClient.Delivery.SENT, ""));
       assertThat(received.get().contains(Base64.getEncoder().encodeToString(pdf))).isTrue();
     }
   }

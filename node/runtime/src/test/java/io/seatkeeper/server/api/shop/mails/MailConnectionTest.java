@@ -83,7 +83,7 @@ class MailConnectionTest implements WorkerPool, WorkerPool.Worker {
   }
 
   @Override
-  public void handle(String kind, PeerService.Work work) {}
+  public void registerHandler(String kind, PeerService.BlockingHandler work) {}
 
   @Override
   public Optional<WorkerPool.Worker> leastBusy(String kind) {

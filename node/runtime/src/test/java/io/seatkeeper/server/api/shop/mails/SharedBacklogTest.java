@@ -132,7 +132,7 @@ class SharedBacklogTest {
     sellOutAndAwaitEmails(start(PAGES));
 
     assertThat(helpersTotal("background_seconds_total{kind=\"mail\"}")).isPositive();
-    assertThat(relay.peakSessions()).isBetween(1, SmtpClient.AT_ONCE);
+    assertThat(relay.peakSessions()).isBetween(1, SmtpClient.MAX_CONNECTIONS);
   }
 
   @Test

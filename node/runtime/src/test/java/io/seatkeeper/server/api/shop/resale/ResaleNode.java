@@ -82,7 +82,7 @@ record ResaleNode(TestServer server, TestPost post) implements AutoCloseable {
                     "from",
                     0,
                     "scans",
-                    List.of(scan.text()),
+                    List.of(scan.toBase64()),
                     "heard",
                     List.of())
                 .encode()));

@@ -59,7 +59,7 @@ class DoorTest {
   }
 
   private static Response scans(String pass, String event, String phone, int from, Scan... scans) {
-    List<String> texts = Stream.of(scans).map(scan -> '"' + scan.text() + '"').toList();
+    List<String> texts = Stream.of(scans).map(scan -> '"' + scan.toBase64() + '"').toList();
     return ask(
         "/scans",
         pass,
@@ -190,7 +190,7 @@ class DoorTest {
                 "from",
                 0L,
                 "scans",
-                Stream.of(scan(1, 100), scan(2, 101), scan(3, 102)).map(Scan::text).toList()));
+                Stream.of(scan(1, 100), scan(2, 101), scan(3, 102)).map(Scan::toBase64).toList()));
     Response figures = server.get("/v1/events/scanned/door");
     assertThat(figures.number("inside")).isEqualTo(3);
     assertThat(figures.list("entrances")).hasSize(2);
@@ -207,7 +207,8 @@ class DoorTest {
     server.createEvent("passing");
 
     assertThat(server.get("/v1/events/passing/door").number("inside")).isZero();
-    assertThat(server.shard().<Object>read(view -> view.papers("main", "scan/passing")).toString())
+    assertThat(
+            server.shard().<Object>read(view -> view.documents("main", "scan/passing")).toString())
         .isEqualTo("[]");
   }
 

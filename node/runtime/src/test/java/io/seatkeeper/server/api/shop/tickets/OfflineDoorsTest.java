@@ -48,7 +48,7 @@ class OfflineDoorsTest {
         }
       }
       assertThat(server.get("/v1/events/show/door").number("inside")).isEqualTo(SCANS);
-      List<StoredDocument> papers = server.shard().read(view -> view.papers("main", "scan/"));
+      List<StoredDocument> papers = server.shard().read(view -> view.documents("main", "scan/"));
       assertThat(papers.stream().mapToLong(paper -> paper.bytes().length()).sum())
           .as("bytes that each snapshot has of them")
           .isLessThan(16L * SCANS);

@@ -46,7 +46,7 @@ final class OfflinePhone {
   void scan(int firstObject, int count) {
     for (int number = 0; number < count; number++) {
       long seconds = 1_797_889_601L + number;
-      own.add(new Scan(firstObject + number, 0, 7, seconds, Step.IN, false, false).text());
+      own.add(new Scan(firstObject + number, 0, 7, seconds, Step.IN, false, false).toBase64());
     }
   }
 

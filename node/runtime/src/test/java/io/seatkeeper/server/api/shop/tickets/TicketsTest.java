@@ -78,7 +78,7 @@ class TicketsTest {
   }
 
   private static TicketCode verified(JsonObject ticket) throws GeneralSecurityException {
-    return requireNonNull(TicketCode.verified(ticket.getString("code"), publicKey()));
+    return requireNonNull(TicketCode.verify(ticket.getString("code"), publicKey()));
   }
 
   @Test

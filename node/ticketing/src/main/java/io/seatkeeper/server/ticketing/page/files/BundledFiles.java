@@ -13,11 +13,11 @@ import org.slf4j.LoggerFactory;
  * The bundles that the build makes from the pages' modules, by path. Each is served in place of its
  * entry module.
  *
- * @param alone files that import nothing
- * @param together files that import each other by names that the build has made up: they work only
+ * @param standalone files that import nothing
+ * @param chunks files that import each other by names that the build has made up: they work only
  *     with those of the same release
  */
-record BundledFiles(Map<String, PageFile> alone, Map<String, PageFile> together) {
+record BundledFiles(Map<String, PageFile> standalone, Map<String, PageFile> chunks) {
   private static final Logger LOG = LoggerFactory.getLogger(BundledFiles.class);
   private static final String FOLDER = "/page/bundled/";
   private static final String CONTENTS = "contents.txt";
@@ -28,8 +28,8 @@ record BundledFiles(Map<String, PageFile> alone, Map<String, PageFile> together)
     if (BundledFiles.class.getResource(FOLDER + CONTENTS) == null) {
       return files;
     }
-    for (String name : names(new String(WebLibrary.read(FOLDER + CONTENTS), UTF_8), own)) {
-      (name.startsWith(ALONE) ? files.alone : files.together)
+    for (String name : currentNames(new String(WebLibrary.read(FOLDER + CONTENTS), UTF_8), own)) {
+      (name.startsWith(ALONE) ? files.standalone : files.chunks)
           .put(
               StaticFiles.PAGE + name.substring(name.indexOf('/') + 1),
               PageFile.of(PageFile.typeOf(name), WebLibrary.read(FOLDER + name), false));
@@ -43,7 +43,7 @@ record BundledFiles(Map<String, PageFile> alone, Map<String, PageFile> together)
    *
    * @param contents a line for each bundle, then one for each module with its SHA-256
    */
-  static List<String> names(String contents, Map<String, PageFile> own) {
+  static List<String> currentNames(String contents, Map<String, PageFile> own) {
     List<String> names = new ArrayList<>();
     for (String line : contents.lines().toList()) {
       int end = line.indexOf(' ');
@@ -52,7 +52,7 @@ record BundledFiles(Map<String, PageFile> alone, Map<String, PageFile> together)
         continue;
       }
       PageFile module = own.get(StaticFiles.PAGE + line.substring(0, end));
-      if (module == null || !module.has(line.substring(end + 1))) {
+      if (module == null || !module.hasDigest(line.substring(end + 1))) {
         LOG.info(
             "The bundles were built from a different version of {}; browsers will load the modules"
                 + " one by one",

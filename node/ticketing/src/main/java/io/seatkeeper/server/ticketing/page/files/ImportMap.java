@@ -11,16 +11,16 @@ public final class ImportMap {
    */
   private static final String LASTING_LIT = "/page/lasting-lit.js";
 
-  public static final String JSON = write();
+  public static final String JSON = buildJson();
 
   private ImportMap() {}
 
-  private static String write() {
+  private static String buildJson() {
     Map<String, String> names = new LinkedHashMap<>();
     for (WebLibrary library : WebLibrary.ALL) {
       boolean lit = library.module().equals("lit");
-      names.put(library.module(), lit ? LASTING_LIT : library.base() + library.entry());
-      names.put(library.module() + "/", library.base());
+      names.put(library.module(), lit ? LASTING_LIT : library.basePath() + library.entry());
+      names.put(library.module() + "/", library.basePath());
     }
     return names.entrySet().stream()
         .map(name -> '"' + name.getKey() + "\":\"" + name.getValue() + '"')

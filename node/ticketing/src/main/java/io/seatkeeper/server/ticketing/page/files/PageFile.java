@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param plain the content
  * @param gzip the content, compressed
  * @param etag names the content, quoted
- * @param forever whether the content of its path never changes
+ * @param immutable whether the content of its path never changes
  */
 public record PageFile(
-    String contentType, Buffer plain, GzippedFile gzip, String etag, boolean forever) {
+    String contentType, Buffer plain, GzippedFile gzip, String etag, boolean immutable) {
   /** The prefix of a query that names the content's version. */
   public static final String VERSION = "v=";
 
@@ -38,17 +38,17 @@ public record PageFile(
   }
 
   /** Whether a request with this query asks for exactly this content. */
-  public boolean isExact(@Nullable String query) {
-    return forever || (VERSION + version()).equals(query);
+  public boolean isImmutableFor(@Nullable String query) {
+    return immutable || (VERSION + version()).equals(query);
   }
 
   /** A copy for a path whose content never changes. */
-  PageFile keptForever() {
+  PageFile asImmutable() {
     return new PageFile(contentType, plain, gzip, etag, true);
   }
 
   /** Whether the content has this SHA-256, in URL-safe Base64. */
-  boolean has(String digest) {
+  boolean hasDigest(String digest) {
     return etag.equals(etagOf(digest));
   }
 

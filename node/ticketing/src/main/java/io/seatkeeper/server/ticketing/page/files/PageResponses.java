@@ -40,7 +40,7 @@ public final class PageResponses {
         .putHeader(HttpHeaders.ETAG, file.etag())
         .putHeader(
             HttpHeaders.CACHE_CONTROL,
-            file.isExact(request.query())
+            file.isImmutableFor(request.query())
                 ? "public, max-age=31536000, immutable"
                 : CacheHeaders.MOMENT);
     if (file.etag().equals(request.getHeader(HttpHeaders.IF_NONE_MATCH))) {

@@ -40,7 +40,7 @@ public final class PageSourceFiles {
   private PageSourceFiles() {}
 
   /** Reads all files except the HTML documents, by URL path. */
-  public static Map<String, PageFile> all() {
+  public static Map<String, PageFile> readAll() {
     try {
       URL anchor =
           Objects.requireNonNull(

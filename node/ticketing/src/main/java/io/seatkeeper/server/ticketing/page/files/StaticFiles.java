@@ -21,34 +21,34 @@ public record StaticFiles(String folder, Map<String, PageFile> files) {
   public static final String PAGE = "/page/";
 
   /** Served beside the check-in page: only there can they control it, and start offline. */
-  public static final List<String> DOOR_WORKERS = List.of("/door-worker.js", "/door-reader.js");
+  public static final List<String> CHECK_IN_WORKERS = List.of("/door-worker.js", "/door-reader.js");
 
   private static final int NAME_BYTES = 6;
 
   /** Read once, however many nodes a process has. */
-  public static final StaticFiles OURS = read();
+  public static final StaticFiles BUILT_IN = read();
 
   private static StaticFiles read() {
-    Map<String, PageFile> own = PageSourceFiles.all();
+    Map<String, PageFile> own = PageSourceFiles.readAll();
     return of(own, BundledFiles.of(own));
   }
 
   /** With these files of the pages, by their paths below {@code /page/}. */
   static StaticFiles of(Map<String, PageFile> own, BundledFiles bundled) {
     Map<String, PageFile> files = new HashMap<>(own);
-    files.putAll(bundled.alone());
+    files.putAll(bundled.standalone());
     Map<String, PageFile> release = new TreeMap<>(files);
-    release.putAll(bundled.together());
-    String folder = PAGE + nameOf(release) + "/";
+    release.putAll(bundled.chunks());
+    String folder = PAGE + contentHash(release) + "/";
     release.forEach(
-        (path, file) -> files.put(folder + path.substring(PAGE.length()), file.keptForever()));
-    DOOR_WORKERS.forEach(
+        (path, file) -> files.put(folder + path.substring(PAGE.length()), file.asImmutable()));
+    CHECK_IN_WORKERS.forEach(
         path -> files.put(path, Objects.requireNonNull(files.remove("/page" + path))));
     WebLibrary.ALL.forEach(library -> files.putAll(library.files()));
     return new StaticFiles(folder, Map.copyOf(files));
   }
 
-  private static String nameOf(Map<String, PageFile> sorted) {
+  private static String contentHash(Map<String, PageFile> sorted) {
     StringBuilder all = new StringBuilder();
     sorted.forEach((path, file) -> all.append(path).append(file.etag()));
     return HexFormat.of().formatHex(PageFile.sha256(all.toString().getBytes(UTF_8)), 0, NAME_BYTES);

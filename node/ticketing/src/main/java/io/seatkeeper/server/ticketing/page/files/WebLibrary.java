@@ -46,14 +46,14 @@ public record WebLibrary(String artifact, String module, String entry, List<Stri
               List.of("legacy/build/pdf.worker.min.mjs")));
 
   /** The URL prefix of its files, which includes the version so that they can be cached. */
-  String base() {
+  String basePath() {
     return "/webjars/" + artifact + "/" + version() + "/";
   }
 
   /** Its files by their paths. */
   Map<String, PageFile> files() {
     Map<String, PageFile> files = new LinkedHashMap<>();
-    String base = base();
+    String base = basePath();
     String folder = "/META-INF/resources" + base;
     files.put(base + entry, PageFile.of(PageFile.typeOf(entry), read(folder + entry), true));
     for (String name : others) {

@@ -20,17 +20,18 @@ class BundledFilesTest {
 
   @Test
   void shouldNameWhatWasMadeOfTheseModules() {
-    assertThat(BundledFiles.names(CONTENTS, own(MODULE))).containsExactly("main.js", "base.js");
+    assertThat(BundledFiles.currentNames(CONTENTS, own(MODULE)))
+        .containsExactly("main.js", "base.js");
   }
 
   @Test
   void shouldNameNothingWhenAModuleHasChanged() {
-    assertThat(BundledFiles.names(CONTENTS, own("export const seats = 2;".getBytes(UTF_8))))
+    assertThat(BundledFiles.currentNames(CONTENTS, own("export const seats = 2;".getBytes(UTF_8))))
         .isEmpty();
   }
 
   @Test
   void shouldNameNothingWhenAModuleIsGone() {
-    assertThat(BundledFiles.names(CONTENTS, Map.of())).isEmpty();
+    assertThat(BundledFiles.currentNames(CONTENTS, Map.of())).isEmpty();
   }
 }
