@@ -6,7 +6,6 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardState;
-import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -213,10 +212,6 @@ final class SelectionCheck {
             && WaitingListAllocator.freeQuantity(event, object) - taken < offered
         ? new Refused(Rejection.PLACE_OFFERED, label(event, object))
         : null;
-  }
-
-  ShardView view() {
-    return state.view();
   }
 
   /** Checks that a seat, table or booth belongs to no order. */

@@ -35,14 +35,6 @@ public final class PlacementGroupExport {
     return content == null ? null : new PlacementGroupExport(content);
   }
 
-  public String group() {
-    return content.group();
-  }
-
-  public long epoch() {
-    return content.epoch();
-  }
-
   /** The charts that the other shard must have first. */
   public List<ChartReference> charts() {
     return content.charts().stream().map(ChartReference::of).toList();

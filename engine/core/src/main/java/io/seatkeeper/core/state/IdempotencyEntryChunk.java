@@ -61,10 +61,6 @@ final class IdempotencyEntryChunk {
     this.outcomes = new PackedOutcomes(numbers, others);
   }
 
-  int size() {
-    return size;
-  }
-
   boolean isFull() {
     return size == FULL;
   }

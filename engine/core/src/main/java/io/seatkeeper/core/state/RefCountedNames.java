@@ -106,11 +106,6 @@ final class RefCountedNames {
     return number <= NONE ? 0 : counts[number];
   }
 
-  /** One more than the highest number ever given. */
-  int numberLimit() {
-    return end;
-  }
-
   /** All names by number; those without a count are empty. */
   String[] copyNames() {
     return Arrays.copyOf(names, end);

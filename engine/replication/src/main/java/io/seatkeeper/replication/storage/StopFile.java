@@ -27,10 +27,6 @@ public final class StopFile {
     this.file = file;
   }
 
-  public Path path() {
-    return file;
-  }
-
   /** The reason why the last process ended; empty if there was none, or it is unknown. */
   public Optional<Stop> read() throws IOException {
     if (!Files.exists(file)) {

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.auth;
 
+import io.seatkeeper.server.cache.BoundedMap;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -19,15 +19,7 @@ public final class FailedAttemptLimiter {
 
   private final int maxPerMinute;
 
-  private final Map<String, Window> windows =
-      new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Window> eldest) {
-          return size() > MAX_ADDRESSES;
-        }
-      };
+  private final Map<String, Window> windows = BoundedMap.lru(MAX_ADDRESSES);
 
   public FailedAttemptLimiter() {
     this(MAX_FAILURES);

@@ -289,10 +289,6 @@ public final class Exchange {
     return route;
   }
 
-  boolean hasResponded() {
-    return responded;
-  }
-
   void setRoute(Route to, List<String> pathValues, Map<String, String> queryValues) {
     route = to;
     parameters = new RequestParameters(to.template(), pathValues, queryValues);

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.exchange;
 
-import java.util.LinkedHashMap;
+import io.seatkeeper.server.cache.BoundedMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -23,13 +23,7 @@ final class RateBuckets<K> {
   RateBuckets(Rate rate, int max) {
     this.intervalNanos = TimeUnit.SECONDS.toNanos(1) / rate.perSecond();
     this.burstNanos = intervalNanos * rate.burst();
-    this.pacedNanos =
-        new LinkedHashMap<>(16, 0.75f, true) {
-          @Override
-          protected boolean removeEldestEntry(Map.Entry<K, Long> eldest) {
-            return size() > max;
-          }
-        };
+    this.pacedNanos = BoundedMap.lru(max);
   }
 
   /**

@@ -2,6 +2,7 @@ package io.seatkeeper.server.payment;
 
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.cache.BoundedMap;
 import io.seatkeeper.server.payment.Standing.Authorised;
 import io.seatkeeper.server.payment.Standing.Declined;
 import io.seatkeeper.server.payment.Standing.GivenUp;
@@ -10,7 +11,6 @@ import io.seatkeeper.server.payment.Standing.Returned;
 import io.seatkeeper.server.payment.Standing.Taken;
 import io.seatkeeper.server.payment.Standing.Unknown;
 import io.seatkeeper.server.scheduling.PeriodicTask;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,7 +38,10 @@ public final class TestProvider implements PaymentProvider {
 
   private final long slowMillis;
   private final TimeSource time;
-  private final Map<String, Account> accounts = new Accounts();
+
+  /** The latest payments, by idempotency id; guarded by the provider's lock. */
+  private final Map<String, Account> accounts = BoundedMap.fifo(MAX_ACCOUNTS);
+
   private final List<Consumer<OrderName>> listeners = new CopyOnWriteArrayList<>();
 
   /** The test cards, each with its own outcome. */
@@ -87,16 +90,6 @@ public final class TestProvider implements PaymentProvider {
   public TestProvider(long slowMillis, TimeSource time) {
     this.time = time;
     this.slowMillis = slowMillis;
-  }
-
-  /** The latest payments, by idempotency id; guarded by the provider's lock. */
-  private static final class Accounts extends LinkedHashMap<String, Account> {
-    private static final long serialVersionUID = 1L;
-
-    @Override
-    protected boolean removeEldestEntry(Map.Entry<String, Account> eldest) {
-      return size() > MAX_ACCOUNTS;
-    }
   }
 
   private static final class Account {

@@ -46,10 +46,6 @@ final class ObjectOwnershipState {
     return capacity - heldTotal - bookedTotal;
   }
 
-  boolean hasEnded(int token) {
-    return ended[token];
-  }
-
   /** Equal for equal states; collisions are negligible. */
   long hash() {
     return hash;

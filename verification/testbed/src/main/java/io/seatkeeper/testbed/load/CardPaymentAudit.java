@@ -36,10 +36,6 @@ public record CardPaymentAudit(
     faults = List.copyOf(faults);
   }
 
-  public boolean ok() {
-    return faults.isEmpty();
-  }
-
   public JsonObject json() {
     return new JsonObject()
         .put("orders", orders)

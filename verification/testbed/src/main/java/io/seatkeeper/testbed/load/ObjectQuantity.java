@@ -34,8 +34,4 @@ record ObjectQuantity(String label, int quantity) {
     }
     return objects;
   }
-
-  static int totalQuantity(List<ObjectQuantity> places) {
-    return places.stream().mapToInt(ObjectQuantity::quantity).sum();
-  }
 }

@@ -4,8 +4,8 @@ import com.stripe.exception.StripeException;
 import com.stripe.model.StripeError;
 import com.stripe.net.RequestOptions;
 import com.stripe.net.StripeResponse;
+import io.seatkeeper.server.cache.BoundedMap;
 import io.seatkeeper.server.payment.PaymentClock;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,7 @@ final class IdempotencyKeySequence {
   private static final int MAX_REMEMBERED = 10_000;
 
   private final PaymentClock clock;
-  private final Map<String, Position> positions = new RecentPositions();
+  private final Map<String, Position> positions = BoundedMap.fifo(MAX_REMEMBERED);
 
   /**
    * This node's position in a sequence.
@@ -31,15 +31,6 @@ final class IdempotencyKeySequence {
    * @param sinceNanos the time at which it first saw a failure under the key
    */
   private record Position(int number, long sinceNanos) {}
-
-  private static final class RecentPositions extends LinkedHashMap<String, Position> {
-    private static final long serialVersionUID = 1L;
-
-    @Override
-    protected boolean removeEldestEntry(Map.Entry<String, Position> eldest) {
-      return size() > MAX_REMEMBERED;
-    }
-  }
 
   /** A call that has one effect under one key. */
   @FunctionalInterface

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.payment.stripe;
 
+import io.seatkeeper.server.cache.BoundedMap;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.Standing;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class PaymentStatusCache {
   private static final int MAX_ENTRIES = 200_000;
 
-  private final Map<OrderName, CachedPayment> payments = new RecentPayments();
+  private final Map<OrderName, CachedPayment> payments = BoundedMap.fifo(MAX_ENTRIES);
 
   /**
    * A cached payment.
@@ -22,15 +22,6 @@ final class PaymentStatusCache {
    * @param standing null while a response is outstanding, or the buyer may change the status
    */
   record CachedPayment(String payment, @Nullable Standing standing) {}
-
-  private static final class RecentPayments extends LinkedHashMap<OrderName, CachedPayment> {
-    private static final long serialVersionUID = 1L;
-
-    @Override
-    protected boolean removeEldestEntry(Map.Entry<OrderName, CachedPayment> eldest) {
-      return size() > MAX_ENTRIES;
-    }
-  }
 
   synchronized @Nullable CachedPayment get(OrderName order) {
     return payments.get(order);

@@ -2,6 +2,7 @@ package io.seatkeeper.server.payment.stripe;
 
 import com.stripe.exception.InvalidRequestException;
 import com.stripe.exception.StripeException;
+import io.seatkeeper.server.cache.BoundedMap;
 import io.seatkeeper.server.payment.Dispute;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.PaymentNews;
@@ -14,7 +15,6 @@ import io.seatkeeper.server.payment.Standing.Pending;
 import io.seatkeeper.server.payment.Standing.Taken;
 import io.seatkeeper.server.payment.stripe.PaymentStatusCache.CachedPayment;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -60,16 +60,8 @@ final class StripeEvents {
   private final Semaphore slots = new Semaphore(MAX_CONCURRENT);
 
   /** Caches orders by payment ID. */
-  private final Map<String, OrderName> orders = Collections.synchronizedMap(new RecentOrders());
-
-  private static final class RecentOrders extends LinkedHashMap<String, OrderName> {
-    private static final long serialVersionUID = 1L;
-
-    @Override
-    protected boolean removeEldestEntry(Map.Entry<String, OrderName> eldest) {
-      return size() > MAX_ORDERS;
-    }
-  }
+  private final Map<String, OrderName> orders =
+      Collections.synchronizedMap(BoundedMap.fifo(MAX_ORDERS));
 
   StripeEvents(boolean live, StripeApiClient client, PaymentStatusCache cache) {
     this.live = live;

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.ticketing.pdf;
 
+import io.seatkeeper.server.cache.BoundedMap;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -33,7 +34,7 @@ final class EmbeddedFont {
   private final TrueTypeFont font;
   private final CmapLookup glyphs;
   private final int[] widths;
-  private final Map<BitSet, PdfResource> subsets = new RecentlyUsed<>(CACHED_SUBSETS);
+  private final Map<BitSet, PdfResource> subsets = BoundedMap.lru(CACHED_SUBSETS);
 
   private EmbeddedFont(TrueTypeFont font) throws IOException {
     font.setEnableGsub(false);

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.ticketing.pdf;
 
 import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.server.cache.BoundedMap;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +15,7 @@ public final class PdfImage {
   private static final Logger LOG = LoggerFactory.getLogger(PdfImage.class);
 
   private static final int CACHED_IMAGES = 8;
-  private static final Map<String, Optional<PdfImage>> CACHE = new RecentlyUsed<>(CACHED_IMAGES);
+  private static final Map<String, Optional<PdfImage>> CACHE = BoundedMap.lru(CACHED_IMAGES);
 
   private final PdfResource resource;
   private final int width;

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.ticketing.ticket;
 
 import io.seatkeeper.server.auth.SigningKey;
-import io.seatkeeper.server.ticketing.pdf.RecentlyUsed;
+import io.seatkeeper.server.cache.BoundedMap;
 import java.util.Collections;
 import java.util.Map;
 
@@ -14,7 +14,7 @@ public final class TicketSigner {
   private static final int CACHED_CODES = 20_000;
 
   private final Map<CacheKey, String> codes =
-      Collections.synchronizedMap(new RecentlyUsed<>(CACHED_CODES));
+      Collections.synchronizedMap(BoundedMap.lru(CACHED_CODES));
 
   private record CacheKey(TicketCode content, SigningKey key) {}
 

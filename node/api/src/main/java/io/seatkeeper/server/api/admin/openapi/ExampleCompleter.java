@@ -21,8 +21,7 @@ final class ExampleCompleter {
     this.schemas = schemas;
   }
 
-  /** Completes the example of each answer in JSON. */
-  static void in(JsonObject document) {
+  static void completeAll(JsonObject document) {
     ExampleCompleter completer =
         new ExampleCompleter(document.getJsonObject("components").getJsonObject("schemas"));
     objectsIn(document, "paths").stream()

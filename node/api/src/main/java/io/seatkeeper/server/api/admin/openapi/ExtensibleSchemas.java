@@ -21,8 +21,7 @@ final class ExtensibleSchemas {
     this.components = components;
   }
 
-  /** Opens whatever answers are made of. */
-  static void in(JsonObject document) {
+  static void allowUnknownFields(JsonObject document) {
     JsonObject components = document.getJsonObject("components");
     ExtensibleSchemas schemas = new ExtensibleSchemas(components);
     schemas.open(components.getValue("responses"));

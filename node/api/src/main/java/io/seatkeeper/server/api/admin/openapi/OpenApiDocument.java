@@ -60,8 +60,9 @@ public final class OpenApiDocument {
     }
     addSchemas(
         document.getJsonObject("components").getJsonObject("schemas"), generator.usedTypes());
-    ExtensibleSchemas.in(document);
-    ExampleCompleter.in(document);
+    new SharedExamples(readFile("openapi/examples.json")).expandIn(paths);
+    ExtensibleSchemas.allowUnknownFields(document);
+    ExampleCompleter.completeAll(document);
     return document.put("x-problems", problems());
   }
 

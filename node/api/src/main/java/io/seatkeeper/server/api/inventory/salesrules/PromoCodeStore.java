@@ -95,11 +95,6 @@ public final class PromoCodeStore {
     return event.key() + ArchiveDocuments.PART + list.list();
   }
 
-  /** The prices of an event that everybody may see. Not under a shard's lock. */
-  Prices visiblePrices(String workspace, String event, Prices prices) {
-    return withoutTypes(prices, get(workspace, event).hidden());
-  }
-
   public static Prices withoutTypes(Prices prices, List<String> hidden) {
     return hidden.isEmpty()
         ? prices

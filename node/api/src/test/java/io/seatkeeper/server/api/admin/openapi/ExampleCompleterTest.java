@@ -34,7 +34,7 @@ class ExampleCompleterTest {
 
   private static String completed(String example) {
     JsonObject document = new JsonObject(DOCUMENT.replace("EXAMPLE", example));
-    ExampleCompleter.in(document);
+    ExampleCompleter.completeAll(document);
     return String.valueOf(
         JsonPointer.from("/paths/~1shows/get/responses/200/content/application~1json/example")
             .queryJson(document));

@@ -12,6 +12,7 @@ import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.route.RouteScope;
 import io.seatkeeper.testsupport.Repository;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,6 +64,17 @@ class OpenApiDocumentTest {
  "responses": {"204": {"description": "Success."},
   "default": {"$ref": "#/components/responses/Problem"}}}
 """));
+  }
+
+  @Test
+  void shouldExpandASharedExampleWithItsOverrides() {
+    JsonObject shared =
+        JsonObject.of("Order", JsonObject.of("state", "open", "total", 5, "key", "k"));
+    JsonArray items = JsonArray.of(JsonObject.of("$example", "Order", "total", 7).putNull("key"));
+
+    new SharedExamples(shared).expandIn(items);
+
+    assertThat(items).containsExactly(JsonObject.of("state", "open", "total", 7));
   }
 
   static List<Path> files() throws IOException {
