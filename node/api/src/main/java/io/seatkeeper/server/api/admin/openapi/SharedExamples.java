@@ -19,7 +19,8 @@ record SharedExamples(JsonObject byName) {
       items.forEach(this::expandIn);
     } else if (node instanceof JsonObject object) {
       object.forEach(field -> expandIn(field.getValue()));
-      if (object.remove(REFERENCE) instanceof String name) {
+      if (object.getValue(REFERENCE) instanceof String name) {
+        object.remove(REFERENCE);
         JsonObject expanded =
             Objects.requireNonNull(byName.getJsonObject(name), name).copy().mergeIn(object);
         object.fieldNames().stream()
