@@ -21,11 +21,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class PagePicturesTest {
   @TempDir private static Path folder;
-  @AutoClose private static ArenaHouse house;
+  @AutoClose private static ArenaFixture house;
 
   @BeforeAll
   static void start() throws IOException {
-    house = new ArenaHouse(folder.resolve("house"));
+    house = new ArenaFixture(folder.resolve("house"));
   }
 
   @Test
@@ -34,7 +34,7 @@ class PagePicturesTest {
         Map.of("page-dark", Look.DARK, "page-light", Look.LIGHT, "page-phone", Look.PHONE.with(2))
             .entrySet()) {
       try (PageVisitor visitor = house.visit(look.getValue())) {
-        ArenaHouse.show(visitor, look.getKey());
+        ArenaFixture.show(visitor, look.getKey());
         visitor.assertContent();
       }
     }
@@ -45,20 +45,20 @@ class PagePicturesTest {
     try (PageVisitor visitor = house.visit(Look.DARK)) {
       visitor.type("Tab", "Enter");
       visitor.find("seatkeeper-list .here").waitFor();
-      List<String> two = ArenaHouse.freeNeighbours(visitor, 2);
+      List<String> two = ArenaFixture.freeNeighbours(visitor, 2);
       visitor.askMap("map.select('" + two.getFirst() + "', '" + two.getLast() + "')");
       visitor.askMap("map.focusOn([map.chart.indexOf('" + two.getFirst() + "')])");
       openInList(visitor, two.getFirst());
-      ArenaHouse.show(visitor, "page-list");
+      ArenaFixture.show(visitor, "page-list");
 
       house.book("'" + two.getFirst() + "'");
       visitor.find("#take").waitFor();
-      ArenaHouse.show(visitor, "page-gone");
+      ArenaFixture.show(visitor, "page-gone");
 
       visitor.click("#take");
       visitor.click("#hold");
       visitor.find("#countdown").waitFor();
-      ArenaHouse.show(visitor, "page-held");
+      ArenaFixture.show(visitor, "page-held");
       visitor.click("#release");
       visitor.assertContent();
     }
@@ -96,7 +96,7 @@ class PagePicturesTest {
                       new Route.FulfillOptions()
                           .setStatus(503)
                           .setHeaders(Map.of("retry-after", "5"))));
-      visitor.page().navigate(house.url(ArenaHouse.PAGE));
+      visitor.page().navigate(house.url(ArenaFixture.PAGE));
       visitor.awaitText("We’re very busy right now");
       Accessibility.assertWell(visitor.page(), "page-busy");
       visitor.picture("page-busy");
@@ -106,7 +106,7 @@ class PagePicturesTest {
       visitor.askMap("map.heard({ type: 'lost' })");
       visitor.awaitMap("map.stale");
       visitor.awaitText("You are offline.");
-      ArenaHouse.show(visitor, "page-stale");
+      ArenaFixture.show(visitor, "page-stale");
     }
   }
 
@@ -125,7 +125,7 @@ class PagePicturesTest {
           "map.heard({ type: 'changes', fenced: false, objects: [map.chart.indexOf('109-C-4')],"
               + " states: [1], areas: [] })");
       visitor.awaitMap("map.glow.glows.length === 0");
-      ArenaHouse.show(visitor, "page-sold-out");
+      ArenaFixture.show(visitor, "page-sold-out");
     }
   }
 }

@@ -20,15 +20,15 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class PurchasePicturesTest {
   @TempDir private static Path folder;
-  @AutoClose private static ArenaHouse house;
+  @AutoClose private static ArenaFixture house;
 
   @BeforeAll
   static void start() throws IOException {
-    house = new ArenaHouse(folder.resolve("house"));
+    house = new ArenaFixture(folder.resolve("house"));
   }
 
   private static void hold(PageVisitor visitor) {
-    List<String> two = ArenaHouse.freeNeighbours(visitor, 2);
+    List<String> two = ArenaFixture.freeNeighbours(visitor, 2);
     visitor.askMap("map.select('" + String.join("', '", two) + "')");
     visitor.askMap("map.focusOn([map.chart.indexOf('" + two.getFirst() + "')])");
     visitor.click("#hold");
@@ -46,13 +46,13 @@ class PurchasePicturesTest {
     try (PageVisitor visitor = house.visit(Look.DARK)) {
       hold(visitor);
       visitor.find("select").first().selectOption("young");
-      ArenaHouse.show(visitor, "page-basket");
+      ArenaFixture.show(visitor, "page-basket");
       visitor.click("#checkout");
       visitor.find("#pay").waitFor();
-      ArenaHouse.show(visitor, "page-pay");
+      ArenaFixture.show(visitor, "page-pay");
       visitor.click("#pay");
       visitor.awaitText("Booked. Enjoy the show!");
-      ArenaHouse.show(visitor, "page-bought");
+      ArenaFixture.show(visitor, "page-bought");
       visitor.click("a.order");
       visitor.find("ticket-card").first().waitFor();
       visitor.picture("order-paid");
@@ -65,7 +65,7 @@ class PurchasePicturesTest {
       hold(visitor);
       pay(visitor, "4000 0000 0000 0002");
       visitor.awaitText("Your card was declined.");
-      ArenaHouse.show(visitor, "page-declined");
+      ArenaFixture.show(visitor, "page-declined");
     }
   }
 
@@ -77,10 +77,10 @@ class PurchasePicturesTest {
       visitor.open(house.url("/e/matinee"));
       hold(visitor);
       visitor.find("#extend").waitFor();
-      ArenaHouse.show(visitor, "page-last-minute");
+      ArenaFixture.show(visitor, "page-last-minute");
       pay(visitor, "4000 0000 0000 0093");
       visitor.find(".ended").waitFor();
-      ArenaHouse.show(visitor, "page-late");
+      ArenaFixture.show(visitor, "page-late");
       visitor.click(".ended a");
       visitor.awaitText("Refund pending");
       visitor.picture("order-refund-due");
@@ -96,21 +96,21 @@ class PurchasePicturesTest {
             + "'from':'%s','until':'%s'}]}";
     try (PageVisitor visitor = house.visitor(Look.DARK)) {
       visitor.open(house.url("/e/premiere"));
-      ArenaHouse.show(visitor, "page-draft");
+      ArenaFixture.show(visitor, "page-draft");
       put("schedule", schedule.formatted(at(now, 90_000), at(now, 3_600), at(now, 7_200)));
       visitor.find("#doors").waitFor();
-      ArenaHouse.show(visitor, "page-doors");
+      ArenaFixture.show(visitor, "page-doors");
       put("schedule", schedule.formatted(at(now, 90_000), at(now, -60), at(now, 3_600)));
       visitor.find("#code").waitFor();
-      ArenaHouse.show(visitor, "page-presale");
+      ArenaFixture.show(visitor, "page-presale");
       put("state", "{'state':'on-sale'}");
       visitor.awaitGone(".doors");
       put("state", "{'state':'paused'}");
       visitor.awaitText("Sales are paused.");
-      ArenaHouse.show(visitor, "page-paused");
+      ArenaFixture.show(visitor, "page-paused");
       put("state", "{'state':'closed'}");
       visitor.awaitText("Tickets you have already bought are still valid.");
-      ArenaHouse.show(visitor, "page-closed");
+      ArenaFixture.show(visitor, "page-closed");
     }
   }
 

@@ -242,7 +242,7 @@ class SnapshotCodecTest {
   /** Built once, as selling this house takes seconds. Tests must not change the frames. */
   private static synchronized List<byte[]> longSnapshot() throws IOException {
     if (longSnapshot == null) {
-      longSnapshot = List.copyOf(frames(SnapshotCodec.capture(LargeHouse.sold(2, 100_000))));
+      longSnapshot = List.copyOf(frames(SnapshotCodec.capture(LargeEventFixture.sold(2, 100_000))));
     }
     return longSnapshot;
   }

@@ -46,7 +46,7 @@ class ChartChangeTest {
   }
 
   /** Stores what the API makes of a drawing; the house itself is version 1. */
-  private void draw(NewerHouse drawing) {
+  private void draw(RevisedVenue drawing) {
     house.storeChart(
         "hall", IndexPreservingVenueRevision.of(house.view(event).venue(), drawing.venue()));
   }
@@ -65,7 +65,7 @@ class ChartChangeTest {
     house.done(house.hold(1, event, 0, TABLE));
     house.done(bookFree("order", "ann", Selection.of(event, 1)));
     house.done(house.holdArea(2, event, 4));
-    draw(new NewerHouse().withRowA(7).withArea(20));
+    draw(new RevisedVenue().withRowA(7).withArea(20));
 
     assertThat(house.apply(new ChangeChart(event, 2)).changes())
         .containsExactly(new EventChanged(event, 6, EventFact.CHART_CHANGED, "2"));
@@ -83,7 +83,7 @@ class ChartChangeTest {
 
   @Test
   void shouldCarryOutWhatWasAskedBefore() {
-    draw(new NewerHouse().withRowA(7));
+    draw(new RevisedVenue().withRowA(7));
     var before = house.hold(1, event, 6);
     change(2);
 
@@ -97,7 +97,7 @@ class ChartChangeTest {
   void shouldLetAnOpenOrderBePaid() {
     house.done(house.hold(1, event, 2, 3));
     house.done(orders.open(event, "order", 1));
-    draw(new NewerHouse().withRowA(7));
+    draw(new RevisedVenue().withRowA(7));
     change(2);
 
     house.done(OrderFixture.confirmFree(event, "order"));
@@ -108,7 +108,7 @@ class ChartChangeTest {
 
   @Test
   void shouldKnowANewSeatsNeighbours() {
-    draw(new NewerHouse().withRowA(7));
+    draw(new RevisedVenue().withRowA(7));
     change(2);
     house.done(house.hold(1, event, 0, 1, 2, 3));
 
@@ -136,7 +136,7 @@ class ChartChangeTest {
     house.done(house.hold(1, event, 0));
     house.done(bookFree("order", "", Selection.of(event, 1)));
     house.done(house.holdArea(2, event, 4));
-    draw(new NewerHouse().withoutRowA().withArea(3));
+    draw(new RevisedVenue().withoutRowA().withArea(3));
 
     assertThat(refused(Rejection.PLACES_IN_USE)).isEqualTo("A-1, A-2, GA");
 
@@ -148,7 +148,7 @@ class ChartChangeTest {
   @Test
   void shouldNameTenPlacesAndCountTheOthers() {
     house.done(house.hold(1, event, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, BOOTH));
-    draw(new NewerHouse().withoutRowA().withoutRowB().withoutBooth());
+    draw(new RevisedVenue().withoutRowA().withoutRowB().withoutBooth());
 
     assertThat(refused(Rejection.PLACES_IN_USE)).endsWith("B-4 and 1 more");
   }
@@ -156,7 +156,7 @@ class ChartChangeTest {
   @Test
   void shouldRefuseOtherChairsAtATableThatSomebodyHas() {
     house.done(house.hold(1, event, TABLE));
-    draw(new NewerHouse().withChairs(6));
+    draw(new RevisedVenue().withChairs(6));
 
     assertThat(refused(Rejection.PLACES_IN_USE)).isEqualTo("T");
   }
@@ -164,11 +164,11 @@ class ChartChangeTest {
   @Test
   void shouldLeaveChannelsTheirShareOfAnArea() {
     house.done(update(event, allotments(AREA, new ChannelCapacity("club", 8))));
-    draw(new NewerHouse().withArea(7));
+    draw(new RevisedVenue().withArea(7));
 
     assertThat(refused(Rejection.PLACES_IN_USE)).isEqualTo("GA");
 
-    draw(new NewerHouse().withArea(12));
+    draw(new RevisedVenue().withArea(12));
     change(3);
     assertThat(house.view(event).allotments(AREA).getFirst().capacity()).isEqualTo(4);
     assertThat(house.view(event).freeToPublic()).isEqualTo(17);
@@ -179,7 +179,7 @@ class ChartChangeTest {
     house.done(status("broken", event, 0));
     house.done(update(event, block(1, "cameras"), channel(2, "club"), extraData(3, "{}")));
     house.done(update(event, allotments(AREA, new ChannelCapacity("club", 5))));
-    draw(new NewerHouse().withoutRowA().withArea(0));
+    draw(new RevisedVenue().withoutRowA().withArea(0));
 
     change(2);
 
@@ -197,7 +197,7 @@ class ChartChangeTest {
 
   @Test
   void shouldRefuseAVersionInWhichIndexesMeanOtherPlaces() {
-    Venue drawing = new NewerHouse().withRowA(7).venue();
+    Venue drawing = new RevisedVenue().withRowA(7).venue();
     house.storeChart("hall", drawing);
 
     assertThat(refused(Rejection.CHART_NOT_CONTINUED)).isEqualTo("season.show");
@@ -206,7 +206,7 @@ class ChartChangeTest {
   @Test
   void shouldRefuseAChartWithoutACategoryThatHasAPrice() {
     int priced = orders.priced("season.gala");
-    draw(new NewerHouse().withoutBack());
+    draw(new RevisedVenue().withoutBack());
 
     house.refused(new ChangeChart(priced, 2), Rejection.PRICES_NOT_POSSIBLE);
   }
@@ -226,7 +226,7 @@ class ChartChangeTest {
     EngineFixture old = new EngineFixture();
     int show = old.event("show");
     Venue renewed =
-        IndexPreservingVenueRevision.of(EngineFixture.house(), new NewerHouse().venue());
+        IndexPreservingVenueRevision.of(EngineFixture.house(), new RevisedVenue().venue());
     StoreChartChunk chart = EngineFixture.chart("hall", renewed);
 
     old.refused(new ChangeChart(show, 1), Rejection.BEHAVIOUR_TOO_OLD);
@@ -236,7 +236,7 @@ class ChartChangeTest {
   @Test
   void shouldGoOnAfterARestart() {
     house.done(house.hold(1, event, 2));
-    draw(new NewerHouse().withRowA(7).withoutBooth());
+    draw(new RevisedVenue().withRowA(7).withoutBooth());
     change(2);
     house.done(house.hold(2, event, NEW_SEAT));
 

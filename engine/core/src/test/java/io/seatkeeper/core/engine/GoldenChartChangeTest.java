@@ -33,7 +33,7 @@ class GoldenChartChangeTest {
   private final int event = house.event("season.first");
   private final Venue renewed =
       IndexPreservingVenueRevision.of(
-          EngineFixture.house(), new NewerHouse().withRowA(7).withoutBooth().venue());
+          EngineFixture.house(), new RevisedVenue().withRowA(7).withoutBooth().venue());
 
   GoldenChartChangeTest() {
     house.done(new SwitchBehaviour(VersionedFeature.CHART_CHANGES.sinceVersion()));

@@ -46,7 +46,7 @@ class DrawingSchemaTest {
   @Test
   void shouldDescribeWrittenHousesWithOddNames() throws IOException {
     for (long seed = 1; seed <= SEEDS; seed++) {
-      if (DrawingImporter.read(OddHouse.draw(seed)) instanceof Success house) {
+      if (DrawingImporter.read(IrregularChartGenerator.draw(seed)) instanceof Success house) {
         assertThat(faults(written(house))).as("seed %d", seed).isEmpty();
       }
     }

@@ -35,7 +35,7 @@ class NativeDrawingWriterTest {
   void shouldKeepHousesWithOddNames() {
     int sold = 0;
     for (long seed = 1; seed <= SEEDS; seed++) {
-      if (DrawingImporter.read(OddHouse.draw(seed)) instanceof Success house) {
+      if (DrawingImporter.read(IrregularChartGenerator.draw(seed)) instanceof Success house) {
         assertKept(house.venue(), "seed " + seed);
         sold++;
       }

@@ -41,8 +41,8 @@ class AccessTest {
     post = TestPost.open();
     server = post.connectedServerIn(directory);
     description = ApiDescription.of(server);
-    Map<String, List<Skeleton>> requests = new LinkedHashMap<>();
-    for (Skeleton sound : Skeletons.in(server, post)) {
+    Map<String, List<SampleRequest>> requests = new LinkedHashMap<>();
+    for (SampleRequest sound : SampleRequests.in(server, post)) {
       requests.computeIfAbsent(sound.toString(), _ -> new ArrayList<>()).add(sound);
     }
     Callers callers = new Callers(server);

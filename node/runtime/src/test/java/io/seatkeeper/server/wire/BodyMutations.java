@@ -37,51 +37,54 @@ final class BodyMutations {
 
   static List<Mutation> all() {
     return List.of(
-        new Mutation("body cut off", Skeleton::hasJson, BodyMutations::truncate),
-        new Mutation("body missing", Skeleton::hasBody, (draft, _, _) -> draft.body = new byte[0]),
+        new Mutation("body cut off", SampleRequest::hasJson, BodyMutations::truncate),
+        new Mutation(
+            "body missing", SampleRequest::hasBody, (draft, _, _) -> draft.body = new byte[0]),
         new Mutation(
             "something after the body",
-            Skeleton::hasJson,
+            SampleRequest::hasJson,
             (draft, _, random) -> append(draft, pick(TAILS, random))),
         new Mutation(
-            "no UTF-8", Skeleton::hasJson, (draft, _, random) -> insert(draft, random, 0xFF)),
+            "no UTF-8", SampleRequest::hasJson, (draft, _, random) -> insert(draft, random, 0xFF)),
         new Mutation(
-            "half a letter", Skeleton::hasJson, (draft, _, random) -> insert(draft, random, 0xC3)),
+            "half a letter",
+            SampleRequest::hasJson,
+            (draft, _, random) -> insert(draft, random, 0xC3)),
         new Mutation(
             "control character",
-            Skeleton::hasJson,
+            SampleRequest::hasJson,
             (draft, _, random) -> insert(draft, random, random.nextInt(9))),
-        new Mutation("bracket or quote missing", Skeleton::hasJson, BodyMutations::unhinge),
+        new Mutation("bracket or quote missing", SampleRequest::hasJson, BodyMutations::unhinge),
         new Mutation(
             "half a surrogate pair",
-            Skeleton::shaped,
+            SampleRequest::shaped,
             (draft, _, random) -> insert(draft, random, "\\ud800".getBytes(UTF_8))),
-        new Mutation("field twice", Skeleton::hasField, BodyMutations::repeatField),
-        new Mutation("unknown field", Skeleton::shaped, BodyMutations::addField),
+        new Mutation("field twice", SampleRequest::hasField, BodyMutations::repeatField),
+        new Mutation("unknown field", SampleRequest::shaped, BodyMutations::addField),
         new Mutation("field missing or null", BodyMutations::hasRequired, BodyMutations::dropField),
-        new Mutation("wrong type or size", Skeleton::hasField, BodyMutations::misshape),
+        new Mutation("wrong type or size", SampleRequest::hasField, BodyMutations::misshape),
         new Mutation(
             "deep nesting",
-            Skeleton::shaped,
+            SampleRequest::shaped,
             (draft, _, random) -> {
               String opening = pick(List.of("[", "{\"a\":", "{\"objects\":["), random);
               draft.body = opening.repeat(1 + random.nextInt(20_000)).getBytes(UTF_8);
             }),
         new Mutation(
             "no drawing",
-            Skeleton::isDrawing,
+            SampleRequest::isDrawing,
             (draft, _, random) -> draft.body = pick(NO_DRAWINGS, random).getBytes(UTF_8)),
         new Mutation(
             "body where none goes",
-            Skeleton::hasNoBody,
+            SampleRequest::hasNoBody,
             (draft, _, _) -> {
               draft.body = "{}".getBytes(UTF_8);
               draft.header("Content-Type", "application/json");
             }));
   }
 
-  private static void truncate(Draft draft, Skeleton skeleton, RandomGenerator random) {
-    byte[] whole = Objects.requireNonNull(skeleton.body()).strip().getBytes(UTF_8);
+  private static void truncate(Draft draft, SampleRequest sample, RandomGenerator random) {
+    byte[] whole = Objects.requireNonNull(sample.body()).strip().getBytes(UTF_8);
     draft.body = Arrays.copyOf(whole, random.nextInt(whole.length));
   }
 
@@ -107,8 +110,8 @@ final class BodyMutations {
   }
 
   /** No body of these has such a character in a string, or two numbers in a row. */
-  private static void unhinge(Draft draft, Skeleton skeleton, RandomGenerator random) {
-    String sound = Objects.requireNonNull(skeleton.body());
+  private static void unhinge(Draft draft, SampleRequest sample, RandomGenerator random) {
+    String sound = Objects.requireNonNull(sample.body());
     int at = random.nextInt(sound.length());
     // Without its comma, [1,2] is still valid JSON.
     while (STRUCTURE.indexOf(sound.charAt(at)) < 0
@@ -118,8 +121,8 @@ final class BodyMutations {
     draft.body = (sound.substring(0, at) + sound.substring(at + 1)).getBytes(UTF_8);
   }
 
-  private static void repeatField(Draft draft, Skeleton skeleton, RandomGenerator random) {
-    JsonTree tree = tree(skeleton);
+  private static void repeatField(Draft draft, SampleRequest sample, RandomGenerator random) {
+    JsonTree tree = tree(sample);
     Map<String, Object> object = pick(tree.objects(), random);
     String name = pick(List.copyOf(object.keySet()), random);
     Object value = Objects.requireNonNull(object.get(name));
@@ -134,22 +137,22 @@ final class BodyMutations {
     return json.substring("{\"x\":".length(), json.length() - 1);
   }
 
-  private static void addField(Draft draft, Skeleton skeleton, RandomGenerator random) {
-    JsonTree tree = tree(skeleton);
+  private static void addField(Draft draft, SampleRequest sample, RandomGenerator random) {
+    JsonTree tree = tree(sample);
     Object value = pick(List.of(1L, "x", List.of(), new Raw("null")), random);
     pick(tree.objects(), random).put(pick(UNKNOWN_FIELDS, random), value);
     set(draft, tree);
   }
 
-  private static boolean hasRequired(Skeleton skeleton) {
-    return skeleton.shape() != null
-        && skeleton.shape().fields().stream().anyMatch(JsonShape.Field::required);
+  private static boolean hasRequired(SampleRequest sample) {
+    return sample.shape() != null
+        && sample.shape().fields().stream().anyMatch(JsonShape.Field::required);
   }
 
-  private static void dropField(Draft draft, Skeleton skeleton, RandomGenerator random) {
-    JsonTree tree = tree(skeleton);
+  private static void dropField(Draft draft, SampleRequest sample, RandomGenerator random) {
+    JsonTree tree = tree(sample);
     List<Spot> required =
-        spots(tree, skeleton).stream().filter(spot -> spot.required() && spot.named()).toList();
+        spots(tree, sample).stream().filter(spot -> spot.required() && spot.named()).toList();
     Spot spot = pick(required, random);
     if (random.nextBoolean()) {
       spot.remove();
@@ -159,9 +162,9 @@ final class BodyMutations {
     set(draft, tree);
   }
 
-  private static void misshape(Draft draft, Skeleton skeleton, RandomGenerator random) {
-    JsonTree tree = tree(skeleton);
-    Spot spot = pick(tree.places(Objects.requireNonNull(skeleton.shape())), random);
+  private static void misshape(Draft draft, SampleRequest sample, RandomGenerator random) {
+    JsonTree tree = tree(sample);
+    Spot spot = pick(tree.places(Objects.requireNonNull(sample.shape())), random);
     spot.put(new Raw(pick(wrong(spot.shape()), random)));
     set(draft, tree);
   }
@@ -203,12 +206,12 @@ final class BodyMutations {
     return values;
   }
 
-  private static JsonTree tree(Skeleton skeleton) {
-    return new JsonTree(Objects.requireNonNull(skeleton.body()));
+  private static JsonTree tree(SampleRequest sample) {
+    return new JsonTree(Objects.requireNonNull(sample.body()));
   }
 
-  private static List<Spot> spots(JsonTree tree, Skeleton skeleton) {
-    return tree.spots(Objects.requireNonNull(skeleton.shape()));
+  private static List<Spot> spots(JsonTree tree, SampleRequest sample) {
+    return tree.spots(Objects.requireNonNull(sample.shape()));
   }
 
   private static void set(Draft draft, JsonTree tree) {

@@ -33,7 +33,7 @@ final class Callers {
   }
 
   /** For whom an operation is, of which these are sound requests; the strongest carry it out. */
-  List<String> of(List<Skeleton> requests) {
+  List<String> of(List<SampleRequest> requests) {
     Set<String> found = new HashSet<>();
     requests.forEach(sound -> found.addAll(of(sound)));
     List<String> callers = new ArrayList<>();
@@ -42,7 +42,7 @@ final class Callers {
     return callers;
   }
 
-  private Set<String> of(Skeleton sound) {
+  private Set<String> of(SampleRequest sound) {
     Set<String> callers = new HashSet<>();
     Response withPublicKey = ask(sound, server.publicKey());
     if (isFor(ask(sound, null))) {
@@ -65,7 +65,7 @@ final class Callers {
     return answer.status() < 400 || !NOT_FOR_YOU.contains(answer.code());
   }
 
-  private Response ask(Skeleton sound, @Nullable String key) {
+  private Response ask(SampleRequest sound, @Nullable String key) {
     boolean ofOrder = sound.route().template().contains("{order}");
     String query = String.join("&", withoutKey(sound.query()));
     String path = "/" + String.join("/", sound.segments()) + (query.isEmpty() ? "" : "?" + query);

@@ -35,23 +35,23 @@ final class Draft {
   /** A header's line. */
   record Header(String name, String value) {}
 
-  Draft(Skeleton skeleton, String idempotencyKey) {
-    method = skeleton.method();
-    segments = new ArrayList<>(skeleton.segments());
-    query = skeleton.query();
-    body = skeleton.body() == null ? null : skeleton.body().getBytes(UTF_8);
+  Draft(SampleRequest sample, String idempotencyKey) {
+    method = sample.method();
+    segments = new ArrayList<>(sample.segments());
+    query = sample.query();
+    body = sample.body() == null ? null : sample.body().getBytes(UTF_8);
     header("Host", "node");
-    if (skeleton.key() != null) {
-      header("Authorization", "Bearer " + skeleton.key());
+    if (sample.key() != null) {
+      header("Authorization", "Bearer " + sample.key());
     }
-    skeleton.session().forEach(this::header);
-    if (skeleton.route().has(RouteTrait.KEYED)) {
+    sample.session().forEach(this::header);
+    if (sample.route().has(RouteTrait.KEYED)) {
       header("Idempotency-Key", idempotencyKey);
     }
     if (body != null) {
-      header("Content-Type", skeleton.contentType());
+      header("Content-Type", sample.contentType());
     }
-    if (skeleton.route().template().endsWith("/drawing") && !method.equals("GET")) {
+    if (sample.route().template().endsWith("/drawing") && !method.equals("GET")) {
       header("If-Match", "*");
     }
   }

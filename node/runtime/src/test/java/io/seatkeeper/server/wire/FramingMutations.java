@@ -22,43 +22,44 @@ final class FramingMutations {
 
   static List<Mutation> all() {
     return List.of(
-        new Mutation("bad header line", Skeleton::whatever, FramingMutations::badHeader),
-        new Mutation("bad first line", Skeleton::whatever, FramingMutations::badLine),
-        new Mutation("noise", Skeleton::whatever, FramingMutations::noise),
+        new Mutation("bad header line", SampleRequest::whatever, FramingMutations::badHeader),
+        new Mutation("bad first line", SampleRequest::whatever, FramingMutations::badLine),
+        new Mutation("noise", SampleRequest::whatever, FramingMutations::noise),
         new Mutation(
-            "head cut off", Skeleton::whatever, (draft, _, random) -> cutHead(draft, random)),
+            "head cut off", SampleRequest::whatever, (draft, _, random) -> cutHead(draft, random)),
         new Mutation(
             "body that stops arriving",
-            Skeleton::hasBody,
+            SampleRequest::hasBody,
             (draft, _, random) ->
                 draft.cutOff(1 + random.nextInt(Objects.requireNonNull(draft.body).length))),
-        new Mutation("bad length", Skeleton::hasBody, FramingMutations::badLength),
-        new Mutation("two lengths", Skeleton::hasBody, FramingMutations::twoLengths),
-        new Mutation("bad chunk", Skeleton::hasBody, FramingMutations::badChunk),
-        new Mutation("announced too large", Skeleton::hasBody, FramingMutations::announceTooMuch));
+        new Mutation("bad length", SampleRequest::hasBody, FramingMutations::badLength),
+        new Mutation("two lengths", SampleRequest::hasBody, FramingMutations::twoLengths),
+        new Mutation("bad chunk", SampleRequest::hasBody, FramingMutations::badChunk),
+        new Mutation(
+            "announced too large", SampleRequest::hasBody, FramingMutations::announceTooMuch));
   }
 
-  private static void badHeader(Draft draft, Skeleton skeleton, RandomGenerator random) {
+  private static void badHeader(Draft draft, SampleRequest sample, RandomGenerator random) {
     String line = pick(BAD_HEADERS, random);
     spliced(draft, text -> text.replaceFirst("\r\n", "\r\n" + line + "\r\n"));
   }
 
-  private static void badLine(Draft draft, Skeleton skeleton, RandomGenerator random) {
+  private static void badLine(Draft draft, SampleRequest sample, RandomGenerator random) {
     String line =
         pick(
             List.of(
                 "",
-                skeleton.method(),
-                skeleton.method() + " ",
-                "\u0000" + skeleton.method() + " /v1/events HTTP/1.1",
-                skeleton.method() + " /v1/events HTTP/one",
+                sample.method(),
+                sample.method() + " ",
+                "\u0000" + sample.method() + " /v1/events HTTP/1.1",
+                sample.method() + " /v1/events HTTP/one",
                 " / HTTP/1.1 ",
                 "{\"key\":\"value\"}"),
             random);
     spliced(draft, text -> line + text.substring(text.indexOf("\r\n")));
   }
 
-  private static void noise(Draft draft, Skeleton skeleton, RandomGenerator random) {
+  private static void noise(Draft draft, SampleRequest sample, RandomGenerator random) {
     byte[] noise = new byte[1 + random.nextInt(2000)];
     random.nextBytes(noise);
     noise[0] |= (byte) 0x80;
@@ -71,26 +72,26 @@ final class FramingMutations {
     draft.cutOff(body + 1 + random.nextInt(head - 1));
   }
 
-  private static void badLength(Draft draft, Skeleton skeleton, RandomGenerator random) {
+  private static void badLength(Draft draft, SampleRequest sample, RandomGenerator random) {
     draft.header("Content-Length", pick(BAD_LENGTHS, random));
     draft.answer = Draft.Answer.REFUSAL_OR_END;
   }
 
-  private static void twoLengths(Draft draft, Skeleton skeleton, RandomGenerator random) {
+  private static void twoLengths(Draft draft, SampleRequest sample, RandomGenerator random) {
     int length = Objects.requireNonNull(draft.body).length;
     draft.header("Content-Length", Integer.toString(length));
     draft.header("Content-Length", Integer.toString(length + 1 + random.nextInt(100)));
     draft.answer = Draft.Answer.REFUSAL_OR_END;
   }
 
-  private static void badChunk(Draft draft, Skeleton skeleton, RandomGenerator random) {
+  private static void badChunk(Draft draft, SampleRequest sample, RandomGenerator random) {
     draft.header("Transfer-Encoding", "chunked");
     draft.body = pick(BAD_CHUNKS, random).getBytes(ISO_8859_1);
     draft.answer = Draft.Answer.REFUSAL_OR_END;
   }
 
-  private static void announceTooMuch(Draft draft, Skeleton skeleton, RandomGenerator random) {
-    long most = skeleton.route().maxBodyBytes();
+  private static void announceTooMuch(Draft draft, SampleRequest sample, RandomGenerator random) {
+    long most = sample.route().maxBodyBytes();
     draft.header("Content-Length", Long.toString(most + 1 + random.nextLong(1L << 40)));
     draft.answer = Draft.Answer.REFUSAL_OR_END;
   }

@@ -50,37 +50,37 @@ final class HeadMutations {
 
   private static List<Mutation> lines() {
     return List.of(
-        new Mutation("another method", Skeleton::whatever, HeadMutations::anotherMethod),
+        new Mutation("another method", SampleRequest::whatever, HeadMutations::anotherMethod),
         new Mutation(
             "broken escape in the path",
-            Skeleton::namesSomething,
-            (draft, skeleton, random) ->
+            SampleRequest::namesSomething,
+            (draft, sample, random) ->
                 draft.segments.set(
-                    pick(skeleton.parameters(), random), pick(BROKEN_ESCAPES, random))),
-        new Mutation("another path", Skeleton::whatever, HeadMutations::anotherPath),
+                    pick(sample.parameters(), random), pick(BROKEN_ESCAPES, random))),
+        new Mutation("another path", SampleRequest::whatever, HeadMutations::anotherPath),
         new Mutation(
             "another query",
-            Skeleton::whatever,
+            SampleRequest::whatever,
             (draft, _, random) -> draft.query = pick(NO_QUERIES, random)),
         new Mutation(
             "parameter twice",
-            Skeleton::hasQuery,
-            (draft, skeleton, _) -> draft.query = skeleton.query() + "&" + skeleton.query()),
+            SampleRequest::hasQuery,
+            (draft, sample, _) -> draft.query = sample.query() + "&" + sample.query()),
         new Mutation(
             "impossible page",
-            Skeleton::hasPages,
+            SampleRequest::hasPages,
             (draft, _, random) -> draft.query = "limit=" + pick(NO_LIMITS, random)),
         new Mutation(
             "long line",
-            Skeleton::whatever,
+            SampleRequest::whatever,
             (draft, _, random) -> draft.query = "x".repeat(4096 + random.nextInt(9000))),
         new Mutation(
             "large headers",
-            Skeleton::whatever,
+            SampleRequest::whatever,
             (draft, _, random) -> draft.header("X", "x".repeat(16_384 + random.nextInt(9000)))),
         new Mutation(
             "many headers",
-            Skeleton::whatever,
+            SampleRequest::whatever,
             (draft, _, _) -> {
               for (int index = 0; index < 2000; index++) {
                 draft.header("X-" + index, "x");
@@ -92,59 +92,61 @@ final class HeadMutations {
     return List.of(
         new Mutation(
             "no key",
-            Skeleton::needsKey,
+            SampleRequest::needsKey,
             (draft, _, _) -> List.of("Authorization", "Cookie").forEach(draft::without)),
         new Mutation(
             "bad key",
-            Skeleton::looksAtKey,
+            SampleRequest::looksAtKey,
             (draft, _, random) -> draft.replace("Authorization", pick(NO_KEYS, random))),
         new Mutation(
             "two keys",
-            Skeleton::needsKey,
-            (draft, skeleton, _) -> draft.header("Authorization", "Bearer " + skeleton.key())),
+            SampleRequest::needsKey,
+            (draft, sample, _) -> draft.header("Authorization", "Bearer " + sample.key())),
         new Mutation(
             "no idempotency key",
-            Skeleton::keyed,
+            SampleRequest::keyed,
             (draft, _, _) -> draft.without("Idempotency-Key")),
         new Mutation(
             "bad idempotency key",
-            Skeleton::keyed,
+            SampleRequest::keyed,
             (draft, _, random) ->
                 draft.replace(
                     "Idempotency-Key",
                     pick(List.of("", " ", "a b", "ä", "k".repeat(65), "a\tb"), random))),
         new Mutation(
             "two idempotency keys",
-            Skeleton::keyed,
+            SampleRequest::keyed,
             (draft, _, _) -> draft.header("Idempotency-Key", "k")));
   }
 
   private static List<Mutation> others() {
     return List.of(
         new Mutation(
-            "no content type", Skeleton::hasBody, (draft, _, _) -> draft.without("Content-Type")),
+            "no content type",
+            SampleRequest::hasBody,
+            (draft, _, _) -> draft.without("Content-Type")),
         new Mutation(
             "bad content type",
-            Skeleton::hasBody,
-            (draft, skeleton, random) -> {
+            SampleRequest::hasBody,
+            (draft, sample, random) -> {
               String type = pick(NO_TYPES, random);
               // Cells that were copied from a spreadsheet are plain text.
               boolean isRight =
-                  type.equals("text/plain") && skeleton.contentType().equals("text/csv");
+                  type.equals("text/plain") && sample.contentType().equals("text/csv");
               draft.replace("Content-Type", isRight ? "text/html" : type);
             }),
         new Mutation(
             "compressed",
-            Skeleton::hasBody,
+            SampleRequest::hasBody,
             (draft, _, random) ->
                 draft.header("Content-Encoding", pick(List.of("gzip", "br", "x", ""), random))),
         new Mutation(
             "strange expectation",
-            Skeleton::whatever,
+            SampleRequest::whatever,
             (draft, _, _) -> draft.header("Expect", "200-maybe")),
         new Mutation(
             "bad causal token",
-            Skeleton::causal,
+            SampleRequest::causal,
             (draft, _, random) ->
                 draft.header(
                     "Seatkeeper-Token",
@@ -153,13 +155,13 @@ final class HeadMutations {
                         random))));
   }
 
-  private static void anotherMethod(Draft draft, Skeleton skeleton, RandomGenerator random) {
+  private static void anotherMethod(Draft draft, SampleRequest sample, RandomGenerator random) {
     draft.method =
-        pick(METHODS.stream().filter(name -> !skeleton.methods().contains(name)).toList(), random);
+        pick(METHODS.stream().filter(name -> !sample.methods().contains(name)).toList(), random);
   }
 
   /** Leads nowhere: no template has such a segment more or less. */
-  private static void anotherPath(Draft draft, Skeleton skeleton, RandomGenerator random) {
+  private static void anotherPath(Draft draft, SampleRequest sample, RandomGenerator random) {
     switch (random.nextInt(5)) {
       case 0 -> draft.segments.add("");
       case 1 -> draft.segments.add("..");

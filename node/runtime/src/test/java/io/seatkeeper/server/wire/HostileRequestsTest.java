@@ -65,12 +65,12 @@ class HostileRequestsTest {
     try (TestPost post = TestPost.open();
         TestServer server = post.connectedServerIn(directory)) {
       int number = 0;
-      for (Skeleton skeleton : Skeletons.in(server, post)) {
-        Draft draft = new Draft(skeleton, "sound-" + number++);
+      for (SampleRequest sample : SampleRequests.in(server, post)) {
+        Draft draft = new Draft(sample, "sound-" + number++);
         try (Connection connection = new Connection(server.port())) {
           connection.send(draft.bytes());
 
-          assertThat(connection.read().status()).as("%s", skeleton).isBetween(200, 299);
+          assertThat(connection.read().status()).as("%s", sample).isBetween(200, 299);
         }
       }
     }
@@ -80,7 +80,7 @@ class HostileRequestsTest {
   void shouldRefuseEveryWrongRequestInWordsAndChangeNothing() throws IOException {
     try (TestPost post = TestPost.open();
         TestServer server = post.connectedServerIn(directory)) {
-      List<Skeleton> skeletons = Skeletons.in(server, post);
+      List<SampleRequest> samples = SampleRequests.in(server, post);
       Map<Mutation, Integer> uses = new HashMap<>();
       Set<Route> routes = new HashSet<>();
       ApiDescription description = ApiDescription.of(server);
@@ -90,14 +90,13 @@ class HostileRequestsTest {
 
       for (int number = 0; number < REQUESTS; number++) {
         SplittableRandom random = new SplittableRandom(SEED * 1_000_003 + number);
-        Skeleton skeleton = skeletons.get(number % skeletons.size());
-        List<Mutation> fitting =
-            MUTATIONS.stream().filter(one -> one.fits().test(skeleton)).toList();
+        SampleRequest sample = samples.get(number % samples.size());
+        List<Mutation> fitting = MUTATIONS.stream().filter(one -> one.fits().test(sample)).toList();
         // Unused ones come first: some fit only one route, and chance may never pick them.
         List<Mutation> unused = fitting.stream().filter(one -> !uses.containsKey(one)).toList();
         Mutation mutation = BodyMutations.pick(unused.isEmpty() ? fitting : unused, random);
-        Draft draft = new Draft(skeleton, "hostile-" + number);
-        mutation.effect().spoil(draft, skeleton, random);
+        Draft draft = new Draft(sample, "hostile-" + number);
+        mutation.effect().spoil(draft, sample, random);
 
         Reply reply = exchange(server, draft);
 
@@ -106,10 +105,10 @@ class HostileRequestsTest {
           fault = "it changed the state";
         }
         if (!fault.isEmpty()) {
-          fail(report(number, skeleton, mutation, draft, reply, fault));
+          fail(report(number, sample, mutation, draft, reply, fault));
         }
         uses.merge(mutation, 1, Integer::sum);
-        routes.add(skeleton.route());
+        routes.add(sample.route());
       }
 
       assertThat(routes).containsExactlyInAnyOrderElementsOf(server.routes());
@@ -188,7 +187,7 @@ class HostileRequestsTest {
   }
 
   private static String report(
-      int number, Skeleton skeleton, Mutation mutation, Draft draft, Reply reply, String fault) {
+      int number, SampleRequest sample, Mutation mutation, Draft draft, Reply reply, String fault) {
     byte[] bytes = draft.bytes();
     return """
     %s: %s, %s (request %d of seed %d)
@@ -200,7 +199,7 @@ class HostileRequestsTest {
         .formatted(
             fault,
             mutation,
-            skeleton,
+            sample,
             number,
             SEED,
             new String(bytes, 0, Math.min(bytes.length, 3000), ISO_8859_1),

@@ -66,59 +66,59 @@ final class MeaningMutations {
             "impossible wish", MeaningMutations::canMeanWrong, MeaningMutations::meanWrong),
         new Mutation(
             "altered hold token in the body",
-            skeleton -> skeleton.body() != null && skeleton.body().contains("\"holdToken\""),
+            sample -> sample.body() != null && sample.body().contains("\"holdToken\""),
             MeaningMutations::alterToken),
         new Mutation(
             "path names what there is not",
             // Whoever sends a drawing names a chart that may be new.
-            skeleton -> !skeleton.parameters().isEmpty() && !skeleton.isDrawing(),
+            sample -> !sample.parameters().isEmpty() && !sample.isDrawing(),
             MeaningMutations::nameNothing));
   }
 
-  private static void nameNothing(Draft draft, Skeleton skeleton, RandomGenerator random) {
-    int parameter = pick(skeleton.parameters(), random);
+  private static void nameNothing(Draft draft, SampleRequest sample, RandomGenerator random) {
+    int parameter = pick(sample.parameters(), random);
     boolean creates =
-        ANY_NAME.contains(skeleton.toString()) && parameter == skeleton.parameters().getLast();
+        ANY_NAME.contains(sample.toString()) && parameter == sample.parameters().getLast();
     String name = pick(creates ? MALFORMED_NAMES : ODD_NAMES, random);
     draft.segments.set(parameter, URLEncoder.encode(name, UTF_8).replace("+", "%20"));
   }
 
-  private static boolean canMeanWrong(Skeleton skeleton) {
-    return skeleton.shape() != null && !wishes(tree(skeleton), skeleton).isEmpty();
+  private static boolean canMeanWrong(SampleRequest sample) {
+    return sample.shape() != null && !wishes(tree(sample), sample).isEmpty();
   }
 
-  private static void meanWrong(Draft draft, Skeleton skeleton, RandomGenerator random) {
-    JsonTree tree = tree(skeleton);
-    Spot spot = pick(wishes(tree, skeleton), random);
+  private static void meanWrong(Draft draft, SampleRequest sample, RandomGenerator random) {
+    JsonTree tree = tree(sample);
+    Spot spot = pick(wishes(tree, sample), random);
     Object wrong = pick(Objects.requireNonNull(WRONG_BY_FIELD.get(spot.field())), random);
     spot.put(wrong instanceof String text ? text : new Raw(String.valueOf(wrong)));
     draft.body = tree.toJson().getBytes(UTF_8);
   }
 
   /** Fields whose value can be wrong in meaning; a list's items, not the list. */
-  private static List<Spot> wishes(JsonTree tree, Skeleton skeleton) {
-    return tree.spots(Objects.requireNonNull(skeleton.shape())).stream()
+  private static List<Spot> wishes(JsonTree tree, SampleRequest sample) {
+    return tree.spots(Objects.requireNonNull(sample.shape())).stream()
         .filter(spot -> WRONG_BY_FIELD.containsKey(spot.field()))
         // The organiser chooses the keys and labels of questions.
-        .filter(_ -> !skeleton.route().template().endsWith("/checkout"))
+        .filter(_ -> !sample.route().template().endsWith("/checkout"))
         // A phone at a door says which version it has, and gets the newest.
         .filter(
             spot ->
                 !spot.field().equals("chartVersion")
-                    || !skeleton.route().template().startsWith("/v1/door/"))
+                    || !sample.route().template().startsWith("/v1/door/"))
         .filter(spot -> spot.named() == !List.of("objects", "categories").contains(spot.field()))
         .toList();
   }
 
-  private static void alterToken(Draft draft, Skeleton skeleton, RandomGenerator random) {
-    String body = Objects.requireNonNull(skeleton.body());
+  private static void alterToken(Draft draft, SampleRequest sample, RandomGenerator random) {
+    String body = Objects.requireNonNull(sample.body());
     int start = body.indexOf("\"holdToken\":\"") + "\"holdToken\":\"".length();
     int at = start + random.nextInt(body.indexOf('"', start) - start - 1);
     char other = body.charAt(at) == 'A' ? 'B' : 'A';
     draft.body = (body.substring(0, at) + other + body.substring(at + 1)).getBytes(UTF_8);
   }
 
-  private static JsonTree tree(Skeleton skeleton) {
-    return new JsonTree(Objects.requireNonNull(skeleton.body()));
+  private static JsonTree tree(SampleRequest sample) {
+    return new JsonTree(Objects.requireNonNull(sample.body()));
   }
 }

@@ -9,11 +9,11 @@ import java.util.random.RandomGenerator;
  *
  * @param fits which requests can be made wrong this way
  */
-record Mutation(String name, Predicate<Skeleton> fits, Effect effect) {
+record Mutation(String name, Predicate<SampleRequest> fits, Effect effect) {
   /** Spoils a request in place. */
   @FunctionalInterface
   interface Effect {
-    void spoil(Draft draft, Skeleton skeleton, RandomGenerator random);
+    void spoil(Draft draft, SampleRequest sample, RandomGenerator random);
   }
 
   @Override

@@ -44,14 +44,14 @@ class OpenApiTest {
   private static TestPost post;
   private static TestServer server;
   private static ApiDescription description;
-  private static List<Skeleton> sound;
+  private static List<SampleRequest> sound;
 
   @BeforeAll
   static void start() {
     post = TestPost.open();
     server = post.connectedServerIn(directory);
     description = ApiDescription.of(server);
-    sound = Skeletons.in(server, post);
+    sound = SampleRequests.in(server, post);
   }
 
   @AfterAll
@@ -123,11 +123,11 @@ class OpenApiTest {
   @Test
   void shouldDescribeBodiesAsTheyAreTaken() {
     Map<String, List<String>> faults = new HashMap<>();
-    for (Skeleton skeleton : sound) {
-      Operation operation = description.operation(skeleton.method(), skeleton.route().template());
-      if (skeleton.shape() != null) {
+    for (SampleRequest sample : sound) {
+      Operation operation = description.operation(sample.method(), sample.route().template());
+      if (sample.shape() != null) {
         Map<String, Object> schema = Objects.requireNonNull(description.bodySchema(operation));
-        faults.put(skeleton.toString(), ShapeCheck.faults(description, schema, skeleton.shape()));
+        faults.put(sample.toString(), ShapeCheck.faults(description, schema, sample.shape()));
       }
     }
 
@@ -138,20 +138,20 @@ class OpenApiTest {
   @Test
   void shouldTakeTheRequestsItDescribesAndAnswerAsDescribed() throws IOException {
     int number = 0;
-    for (Skeleton skeleton : sound) {
-      Operation operation = description.operation(skeleton.method(), skeleton.route().template());
-      if (skeleton.hasJson()) {
+    for (SampleRequest sample : sound) {
+      Operation operation = description.operation(sample.method(), sample.route().template());
+      if (sample.hasJson()) {
         Map<String, Object> schema = Objects.requireNonNull(description.bodySchema(operation));
         assertThat(
                 SchemaCheck.faults(
                     description,
                     schema,
-                    ApiDescription.parsed(Objects.requireNonNull(skeleton.body()))))
+                    ApiDescription.parsed(Objects.requireNonNull(sample.body()))))
             .as("the body of %s", operation)
             .isEmpty();
       }
       try (Connection connection = new Connection(server.port())) {
-        connection.send(new Draft(skeleton, "described-" + number++).bytes());
+        connection.send(new Draft(sample, "described-" + number++).bytes());
         assertDescribed(operation, connection.read());
       }
     }

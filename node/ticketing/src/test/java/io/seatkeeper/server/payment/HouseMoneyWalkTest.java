@@ -42,7 +42,7 @@ class HouseMoneyWalkTest {
   private static final long TIME_TO_PAY = 7 * 24 * 3_600_000L;
   private static final Card CARD = new Card("4242424242424242");
 
-  private final OrderHouse house = new OrderHouse();
+  private final PaymentOrderFixture house = new PaymentOrderFixture();
   private final ErraticProvider provider = new ErraticProvider();
   private final PaymentProcessor payments =
       new PaymentProcessor(

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Money that a bank has taken back for good is nobody's to return. */
 class LostDisputesTest {
-  private final OrderHouse house = new OrderHouse();
+  private final PaymentOrderFixture house = new PaymentOrderFixture();
   private final LostDisputes disputes = new LostDisputes(house);
 
   private OrderName paid(int... events) {

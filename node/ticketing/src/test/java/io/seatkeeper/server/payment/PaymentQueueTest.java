@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class PaymentQueueTest {
   private static final Card CARD = new Card("a card");
 
-  private final OrderHouse house = new OrderHouse();
+  private final PaymentOrderFixture house = new PaymentOrderFixture();
   private PaymentProcessor payments = paying(Duration.ofSeconds(100));
 
   @AfterEach
@@ -132,7 +132,7 @@ class PaymentQueueTest {
     CompletableFuture<Standing> flight = payments.pay(waiting, CARD);
 
     Until.holds("it has more time", () -> house.order(waiting).annotations().prolonged());
-    house.pass(OrderHouse.PAY_MILLIS + 1);
+    house.pass(PaymentOrderFixture.PAY_MILLIS + 1);
     flight.join();
     assertThat(state(waiting)).isEqualTo(OrderState.CAPTURED);
   }

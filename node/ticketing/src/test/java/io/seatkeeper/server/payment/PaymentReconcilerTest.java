@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class PaymentReconcilerTest {
   private static final Standing UNKNOWN = new Unknown();
 
-  private final OrderHouse house = new OrderHouse();
+  private final PaymentOrderFixture house = new PaymentOrderFixture();
   private final ScriptedProvider provider = new ScriptedProvider(_ -> UNKNOWN);
   private final PaymentProcessor payments =
       new PaymentProcessor(
@@ -53,7 +53,7 @@ class PaymentReconcilerTest {
 
   private OrderName expired(int... events) {
     OrderName order = house.open(1, events);
-    house.pass(OrderHouse.PAY_MILLIS + 1);
+    house.pass(PaymentOrderFixture.PAY_MILLIS + 1);
     return order;
   }
 

@@ -37,7 +37,7 @@ class PaymentWalkTest {
   private static final int WALKS = 3_000;
   private static final Card CARD = new Card("4242424242424242");
 
-  private final OrderHouse house = new OrderHouse();
+  private final PaymentOrderFixture house = new PaymentOrderFixture();
   private final ErraticProvider provider = new ErraticProvider();
   private SplittableRandom random = new SplittableRandom(SEED);
   private boolean erratic;
@@ -89,7 +89,7 @@ class PaymentWalkTest {
       }
       erratic = false;
       provider.calmDown();
-      house.pass(OrderHouse.LONGEST_MILLIS);
+      house.pass(PaymentOrderFixture.LONGEST_MILLIS);
       payments.reconcile(order);
 
       String fault = fault(order, house.booked() - bookedBefore);
@@ -133,7 +133,7 @@ class PaymentWalkTest {
       case 0 -> house.submit(order, CancelOrder::new);
       case 1 -> house.submit(order, FailOrder::new);
       case 2 -> house.submit(order, (event, name) -> new ConfirmOrder(event, name, "own"));
-      case 3 -> house.pass(OrderHouse.PAY_MILLIS + 1);
+      case 3 -> house.pass(PaymentOrderFixture.PAY_MILLIS + 1);
       case 4 -> provider.stir(order);
       case 5 -> house.submit(order, VoidOrder::new);
       case 6 -> house.submit(order, (event, name) -> new RecordPayment(event, name, "own"));

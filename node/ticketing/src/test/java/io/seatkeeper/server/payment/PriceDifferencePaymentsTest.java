@@ -24,7 +24,7 @@ class PriceDifferencePaymentsTest {
   private static final long PAID = 5000;
   private static final long DIFFERENCE = 3000;
 
-  private final OrderHouse house = new OrderHouse();
+  private final PaymentOrderFixture house = new PaymentOrderFixture();
   private final TestProvider provider = new TestProvider();
   private final PaymentProcessor payments =
       new PaymentProcessor(

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ProviderPollTriggerTest {
   @Test
   void shouldBeBusyWhileOrdersThatCostMoneyChange() {
-    OrderHouse house = new OrderHouse();
+    PaymentOrderFixture house = new PaymentOrderFixture();
     AtomicLong nanos = new AtomicLong();
     try (ProviderPollTrigger trigger =
         new ProviderPollTrigger(

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Money that is returned once, however long the provider takes and whoever else returns it. */
 class RefundTest {
-  private final OrderHouse house = new OrderHouse();
+  private final PaymentOrderFixture house = new PaymentOrderFixture();
   private final ScriptedProvider provider = new ScriptedProvider(_ -> new Taken("paid"));
   private final PaymentSettings settings = PaymentSettings.with(new Providers(provider, null));
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class UnpaidOrderExpiryTest {
   private static final long HOUR = 3_600_000;
 
-  private final OrderHouse house = new OrderHouse();
+  private final PaymentOrderFixture house = new PaymentOrderFixture();
 
   @AutoClose
   private final UnpaidOrderExpiry expiry =

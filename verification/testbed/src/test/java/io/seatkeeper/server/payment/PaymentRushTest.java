@@ -52,7 +52,7 @@ class PaymentRushTest {
   private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final StripeKeys KEYS = new StripeKeys("sk_test_a", "pk_test_b");
 
-  private final OrderHouse house = new OrderHouse();
+  private final PaymentOrderFixture house = new PaymentOrderFixture();
   private final List<PaymentProcessor> nodes = new ArrayList<>();
   private final AtomicInteger told = new AtomicInteger();
   private FakeStripeServer fakeStripeServer;

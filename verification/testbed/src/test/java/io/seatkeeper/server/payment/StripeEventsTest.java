@@ -37,7 +37,7 @@ class StripeEventsTest {
       new StripeKeys("sk_test_a", "pk_test_b", List.of("whsec_other", SECRET));
   private static final Duration NEVER = Duration.ofDays(1);
 
-  private final OrderHouse house = new OrderHouse();
+  private final PaymentOrderFixture house = new PaymentOrderFixture();
   private final Map<String, Dispute> disputes = new ConcurrentHashMap<>();
   private FakeStripeServer fakeStripeServer;
   private Node node;
@@ -282,7 +282,8 @@ class StripeEventsTest {
     node.pay(order, FakeStripeCard.GOOD);
 
     assertThat(after)
-        .isEqualTo(before - OrderHouse.PAY_MILLIS + PaymentApprovalOrderExtender.MAX_MILLIS);
+        .isEqualTo(
+            before - PaymentOrderFixture.PAY_MILLIS + PaymentApprovalOrderExtender.MAX_MILLIS);
     assertThat(house.order(order).payByLogMillis()).isEqualTo(after);
   }
 
@@ -307,7 +308,7 @@ class StripeEventsTest {
   @Test
   void shouldBeginNoPaymentInTheLastSeconds() {
     OrderName order = house.open(1);
-    house.pass(OrderHouse.PAY_MILLIS - 5_000);
+    house.pass(PaymentOrderFixture.PAY_MILLIS - 5_000);
 
     assertThat(node.payments.pay(order, new Card(fakeStripeServer.token(FakeStripeCard.GOOD))))
         .failsWithin(Duration.ofSeconds(60))

@@ -49,7 +49,7 @@ class StripeWalkTest {
   private static final String SECRET = "whsec_standin";
   private static final StripeKeys KEYS = new StripeKeys("sk_test_a", "pk_test_b", List.of(SECRET));
 
-  private final OrderHouse house = new OrderHouse();
+  private final PaymentOrderFixture house = new PaymentOrderFixture();
   private SplittableRandom random = new SplittableRandom(SEED);
   private final List<OrderName> returned = new ArrayList<>();
   private FakeStripeServer fakeStripeServer;
@@ -104,7 +104,7 @@ class StripeWalkTest {
         walk(order);
       }
       fakeStripeServer.clearFailures();
-      house.pass(OrderHouse.LONGEST_MILLIS);
+      house.pass(PaymentOrderFixture.LONGEST_MILLIS);
 
       String name = "purchase %d of -Dseatkeeper.seed=%d".formatted(walk, SEED);
       Until.holds(name + " comes to rest", () -> isAtRest(order));

@@ -1,8 +1,8 @@
 package io.seatkeeper.testbed.history;
 
-import static io.seatkeeper.testbed.history.Told.quantity;
-import static io.seatkeeper.testbed.history.Told.seat;
-import static io.seatkeeper.testbed.history.Told.share;
+import static io.seatkeeper.testbed.history.HistoryBuilder.quantity;
+import static io.seatkeeper.testbed.history.HistoryBuilder.seat;
+import static io.seatkeeper.testbed.history.HistoryBuilder.share;
 
 import java.util.stream.Stream;
 
@@ -20,7 +20,7 @@ final class BadHistories {
     return Stream.of(
         new Case(
             "a seat held for two",
-            new Told().held(1, "t1", 10, 20, "A-1").held(2, "t2", 30, 40, "A-1"),
+            new HistoryBuilder().held(1, "t1", 10, 20, "A-1").held(2, "t2", 30, 40, "A-1"),
             "A-1:",
             "line 2 (fan 1 held A-1 for token t1 with 600000 ms to go, acknowledged, 0.010000 to"
                 + " 0.020000 s)",
@@ -28,12 +28,12 @@ final class BadHistories {
                 + " 0.040000 s)"),
         new Case(
             "a seat held for two at once",
-            new Told().held(1, "t1", 10, 40, "A-1").held(2, "t2", 20, 30, "A-1"),
+            new HistoryBuilder().held(1, "t1", 10, 40, "A-1").held(2, "t2", 20, 30, "A-1"),
             "line 2",
             "line 3"),
         new Case(
             "a seat booked for two",
-            new Told()
+            new HistoryBuilder()
                 .heldFor(1, "t1", 10, 20, 0, "A-1")
                 .booked(1, "t1", "o1", 30, 40, "A-1")
                 .held(2, "t2", 50, 60, "A-1")
@@ -42,7 +42,7 @@ final class BadHistories {
             "line 4 (fan 2 held A-1 for token t2"),
         new Case(
             "a booking of what was not held",
-            new Told().held(1, "t1", 10, 20, "A-1").booked(2, "t2", "o2", 30, 40, "A-1"),
+            new HistoryBuilder().held(1, "t1", 10, 20, "A-1").booked(2, "t2", "o2", 30, 40, "A-1"),
             "line 3 (fan 2 booked A-1 for order o2",
             "line 2 (fan 1 held A-1 for token t1"));
   }
@@ -52,7 +52,7 @@ final class BadHistories {
     return Stream.of(
         new Case(
             "a booking after its hold was given to somebody else",
-            new Told()
+            new HistoryBuilder()
                 .heldFor(1, "t1", 0, 10, 100, "A-1")
                 .held(2, "t2", 120, 130, "A-1")
                 .booked(1, "t1", "o1", 140, 150, "A-1"),
@@ -60,7 +60,7 @@ final class BadHistories {
             "line 3 (fan 2 held A-1 for token t2"),
         new Case(
             "a hold that ended before its time",
-            new Told().heldFor(1, "t1", 0, 10, 200, "A-1").held(2, "t2", 120, 130, "A-1"),
+            new HistoryBuilder().heldFor(1, "t1", 0, 10, 200, "A-1").held(2, "t2", 120, 130, "A-1"),
             "line 3 (fan 2 held A-1",
             "line 2 (fan 1 held A-1"),
         new Case(
@@ -70,7 +70,7 @@ final class BadHistories {
             "line 2 (fan 1 held A-1 for token t1 with 1000 ms to go"),
         new Case(
             "a lost acknowledged booking",
-            new Told()
+            new HistoryBuilder()
                 .held(1, "t1", 10, 20, "A-1")
                 .booked(1, "t1", "o1", 30, 40, "A-1")
                 .owners(50, 60),
@@ -83,7 +83,7 @@ final class BadHistories {
     return Stream.of(
         new Case(
             "a booking under somebody else's order",
-            new Told()
+            new HistoryBuilder()
                 .held(1, "t1", 10, 20, "A-1")
                 .booked(1, "t1", "o1", 30, 40, "A-1")
                 .owners(50, 60, seat("A-1", "booked", "o2")),
@@ -91,12 +91,14 @@ final class BadHistories {
             "line 3"),
         new Case(
             "a seat that nobody asked for",
-            new Told().held(1, "t1", 10, 20, "A-1").owners(50, 60, seat("A-2", "booked", "o7")),
+            new HistoryBuilder()
+                .held(1, "t1", 10, 20, "A-1")
+                .owners(50, 60, seat("A-2", "booked", "o7")),
             "A-2:",
             "line 3 (fan 0 read it as booked by order o7"),
         new Case(
             "a released seat still booked",
-            new Told()
+            new HistoryBuilder()
                 .held(1, "t1", 10, 20, "A-1")
                 .booked(1, "t1", "o1", 30, 40, "A-1")
                 .releasedOrder(1, "o1", 50, 60, "A-1")
@@ -105,7 +107,7 @@ final class BadHistories {
             "line 4 (fan 1 gave back A-1, acknowledged"),
         new Case(
             "a refusal of a seat that nobody had",
-            new Told()
+            new HistoryBuilder()
                 .held(1, "t1", 10, 20, "A-1")
                 .released(1, "t1", 30, 40, "A-1")
                 .refused(2, "hold", "t2", "OBJECT_NOT_FREE", 50, 60, "A-1"),
@@ -118,7 +120,7 @@ final class BadHistories {
     return Stream.of(
         new Case(
             "a hold forgotten while it lasts",
-            new Told()
+            new HistoryBuilder()
                 .held(1, "t1", 10, 20, "A-1")
                 .refused(1, "book", "o1", "TOKEN_EXPIRED", 30, 40, "A-1")
                 .with("holdToken", "t1"),
@@ -127,7 +129,7 @@ final class BadHistories {
             "had 600000 ms left after line 2"),
         new Case(
             "a token that holds again after its end",
-            new Told()
+            new HistoryBuilder()
                 .held(1, "t1", 10, 20, "A-1")
                 .ended(1, "t1", 30, 40)
                 .held(1, "t1", 50, 60, "A-2"),
@@ -141,7 +143,7 @@ final class BadHistories {
     return Stream.of(
         new Case(
             "an oversold area",
-            new Told()
+            new HistoryBuilder()
                 .area("GA", 5)
                 .held(1, "t1", 10, 20, quantity("GA", 3))
                 .held(2, "t2", 30, 40, quantity("GA", 3)),
@@ -149,14 +151,14 @@ final class BadHistories {
             "line 2 (fan 1 held 3 places of GA for token t1"),
         new Case(
             "an area full before it is",
-            new Told()
+            new HistoryBuilder()
                 .area("GA", 5)
                 .held(1, "t1", 10, 20, quantity("GA", 3))
                 .refused(2, "hold", "t2", "AREA_FULL", 30, 40, quantity("GA", 2)),
             "line 3 (fan 2 was refused, as AREA_FULL"),
         new Case(
             "people lost in an area",
-            new Told()
+            new HistoryBuilder()
                 .area("GA", 5)
                 .held(1, "t1", 10, 20, quantity("GA", 3))
                 .booked(1, "t1", "o1", 30, 40, quantity("GA", 3))
@@ -165,7 +167,7 @@ final class BadHistories {
             "line 3"),
         new Case(
             "half of a command",
-            new Told()
+            new HistoryBuilder()
                 .held(1, "t1", 10, 20, "A-1", "A-2")
                 .unknownBooking(1, "t1", "o1", 30, 40, "A-1", "A-2")
                 .owners(50, 60, seat("A-1", "booked", "o1")),
@@ -175,8 +177,8 @@ final class BadHistories {
   }
 
   /** Fans hold and release something else all the time, which shows that time went on. */
-  private static Told lapsed() {
-    Told told = new Told().heldFor(1, "t1", 0, 10, 1_000, "A-1");
+  private static HistoryBuilder lapsed() {
+    HistoryBuilder told = new HistoryBuilder().heldFor(1, "t1", 0, 10, 1_000, "A-1");
     for (long at = 100; at < 9_000; at += 100) {
       told.held(2, "t2", at, at + 5, "B-1").released(2, "t2", at + 50, at + 55, "B-1");
     }
@@ -188,12 +190,14 @@ final class BadHistories {
     return Stream.of(
         new Case(
             "an own hold not seen",
-            new Told().held(1, "t1", 10, 20, "A-1").looked(1, 30, 40, seat("A-1", "free", "")),
+            new HistoryBuilder()
+                .held(1, "t1", 10, 20, "A-1")
+                .looked(1, 30, 40, seat("A-1", "free", "")),
             "line 3 (fan 1 read it as free",
             "line 2 (fan 1 held A-1 for token t1"),
         new Case(
             "an own booking not seen",
-            new Told()
+            new HistoryBuilder()
                 .held(1, "t1", 10, 20, "A-1")
                 .booked(1, "t1", "o1", 30, 40, "A-1")
                 .looked(1, 50, 60, seat("A-1", "held", "")),
@@ -201,7 +205,7 @@ final class BadHistories {
             "line 3 (fan 1 booked A-1 for order o1"),
         new Case(
             "a read that goes back",
-            new Told()
+            new HistoryBuilder()
                 .held(1, "t1", 10, 20, "A-1")
                 .booked(1, "t1", "o1", 30, 40, "A-1")
                 .mapped(2, 50, 60, seat("A-1", "booked", ""))
@@ -210,7 +214,7 @@ final class BadHistories {
             "line 4 (fan 2 read it as booked"),
         new Case(
             "somebody else's change, whose token was handed on, not seen",
-            new Told()
+            new HistoryBuilder()
                 .held(1, "t1", 10, 20, "A-1")
                 .looked(2, 30, 40, seat("A-1", "free", ""))
                 .with("after", "c1"),
@@ -218,7 +222,9 @@ final class BadHistories {
             "line 2"),
         new Case(
             "a read from the future",
-            new Told().looked(2, 10, 20, seat("A-1", "held", "")).held(1, "t1", 30, 40, "A-1"),
+            new HistoryBuilder()
+                .looked(2, 10, 20, seat("A-1", "held", ""))
+                .held(1, "t1", 30, 40, "A-1"),
             "line 2 (fan 2 read it as held"));
   }
 }

@@ -3,8 +3,8 @@ package io.seatkeeper.testbed.history;
 import java.util.List;
 
 /** A history, and what people are told about it: for good ones nothing. */
-record Case(String name, Told told, List<String> facts) {
-  Case(String name, Told told, String... facts) {
+record Case(String name, HistoryBuilder told, List<String> facts) {
+  Case(String name, HistoryBuilder told, String... facts) {
     this(name, told, List.of(facts));
   }
 

@@ -45,7 +45,8 @@ class LinearizabilityCheckerTest {
 
   @Test
   void shouldSayWhatItCouldNotDecide() throws Exception {
-    Told told = new Told().held(1, "t1", 10, 20, "A-1").held(2, "t2", 30, 40, "A-1");
+    HistoryBuilder told =
+        new HistoryBuilder().held(1, "t1", 10, 20, "A-1").held(2, "t2", 30, 40, "A-1");
 
     LinearizabilityResult verdict =
         LinearizabilityChecker.check(
@@ -58,8 +59,9 @@ class LinearizabilityCheckerTest {
 
   @Test
   void shouldCheckEachFileByItself() throws Exception {
-    Path one = new Told().held(1, "t1", 10, 20, "A-1").writeTo(folder.resolve("one"));
-    Told bad = new Told().held(1, "t1", 10, 20, "A-1").held(2, "t2", 30, 40, "A-1");
+    Path one = new HistoryBuilder().held(1, "t1", 10, 20, "A-1").writeTo(folder.resolve("one"));
+    HistoryBuilder bad =
+        new HistoryBuilder().held(1, "t1", 10, 20, "A-1").held(2, "t2", 30, 40, "A-1");
     Path other = bad.writeTo(folder.resolve("other"));
 
     LinearizabilityResult verdict = LinearizabilityChecker.check(List.of(one, other));
@@ -71,7 +73,7 @@ class LinearizabilityCheckerTest {
 
   @Test
   void shouldRefuseAFileThatIsCutOffInALine() throws Exception {
-    String text = new Told().held(1, "t1", 10, 20, "A-1").text();
+    String text = new HistoryBuilder().held(1, "t1", 10, 20, "A-1").text();
     Path file = Files.writeString(folder.resolve("cut"), text.substring(0, text.length() - 40));
 
     assertThatExceptionOfType(HistoryException.class)
@@ -81,7 +83,7 @@ class LinearizabilityCheckerTest {
 
   @Test
   void shouldRefuseAFileWithoutItsLastLine() throws Exception {
-    String text = new Told().held(1, "t1", 10, 20, "A-1").text();
+    String text = new HistoryBuilder().held(1, "t1", 10, 20, "A-1").text();
     Path file =
         Files.writeString(folder.resolve("cut"), text.substring(0, text.indexOf("{\"end\"")));
 
@@ -102,7 +104,7 @@ class LinearizabilityCheckerTest {
   @Test
   void shouldNameALineThatIsNone() throws Exception {
     Path file =
-        new Told()
+        new HistoryBuilder()
             .held(1, "t1", 10, 20, "A-1")
             .with("outcome", "maybe")
             .writeTo(folder.resolve("odd"));
@@ -113,7 +115,7 @@ class LinearizabilityCheckerTest {
         .withMessageContaining("'maybe'");
   }
 
-  private LinearizabilityResult check(Told told) throws Exception {
+  private LinearizabilityResult check(HistoryBuilder told) throws Exception {
     return LinearizabilityChecker.check(List.of(told.writeTo(folder.resolve("history"))));
   }
 }

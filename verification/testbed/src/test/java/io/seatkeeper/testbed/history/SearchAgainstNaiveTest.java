@@ -82,7 +82,7 @@ class SearchAgainstNaiveTest {
     static final String LABEL = "X";
 
     private final SplittableRandom random;
-    private final Told told = new Told();
+    private final HistoryBuilder told = new HistoryBuilder();
     private final int capacity;
     private final int[] held = new int[4];
     private final int[] booked = new int[4];
@@ -112,7 +112,7 @@ class SearchAgainstNaiveTest {
       }
     }
 
-    Told told() {
+    HistoryBuilder told() {
       return told;
     }
 
@@ -121,7 +121,7 @@ class SearchAgainstNaiveTest {
       String order = "o" + fan;
       boolean lie = random.nextInt(100) < lies;
       int quantity = capacity > 1 ? 1 + random.nextInt(2) : 1;
-      Object place = Told.quantity(LABEL, quantity);
+      Object place = HistoryBuilder.quantity(LABEL, quantity);
       switch (random.nextInt(8)) {
         case 0, 1, 2 -> {
           boolean fits = total() + quantity <= capacity;
@@ -172,15 +172,15 @@ class SearchAgainstNaiveTest {
       for (int owner = 1; owner <= 3; owner++) {
         int share = booked[owner];
         if (share > 0) {
-          saw.add(Told.share(LABEL, "o" + owner, share));
+          saw.add(HistoryBuilder.share(LABEL, "o" + owner, share));
         }
         others += held[owner];
       }
       if (others > 0 || (lie && saw.isEmpty())) {
-        saw.add(Told.seat(LABEL, "held", "").put("quantity", Math.max(1, others)));
+        saw.add(HistoryBuilder.seat(LABEL, "held", "").put("quantity", Math.max(1, others)));
       } else if (lie || saw.isEmpty()) {
         saw.clear();
-        saw.add(Told.seat(LABEL, "free", ""));
+        saw.add(HistoryBuilder.seat(LABEL, "free", ""));
       }
       JsonObject[] seen = saw.toArray(JsonObject[]::new);
       switch (told.isEmpty() ? 0 : random.nextInt(3)) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Random;
 
 /** Draws a small house with odd names, marks and shapes in Seats.io's format, from a seed. */
-final class OddHouse {
+final class IrregularChartGenerator {
   private static final List<String> BEGINNINGS =
       List.of(
           "", "A", "A-", "-", "1-", "Ä ", "🎭", "\"", "\\", "?", "--", "Row 1 - ", "<b>", "S1-");
@@ -16,12 +16,12 @@ final class OddHouse {
   private final SeatsioDrawingWriter json = new SeatsioDrawingWriter();
   private int named;
 
-  private OddHouse(Random random) {
+  private IrregularChartGenerator(Random random) {
     this.random = random;
   }
 
   static byte[] draw(long seed) {
-    return new OddHouse(new Random(seed)).draw();
+    return new IrregularChartGenerator(new Random(seed)).draw();
   }
 
   private byte[] draw() {

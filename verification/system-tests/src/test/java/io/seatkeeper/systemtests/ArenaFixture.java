@@ -17,7 +17,7 @@ import java.util.List;
 /**
  * The bundled arena on a node, 45 of 100 seats sold, priced, and a browser to take pictures with.
  */
-final class ArenaHouse implements AutoCloseable {
+final class ArenaFixture implements AutoCloseable {
   /** The event's page. */
   static final String PAGE = "/e/parade";
 
@@ -35,7 +35,7 @@ final class ArenaHouse implements AutoCloseable {
   private final Venue arena = DemoArena.venue();
   private final RunningHouse house;
 
-  ArenaHouse(Path folder) throws IOException {
+  ArenaFixture(Path folder) throws IOException {
     this.house = new RunningHouse(folder, Mode.TEST);
     house.putOnSale("parade", "Midnight Parade", DemoArena.drawing(), "'maxHoldMillis':600000");
     sell();

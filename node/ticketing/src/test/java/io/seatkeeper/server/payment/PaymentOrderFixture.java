@@ -48,7 +48,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A real engine with one priced floor, on which an order a seed is opened: the log's side. */
-final class OrderHouse implements PaymentOrderAccess {
+final class PaymentOrderFixture implements PaymentOrderAccess {
   static final long PAY_MILLIS = 30_000;
 
   /** After that an order has ended, also one that got more time. */
@@ -66,7 +66,7 @@ final class OrderHouse implements PaymentOrderAccess {
   private long now = 1_700_000_000_000L;
   private final AtomicInteger ticks = new AtomicInteger();
 
-  OrderHouse() {
+  PaymentOrderFixture() {
     String hash = "0".repeat(64);
     done(new CreateWorkspace(WORKSPACE, Mode.TEST, hash, hash, Bytes.copyOf(new byte[] {1})));
     done(new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR));
@@ -110,7 +110,7 @@ final class OrderHouse implements PaymentOrderAccess {
   Shard shard() {
     return (Shard)
         Proxy.newProxyInstance(
-            OrderHouse.class.getClassLoader(),
+            PaymentOrderFixture.class.getClassLoader(),
             new Class<?>[] {Shard.class},
             (_, method, arguments) ->
                 switch (method.getName()) {

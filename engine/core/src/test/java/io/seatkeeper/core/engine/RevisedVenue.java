@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** The house of {@link EngineFixture} as somebody has drawn it again. */
-final class NewerHouse {
+final class RevisedVenue {
   private int rowA = 6;
   private int rowB = 4;
   private int chairs = 4;
@@ -22,38 +22,38 @@ final class NewerHouse {
   private boolean booth = true;
   private boolean back = true;
 
-  NewerHouse withRowA(int seats) {
+  RevisedVenue withRowA(int seats) {
     rowA = seats;
     return this;
   }
 
-  NewerHouse withoutRowA() {
+  RevisedVenue withoutRowA() {
     return withRowA(0);
   }
 
-  NewerHouse withoutRowB() {
+  RevisedVenue withoutRowB() {
     rowB = 0;
     return this;
   }
 
-  NewerHouse withoutBooth() {
+  RevisedVenue withoutBooth() {
     booth = false;
     return this;
   }
 
-  NewerHouse withChairs(int number) {
+  RevisedVenue withChairs(int number) {
     chairs = number;
     return this;
   }
 
   /** Makes room for so many people in the area; it is gone without any. */
-  NewerHouse withArea(int people) {
+  RevisedVenue withArea(int people) {
     area = people;
     return this;
   }
 
   /** Everything is in the front category. */
-  NewerHouse withoutBack() {
+  RevisedVenue withoutBack() {
     back = false;
     return this;
   }

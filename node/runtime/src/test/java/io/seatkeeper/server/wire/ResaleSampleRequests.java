@@ -10,10 +10,10 @@ import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.testsupport.Until;
 
 /** Waiting lists, returns and transfers. */
-final class ResaleSkeletons {
-  private ResaleSkeletons() {}
+final class ResaleSampleRequests {
+  private ResaleSampleRequests() {}
 
-  static void waitingList(TestServer server, RoomSkeletons.Change change) {
+  static void waitingList(TestServer server, RoomSampleRequests.Change change) {
     TestResale resale = TestResale.open(server, "sold-out", 1);
     Opened seller = resale.sell("seller@example.org", "A-1");
     Link offered = resale.join("first@example.org", 1);
@@ -37,7 +37,7 @@ final class ResaleSkeletons {
     change.add("DELETE", waiting.withKey(), null);
   }
 
-  static void tickets(TestServer server, TestPost post, RoomSkeletons.Change change) {
+  static void tickets(TestServer server, TestPost post, RoomSampleRequests.Change change) {
     TestResale resale = TestResale.open(server, "passed-on", 3);
     Opened sender = resale.sell("sender@example.org", "A-1");
     sound(resale.transfer(sender, "friend@example.org"));

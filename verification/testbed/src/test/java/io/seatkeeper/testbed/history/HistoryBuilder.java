@@ -13,20 +13,20 @@ import java.util.List;
 import java.util.Map;
 
 /** A history made by hand, line by line. Times are in milliseconds. */
-final class Told {
+final class HistoryBuilder {
   private final JsonObject areas = new JsonObject();
   private final List<JsonObject> lines = new ArrayList<>();
   private final Map<Integer, String> newest = new HashMap<>();
   private int given;
 
   /** An object that is sold by quantity. */
-  Told area(String label, int capacity) {
+  HistoryBuilder area(String label, int capacity) {
     areas.put(label, capacity);
     return this;
   }
 
   /** The map as it was before everything. */
-  Told before(String label, String status) {
+  HistoryBuilder before(String label, String status) {
     lines.add(
         line(0, "map", 0, 0, "ok")
             .put("causal", "first")
@@ -36,12 +36,12 @@ final class Told {
   }
 
   /** An acknowledged hold with ten minutes to go. */
-  Told held(int fan, String token, long start, long end, Object... places) {
+  HistoryBuilder held(int fan, String token, long start, long end, Object... places) {
     return heldFor(fan, token, start, end, 600_000, places);
   }
 
   /** An acknowledged hold. */
-  Told heldFor(
+  HistoryBuilder heldFor(
       int fan, String token, long start, long end, long remainingMillis, Object... places) {
     lines.add(
         given(fan, line(fan, "hold", start, end, "ok"))
@@ -52,7 +52,8 @@ final class Told {
     return this;
   }
 
-  Told booked(int fan, String token, String order, long start, long end, Object... places) {
+  HistoryBuilder booked(
+      int fan, String token, String order, long start, long end, Object... places) {
     lines.add(
         given(fan, line(fan, "book", start, end, "ok"))
             .put("subject", order)
@@ -61,7 +62,7 @@ final class Told {
     return this;
   }
 
-  Told released(int fan, String token, long start, long end, Object... places) {
+  HistoryBuilder released(int fan, String token, long start, long end, Object... places) {
     lines.add(
         given(fan, line(fan, "release", start, end, "ok"))
             .put("subject", token)
@@ -69,7 +70,7 @@ final class Told {
     return this;
   }
 
-  Told releasedOrder(int fan, String order, long start, long end, Object... places) {
+  HistoryBuilder releasedOrder(int fan, String order, long start, long end, Object... places) {
     lines.add(
         given(fan, line(fan, "release", start, end, "ok"))
             .put("subject", "")
@@ -78,13 +79,14 @@ final class Told {
     return this;
   }
 
-  Told ended(int fan, String token, long start, long end) {
+  HistoryBuilder ended(int fan, String token, long start, long end) {
     lines.add(line(fan, "end", start, end, "ok").put("subject", token));
     return this;
   }
 
   /** A change of which nobody knows whether it was carried out. */
-  Told unknown(int fan, String operation, String subject, long start, long end, Object... places) {
+  HistoryBuilder unknown(
+      int fan, String operation, String subject, long start, long end, Object... places) {
     lines.add(
         line(fan, operation, start, end, "unknown")
             .put("subject", subject)
@@ -92,13 +94,14 @@ final class Told {
     return this;
   }
 
-  Told unknownBooking(int fan, String token, String order, long start, long end, Object... places) {
+  HistoryBuilder unknownBooking(
+      int fan, String token, String order, long start, long end, Object... places) {
     unknown(fan, "book", order, start, end, places);
     lines.getLast().put("holdToken", token);
     return this;
   }
 
-  Told refused(
+  HistoryBuilder refused(
       int fan, String operation, String subject, String code, long start, long end, Object... of) {
     lines.add(
         line(fan, operation, start, end, "failed")
@@ -109,13 +112,13 @@ final class Told {
   }
 
   /** Changes the line before. */
-  Told with(String field, Object value) {
+  HistoryBuilder with(String field, Object value) {
     lines.getLast().put(field, value);
     return this;
   }
 
   /** A read that brings the client's newest causal token. */
-  Told looked(int fan, long start, long end, JsonObject... saw) {
+  HistoryBuilder looked(int fan, long start, long end, JsonObject... saw) {
     lines.add(
         line(fan, "look", start, end, "ok")
             .put("reading", "session")
@@ -125,18 +128,18 @@ final class Told {
   }
 
   /** The same, whose answer gives a causal token too. */
-  Told mapped(int fan, long start, long end, JsonObject... saw) {
+  HistoryBuilder mapped(int fan, long start, long end, JsonObject... saw) {
     looked(fan, start, end, saw);
     given(fan, lines.getLast()).put("operation", "map");
     return this;
   }
 
-  Told lookedLinearizable(int fan, long start, long end, JsonObject... saw) {
+  HistoryBuilder lookedLinearizable(int fan, long start, long end, JsonObject... saw) {
     return looked(fan, start, end, saw).with("reading", "linearizable").with("after", "");
   }
 
   /** Everything that anybody owns, read by one who was told everything. */
-  Told owners(long start, long end, JsonObject... saw) {
+  HistoryBuilder owners(long start, long end, JsonObject... saw) {
     lines.add(
         line(0, "owners", start, end, "ok")
             .put("reading", "newest")

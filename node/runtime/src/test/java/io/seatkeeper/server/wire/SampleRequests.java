@@ -20,16 +20,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A house half sold, and for every route at least one request that it accepts in this order. */
-final class Skeletons {
+final class SampleRequests {
   /** The least that a picture in WebP's format has. */
   private static final String PICTURE = "RIFF    WEBPVP8 ";
 
   private final TestServer server;
   private final String token;
   private final Map<String, String> session;
-  private final List<Skeleton> all = new ArrayList<>();
+  private final List<SampleRequest> all = new ArrayList<>();
 
-  private Skeletons(TestServer server) {
+  private SampleRequests(TestServer server) {
     this.server = server;
     for (String event : List.of("show", "show.second", "gone")) {
       server.createEvent(event);
@@ -53,31 +53,30 @@ final class Skeletons {
         """);
   }
 
-  static List<Skeleton> in(TestServer server, TestPost post) {
-    Skeletons skeletons = new Skeletons(server);
-    skeletons.reads();
-    skeletons.catalogue();
-    skeletons.saleStates();
-    skeletons.holds();
-    skeletons.sales();
-    new OrderSkeletons(server).each(skeletons::change);
-    new RoomSkeletons(server).each(skeletons::change);
-    new ShopSkeletons(server).each(skeletons::change);
-    skeletons.shows();
-    new DoorSkeletons(server).each(skeletons::change);
-    AudienceSkeletons.buyers(server, skeletons::change);
-    AudienceSkeletons.staff(server, skeletons::change);
-    ResaleSkeletons.waitingList(server, skeletons::change);
-    ResaleSkeletons.tickets(server, post, skeletons::change);
-    int beforeEnds = skeletons.all.size();
-    skeletons.ends();
-    SetupSkeletons.each(skeletons::change);
-    int handWritten = skeletons.all.size();
-    skeletons.examplesOfOtherRoutes();
+  static List<SampleRequest> in(TestServer server, TestPost post) {
+    SampleRequests samples = new SampleRequests(server);
+    samples.reads();
+    samples.catalogue();
+    samples.saleStates();
+    samples.holds();
+    samples.sales();
+    new OrderSampleRequests(server).each(samples::change);
+    new RoomSampleRequests(server).each(samples::change);
+    new ShopSampleRequests(server).each(samples::change);
+    samples.shows();
+    new DoorSampleRequests(server).each(samples::change);
+    AudienceSampleRequests.buyers(server, samples::change);
+    AudienceSampleRequests.staff(server, samples::change);
+    ResaleSampleRequests.waitingList(server, samples::change);
+    ResaleSampleRequests.tickets(server, post, samples::change);
+    int beforeEnds = samples.all.size();
+    samples.ends();
+    SetupSampleRequests.each(samples::change);
+    int handWritten = samples.all.size();
+    samples.examplesOfOtherRoutes();
     Collections.rotate(
-        skeletons.all.subList(beforeEnds, skeletons.all.size()),
-        skeletons.all.size() - handWritten);
-    return List.copyOf(skeletons.all);
+        samples.all.subList(beforeEnds, samples.all.size()), samples.all.size() - handWritten);
+    return List.copyOf(samples.all);
   }
 
   /** A route that needs no fixture but an event gets its request from its OpenAPI example. */
@@ -354,7 +353,7 @@ final class Skeletons {
             .collect(Collectors.toUnmodifiableSet());
     JsonBody<?> reader = route.body().reader();
     all.add(
-        new Skeleton(
+        new SampleRequest(
             route,
             segments,
             parameters,

@@ -15,18 +15,18 @@ import java.util.Arrays;
 import java.util.List;
 
 /** An engine with large events, sold in pairs of seats: of three pairs one booked, one held. */
-final class LargeHouse {
+final class LargeEventFixture {
   private static final String WORKSPACE = "house";
   private static final int CHUNK_BYTES = 512 * 1024;
 
   private final SeatEngine engine = new SeatEngine();
   private long keys;
 
-  private LargeHouse() {}
+  private LargeEventFixture() {}
 
   /** Events with so many seats each; every request has a key. */
   static SeatEngine sold(int events, int seats) {
-    LargeHouse house = new LargeHouse();
+    LargeEventFixture house = new LargeEventFixture();
     house.apply(
         new Command.CreateWorkspace(
             WORKSPACE,

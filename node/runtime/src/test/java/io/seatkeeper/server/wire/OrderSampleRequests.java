@@ -12,7 +12,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** An event that costs money, with an order in every state that a step goes from. */
-final class OrderSkeletons {
+final class OrderSampleRequests {
   static final String PRICES =
       """
       {"currency":"EUR","feePerTicket":150,"feePerOrder":100,
@@ -40,7 +40,7 @@ final class OrderSkeletons {
   private final TestServer server;
   private int seats;
 
-  OrderSkeletons(TestServer server) {
+  OrderSampleRequests(TestServer server) {
     this.server = server;
     server.createEvent("shop");
     sound(server.send("PUT", "/v1/events/shop/prices", server.secretKey(), PRICES, Map.of()));

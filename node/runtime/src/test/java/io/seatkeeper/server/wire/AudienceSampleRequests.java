@@ -7,12 +7,12 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /** Checkout settings, exports of people, messages and staff accounts. */
-final class AudienceSkeletons {
+final class AudienceSampleRequests {
   private static final String PERSON = "{\"mail\":\"ada@example.org\"}";
 
-  private AudienceSkeletons() {}
+  private AudienceSampleRequests() {}
 
-  static void buyers(TestServer server, RoomSkeletons.Change change) {
+  static void buyers(TestServer server, RoomSampleRequests.Change change) {
     server.createEvent("audience");
     String event = "/v1/events/audience";
     change.add(
@@ -47,7 +47,7 @@ final class AudienceSkeletons {
         "{\"key\":\"" + order.key() + "\"}");
   }
 
-  static void staff(TestServer server, RoomSkeletons.Change change) {
+  static void staff(TestServer server, RoomSampleRequests.Change change) {
     TestStaff invited = TestStaff.invite(server, "invited@example.org", "door");
     String other = "/v1/staff/" + TestStaff.invite(server, "other@example.org", "door").id();
     change.add("GET", "/v1/staff", null);

@@ -4,18 +4,22 @@ import io.seatkeeper.server.http.TestServer;
 import java.util.Map;
 
 /** What shops build on: changes, webhooks, and baskets in every state that a step goes from. */
-final class ShopSkeletons {
+final class ShopSampleRequests {
   private final TestServer server;
   private int seats;
 
-  ShopSkeletons(TestServer server) {
+  ShopSampleRequests(TestServer server) {
     this.server = server;
     server.createEvent("basket");
     server.send(
-        "PUT", "/v1/events/basket/prices", server.secretKey(), OrderSkeletons.PRICES, Map.of());
+        "PUT",
+        "/v1/events/basket/prices",
+        server.secretKey(),
+        OrderSampleRequests.PRICES,
+        Map.of());
   }
 
-  void each(RoomSkeletons.Change change) {
+  void each(RoomSampleRequests.Change change) {
     change.add("GET", "/v1/changes?after=now&event=show&types=order&limit=5&wait=0", null);
     change.add("GET", "/v1/changes/stream?after=now", null);
     String hook =

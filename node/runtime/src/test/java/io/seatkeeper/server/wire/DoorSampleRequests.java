@@ -2,17 +2,17 @@ package io.seatkeeper.server.wire;
 
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.ticketing.ticket.Scan;
-import io.seatkeeper.server.wire.RoomSkeletons.Change;
+import io.seatkeeper.server.wire.RoomSampleRequests.Change;
 import java.time.Duration;
 import java.time.Instant;
 
 /** An entrance with its pass, and requests that it accepts. */
-final class DoorSkeletons {
+final class DoorSampleRequests {
   private static final String NEW = "{\"events\":[\"show\"],\"entrance\":\"North\"}";
 
   private final String pass;
 
-  DoorSkeletons(TestServer server) {
+  DoorSampleRequests(TestServer server) {
     pass = (String) server.post("/v1/door-passes", NEW).json("pass");
   }
 

@@ -13,14 +13,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A waiting room with one person in line, who is called, and requests that it accepts. */
-final class RoomSkeletons {
+final class RoomSampleRequests {
   private static final Base64.Encoder TEXT = Base64.getUrlEncoder().withoutPadding();
 
   private final String entry;
   private final String slip;
   private final String code;
 
-  RoomSkeletons(TestServer server) {
+  RoomSampleRequests(TestServer server) {
     server.createEvent("queue");
     put(server, "waiting-room", "{\"on\":true,\"puzzleBits\":0}");
     byte[] secret = "0123456789abcdef".getBytes(UTF_8);

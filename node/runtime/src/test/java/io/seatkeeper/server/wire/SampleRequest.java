@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param methods the methods that the path takes
  * @param session the headers of a staff session, for routes that take no key
  */
-record Skeleton(
+record SampleRequest(
     Route route,
     List<String> segments,
     List<Integer> parameters,

@@ -1,10 +1,10 @@
 package io.seatkeeper.server.wire;
 
 /** What an owner sets. The last request ends the trial, so nothing can follow it. */
-final class SetupSkeletons {
-  private SetupSkeletons() {}
+final class SetupSampleRequests {
+  private SetupSampleRequests() {}
 
-  static void each(RoomSkeletons.Change change) {
+  static void each(RoomSampleRequests.Change change) {
     String path = "/v1/connections";
     change.add("GET", "/v1/profile", null);
     change.add(
