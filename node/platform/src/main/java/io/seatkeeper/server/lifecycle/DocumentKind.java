@@ -5,7 +5,8 @@ package io.seatkeeper.server.lifecycle;
  *
  * @param prefix the start of its documents' names, such as {@code show/}; stored, so it never
  *     changes
- * @param type a JSON record, or {@link Bytes} for a format of the feature's own
+ * @param type a JSON record, or {@link Bytes} for a format of the feature's own, which is not
+ *     searched for the names of pictures in use
  * @param absent the value of a missing or unreadable document
  */
 public record DocumentKind<T>(

@@ -176,8 +176,8 @@ public record Problem(
     return JSON.toJsonBytes(this);
   }
 
-  private Problem copyWith(Consumer<Copy> change) {
-    Copy copy = new Copy();
+  private Problem copyWith(Consumer<Builder> change) {
+    Builder copy = new Builder();
     change.accept(copy);
     return new Problem(
         type,
@@ -196,7 +196,7 @@ public record Problem(
         copy.requestId);
   }
 
-  private final class Copy {
+  private final class Builder {
     @Nullable List<String> objects = objects();
     @Nullable String field = field();
     @Nullable String pointer = pointer();

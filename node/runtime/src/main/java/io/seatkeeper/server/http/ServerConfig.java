@@ -151,8 +151,8 @@ public record ServerConfig(
     return copyWith(copy -> copy.telemetry = other);
   }
 
-  private ServerConfig copyWith(Consumer<Copy> change) {
-    Copy copy = new Copy();
+  private ServerConfig copyWith(Consumer<Builder> change) {
+    Builder copy = new Builder();
     change.accept(copy);
     return new ServerConfig(
         copy.node,
@@ -171,7 +171,7 @@ public record ServerConfig(
         copy.mail);
   }
 
-  private final class Copy {
+  private final class Builder {
     NodeConfig node = node();
     String host = host();
     int port = port();

@@ -44,13 +44,13 @@ public record UndeliveredMails(PersonalDataStore personalData, TimeSource time) 
     }
     return personalData.record(workspace, KIND, key) == null
         ? List.of()
-        : List.of(eraseChange(workspace, key));
+        : List.of(KIND.erase(workspace, key));
   }
 
   /** The changes that erase the failures of a contact, along with its own record. */
   public List<PersonalDataChange> erasureChanges(String workspace, String group, String subject) {
     return personalData.records(workspace, KIND, keyPrefix(group, subject)).stream()
-        .map(record -> eraseChange(workspace, record.key()))
+        .map(record -> KIND.erase(workspace, record.key()))
         .toList();
   }
 
@@ -65,14 +65,14 @@ public record UndeliveredMails(PersonalDataStore personalData, TimeSource time) 
   }
 
   public List<Failure> all(String workspace) {
-    return personalData.records(workspace, KIND, "").stream().map(UndeliveredMails::parse).toList();
+    return personalData.records(workspace, KIND, "").stream().map(KIND::parse).toList();
   }
 
   /** Queues all that can be sent again, and returns their number. */
   public int requeue(String workspace) throws InterruptedException {
     List<PersonalDataChange> changes = new ArrayList<>();
     for (PersonalDataRecord record : personalData.records(workspace, KIND, "")) {
-      Failure failure = parse(record);
+      Failure failure = KIND.parse(record);
       QueuedEmail was = failure.queued;
       if (was != null) {
         QueuedEmail again =
@@ -80,7 +80,7 @@ public record UndeliveredMails(PersonalDataStore personalData, TimeSource time) 
                 was.event(), was.order(), was.kind(), was.number(), time.millis(), was.byStaff());
         changes.add(
             MailOutbox.enqueueChange(workspace, failure.group, again, record.endsWallMillis()));
-        changes.add(eraseChange(workspace, record.key()));
+        changes.add(KIND.erase(workspace, record.key()));
       }
     }
     // An even size keeps each email's two changes together.
@@ -89,13 +89,5 @@ public record UndeliveredMails(PersonalDataStore personalData, TimeSource time) 
       personalData.apply(batch);
     }
     return changes.size() / 2;
-  }
-
-  private static PersonalDataChange eraseChange(String workspace, String key) {
-    return KIND.erase(workspace, key);
-  }
-
-  private static Failure parse(PersonalDataRecord record) {
-    return KIND.parse(record);
   }
 }

@@ -93,7 +93,7 @@ public final class MarketingConsents {
     PersonalDataRecord given = personalData.record(workspace, KIND, GIVEN + order + "/" + group);
     PersonalDataRecord record =
         given == null ? personalData.record(workspace, KIND, PENDING + order + "/" + group) : given;
-    return record == null ? null : parse(record);
+    return record == null ? null : KIND.parse(record);
   }
 
   /**
@@ -142,8 +142,8 @@ public final class MarketingConsents {
     if (find(workspace, group, order) != null) {
       personalData.apply(
           List.of(
-              erasureChange(workspace, GIVEN + order + "/" + group),
-              erasureChange(workspace, PENDING + order + "/" + group)));
+              KIND.erase(workspace, GIVEN + order + "/" + group),
+              KIND.erase(workspace, PENDING + order + "/" + group)));
     }
   }
 
@@ -152,7 +152,7 @@ public final class MarketingConsents {
     List<PersonalDataChange> removals =
         personalData.index().recordsWithAddress(workspace, mail).stream()
             .filter(KIND::matches)
-            .map(record -> erasureChange(workspace, record.key()))
+            .map(record -> KIND.erase(workspace, record.key()))
             .toList();
     personalData.apply(removals);
     return removals.size();
@@ -161,7 +161,7 @@ public final class MarketingConsents {
   /** The consents of bought orders. */
   Stream<Consent> listConfirmed(String workspace) throws InterruptedException {
     confirmBought(workspace);
-    return personalData.records(workspace, KIND, GIVEN).stream().map(MarketingConsents::parse);
+    return personalData.records(workspace, KIND, GIVEN).stream().map(KIND::parse);
   }
 
   ScheduledTask start(Scheduler scheduler) {
@@ -196,7 +196,7 @@ public final class MarketingConsents {
   /** An unverified consent stays pending for as long as its buyer is stored. */
   private List<PersonalDataChange> confirmationChanges(PersonalDataRecord pending) {
     String workspace = pending.workspace();
-    Consent consent = parse(pending);
+    Consent consent = KIND.parse(pending);
     LoadedOrder found = orders.findOrNull(workspace, consent.event, consent.order);
     StoredBuyer kept = buyerOf(workspace, consent);
     if (found == null || kept == null || !found.isBought()) {
@@ -233,13 +233,5 @@ public final class MarketingConsents {
   /** Anybody can enter a stranger's address for an order that costs them nothing. */
   static boolean isVerified(OrderView order, @Nullable Buyer buyer) {
     return order.wasCaptured() || buyer == null || !buyer.unconfirmed();
-  }
-
-  private static PersonalDataChange erasureChange(String workspace, String key) {
-    return KIND.erase(workspace, key);
-  }
-
-  private static Consent parse(PersonalDataRecord record) {
-    return KIND.parse(record);
   }
 }

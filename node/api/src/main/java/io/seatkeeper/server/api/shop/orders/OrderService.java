@@ -103,9 +103,7 @@ public final class OrderService implements PaymentOrderAccess {
                       .toList());
     }
 
-    /**
-     * @param secret whether to include the fields that require the secret key
-     */
+    /** With {@code secret}, includes the fields that require the secret key. */
     public Order toBody(Exchange exchange, boolean secret) {
       return mapper.toBody(order, keys, logMillis, secret, exchange.buyersOrigin());
     }
