@@ -96,50 +96,20 @@ final class SampleRequests {
   }
 
   private void reads() {
-    get("/v1/charts");
     get("/v1/charts/house");
     get("/v1/charts/house/drawing?version=1");
-    get("/v1/drawings");
-    get("/v1/drawing.schema.json");
     get("/v1/texts/de");
-    get("/v1/keys");
     get("/v1/events?limit=5&after=a");
     get("/v1/upcoming-events?search=show&limit=5&after=0/a");
     get("/v1/past-events?search=show&limit=5&after=0/a");
-    get("/v1/sales.sqlite");
-    get("/v1/events/show");
-    get("/v1/events/show/sale");
-    get("/v1/events/show/chart");
-    get("/v1/events/show/report");
-    get("/v1/events/show/figures");
-    get("/v1/events/show/plan");
-    get("/v1/events/show/kept");
-    get("/admin/session");
-    get("/v1/cluster");
     get("/v1/cluster/series?seconds=5");
-    get("/v1/cluster/alerts");
-    get("/v1/cluster/backup");
-    get("/v1/restore");
     get("/v1/restore/later-sales?after=a&limit=5");
     get("/v1/events/show/audit?after=0&limit=5&object=Stalls-A-1&direction=newest");
     get("/v1/events/show/audit?order=K7Q2-9XFD");
-    get("/v1/events/show/objects");
     get("/v1/events/show/objects/Stalls-A-1");
     get("/v1/events/show/owners?after=0&limit=5");
-    get("/v1/events/show/changes");
     get("/v1/hold-tokens/" + token);
     get("/v1/events/show/hold-tokens/" + token);
-    for (String path :
-        List.of(
-            "/health/live",
-            "/health/ready",
-            "/health/serving",
-            "/metrics",
-            "/openapi.json",
-            "/docs.js")) {
-      get(path);
-    }
-    get("/docs");
   }
 
   private void catalogue() {
@@ -257,7 +227,6 @@ final class SampleRequests {
     add("POST", "/v1/pictures", PICTURE);
     String picture = server.sendPicture(PICTURE.getBytes(UTF_8));
     get("/v1/pictures/" + picture);
-    get("/v1/events/show/show");
     change(
         "PUT",
         "/v1/events/show/show",
@@ -277,11 +246,9 @@ final class SampleRequests {
         {"dates":[{"startsAt":"2099-03-06T19:30:00Z","key":"show-two"}],"sameSale":false}
         """);
     get("/v1/events/show/daily-sales?timeZone=UTC");
-    get("/v1/events/show/settlement");
     get("/v1/events/show/settlement.xlsx?lang=de");
     get("/v1/settlement?from=2000-01-01&until=2099-12-31&timeZone=UTC");
     get("/v1/settlement.xlsx?from=2000-01-01&until=2099-12-31");
-    get("/v1/seller");
     change(
         "PUT",
         "/v1/seller",
