@@ -163,7 +163,7 @@ public interface EventView {
    */
   List<AllotmentView> allotments(int object);
 
-  /** Each owner's quantity in an area, in a stable order. */
+  /** Each owner's quantity in an area: by allotment, then holds by token and bookings by order. */
   List<AreaShareView> areaShares(int object);
 
   /** The quantity of an object that is booked under a reference; 1 or 0 for a seat. */

@@ -13,6 +13,7 @@ import io.seatkeeper.core.outcome.Change.Reason;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.waitinglist.WaitingListEntry;
 import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
@@ -176,10 +177,13 @@ final class TicketRules {
         new ArrayList<>(event.waitingList.offers().stream().map(WaitingListEntry::token).toList());
     holders.add(event.waitingList.header.holdToken());
     if (shard.behaviourVersion >= 24) {
+      // Among baskets, the lowest token loses the place.
       holders.addFirst(object.token);
       event.areaShares(object.index).stream()
           .filter(share -> share.channel().isEmpty())
-          .forEach(share -> holders.addFirst(share.token()));
+          .map(EventView.AreaShareView::token)
+          .sorted(Long::compareUnsigned)
+          .forEach(holders::addFirst);
     }
     holders.removeIf(
         token -> token == 0 || object.heldBy(token) == 0 || !shard.openOrders(token).isEmpty());

@@ -79,6 +79,12 @@ class SimulatedClusterTest {
     assertThat(SimulatedCluster.run(Options.USUAL, 39_158_931).faults()).isEmpty();
   }
 
+  /** A seller withdraws an offer in a full area, in which two baskets hold places. */
+  @Test
+  void shouldTakeAWithdrawnPlaceFromTheSameBasketAsTheEngine() {
+    assertThat(SimulatedCluster.runOnce(Options.USUAL, 736).faults()).isEmpty();
+  }
+
   @Test
   void shouldRunOnOneMachineAndOnFive() {
     assertThat(SimulatedCluster.run(new Options(600, 1, 200), 1).faults()).isEmpty();

@@ -110,6 +110,9 @@ public final class SimulateCommand implements Callable<Integer> {
       System.out.println(formatSuccess(search.totals(), seconds));
       return ExitCode.OK;
     }
+    System.err.printf(
+        "Seed %d failed: %s%nShrinking its steps can take many minutes.%n",
+        failed.seed(), failed.faults().getFirst());
     System.out.println(FailureReport.of(failed, replayCommand(failed.seed())));
     return ExitCode.NOT_VERIFIED;
   }
