@@ -11,13 +11,18 @@
 
   <artifactId>seatkeeper-ticket-reader</artifactId>
   <name>Seatkeeper ticket-reader</name>
-  <description>Finds a QR code in a picture, in browsers that cannot do so themselves: Java that becomes a module of the door's page.</description>
+  <description>QR decoding and signature verification for browsers that lack them: Java, compiled to modules of the check-in page.</description>
 
   <dependencies>
     <!-- All of these are compiled into the page's module: nothing of them is needed where a node runs. -->
     <dependency>
       <groupId>com.google.zxing</groupId>
       <artifactId>core</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk18on</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -40,21 +45,34 @@
         <groupId>org.teavm</groupId>
         <artifactId>teavm-maven-plugin</artifactId>
         <version>${teavm.version}</version>
+        <configuration>
+          <targetType>JAVASCRIPT</targetType>
+          <jsModuleType>ES2015</jsModuleType>
+          <minifying>true</minifying>
+          <optimizationLevel>ADVANCED</optimizationLevel>
+          <targetDirectory>${project.build.outputDirectory}/page/reader</targetDirectory>
+        </configuration>
         <executions>
           <execution>
-            <id>make-page-module</id>
+            <id>picture-reader</id>
             <phase>${seatkeeper.phase.process-classes}</phase>
             <goals>
               <goal>compile</goal>
             </goals>
             <configuration>
               <mainClass>io.seatkeeper.reader.PictureReader</mainClass>
-              <targetType>JAVASCRIPT</targetType>
-              <jsModuleType>ES2015</jsModuleType>
-              <minifying>true</minifying>
-              <optimizationLevel>ADVANCED</optimizationLevel>
-              <targetDirectory>${project.build.outputDirectory}/page/reader</targetDirectory>
               <targetFileName>picture-reader.js</targetFileName>
+            </configuration>
+          </execution>
+          <execution>
+            <id>signature-verifier</id>
+            <phase>${seatkeeper.phase.process-classes}</phase>
+            <goals>
+              <goal>compile</goal>
+            </goals>
+            <configuration>
+              <mainClass>io.seatkeeper.reader.SignatureVerifier</mainClass>
+              <targetFileName>signature-verifier.js</targetFileName>
             </configuration>
           </execution>
         </executions>

@@ -54,18 +54,20 @@ export function giveWay() {
  * Loads a module, however often that takes: ever more slowly, also where another file comes in its place. Browsers remember
  * that a module could not be loaded, so each try has its own address.
  * @param {URL} address
- * @param {() => boolean} isThere
+ * @param {(module?: object) => boolean} isThere
  * @param {() => unknown} failed is told of each try that has brought nothing
  */
 export async function loadModule(address, isThere, failed) {
-  for (let tries = 0; !isThere(); tries++) {
+  let module;
+  for (let tries = 0; !isThere(module); tries++) {
     if (tries > 0) {
       console.warn(`${address} has not come. Asking again.`);
       failed();
       await pause(waitMillis(tries - 1, 0));
     }
-    await import(`${address}${tries > 0 ? `?try=${tries}` : ''}`).catch(() => {});
+    module = await import(`${address}${tries > 0 ? `?try=${tries}` : ''}`).catch(() => {});
   }
+  return module;
 }
 
 /** What the page waits for in vain. */

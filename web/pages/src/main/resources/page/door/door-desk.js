@@ -120,7 +120,7 @@ export class DoorDesk {
       await this.forget();
       return;
     }
-    this.check = new TicketCheck(door.ticketKey);
+    this.check = await TicketCheck.create(door.ticketKey);
     const events = door.events.map((about) => new DoorEvent(about, this.phone, door.entrance, this.store));
     await Promise.all(events.map((event) => event.load()));
     this.events = events;

@@ -1,5 +1,6 @@
 // @ts-check
-import { isSigned } from './ticket-curve.js';
+import { loadModule } from './patience.js';
+import { sha256 } from './sha256.js';
 
 /** A ticket's code, as docs/developers/ticket-format.md describes it. */
 
@@ -34,13 +35,34 @@ function bytesOf(text) {
  */
 const numberAt = (bytes, from, count) => bytes.subarray(from, from + count).reduce((number, byte) => number * 256 + byte, 0);
 
+/** @typedef {(message: Uint8Array<ArrayBuffer>, signature: Uint8Array<ArrayBuffer>) => boolean | Promise<boolean>} Verifier */
+
+/**
+ * Uses Web Crypto, which browsers offer only over HTTPS, or else downloads a slower library.
+ * @param {Uint8Array<ArrayBuffer>} spki
+ * @returns {Promise<Verifier>}
+ */
+async function createVerifier(spki) {
+  if (globalThis.crypto?.subtle) {
+    const key = await crypto.subtle.importKey('spki', spki, CURVE, false, ['verify']);
+    return (message, signature) => crypto.subtle.verify({ name: 'ECDSA', hash: 'SHA-256' }, key, signature, message);
+  }
+  /** @type {typeof import('./page/signature-verifier.js')} */
+  const { PublicKey } = await loadModule(new URL('/page/signature-verifier.js', location.href), Boolean, () => {});
+  const key = new PublicKey(new Int8Array(spki));
+  return (message, signature) => key.verify(new Int8Array(sha256(message)), new Int8Array(signature));
+}
+
 /** Checks codes with the public key of a workspace's tickets. */
 export class TicketCheck {
-  /** @param {string} key SPKI in base64 */
-  constructor(key) {
-    this.key = Uint8Array.from(atob(key), (letter) => letter.charCodeAt(0));
-    /** Browsers check signatures on pages over HTTPS only; elsewhere the page reckons itself. */
-    this.imported = globalThis.crypto?.subtle?.importKey('spki', this.key, CURVE, false, ['verify']);
+  /** @param {Verifier} verify */
+  constructor(verify) {
+    this.verify = verify;
+  }
+
+  /** Resolves once codes can be checked offline. @param {string} key SPKI in base64 */
+  static async create(key) {
+    return new TicketCheck(await createVerifier(Uint8Array.from(atob(key), (letter) => letter.charCodeAt(0))));
   }
 
   /**
@@ -56,11 +78,7 @@ export class TicketCheck {
     const message = new Uint8Array(PURPOSE.length + CONTENT_BYTES);
     message.set(PURPOSE);
     message.set(bytes.subarray(0, CONTENT_BYTES), PURPOSE.length);
-    const signature = bytes.slice(CONTENT_BYTES);
-    const signed = this.imported
-      ? await crypto.subtle.verify({ name: 'ECDSA', hash: 'SHA-256' }, await this.imported, signature, message)
-      : isSigned(this.key, message, signature);
-    return signed
+    return await this.verify(message, bytes.slice(CONTENT_BYTES))
       ? {
         event: numberAt(bytes, 0, 4),
         object: numberAt(bytes, 4, 3),

@@ -1,5 +1,6 @@
 package io.seatkeeper.systemtests;
 
+import java.math.BigInteger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
@@ -180,7 +181,24 @@ class DoorPageTest {
   }
 
   @Test
-  void shouldShowAGuestWhoWasMovedTheNewSeat() {
+void shouldVerifySignaturesOfflineWithoutWebCrypto() {
+ putOnSale("plain");
+ String genuine = code(order("plain", "'S-A-1'"), 0);
+ String forged = new BigInteger(genuine).add(BigInteger.ONE).toString();
+ PageVisitor visitor = new PageVisitor(browser, Look.PHONE);
+ visitor.page().addInitScript("delete Crypto.prototype.subtle");
+ // The first download fails; a retry has another URL.
+ visitor.page().route("**/signature-verifier.js", route -> route.abort());
+ try (DoorPhone phone = new DoorPhone(visitor, link("plain", "North"))) {
+  phone.awaitExpected(1);
+  phone.network(false);
+
+  phone.photograph(forged, "Not a ticket");
+  phone.photograph(genuine, DoorPhone.CHECKED_IN);
+ }
+}
+
+@Test void shouldShowAGuestWhoWasMovedTheNewSeat() {
     putOnSale("moved");
     String order = order("moved", "'S-A-1','S-A-2'");
     String inside = code(order, 0);

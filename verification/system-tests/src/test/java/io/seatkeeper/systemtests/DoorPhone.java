@@ -30,8 +30,9 @@ final class DoorPhone implements AutoCloseable {
 
   private final PageVisitor visitor;
 
-  DoorPhone(Browser browser, String url) {
-    this.visitor = new PageVisitor(browser, Look.PHONE);
+  DoorPhone(Browser browser, String url) { this(new PageVisitor(browser, Look.PHONE), url); }
+
+DoorPhone(PageVisitor visitor, String url) { this.visitor = visitor;
     open(url);
   }
 

@@ -1,4 +1,4 @@
-/** The QR code reader that runs in the browser. */
+/** The QR code reader and the signature verifier that run in the browser. */
 @NullMarked
 package io.seatkeeper.reader;
 
