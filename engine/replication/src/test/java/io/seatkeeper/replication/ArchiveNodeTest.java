@@ -201,7 +201,7 @@ final class ArchiveNodeTest {
       Request booking = Nodes.book("late");
 
       assertThat(node.shard().submit(booking))
-          .failsWithin(Duration.ofSeconds(Nodes.SECONDS))
+          .failsWithin(Duration.ofSeconds(Nodes.TIMEOUT_SECONDS))
           .withThrowableThat()
           .withRootCauseInstanceOf(ShardOverloadedException.class);
       assertThat(Nodes.submit(node, booking.withCaller("box-office")).outcome())

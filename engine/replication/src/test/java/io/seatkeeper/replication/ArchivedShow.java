@@ -57,7 +57,7 @@ record ArchivedShow(int event, List<OrderView> orders) {
       done(node, new ConfirmOrder(event, order, "pay-" + seat));
       done(node, new RecordPayment(event, order, "pay-" + seat));
     }
-    Nodes.get(node.shard().awaitLatest(Duration.ofSeconds(Nodes.SECONDS)));
+    Nodes.get(node.shard().awaitLatest(Duration.ofSeconds(Nodes.TIMEOUT_SECONDS)));
     return new ArchivedShow(event, node.shard().read(view -> view.orders(event)));
   }
 

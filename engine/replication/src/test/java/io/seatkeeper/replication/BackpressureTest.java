@@ -38,7 +38,7 @@ class BackpressureTest {
   @AfterEach
   void openGate() {
     LedgerState.gate.countDown();
-    Nodes.assertNothingBroke();
+    Nodes.assertNoFatalErrors();
   }
 
   @Test
@@ -131,7 +131,7 @@ class BackpressureTest {
   private static <T extends ShardException> ObjectAssert<T> refused(
       CompletableFuture<Reply> reply, Class<T> refusal) {
     return assertThat(reply)
-        .failsWithin(Duration.ofSeconds(Nodes.SECONDS))
+        .failsWithin(Duration.ofSeconds(Nodes.TIMEOUT_SECONDS))
         .withThrowableOfType(ExecutionException.class)
         .havingCause()
         .isInstanceOf(refusal)

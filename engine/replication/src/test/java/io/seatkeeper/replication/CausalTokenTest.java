@@ -65,7 +65,7 @@ class CausalTokenTest {
       Nodes.get(reached);
       assertThat(Nodes.orders(node)).hasSize(3);
     }
-    Nodes.assertNothingBroke();
+    Nodes.assertNoFatalErrors();
   }
 
   @Test
@@ -79,7 +79,7 @@ class CausalTokenTest {
           .withThrowableOfType(ExecutionException.class)
           .withCauseInstanceOf(ShardUnavailableException.class);
     }
-    Nodes.assertNothingBroke();
+    Nodes.assertNoFatalErrors();
   }
 
   @Test
@@ -93,6 +93,6 @@ class CausalTokenTest {
           .withThrowableOfType(ExecutionException.class)
           .withCauseInstanceOf(CausalTokenException.class);
     }
-    Nodes.assertNothingBroke();
+    Nodes.assertNoFatalErrors();
   }
 }

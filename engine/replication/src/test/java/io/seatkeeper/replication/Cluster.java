@@ -53,7 +53,7 @@ public final class Cluster implements AutoCloseable {
           Batching.DEFAULT.queueBytes(),
           Batching.DEFAULT.batchBytes(),
           Batching.DEFAULT.entriesInFlight(),
-          Nodes.SECONDS * 1000);
+          Nodes.TIMEOUT_SECONDS * 1000);
 
   private final Path root;
   private final int shards;

@@ -49,7 +49,7 @@ class DataDirectoryTest {
 
   @AfterEach
   void assertNothingBroke() {
-    Nodes.assertNothingBroke();
+    Nodes.assertNoFatalErrors();
   }
 
   @Test

@@ -25,7 +25,7 @@ class DeadlineTest {
 
   @AfterEach
   void assertNothingBroke() {
-    Nodes.assertNothingBroke();
+    Nodes.assertNoFatalErrors();
   }
 
   @Test

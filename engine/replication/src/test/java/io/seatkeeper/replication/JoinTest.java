@@ -63,7 +63,7 @@ final class JoinTest {
         assertThat(killed).succeedsWithin(START).isEqualTo(moment);
       }
       SellingProcess process = join(cluster);
-      process.await(TimeUnit.SECONDS.toMillis(Nodes.SECONDS), () -> process.open() != null);
+      process.await(TimeUnit.SECONDS.toMillis(Nodes.TIMEOUT_SECONDS), () -> process.open() != null);
       sell(founder, "together");
       kill(process);
 

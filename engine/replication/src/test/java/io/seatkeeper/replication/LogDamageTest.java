@@ -43,7 +43,7 @@ class LogDamageTest {
 
   @AfterEach
   void assertNothingBroke() {
-    Nodes.assertNothingBroke();
+    Nodes.assertNoFatalErrors();
   }
 
   @Test

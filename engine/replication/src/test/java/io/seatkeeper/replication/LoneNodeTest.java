@@ -42,7 +42,7 @@ final class LoneNodeTest {
       Nodes.submit(
           alone,
           Request.unkeyed(new SwitchBehaviour(VersionedFeature.PERSONAL_DATA.sinceVersion())));
-      People.keep(alone, "Ada");
+      People.store(alone, "Ada");
       Sale.sell(alone, event, 0, 10);
       content = alone.shard().read(ShardView::contentHash);
     }
@@ -64,7 +64,7 @@ final class LoneNodeTest {
       // Its vote is not needed any more.
       cluster.kill(0);
       Sale.sell(cluster.node(cluster.leader("main")), event, 12, 14);
-      Nodes.await("people are kept", () -> "Ada".equals(People.kept(cluster.node(2))));
+      Nodes.await("people are kept", () -> "Ada".equals(People.read(cluster.node(2))));
       assertThat(cluster.broken()).isEmpty();
     }
   }

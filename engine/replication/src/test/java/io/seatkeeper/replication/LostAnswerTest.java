@@ -96,7 +96,7 @@ final class LostAnswerTest {
       replaceConnections();
       assertThat(sold)
           .as("sale %d, seed %d", sale, seed)
-          .succeedsWithin(Duration.ofSeconds(Nodes.SECONDS));
+          .succeedsWithin(Duration.ofSeconds(Nodes.TIMEOUT_SECONDS));
     }
     assertThat(cluster.settled("main")).hasSize(SALES);
     assertThat(cluster.broken()).isEmpty();

@@ -41,7 +41,7 @@ class NodeTest {
 
   @AfterEach
   void assertNothingBroke() {
-    Nodes.assertNothingBroke();
+    Nodes.assertNoFatalErrors();
   }
 
   @Test

@@ -37,7 +37,7 @@ import org.apache.ratis.server.raftlog.segmented.HangingDisk;
 /** What the tests of nodes share. */
 public final class Nodes {
   /** Only what never comes about takes so long, however busy the machine is. */
-  public static final long SECONDS = 60;
+  public static final long TIMEOUT_SECONDS = 60;
 
   /** Snapshots and checkpoints only where a test asks for them. */
   public static final Upkeep RARE_UPKEEP =
@@ -65,7 +65,7 @@ public final class Nodes {
   }
 
   /** Fails when a node that was opened here, on this thread, has broken since the last call. */
-  public static void assertNothingBroke() {
+  public static void assertNoFatalErrors() {
     List<String> broken = BROKEN.get();
     BROKEN.remove();
     assertThat(broken).isEmpty();
@@ -109,7 +109,7 @@ public final class Nodes {
 
   public static <T> T get(CompletableFuture<T> future) {
     try {
-      return future.get(SECONDS, TimeUnit.SECONDS);
+      return future.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (Exception e) {
       throw new AssertionError("no answer", e);
     }
@@ -117,7 +117,7 @@ public final class Nodes {
 
   /** Polls until a condition holds. */
   public static void await(String what, BooleanSupplier condition) {
-    Until.holds(what, Duration.ofSeconds(SECONDS), condition);
+    Until.holds(what, Duration.ofSeconds(TIMEOUT_SECONDS), condition);
   }
 
   /**

@@ -12,7 +12,7 @@ final class People {
   private People() {}
 
   /** Keeps a name, once the node takes it. */
-  static void keep(Node node, String name) {
+  static void store(Node node, String name) {
     Nodes.await("people are kept", node.personalData()::isOpen);
     PersonalDataChange change =
         PersonalDataChange.store(
@@ -26,7 +26,7 @@ final class People {
   }
 
   /** The name that a node shows; empty for none, or while it says nothing about people. */
-  static String kept(Node node) {
+  static String read(Node node) {
     if (!node.personalData().isOpen()) {
       return "";
     }

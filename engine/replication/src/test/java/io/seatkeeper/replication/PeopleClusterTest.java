@@ -49,14 +49,14 @@ final class PeopleClusterTest {
       Node first = cluster.found();
       Hall.putOnSale(first, 2);
       switchTo(first, VersionedFeature.PERSONAL_DATA.sinceVersion());
-      People.keep(first, "Ada");
+      People.store(first, "Ada");
 
       Node second = cluster.join(1);
 
       Nodes.await("people are kept", second.personalData()::isOpen);
-      assertThat(People.kept(second)).isEqualTo("Ada");
-      People.keep(second, "Ada L.");
-      Nodes.await("both know it", () -> "Ada L.".equals(People.kept(first)));
+      assertThat(People.read(second)).isEqualTo("Ada");
+      People.store(second, "Ada L.");
+      Nodes.await("both know it", () -> "Ada L.".equals(People.read(first)));
       assertThat(cluster.broken()).isEmpty();
     }
   }
@@ -67,7 +67,7 @@ final class PeopleClusterTest {
       Node first = cluster.node(0);
       Hall.putOnSale(first, 2);
       switchTo(first, VersionedFeature.PERSONAL_DATA.sinceVersion());
-      People.keep(first, "Ada");
+      People.store(first, "Ada");
       for (int replaced : new int[] {2, 0}) {
         Nodes.await("the others keep people, too", cluster.node(1).personalData()::isOpen);
         Nodes.awaitVotes(cluster.node(1), "n" + (replaced + 1) + " is next");
@@ -78,7 +78,7 @@ final class PeopleClusterTest {
 
         Nodes.awaitVotes(successor, "it has replaced another");
       }
-      assertThat(People.kept(cluster.node(0))).isEqualTo("Ada");
+      assertThat(People.read(cluster.node(0))).isEqualTo("Ada");
       assertThat(cluster.broken()).isEmpty();
     }
   }
@@ -90,17 +90,17 @@ final class PeopleClusterTest {
       Node node = cluster.found();
       Hall.putOnSale(node, 2);
       switchTo(node, VersionedFeature.PERSONAL_DATA.sinceVersion());
-      People.keep(node, "Ada");
+      People.store(node, "Ada");
       try (ClusterSetup setup = new ClusterSetup(cluster.config(0))) {
         setup.backup(backup);
       }
     }
     try (Cluster restored = Cluster.restored(root.resolve("new"), 2, backup)) {
       Nodes.await("people are kept", restored.node(0).personalData()::isOpen);
-      assertThat(People.kept(restored.node(0))).isEqualTo("Ada");
+      assertThat(People.read(restored.node(0))).isEqualTo("Ada");
       Node second = restored.join(1);
       Nodes.await("people are kept", second.personalData()::isOpen);
-      assertThat(People.kept(second)).isEqualTo("Ada");
+      assertThat(People.read(second)).isEqualTo("Ada");
       assertThat(restored.broken()).isEmpty();
     }
   }

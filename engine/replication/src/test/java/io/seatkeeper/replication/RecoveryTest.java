@@ -42,11 +42,11 @@ final class RecoveryTest {
       Nodes.submit(
           cluster.node(0),
           Request.unkeyed(new SwitchBehaviour(VersionedFeature.PERSONAL_DATA.sinceVersion())));
-      People.keep(cluster.node(0), "Ada");
+      People.store(cluster.node(0), "Ada");
       Sale.sell(cluster.node(1), event, 0, 130);
       cluster.settled("main", ShardView::stateHash);
       Node last = cluster.node(2);
-      Nodes.await("it is known everywhere", () -> "Ada".equals(People.kept(last)));
+      Nodes.await("it is known everywhere", () -> "Ada".equals(People.read(last)));
       Nodes.await("its trail is whole", () -> Sale.trail(last, event).size() == 131);
       final long content = last.shard().read(ShardView::contentHash);
       final List<AuditRecord> trail = Sale.trail(last, event);
@@ -73,7 +73,7 @@ final class RecoveryTest {
       cluster.join(1);
       Sale.sell(cluster.node(0), event, 130, 140);
       cluster.settled("main", ShardView::stateHash);
-      Nodes.await("people are kept", () -> "Ada".equals(People.kept(cluster.node(1))));
+      Nodes.await("people are kept", () -> "Ada".equals(People.read(cluster.node(1))));
       Nodes.await("all vote", () -> Cluster.voters(first, "main").size() == 3);
       assertThat(cluster.broken()).isEmpty();
     }

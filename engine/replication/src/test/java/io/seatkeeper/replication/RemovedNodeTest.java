@@ -100,7 +100,7 @@ final class RemovedNodeTest {
   private static void keepPeople(Node node) {
     Nodes.submit(
         node, Request.unkeyed(new SwitchBehaviour(VersionedFeature.PERSONAL_DATA.sinceVersion())));
-    People.keep(node, "Ada");
+    People.store(node, "Ada");
   }
 
   /** The number of the node that follows without a vote, once it does so in both logs. */

@@ -118,7 +118,7 @@ final class SellingProcess {
 
   /** Waits until its node breaks and ends it; returns the line for the operator. */
   String awaitBroken() throws InterruptedException {
-    if (!process.waitFor(Nodes.SECONDS, TimeUnit.SECONDS)) {
+    if (!process.waitFor(Nodes.TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
       throw new AssertionError("the process goes on; see " + log);
     }
     reader.join();

@@ -44,7 +44,7 @@ class SnapshotDamageTest {
 
   @AfterEach
   void assertNothingBroke() {
-    Nodes.assertNothingBroke();
+    Nodes.assertNoFatalErrors();
   }
 
   @Test

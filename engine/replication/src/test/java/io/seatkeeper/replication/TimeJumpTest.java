@@ -86,7 +86,7 @@ final class TimeJumpTest {
   @Test
   void shouldErasePersonalDataFromTheDisk() {
     Nodes.submit(node, Request.unkeyed(new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR)));
-    People.keep(node, "Ada Lovelace");
+    People.store(node, "Ada Lovelace");
     PersonalDataChange forget =
         PersonalDataChange.erase("arena", "order", "K7", PersonalDataChange.ANY_REVISION);
     Nodes.get(node.personalData().submitChanges(List.of(forget)));

@@ -41,7 +41,7 @@ final class TimeJumps {
             ChannelAccess.GENERAL);
     Reply reply = Nodes.submit(node, new Request(hold, new RequestKey(seat, 6, 6, 6)));
     assertThat(reply.outcome()).isInstanceOf(Outcome.ObjectsHeld.class);
-    Nodes.get(node.shard().await(reply.token(), Duration.ofSeconds(Nodes.SECONDS)));
+    Nodes.get(node.shard().await(reply.token(), Duration.ofSeconds(Nodes.TIMEOUT_SECONDS)));
   }
 
   static boolean isFree(Node node, int event, int seat) {

@@ -1,7 +1,7 @@
 package io.seatkeeper.deploymenttests;
 
 import io.seatkeeper.server.http.ApiClient;
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import java.net.URI;
 
 /** One seat of a small house, sold over HTTP. */
@@ -25,7 +25,7 @@ final class SoldSeat implements AutoCloseable {
 
   /** Puts the house on sale and books the seat. */
   void sell() {
-    organiser.putOnSale("night", "The night", new TestHouse(1, 2, 0, 0, 0).drawing(), "");
+    organiser.putOnSale("night", "The night", new GeneratedVenue(1, 2, 0, 0, 0).drawing(), "");
     organiser.post("/v1/events/night/bookings", "{'objects':['R1-1']}");
   }
 

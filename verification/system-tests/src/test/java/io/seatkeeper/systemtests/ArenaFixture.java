@@ -33,11 +33,11 @@ final class ArenaFixture implements AutoCloseable {
   private final Chromium chromium = new Chromium();
   private final Browser browser = chromium.launch();
   private final Venue arena = DemoArena.venue();
-  private final RunningHouse house;
+  private final RunningServer server;
 
   ArenaFixture(Path folder) throws IOException {
-    this.house = new RunningHouse(folder, Mode.TEST);
-    house.putOnSale("parade", "Midnight Parade", DemoArena.drawing(), "'maxHoldMillis':600000");
+    this.server = new RunningServer(folder, Mode.TEST);
+    server.putOnSale("parade", "Midnight Parade", DemoArena.drawing(), "'maxHoldMillis':600000");
     sell();
     price("parade");
   }
@@ -73,7 +73,7 @@ final class ArenaFixture implements AutoCloseable {
       prices.append(price(category, "adult", adult)).append(',');
       prices.append(price(category, "young", adult / 2));
     }
-    house.put(
+    server.put(
         "/v1/events/" + event + "/prices",
         "{'currency':'EUR','feePerTicket':150,'feePerOrder':0,'ticketTypes':[{'key':'adult',"
             + "'name':'Adult'},{'key':'young','name':'Under 26'}],'prices':["
@@ -88,17 +88,17 @@ final class ArenaFixture implements AutoCloseable {
 
   /** Books objects of the parade, named in JSON. */
   void book(String objects) {
-    house.post("/v1/events/parade/bookings", "{'objects':[" + objects + "]}");
+    server.post("/v1/events/parade/bookings", "{'objects':[" + objects + "]}");
   }
 
   /** Puts another show in the arena on sale. */
   void createEvent(String event, String name) {
-    house.createEvent(event, "parade", name, "");
+    server.createEvent(event, "parade", name, "");
   }
 
   /** Makes a show in the arena that is not on sale yet; its settings in JSON. */
   void createDraft(String event, String name, String settings) {
-    house.post(
+    server.post(
         "/v1/events",
         "{'key':'%s','chart':'parade','name':'%s','draft':true,'settings':{%s}}"
             .formatted(event, name, settings));
@@ -107,11 +107,11 @@ final class ArenaFixture implements AutoCloseable {
 
   /** Puts with the secret key; single quotes stand for double ones. */
   void put(String path, String json) {
-    house.put(path, json);
+    server.put(path, json);
   }
 
   String url(String path) {
-    return house.url(path);
+    return server.url(path);
   }
 
   /** Somebody with a browser, on no page yet. */
@@ -136,13 +136,13 @@ final class ArenaFixture implements AutoCloseable {
   /** Takes a picture of a state once nothing moves, and has it looked at. */
   static void show(PageVisitor visitor, String state) {
     visitor.awaitMap("!map.camera.flight && !map.layers.job");
-    Accessibility.assertWell(visitor.page(), state);
+    Accessibility.assertAccessible(visitor.page(), state);
     visitor.picture(state);
   }
 
   @Override
   public void close() {
     chromium.close();
-    house.close();
+    server.close();
   }
 }

@@ -73,7 +73,7 @@ class BasketMoneyTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
 
   private final long seed = TestSeed.orRandom();
   private final Random random = new Random(seed);
@@ -82,17 +82,17 @@ class BasketMoneyTest {
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
   }
 
   @ParameterizedTest
   @CsvSource({"JPY,0", "EUR,2", "KWD,3"})
   void shouldShowBeforePayingWhatTheOrderCosts(String currency, int digits) {
     String event = "basket-" + currency.toLowerCase(Locale.ROOT);
-    house.putOnSale(event, "A small show", SmallHall.drawing(), "'purchaseLimit':20");
+    server.putOnSale(event, "A small show", SmallHall.drawing(), "'purchaseLimit':20");
     JsonObject prices = prices(currency, digits);
-    house.put("/v1/events/" + event + "/prices", prices.encode());
-    try (PageVisitor buyer = new PageVisitor(browser, Look.DARK).open(house.url("/e/" + event))) {
+    server.put("/v1/events/" + event + "/prices", prices.encode());
+    try (PageVisitor buyer = new PageVisitor(browser, Look.DARK).open(server.url("/e/" + event))) {
       buyer.page().waitForFunction("() => document.querySelector('seat-page').shop.prices");
       List<String> seats = new ArrayList<>(SmallHall.seats());
       Collections.shuffle(seats, random);
@@ -163,7 +163,7 @@ class BasketMoneyTest {
 
   /** Holds a basket, and orders it in the page's words. */
   private static JsonObject order(String event, JsonArray basket, JsonArray items) {
-    String token = new JsonObject(house.post("/v1/hold-tokens", "{}")).getString("holdToken");
+    String token = new JsonObject(server.post("/v1/hold-tokens", "{}")).getString("holdToken");
     JsonArray places = new JsonArray();
     objects(basket)
         .map(
@@ -175,9 +175,9 @@ class BasketMoneyTest {
                     place.getJsonArray("types").size()))
         .forEach(places::add);
     String path = "/v1/events/" + event;
-    house.post(path + "/holds", JsonObject.of("holdToken", token, "objects", places).encode());
+    server.post(path + "/holds", JsonObject.of("holdToken", token, "objects", places).encode());
     return new JsonObject(
-        house.post(path + "/orders", JsonObject.of("holdToken", token, "items", items).encode()));
+        server.post(path + "/orders", JsonObject.of("holdToken", token, "items", items).encode()));
   }
 
   private static void assertShown(JsonObject shown, JsonObject order, int digits) {

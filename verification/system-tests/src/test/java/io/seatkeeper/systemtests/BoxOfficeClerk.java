@@ -33,8 +33,8 @@ final class BoxOfficeClerk implements AutoCloseable {
   private final String secretKey;
   private final PageVisitor visitor;
 
-  BoxOfficeClerk(Browser browser, Look look, RunningHouse house) {
-    this(browser, look, house.url(""), house.secretKey());
+  BoxOfficeClerk(Browser browser, Look look, RunningServer server) {
+    this(browser, look, server.url(""), server.secretKey());
   }
 
   /** Somebody at a node, or at what is in front of several. */
@@ -49,9 +49,9 @@ final class BoxOfficeClerk implements AutoCloseable {
   }
 
   /** Somebody who reads a language. */
-  static BoxOfficeClerk reading(String language, Browser browser, Look look, RunningHouse house) {
+  static BoxOfficeClerk reading(String language, Browser browser, Look look, RunningServer server) {
     return new BoxOfficeClerk(
-        PageVisitor.reading(language, browser, look), house.url(""), house.secretKey());
+        PageVisitor.reading(language, browser, look), server.url(""), server.secretKey());
   }
 
   /** Opens the box office and shows the secret key. */
@@ -177,17 +177,17 @@ final class BoxOfficeClerk implements AutoCloseable {
   }
 
   /** Holds what is shown to axe, and to being no wider than the screen; pictures it if wanted. */
-  void show(String state) {
+  void checkLayout(String state) {
     assertThat(page().evaluate("() => document.documentElement.scrollWidth - innerWidth"))
         .as("pixels beyond the screen while the page shows " + state)
         .isEqualTo(0);
-    Accessibility.assertWell(page(), state);
+    Accessibility.assertAccessible(page(), state);
     visitor.picture(state);
   }
 
   /** Holds the browser to having complained of nothing but refusals with these statuses. */
   void assertContent(int... refusals) {
-    assertThat(visitor.complaints())
+    assertThat(visitor.consoleErrors())
         .as("what the browser complained about")
         .allMatch(
             complaint -> {

@@ -27,7 +27,7 @@ class BoxOfficeCorrectionTest {
 
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
   private static int shows;
 
   private BoxOfficeClerk clerk;
@@ -38,16 +38,16 @@ class BoxOfficeCorrectionTest {
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
   }
 
   @BeforeEach
   void sell() {
-    show = new SmallShow(house, "show" + ++shows);
+    show = new SmallShow(server, "show" + ++shows);
     show.putOnSale();
     show.setPrices(6500);
     order = show.buy("S-A-1", "S-A-2");
-    clerk = new BoxOfficeClerk(browser, Look.DARK, house);
+    clerk = new BoxOfficeClerk(browser, Look.DARK, server);
     clerk.logIn().go("event/" + show.key() + "/orders/" + order);
     clerk.click("#change");
   }
@@ -59,8 +59,8 @@ class BoxOfficeCorrectionTest {
 
   /** Another event that is sold together with the show. */
   private SmallShow inSameGroup(String name) {
-    SmallShow other = new SmallShow(house, show.key() + "." + name);
-    house.createEvent(other.key(), show.key(), name, "'purchaseLimit':20");
+    SmallShow other = new SmallShow(server, show.key() + "." + name);
+    server.createEvent(other.key(), show.key(), name, "'purchaseLimit':20");
     return other;
   }
 
@@ -68,13 +68,13 @@ class BoxOfficeCorrectionTest {
   private void assertEverywhere(String total, long captured, long kept, long refunded) {
     clerk.find("#order tfoot").getByText(total).waitFor();
     clerk.find("[aria-label=Orders]").getByText(total).waitFor();
-    JsonObject money = new JsonObject(house.get(show.path("/figures"))).getJsonObject("money");
+    JsonObject money = new JsonObject(server.get(show.path("/figures"))).getJsonObject("money");
     assertThat(money.getLong("captured")).isEqualTo(captured);
     assertThat(money.getLong("kept", 0L)).isEqualTo(kept);
     assertThat(money.getLong("refunded")).isEqualTo(refunded);
     assertThat(money.getLong("refundDue")).isZero();
-    assertThat(house.get(show.path("/orders.csv"))).contains("," + total.substring(1) + ",");
-    JsonObject document = new JsonObject(house.get(show.path("/orders/" + order)));
+    assertThat(server.get(show.path("/orders.csv"))).contains("," + total.substring(1) + ",");
+    JsonObject document = new JsonObject(server.get(show.path("/orders/" + order)));
     assertThat(document.getLong("total")).isEqualTo(captured + kept);
     try (PageVisitor buyer = new PageVisitor(browser, Look.DARK)) {
       buyer.page().navigate(document.getString("url"));
@@ -103,13 +103,13 @@ class BoxOfficeCorrectionTest {
 
   @Test
   void shouldTakeASeatOffAReservation() {
-    house.put(show.path("/payment-ways"), "{'counter':{'days':3}}");
-    String token = new JsonObject(house.post("/v1/hold-tokens", "{}")).getString("holdToken");
+    server.put(show.path("/payment-ways"), "{'counter':{'days':3}}");
+    String token = new JsonObject(server.post("/v1/hold-tokens", "{}")).getString("holdToken");
     String held = "'holdToken':'" + token + "'";
-    house.post(show.path("/holds"), "{" + held + ",'objects':['S-B-1','S-B-2']}");
+    server.post(show.path("/holds"), "{" + held + ",'objects':['S-B-1','S-B-2']}");
     String reserved =
-        new JsonObject(house.post(show.path("/orders"), "{" + held + "}")).getString("order");
-    house.post(show.path("/orders/" + reserved + "/payment"), "{'way':'counter'}");
+        new JsonObject(server.post(show.path("/orders"), "{" + held + "}")).getString("order");
+    server.post(show.path("/orders/" + reserved + "/payment"), "{'way':'counter'}");
     clerk.page().reload();
     clerk.go("event/" + show.key() + "/orders/" + reserved);
     clerk.find("#order").getByText(reserved).first().waitFor();
@@ -117,7 +117,7 @@ class BoxOfficeCorrectionTest {
 
     clerk.find("[name=returned][value=S-B-2]").check();
     clerk.find("#outcome").getByText("The buyer will have €66.50 to pay.").waitFor();
-    clerk.show("office-reservation-change");
+    clerk.checkLayout("office-reservation-change");
     clerk.click("#correct");
 
     clerk.awaitText(reserved + " has been updated.");
@@ -164,21 +164,21 @@ class BoxOfficeCorrectionTest {
 
   @Test
   void shouldLetTheBuyerPayTheDifferenceByCard() {
-    house.post(
+    server.post(
         show.path("/orders/" + order + "/corrections"),
         "{'returned':[{'label':'S-A-1'}],'taken':[{'label':'S-C-3','price':7650}]}");
-    String url = new JsonObject(house.get(show.path("/orders/" + order))).getString("url");
+    String url = new JsonObject(server.get(show.path("/orders/" + order))).getString("url");
     try (PageVisitor buyer = new PageVisitor(browser, Look.PHONE)) {
       buyer.page().navigate(url);
       buyer.awaitText("You still have €10.00 to pay. Your seats are reserved.");
       buyer.find("#card").fill("4000 0000 0000 0002");
       buyer.click("#difference button");
       buyer.awaitText("The card was declined, and no money was taken. Try another card.");
-      Accessibility.assertWell(buyer.page(), "a difference to pay");
+      Accessibility.assertAccessible(buyer.page(), "a difference to pay");
       buyer.find("#card").fill("4242 4242 4242 4242");
       buyer.click("#difference button");
       buyer.awaitGone("#difference");
-      assertThat(buyer.complaints()).allMatch(complaint -> complaint.contains("status of 402"));
+      assertThat(buyer.consoleErrors()).allMatch(complaint -> complaint.contains("status of 402"));
     }
 
     clerk.page().reload();
@@ -208,7 +208,7 @@ class BoxOfficeCorrectionTest {
     SmallShow later = inSameGroup("later");
     later.setPrices(7500);
     SmallShow foreign = inSameGroup("foreign");
-    house.put(
+    server.put(
         foreign.path("/prices"),
         "{'currency':'CHF','feePerTicket':0,'feePerOrder':0,"
             + "'ticketTypes':[{'key':'adult','name':'Adult'}],"
@@ -233,7 +233,7 @@ class BoxOfficeCorrectionTest {
 
   @Test
   void shouldRefuseWhoeverHasNotSeenTheLastChange() {
-    house.post(show.path("/orders/" + order + "/corrections"), "{'allowance':100}");
+    server.post(show.path("/orders/" + order + "/corrections"), "{'allowance':100}");
     clerk.fill("#allowance", "3.00");
     clerk.click("#correct");
     clerk.awaitText("Someone else has just changed this order.");

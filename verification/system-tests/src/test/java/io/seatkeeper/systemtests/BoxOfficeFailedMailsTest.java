@@ -1,8 +1,8 @@
 package io.seatkeeper.systemtests;
 
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.server.http.HinderedPost;
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.FaultyMailProxy;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Chromium;
 import io.seatkeeper.testsupport.Until;
@@ -23,44 +23,44 @@ class BoxOfficeFailedMailsTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void shouldListAFailedEmailAndResendIt(boolean phone) throws IOException {
-    try (TestPost post = TestPost.open();
-        HinderedPost server = new HinderedPost(post);
+    try (TestMailServer smtp = TestMailServer.open();
+        FaultyMailProxy server = new FaultyMailProxy(smtp);
         Chromium chromium = new Chromium();
-        RunningHouse house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+        RunningServer node = new RunningServer(folder.resolve("house"), Mode.TEST);
         BoxOfficeClerk owner =
-            new BoxOfficeClerk(chromium.launch(), phone ? Look.PHONE : Look.LIGHT, house)) {
-      server.refuse(ADDRESS, "550 5.1.1 No such user here");
-      house.put(
+            new BoxOfficeClerk(chromium.launch(), phone ? Look.PHONE : Look.LIGHT, node)) {
+      server.reject(ADDRESS, "550 5.1.1 No such user here");
+      node.put(
           "/v1/connections/address", "{'address':'https://tickets.example','certificate':false}");
-      house.put(
+      node.put(
           "/v1/connections/mail",
           "{'host':'127.0.0.1','port':"
               + server.port()
               + ",'security':'none','from':'tickets@example.org'}");
-      SmallShow show = new SmallShow(house, "gala");
+      SmallShow show = new SmallShow(node, "gala");
       show.putOnSale();
       show.setPrices(4500);
       String order = show.buy("S-A-1");
-      house.put(
+      node.put(
           "/v1/events/gala/orders/" + order + "/buyer", "{'name':'Ada','mail':'" + ADDRESS + "'}");
-      Until.holds("it has failed", () -> house.get("/v1/mails/failures").contains(order));
+      Until.holds("it has failed", () -> node.get("/v1/mails/failures").contains(order));
 
       owner.logIn().go("connections");
       owner.awaitText("No such user here");
       owner.find("#failed-mails").scrollIntoViewIfNeeded();
-      owner.show("office-failed-mails" + (phone ? "-phone" : ""));
-      server.refuse("nobody", "");
+      owner.checkLayout("office-failed-mails" + (phone ? "-phone" : ""));
+      server.reject("nobody", "");
       owner.click(phone ? ".resend" : "#resend-all");
 
-      Until.holds("it has arrived", () -> post.letters().size() == 1);
+      Until.holds("it has arrived", () -> smtp.emails().size() == 1);
       owner.page().waitForCondition(() -> owner.find("#failed-mails").count() == 0);
 
-      server.refuse(ADDRESS, "550 5.1.1 No such user here");
-      house.post("/v1/staff", "{'name':'Ada','mail':'" + ADDRESS + "'}");
+      server.reject(ADDRESS, "550 5.1.1 No such user here");
+      node.post("/v1/staff", "{'name':'Ada','mail':'" + ADDRESS + "'}");
       owner.page().reload();
       owner.awaitText("Staff account (cannot be resent)");
       owner.find("#failed-mails").scrollIntoViewIfNeeded();
-      owner.show("office-failed-staff-mail" + (phone ? "-phone" : ""));
+      owner.checkLayout("office-failed-staff-mail" + (phone ? "-phone" : ""));
       owner.assertContent();
     }
   }

@@ -24,24 +24,24 @@ class BoxOfficeHistoryTest {
 
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
 
   @BeforeAll
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
   }
 
   @Test
   void shouldNameTheKeyInEveryHistory() {
-    SmallShow show = new SmallShow(house, "evening");
+    SmallShow show = new SmallShow(server, "evening");
     show.putOnSale();
     show.setPrices(6500);
     String order = show.buy("S-A-1");
     String wanted = "{'name':'till-2','role':'box-office'}";
-    String till = new JsonObject(house.post("/v1/keys", wanted)).getString("key");
-    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, house.url(""), till)) {
+    String till = new JsonObject(server.post("/v1/keys", wanted)).getString("key");
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, server.url(""), till)) {
       clerk.logIn().go("event/evening/orders/" + order);
       clerk.click("#cancel");
       clerk.click("#cancel-only");
@@ -54,7 +54,7 @@ class BoxOfficeHistoryTest {
       clerk.go("event/evening/seat");
       clerk.find("#history").getByText("Prices changed").waitFor();
       clerk.find("#history").getByText("till-2").first().waitFor();
-      Accessibility.assertWell(clerk.page(), "the history of an event");
+      Accessibility.assertAccessible(clerk.page(), "the history of an event");
       Download sheet = clerk.page().waitForDownload(() -> clerk.click("#history-sheet"));
       assertThat(sheet.suggestedFilename()).isEqualTo("history-evening.xlsx");
       clerk.assertContent();

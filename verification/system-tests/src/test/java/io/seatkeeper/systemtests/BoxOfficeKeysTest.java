@@ -32,7 +32,7 @@ class BoxOfficeKeysTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
 
   private BoxOfficeClerk clerk;
 
@@ -40,12 +40,12 @@ class BoxOfficeKeysTest {
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
   }
 
   @BeforeEach
   void enter() {
-    clerk = new BoxOfficeClerk(browser, Look.DARK, house);
+    clerk = new BoxOfficeClerk(browser, Look.DARK, server);
   }
 
   @AfterEach
@@ -55,16 +55,16 @@ class BoxOfficeKeysTest {
 
   /** Adds a key past the box office; its text. */
   private static String add(String name) {
-    return new JsonObject(house.post("/v1/keys", "{'name':'" + name + "'}")).getString("key");
+    return new JsonObject(server.post("/v1/keys", "{'name':'" + name + "'}")).getString("key");
   }
 
   private static List<String> names() {
-    return new JsonObject(house.get("/v1/keys"))
+    return new JsonObject(server.get("/v1/keys"))
         .getJsonArray("items").stream().map(key -> ((JsonObject) key).getString("name")).toList();
   }
 
   private static boolean opens(String key) {
-    try (ApiClient client = new ApiClient(URI.create(house.url("")), key)) {
+    try (ApiClient client = new ApiClient(URI.create(server.url("")), key)) {
       return client.get("/v1/keys").contains("\"current\":true");
     } catch (AssertionError refused) {
       assertThat(refused).hasMessageContaining("answered 401");
@@ -116,7 +116,7 @@ class BoxOfficeKeysTest {
   @Test
   void shouldAskForAnotherKeyWhenItsOwnIsRevoked() {
     String own = add("counter");
-    try (BoxOfficeClerk other = new BoxOfficeClerk(browser, Look.DARK, house.url(""), own)) {
+    try (BoxOfficeClerk other = new BoxOfficeClerk(browser, Look.DARK, server.url(""), own)) {
       other.logIn().go("keys");
       other.click("[aria-label='Revoke counter']");
       other.find("#own").waitFor();
@@ -126,7 +126,7 @@ class BoxOfficeKeysTest {
           .find("#why")
           .getByText("The key you logged in with, counter, has been revoked.")
           .waitFor();
-      other.page().keyboard().type(house.secretKey());
+      other.page().keyboard().type(server.secretKey());
       other.page().keyboard().press("Enter");
       other.find("#key-secret").getByText("In use here").waitFor();
       assertThat(names()).doesNotContain("counter");
@@ -137,7 +137,7 @@ class BoxOfficeKeysTest {
   @Test
   void shouldTellOthersWhoseKeyIsRevokedThatTheirSessionIsOver() {
     String own = add("stand");
-    try (BoxOfficeClerk other = new BoxOfficeClerk(browser, Look.DARK, house.url(""), own)) {
+    try (BoxOfficeClerk other = new BoxOfficeClerk(browser, Look.DARK, server.url(""), own)) {
       other.logIn();
       clerk.logIn().go("keys");
       clerk.click("[aria-label='Revoke stand']");

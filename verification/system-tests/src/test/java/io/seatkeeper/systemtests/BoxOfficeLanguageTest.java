@@ -27,7 +27,7 @@ class BoxOfficeLanguageTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
   private static SmallShow show;
   private static String paid;
 
@@ -35,15 +35,15 @@ class BoxOfficeLanguageTest {
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
-    show = new SmallShow(house, "show");
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
+    show = new SmallShow(server, "show");
     show.putOnSale();
     show.setPrices(6500);
     paid = show.buy("S-C-1");
   }
 
   private static BoxOfficeClerk reading(String language, Look look) {
-    return BoxOfficeClerk.reading(language, browser, look, house);
+    return BoxOfficeClerk.reading(language, browser, look, server);
   }
 
   private static Locator named(BoxOfficeClerk clerk, AriaRole role, String name) {
@@ -56,11 +56,11 @@ class BoxOfficeLanguageTest {
   @Test
   void shouldSellATicketByGermanWordsOnAPhone() {
     try (BoxOfficeClerk clerk = reading("de", Look.PHONE)) {
-      clerk.page().navigate(house.url("/admin"));
+      clerk.page().navigate(server.url("/admin"));
       clerk.page().getByLabel("Geheimer Schlüssel").fill("sk_test_wrong");
       named(clerk, AriaRole.BUTTON, "Anmelden").click();
       clerk.awaitText("Diesen Schlüssel hat hier niemand.");
-      clerk.page().getByLabel("Geheimer Schlüssel").fill(house.secretKey());
+      clerk.page().getByLabel("Geheimer Schlüssel").fill(server.secretKey());
       named(clerk, AriaRole.BUTTON, "Anmelden").click();
       clerk.click("office-events td >> text=A small show");
 
@@ -90,7 +90,7 @@ class BoxOfficeLanguageTest {
     try (BoxOfficeClerk clerk = reading(language, Look.PHONE)) {
       clerk.logIn();
       clerk.find("office-events td a").first().waitFor();
-      clerk.show("office-" + language + "-events");
+      clerk.checkLayout("office-" + language + "-events");
       for (String place : List.of("live", "map", "orders/" + paid, "prices")) {
         clerk.go("event/show/" + place);
         clerk.find("office-event nav [aria-current=page]").waitFor();
@@ -98,7 +98,7 @@ class BoxOfficeLanguageTest {
           clerk.awaitMap();
           clerk.click("#tool-block");
         }
-        clerk.show("office-" + language + "-" + place.replaceAll("/.*", ""));
+        clerk.checkLayout("office-" + language + "-" + place.replaceAll("/.*", ""));
       }
       clerk.assertContent();
     }
@@ -113,7 +113,7 @@ class BoxOfficeLanguageTest {
 
       clerk.awaitText("Chercher par nom, e-mail ou référence");
 
-      assertThat(clerk.page().url()).isEqualTo(house.url("/admin#/event/show/orders"));
+      assertThat(clerk.page().url()).isEqualTo(server.url("/admin#/event/show/orders"));
       clerk.page().reload();
       clerk.awaitText("Chercher par nom, e-mail ou référence");
       clerk.assertContent();
@@ -125,7 +125,7 @@ class BoxOfficeLanguageTest {
   @CsvSource({"'65,50',2,6550", "'65.5',2,6550", "'8,000',3,8000", "'8.000',3,NaN"})
   void shouldTakeAmountsAsGermansTypeThem(String text, int digits, String minorUnits) {
     try (BoxOfficeClerk clerk = reading("de", Look.DARK)) {
-      clerk.page().navigate(house.url("/admin"));
+      clerk.page().navigate(server.url("/admin"));
       String read =
           "async ([text, digits]) =>"
               + " String((await import('/page/office-words.js')).minorUnits(text, digits))";

@@ -26,15 +26,15 @@ class BoxOfficeManyEventsTest {
   void shouldPageAndSearchEvents(boolean phone) throws IOException {
     String suffix = phone ? "-phone" : "";
     try (Chromium chromium = new Chromium();
-        RunningHouse house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+        RunningServer server = new RunningServer(folder.resolve("house"), Mode.TEST);
         BoxOfficeClerk owner =
-            new BoxOfficeClerk(chromium.launch(), phone ? Look.PHONE : Look.LIGHT, house)) {
-      new SmallShow(house, "gala").putOnSale();
+            new BoxOfficeClerk(chromium.launch(), phone ? Look.PHONE : Look.LIGHT, server)) {
+      new SmallShow(server, "gala").putOnSale();
       for (int day = -PAST; day < UPCOMING; day++) {
         String name = day % 20 == 0 ? "Hänsel und Gretel" : "Tosca";
-        house.post(
+        server.post(
             "/v1/events", "{'key':'e%d','chart':'gala','name':'%s'}".formatted(100 - day, name));
-        house.put(
+        server.put(
             "/v1/events/e%d/show".formatted(100 - day),
             "{'startsAt':'%s','listed':true}".formatted(Instant.now().plus(Duration.ofDays(day))));
       }
@@ -44,19 +44,19 @@ class BoxOfficeManyEventsTest {
       owner.click("#more-upcoming");
       awaitCount(owner, "office-events tbody a", UPCOMING + 1 + 10);
       owner.find("#more-past").scrollIntoViewIfNeeded();
-      owner.show("office-many-events" + suffix);
+      owner.checkLayout("office-many-events" + suffix);
       owner.click("#more-past");
       awaitCount(owner, "office-events tbody a", UPCOMING + 1 + 20);
       owner.find("#event-search").fill("haensel");
       owner.click("#find-events");
       awaitCount(owner, "office-events tbody a", 4);
-      owner.show("office-event-search" + suffix);
+      owner.checkLayout("office-event-search" + suffix);
 
       owner.page().navigate(URI.create(owner.page().url()).resolve("/").toString());
       awaitCount(owner, "a.show", 50);
       owner.click("a[rel=next]");
       awaitCount(owner, "a.show", UPCOMING - 50);
-      owner.show("shows-second-page" + suffix);
+      owner.checkLayout("shows-second-page" + suffix);
       owner.find("input[name=search]").fill("gretel");
       owner.click(".search button");
       awaitCount(owner, "a.show", 3);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.options.SelectOption;
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.server.ticketing.ticket.ReadPaper;
+import io.seatkeeper.server.ticketing.ticket.ParsedPdf;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Chromium;
 import io.vertx.core.json.JsonObject;
@@ -34,7 +34,7 @@ class BoxOfficeOrdersTest {
 
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
   private static int shows;
 
   private BoxOfficeClerk clerk;
@@ -44,13 +44,13 @@ class BoxOfficeOrdersTest {
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
   }
 
   @BeforeEach
   void enter() {
-    show = new SmallShow(house, "show" + ++shows);
-    clerk = new BoxOfficeClerk(browser, Look.DARK, house);
+    show = new SmallShow(server, "show" + ++shows);
+    clerk = new BoxOfficeClerk(browser, Look.DARK, server);
   }
 
   @AfterEach
@@ -86,7 +86,7 @@ class BoxOfficeOrdersTest {
     clerk.find("#sold").waitFor();
 
     assertThat(losses.get()).isNegative();
-    JsonObject map = new JsonObject(house.get(show.path("/objects")));
+    JsonObject map = new JsonObject(server.get(show.path("/objects")));
     assertThat(map.getJsonObject("areas").stream())
         .allMatch(area -> ((JsonObject) area.getValue()).getInteger("booked") == 1);
   }
@@ -94,7 +94,7 @@ class BoxOfficeOrdersTest {
   @Test
   void shouldFindASeatAndItsHistory() {
     show.putOnSale();
-    house.post(show.path("/bookings"), "{'objects':['S-C-3'],'order':'by-telephone'}");
+    server.post(show.path("/bookings"), "{'objects':['S-C-3'],'order':'by-telephone'}");
     clerk.logIn().go("event/" + show.key() + "/seat");
 
     clerk.fill("#label", "S-C-3");
@@ -115,9 +115,9 @@ class BoxOfficeOrdersTest {
   @Test
   void shouldFindAnOrderByTheReferenceOfItsShop() {
     show.putOnSale();
-    String token = new JsonObject(house.post("/v1/hold-tokens", "{}")).getString("holdToken");
-    house.post(show.path("/holds"), "{'holdToken':'" + token + "','objects':['S-A-1']}");
-    house.post(show.path("/orders"), "{'holdToken':'" + token + "','reference':'cart #17 & <b>'}");
+    String token = new JsonObject(server.post("/v1/hold-tokens", "{}")).getString("holdToken");
+    server.post(show.path("/holds"), "{'holdToken':'" + token + "','objects':['S-A-1']}");
+    server.post(show.path("/orders"), "{'holdToken':'" + token + "','reference':'cart #17 & <b>'}");
     clerk.logIn().go("find");
 
     clerk.fill("#reference", "cart #17 & <b>");
@@ -145,8 +145,8 @@ class BoxOfficeOrdersTest {
                 }
                 """);
 
-    JsonObject tickets = new JsonObject(house.get(show.path("/orders/" + order + "/tickets")));
-    assertThat(ReadPaper.of(Base64.getDecoder().decode(String.valueOf(paper))).codes())
+    JsonObject tickets = new JsonObject(server.get(show.path("/orders/" + order + "/tickets")));
+    assertThat(ParsedPdf.of(Base64.getDecoder().decode(String.valueOf(paper))).codes())
         .containsExactly(tickets.getJsonArray("tickets").getJsonObject(0).getString("code"));
   }
 
@@ -171,9 +171,9 @@ class BoxOfficeOrdersTest {
   void shouldTellTimesAsAtTheVenue() {
     show.putOnSale();
     show = show.later();
-    house.put(
+    server.put(
         show.path("/sale/schedule"), "{'timeZone':'Asia/Tokyo','onSaleAt':'2099-07-01T10:00:00Z'}");
-    house.put(show.path("/sale/state"), "{'state':'on-sale'}");
+    server.put(show.path("/sale/state"), "{'state':'on-sale'}");
     JsonObject order = show.order("S-A-1");
     String opened =
         Instant.parse(order.getString("openedAt"))
@@ -227,7 +227,7 @@ class BoxOfficeOrdersTest {
 
     assertThat(show.status("S-A-1")).isEqualTo("booked");
     assertThat(show.status("S-A-2")).isEqualTo("free");
-    assertThat(house.get("/v1/refunds-due")).doesNotContain(late);
+    assertThat(server.get("/v1/refunds-due")).doesNotContain(late);
     clerk.assertContent();
   }
 
@@ -276,9 +276,9 @@ class BoxOfficeOrdersTest {
     show.setPrices(6500);
     String order = show.order("S-A-1").getString("order");
     String path = show.path("/orders/" + order);
-    house.post(path + "/confirmation", "{'payment':'charge-1'}");
-    house.post(path + "/payments", "{'payment':'charge-1'}");
-    house.post(path + "/payments", "{'payment':'charge-2'}");
+    server.post(path + "/confirmation", "{'payment':'charge-1'}");
+    server.post(path + "/payments", "{'payment':'charge-1'}");
+    server.post(path + "/payments", "{'payment':'charge-2'}");
     clerk.logIn().go("refunds");
 
     clerk.find("office-refunds").getByText(order).click();
@@ -292,13 +292,13 @@ class BoxOfficeOrdersTest {
     clerk.awaitText("Refund recorded for " + order + ".");
 
     assertThat(show.status("S-A-1")).isEqualTo("booked");
-    assertThat(house.get("/v1/refunds-due")).doesNotContain(order);
+    assertThat(server.get("/v1/refunds-due")).doesNotContain(order);
     clerk.assertContent();
   }
 
   @Test
   void shouldLeaveARefundDueWhereNoProviderReturnsTheMoney() throws IOException {
-    try (RunningHouse live = new RunningHouse(folder.resolve("live"), Mode.LIVE);
+    try (RunningServer live = new RunningServer(folder.resolve("live"), Mode.LIVE);
         BoxOfficeClerk treasurer = new BoxOfficeClerk(browser, Look.DARK, live)) {
       SmallShow paid = new SmallShow(live, "paid");
       paid.putOnSale();
@@ -345,12 +345,12 @@ class BoxOfficeOrdersTest {
   @Test
   void shouldNotReleaseAHeldSeatThatWasPaidForSinceItWasShown() {
     show.putOnSale();
-    String token = new JsonObject(house.post("/v1/hold-tokens", "{}")).getString("holdToken");
+    String token = new JsonObject(server.post("/v1/hold-tokens", "{}")).getString("holdToken");
     String mine = "{'holdToken':'" + token + "','objects':['S-B-3']}";
-    house.post(show.path("/holds"), mine);
+    server.post(show.path("/holds"), mine);
     clerk.logIn().go("event/" + show.key() + "/seat/S-B-3");
     clerk.find("#seat dd").getByText("held").waitFor();
-    house.post(show.path("/bookings"), mine);
+    server.post(show.path("/bookings"), mine);
 
     clerk.click("#release");
     clerk.find("#seat dd").getByText("booked").waitFor();
@@ -365,7 +365,7 @@ class BoxOfficeOrdersTest {
   @Test
   void shouldReleaseTheSeatThatIsShownWhenAnothersAnswerIsLate() {
     show.putOnSale();
-    house.post(show.path("/bookings"), "{'objects':['S-B-1','S-B-2']}");
+    server.post(show.path("/bookings"), "{'objects':['S-B-1','S-B-2']}");
     clerk.logIn();
 
     String seats = "event/" + show.key() + "/seat/";

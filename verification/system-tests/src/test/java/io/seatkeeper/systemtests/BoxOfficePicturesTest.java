@@ -53,7 +53,7 @@ class BoxOfficePicturesTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
   private static Venue arena;
   private static String paid;
   private static String cancelled;
@@ -62,16 +62,16 @@ class BoxOfficePicturesTest {
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
     arena = DemoArena.venue();
-    house.putOnSale("parade", "Midnight Parade", DemoArena.drawing(), "'purchaseLimit':8");
-    house.post("/v1/events", "{'key':'gala','chart':'parade','name':'Gala Night','draft':true}");
-    house.put(EVENT + "/prices", prices());
-    house.put(EVENT + "/show", "{'startsAt':'2099-03-06T19:00:00Z','timeZone':'Europe/Zurich'}");
+    server.putOnSale("parade", "Midnight Parade", DemoArena.drawing(), "'purchaseLimit':8");
+    server.post("/v1/events", "{'key':'gala','chart':'parade','name':'Gala Night','draft':true}");
+    server.put(EVENT + "/prices", prices());
+    server.put(EVENT + "/show", "{'startsAt':'2099-03-06T19:00:00Z','timeZone':'Europe/Zurich'}");
     sell();
     paid = buy("109-C-4", "109-C-5");
     cancelled = buy("109-D-4", "109-D-5");
-    house.post(EVENT + "/orders/" + cancelled + "/cancellation", "{}");
+    server.post(EVENT + "/orders/" + cancelled + "/cancellation", "{}");
   }
 
   /** A price for every category, the dearer the earlier it is listed. */
@@ -104,64 +104,64 @@ class BoxOfficePicturesTest {
     }
     for (int from = 0; from < labels.size(); from += 100) {
       List<String> some = labels.subList(from, Math.min(labels.size(), from + 100));
-      house.post(EVENT + "/bookings", "{'objects':[" + String.join(",", some) + "]}");
+      server.post(EVENT + "/bookings", "{'objects':[" + String.join(",", some) + "]}");
     }
   }
 
   private static String buy(String one, String other) {
-    String token = new JsonObject(house.post("/v1/hold-tokens", "{}")).getString("holdToken");
+    String token = new JsonObject(server.post("/v1/hold-tokens", "{}")).getString("holdToken");
     String named = "'holdToken':'" + token + "'";
-    house.post(EVENT + "/holds", "{%s,'objects':['%s','%s']}".formatted(named, one, other));
-    JsonObject order = new JsonObject(house.post(EVENT + "/orders", "{" + named + "}"));
+    server.post(EVENT + "/holds", "{%s,'objects':['%s','%s']}".formatted(named, one, other));
+    JsonObject order = new JsonObject(server.post(EVENT + "/orders", "{" + named + "}"));
     String path = EVENT + "/orders/" + order.getString("order");
-    house.post(path + "/payment", "{'key':'" + order.getString("key") + "'," + CARD + "}");
+    server.post(path + "/payment", "{'key':'" + order.getString("key") + "'," + CARD + "}");
     Until.holds(
         "the order is paid",
         Duration.ofSeconds(20),
-        () -> house.get(path).contains("\"state\":\"captured\""));
+        () -> server.get(path).contains("\"state\":\"captured\""));
     return order.getString("order");
   }
 
   private static BoxOfficeClerk clerk(Look look) {
-    return new BoxOfficeClerk(browser, look, house);
+    return new BoxOfficeClerk(browser, look, server);
   }
 
   @Test
   void shouldShowHowAnEventIsMade() {
     try (BoxOfficeClerk clerk = clerk(Look.DARK)) {
-      clerk.page().navigate(house.url("/admin"));
+      clerk.page().navigate(server.url("/admin"));
       clerk.find("#key").waitFor();
-      clerk.show("office-login");
+      clerk.checkLayout("office-login");
 
       clerk.logIn().go("new");
       clerk.find("#sample-arena").waitFor();
-      clerk.show("office-start");
+      clerk.checkLayout("office-start");
       clerk.go("new/describe");
       clerk.fill("#house-name", "Harbour Theatre");
       clerk.fill("#balconyRows", "3");
       clerk.fill("#boxes", "3");
-      clerk.show("office-house");
+      clerk.checkLayout("office-house");
       clerk.go("new");
       clerk.upload("harbour.csv", ROWS.getBytes(UTF_8));
       clerk.awaitText("capacity 298");
-      clerk.show("office-list");
+      clerk.checkLayout("office-list");
       clerk.click("#leave-list");
       clerk.upload("hall.json", SmallHall.faultyDrawing());
       clerk.find("office-faults li button").nth(1).click();
-      clerk.show("office-faults");
+      clerk.checkLayout("office-faults");
       clerk.upload("hall.json", SmallHall.drawing());
       clerk.fill("#name", "Chamber Music");
-      clerk.show("office-new");
+      clerk.checkLayout("office-new");
 
       clerk.go("event/gala/prices");
       clerk.find("#free").uncheck();
       clerk.click("#add-type");
-      clerk.show("office-prices-new");
+      clerk.checkLayout("office-prices-new");
       clerk.go("event/gala/sale").click("#leave-unsaved");
       clerk.fill("#zone", "Europe/Zurich");
       clerk.fill("#opens", "2099-12-01T10:00");
       clerk.click("#add-window");
-      clerk.show("office-sale");
+      clerk.checkLayout("office-sale");
       clerk.assertContent(422);
     }
   }
@@ -172,25 +172,25 @@ class BoxOfficePicturesTest {
       clerk.logIn();
       clerk.find("table").getByText("Midnight Parade").waitFor();
       clerk.find("td .part").first().waitFor();
-      clerk.show("office-events");
+      clerk.checkLayout("office-events");
 
       clerk.go("event/parade/live");
       clerk.find("office-plot .uplot").first().waitFor();
-      clerk.show("office-live");
+      clerk.checkLayout("office-live");
       clerk.click("#pause");
       clerk.find("#resume").waitFor();
-      clerk.show("office-paused");
+      clerk.checkLayout("office-paused");
       clerk.click("#close");
-      clerk.show("office-closing");
+      clerk.checkLayout("office-closing");
       clerk.click("dialog[open] >> text=Go back");
       clerk.click("#resume");
       clerk.find("#pause").waitFor();
       clerk.go("event/parade/rules");
       clerk.find("#save").waitFor();
-      clerk.show("office-limits");
+      clerk.checkLayout("office-limits");
       clerk.go("event/parade/prices");
       clerk.find("#currency").waitFor();
-      clerk.show("office-prices");
+      clerk.checkLayout("office-prices");
       clerk.assertContent();
     }
   }
@@ -208,14 +208,14 @@ class BoxOfficePicturesTest {
       clerk.fill("#channel", "sponsor");
       clerk.click("#give");
       clerk.awaitText("allocated to sponsor.");
-      clerk.show("office-map");
+      clerk.checkLayout("office-map");
 
       clerk.click("#tool-block");
       clerk.fill("#add-label", "109-C-7");
       clerk.page().keyboard().press("Enter");
       clerk.click("#box");
       clerk.fill("#reason", "Camera");
-      clerk.show("office-block");
+      clerk.checkLayout("office-block");
       clerk.assertContent();
     }
   }
@@ -226,31 +226,31 @@ class BoxOfficePicturesTest {
       clerk.logIn().go("event/parade/orders/" + paid);
       clerk.find("#order").waitFor();
       clerk.find("office-orders table .pill").getByText("Refund due").waitFor();
-      clerk.show("office-order");
+      clerk.checkLayout("office-order");
       clerk.click("#cancel");
-      clerk.show("office-cancelling");
+      clerk.checkLayout("office-cancelling");
       clerk.go("refunds");
       clerk.find("office-refunds").getByText(cancelled).waitFor();
-      clerk.show("office-refunds");
+      clerk.checkLayout("office-refunds");
       clerk.go("event/parade/seat/109-C-4");
       clerk.find("#history").waitFor();
-      clerk.show("office-seat");
+      clerk.checkLayout("office-seat");
       clerk.assertContent();
     }
   }
 
   @Test
   void shouldShowHowALeakedKeyIsReplaced() {
-    house.post("/v1/keys", "{'name':'shop'}");
+    server.post("/v1/keys", "{'name':'shop'}");
     try (BoxOfficeClerk clerk = clerk(Look.DARK)) {
       clerk.logIn().go("keys");
       clerk.click("[aria-label='Replace shop']");
-      clerk.show("office-keys-replacing");
+      clerk.checkLayout("office-keys-replacing");
       clerk.click("#add");
       clerk.find("#key-shop-2").waitFor();
-      clerk.show("office-keys");
+      clerk.checkLayout("office-keys");
       clerk.click("[aria-label='Revoke secret']");
-      clerk.show("office-revoking");
+      clerk.checkLayout("office-revoking");
       clerk.assertContent();
     }
   }
@@ -262,21 +262,21 @@ class BoxOfficePicturesTest {
       try (BoxOfficeClerk clerk = clerk(look)) {
         clerk.logIn();
         clerk.find("office-events td").getByText("€243.00").waitFor();
-        clerk.show(name + "-events");
+        clerk.checkLayout(name + "-events");
         clerk.go("keys");
         clerk.find("#key-secret").waitFor();
-        clerk.show(name + "-keys");
+        clerk.checkLayout(name + "-keys");
         clerk.go("event/parade/live");
         clerk.find("office-plot .uplot").first().waitFor();
-        clerk.show(name);
+        clerk.checkLayout(name);
         clerk.go("event/parade/map").awaitMap();
         clerk.click("#tool-sell");
         clerk.page().evaluate("() => scrollTo(0, 0)");
-        clerk.show(name + "-map");
+        clerk.checkLayout(name + "-map");
         for (String place : List.of("orders/" + paid, "seat/109-C-4", "sale", "prices", "rules")) {
           clerk.go("event/parade/" + place);
           clerk.find("office-event nav [aria-current=page]").waitFor();
-          clerk.show(name + "-" + place.replaceAll("/.*", ""));
+          clerk.checkLayout(name + "-" + place.replaceAll("/.*", ""));
         }
         clerk.assertContent();
       }

@@ -23,24 +23,24 @@ class BoxOfficeRestoreTest {
   @ValueSource(booleans = {false, true})
   void shouldDiscardOneSaleApplyTheOthersAndPromote(boolean phone) throws Exception {
     try (Chromium chromium = new Chromium();
-        RunningHouse house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+        RunningServer server = new RunningServer(folder.resolve("house"), Mode.TEST);
         BoxOfficeClerk owner =
-            new BoxOfficeClerk(chromium.launch(), phone ? Look.PHONE : Look.LIGHT, house)) {
-      SmallShow show = new SmallShow(house, "gala");
+            new BoxOfficeClerk(chromium.launch(), phone ? Look.PHONE : Look.LIGHT, server)) {
+      SmallShow show = new SmallShow(server, "gala");
       show.putOnSale();
       show.setPrices(4500);
       List<String> orders = new ArrayList<>();
-      house.restoreToBefore(
+      server.restoreToBefore(
           () -> List.of("S-A-1", "S-A-2", "S-A-3").forEach(seat -> orders.add(show.buy(seat))),
           folder.resolve("backups"));
       Collections.sort(orders);
 
       owner.logIn();
       owner.awaitText("is in quarantine");
-      owner.show("office-restore-notice" + (phone ? "-phone" : ""));
+      owner.checkLayout("office-restore-notice" + (phone ? "-phone" : ""));
       owner.click("#restore-notice a");
       owner.awaitText(orders.getLast());
-      owner.show("office-restore" + (phone ? "-phone" : ""));
+      owner.checkLayout("office-restore" + (phone ? "-phone" : ""));
       owner.find(".discard").first().click();
       owner.click("#confirm");
       owner.awaitText("Sales discarded: 1.");
@@ -50,10 +50,10 @@ class BoxOfficeRestoreTest {
       owner.click("#confirm");
       owner.awaitText("The quarantine has ended.");
 
-      assertThat(house.get("/v1/events/gala/orders"))
+      assertThat(server.get("/v1/events/gala/orders"))
           .contains(orders.subList(1, 3))
           .doesNotContain(orders.getFirst());
-      assertThat(house.get("/v1/restore")).contains("\"quarantined\":false");
+      assertThat(server.get("/v1/restore")).contains("\"quarantined\":false");
       owner.assertContent();
     }
   }

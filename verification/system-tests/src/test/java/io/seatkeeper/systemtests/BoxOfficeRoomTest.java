@@ -28,7 +28,7 @@ class BoxOfficeRoomTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
   private static int shows;
 
   private SmallShow show;
@@ -37,21 +37,21 @@ class BoxOfficeRoomTest {
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
   }
 
   @BeforeEach
   void open() {
-    show = new SmallShow(house, "show" + ++shows);
+    show = new SmallShow(server, "show" + ++shows);
     show.putOnSale();
   }
 
   private BoxOfficeClerk clerk(Look look) {
-    return new BoxOfficeClerk(browser, look, house).logIn();
+    return new BoxOfficeClerk(browser, look, server).logIn();
   }
 
   private JsonObject room() {
-    return new JsonObject(house.get(show.path("/waiting-room")));
+    return new JsonObject(server.get(show.path("/waiting-room")));
   }
 
   /** What stands under a name among the figures. */
@@ -63,15 +63,15 @@ class BoxOfficeRoomTest {
   void shouldBeFoundBeforeTheSaleTurnedOnAndPausedWhilePeopleJoin() throws Exception {
     show = show.later();
     Instant soon = Instant.now().plus(30, ChronoUnit.MINUTES).truncatedTo(ChronoUnit.SECONDS);
-    house.put(show.path("/sale/schedule"), "{'onSaleAt':'" + soon + "'}");
+    server.put(show.path("/sale/schedule"), "{'onSaleAt':'" + soon + "'}");
     try (BoxOfficeClerk clerk = clerk(Look.DARK);
         WaitingCrowd crowd = new WaitingCrowd(show)) {
       clerk.go("event/" + show.key() + "/sale");
       clerk.find("#room-hint").waitFor();
-      clerk.show("office-room-hint");
+      clerk.checkLayout("office-room-hint");
       clerk.click("#room-hint a");
       clerk.find("#room-on").waitFor();
-      clerk.show("office-room-off");
+      clerk.checkLayout("office-room-off");
 
       clerk.fill("#inside", "5");
       clerk.fill("#most", "600");
@@ -94,10 +94,10 @@ class BoxOfficeRoomTest {
 
   @Test
   void shouldShowHowTheLineMoves() throws Exception {
-    house.put(
+    server.put(
         show.path("/waiting-room"),
         "{'on':true,'opensBeforeMillis':3600000,'drawBeforeMillis':2000}");
-    house.put(show.path("/waiting-room/door"), "{'paused':false,'perMinute':60}");
+    server.put(show.path("/waiting-room/door"), "{'paused':false,'perMinute':60}");
     try (BoxOfficeClerk clerk = clerk(Look.DARK);
         BoxOfficeClerk onPhone = clerk(Look.PHONE.with(2));
         WaitingCrowd crowd = new WaitingCrowd(show)) {
@@ -113,9 +113,9 @@ class BoxOfficeRoomTest {
       awaitFigure(clerk, "Choosing seats", 12);
       clerk.find(".tile:has-text('Called') small:has-text('in the last')").waitFor();
       clerk.find("office-plot .uplot").waitFor();
-      clerk.show("office-room");
+      clerk.checkLayout("office-room");
       onPhone.find("office-plot .uplot").waitFor();
-      onPhone.show("office-room-phone");
+      onPhone.checkLayout("office-room-phone");
       clerk.assertContent();
       onPhone.assertContent();
     }
@@ -123,8 +123,8 @@ class BoxOfficeRoomTest {
 
   @Test
   void shouldSayWhomAPauseHoldsUpAndLetAnOrganiserActByHand() throws Exception {
-    house.put(show.path("/waiting-room"), "{'on':true}");
-    house.put(show.path("/waiting-room/door"), "{'paused':true}");
+    server.put(show.path("/waiting-room"), "{'on':true}");
+    server.put(show.path("/waiting-room/door"), "{'paused':true}");
     try (BoxOfficeClerk clerk = clerk(Look.LIGHT);
         WaitingCrowd crowd = new WaitingCrowd(show)) {
       crowd.join(30);
@@ -142,7 +142,7 @@ class BoxOfficeRoomTest {
       clerk.find("#tell-none").waitFor();
       clerk.awaitText("At this rate, the last person in the queue will be called in about");
       clerk.find("#call-more").scrollIntoViewIfNeeded();
-      clerk.show("office-room-hand");
+      clerk.checkLayout("office-room-hand");
       clerk.click("#pause");
 
       clerk
@@ -158,14 +158,14 @@ class BoxOfficeRoomTest {
   @Test
   void shouldAskBeforeAnotherOpeningClosesADrawOrOpensOne() throws Exception {
     show = show.later();
-    house.put(show.path("/waiting-room"), "{'on':true,'drawBeforeMillis':1000}");
-    house.put(
+    server.put(show.path("/waiting-room"), "{'on':true,'drawBeforeMillis':1000}");
+    server.put(
         show.path("/sale/schedule"),
         "{'onSaleAt':'" + Instant.now().plusSeconds(1800) + "','timeZone':'UTC'}");
     try (BoxOfficeClerk clerk = clerk(Look.DARK);
         WaitingCrowd crowd = new WaitingCrowd(show)) {
       crowd.join(3);
-      house.put(show.path("/waiting-room"), "{'on':true,'drawBeforeMillis':600000}");
+      server.put(show.path("/waiting-room"), "{'on':true,'drawBeforeMillis':600000}");
       clerk.go("event/" + show.key() + "/sale");
 
       moveOpening(clerk, 5, "will close immediately, with 3 people in the queue so far");
@@ -185,14 +185,14 @@ class BoxOfficeRoomTest {
             .toString());
     clerk.click("#announce");
     clerk.find("dialog[open]:has-text('" + warning + "')").waitFor();
-    clerk.show("office-room-moving");
+    clerk.checkLayout("office-room-moving");
     clerk.click("#move-opening");
   }
 
   @Test
   void shouldMakeCodesAndTestTheCacheOnTheDayBefore() throws IOException {
     show = show.later();
-    house.put(show.path("/waiting-room"), "{'on':true}");
+    server.put(show.path("/waiting-room"), "{'on':true}");
     try (BoxOfficeClerk clerk = clerk(Look.PHONE)) {
       clerk.go("event/" + show.key() + "/room");
       clerk.click("#by-code");
@@ -208,15 +208,15 @@ class BoxOfficeRoomTest {
           .matches("(\\w{4}-){2}\\w{4}");
       clerk.awaitText("No cache was detected");
       clerk.awaitText("needs an idle processor for 1 min");
-      clerk.show("office-room-eve-phone");
+      clerk.checkLayout("office-room-eve-phone");
       clerk.assertContent();
     }
   }
 
   @Test
   void shouldLetAGuestInAndTurnTheRoomOff() {
-    house.put(show.path("/waiting-room"), "{'on':true}");
-    house.put(show.path("/waiting-room/door"), "{'paused':true}");
+    server.put(show.path("/waiting-room"), "{'on':true}");
+    server.put(show.path("/waiting-room/door"), "{'paused':true}");
     try (BoxOfficeClerk clerk = clerk(Look.LIGHT);
         PageVisitor guest = new PageVisitor(browser, Look.PHONE)) {
       clerk.go("event/" + show.key() + "/room");
@@ -224,12 +224,12 @@ class BoxOfficeRoomTest {
       clerk.click("#let-in");
       guest.open(clerk.find("#guest-link").inputValue());
 
-      assertThat(guest.page().url()).isEqualTo(house.url("/e/" + show.key()));
+      assertThat(guest.page().url()).isEqualTo(server.url("/e/" + show.key()));
       guest.askMap("map.select('S-A-1')");
       guest.click("#hold");
       guest.awaitHeard("Held for you");
       awaitFigure(clerk, "Guests", 1);
-      clerk.show("office-room-guest");
+      clerk.checkLayout("office-room-guest");
       clerk.click("#room-off");
       clerk.click("#room-off-now");
       clerk.awaitText("The waiting room is off.");

@@ -23,7 +23,7 @@ class BoxOfficeSaleTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
   private static int shows;
 
   private BoxOfficeClerk clerk;
@@ -33,14 +33,14 @@ class BoxOfficeSaleTest {
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
   }
 
   @BeforeEach
   void enter() {
-    show = new SmallShow(house, "sale" + ++shows);
+    show = new SmallShow(server, "sale" + ++shows);
     show.putOnSale();
-    clerk = new BoxOfficeClerk(browser, Look.DARK, house);
+    clerk = new BoxOfficeClerk(browser, Look.DARK, server);
   }
 
   @AfterEach
@@ -69,7 +69,7 @@ class BoxOfficeSaleTest {
 
   @Test
   void shouldListAStoppedSaleAsStopped() {
-    house.put(show.path("/sale/state"), "{'state':'stopped'}");
+    server.put(show.path("/sale/state"), "{'state':'stopped'}");
 
     clerk.logIn().go("");
 
@@ -84,7 +84,7 @@ class BoxOfficeSaleTest {
     clerk.click("#save");
     clerk.awaitText("Saved.");
 
-    assertThat(house.get(show.path(""))).contains("\"refuseLoneSeats\":true");
+    assertThat(server.get(show.path(""))).contains("\"refuseLoneSeats\":true");
   }
 
   @Test
@@ -109,7 +109,7 @@ class BoxOfficeSaleTest {
   @Test
   void shouldMoveAPresaleWithoutItsCodeAndWarnOfItsEmptyChannel() {
     show = show.later();
-    house.put(
+    server.put(
         show.path("/sale/schedule"),
         "{'presales':[{'channel':'fanclub','code':'SESAME',"
             + "'from':'2020-06-01T10:00:00Z','until':'2099-06-01T10:00:00Z'}]}");
@@ -119,13 +119,13 @@ class BoxOfficeSaleTest {
     clerk.click("#announce");
     clerk.awaitText("No seat belongs to the channel fanclub");
 
-    assertThat(house.post(show.path("/kept"), "{'presaleCode':'sesame'}"))
+    assertThat(server.post(show.path("/kept"), "{'presaleCode':'sesame'}"))
         .contains("\"codeOpens\":true");
-    assertThat(house.get(show.path("/sale"))).contains("2099-07-01");
+    assertThat(server.get(show.path("/sale"))).contains("2099-07-01");
     clerk.assertContent();
   }
 
   private JsonObject sale() {
-    return new JsonObject(house.get(show.path("/sale")));
+    return new JsonObject(server.get(show.path("/sale")));
   }
 }

@@ -27,15 +27,15 @@ class BoxOfficeStandstillTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
   private static SmallShow show;
 
   @BeforeAll
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
-    show = new SmallShow(house, "show");
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
+    show = new SmallShow(server, "show");
     show.putOnSale();
   }
 
@@ -50,12 +50,12 @@ class BoxOfficeStandstillTest {
     Map<String, Look> looks =
         Map.of("", Look.DARK, "-light", Look.LIGHT, "-phone", Look.PHONE.with(2));
     for (Map.Entry<String, Look> look : looks.entrySet()) {
-      try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, look.getValue(), house)) {
+      try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, look.getValue(), server)) {
         StandingSale sale = new StandingSale().in(clerk.page());
         clerk.logIn().go("event/" + show.key());
         clerk.awaitText(SAID);
         clerk.find("office-plot .uplot").first().waitFor();
-        clerk.show("office-standstill" + look.getKey());
+        clerk.checkLayout("office-standstill" + look.getKey());
 
         sale.goOn();
 
@@ -67,7 +67,7 @@ class BoxOfficeStandstillTest {
 
   @Test
   void shouldSayNothingOfASaleThatIsPaused() {
-    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.DARK, house)) {
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.DARK, server)) {
       new StandingSale().in(clerk.page());
       clerk.logIn().go("event/" + show.key() + "/orders");
       clerk.awaitText(SAID);
@@ -83,7 +83,7 @@ class BoxOfficeStandstillTest {
 
   @Test
   void shouldAddUpTheLastMinute() {
-    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.DARK, house)) {
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.DARK, server)) {
       new StandingSale().in(clerk.page());
       clerk.logIn().go("event/" + show.key());
 

@@ -34,7 +34,7 @@ class BoxOfficeTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
   private static int shows;
 
   private BoxOfficeClerk clerk;
@@ -44,13 +44,13 @@ class BoxOfficeTest {
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
   }
 
   @BeforeEach
   void enter() {
-    show = new SmallShow(house, "show" + ++shows);
-    clerk = new BoxOfficeClerk(browser, Look.DARK, house);
+    show = new SmallShow(server, "show" + ++shows);
+    clerk = new BoxOfficeClerk(browser, Look.DARK, server);
   }
 
   @AfterEach
@@ -107,7 +107,8 @@ class BoxOfficeTest {
     clerk.click("#create");
     clerk.find("office-prices #free").waitFor();
     clerk.awaitText("A small show has been saved as a draft");
-    assertThat(house.get(show.path(""))).contains("\"saleState\":\"draft\"", "\"purchaseLimit\":6");
+    assertThat(server.get(show.path("")))
+        .contains("\"saleState\":\"draft\"", "\"purchaseLimit\":6");
   }
 
   private void priceTheTickets() {
@@ -117,7 +118,7 @@ class BoxOfficeTest {
     clerk.fill("[aria-label='Floor, Adult']", "40.00");
     clerk.click("#save");
     clerk.awaitText("Saved. New orders use these prices");
-    assertThat(house.get(show.path("/prices")))
+    assertThat(server.get(show.path("/prices")))
         .contains("\"currency\":\"EUR\"", "\"feePerTicket\":150", "\"amount\":6500");
   }
 
@@ -133,14 +134,14 @@ class BoxOfficeTest {
     clerk.click("#save");
 
     clerk.awaitText("Saved. New orders use these prices");
-    assertThat(house.get(show.path("/prices")))
+    assertThat(server.get(show.path("/prices")))
         .contains("\"currency\":\"" + currency + "\"", "\"amount\":" + minorUnits + "}");
   }
 
   @ParameterizedTest
   @CsvSource({"'65,50',2,6550", "'65.5',2,6550", "'8,000',3,NaN", "'80.50',0,NaN"})
   void shouldTakeNoAmountThatMayMeanAnother(String text, int digits, String minorUnits) {
-    clerk.page().navigate(house.url("/admin"));
+    clerk.page().navigate(server.url("/admin"));
     String read =
         "async ([text, digits]) =>"
             + " String((await import('/page/office-words.js')).minorUnits(text, digits))";
@@ -165,7 +166,7 @@ class BoxOfficeTest {
     clerk.click("#create");
 
     clerk.awaitText("Liederabend has been saved as a draft");
-    assertThat(house.get("/v1/events/liederabend/chart")).contains("Parkett Süd-B-14");
+    assertThat(server.get("/v1/events/liederabend/chart")).contains("Parkett Süd-B-14");
   }
 
   @Test
@@ -192,7 +193,7 @@ class BoxOfficeTest {
 
   @Test
   void shouldRefuseAWrongKeyAndForgetTheSessionAtTheEnd() {
-    clerk.page().navigate(house.url("/admin"));
+    clerk.page().navigate(server.url("/admin"));
     clerk.fill("#key", "sk_test_wrong");
     clerk.page().keyboard().press("Enter");
     clerk.awaitText("This key is not recognised.");
@@ -216,11 +217,11 @@ class BoxOfficeTest {
 
     clerk.click("#pause");
     clerk.awaitText("Sales are paused.");
-    assertThat(house.get(show.path("/sale"))).contains("\"state\":\"paused\"");
+    assertThat(server.get(show.path("/sale"))).contains("\"state\":\"paused\"");
 
     clerk.click("#undo");
     clerk.find("#pause").waitFor();
-    assertThat(house.get(show.path("/sale"))).contains("\"state\":\"on-sale\"");
+    assertThat(server.get(show.path("/sale"))).contains("\"state\":\"on-sale\"");
     clerk.assertContent();
   }
 
@@ -244,7 +245,7 @@ class BoxOfficeTest {
     clerk.click("#sell-anyway");
     clerk.awaitText("Scheduled: on sale from");
 
-    JsonObject sale = new JsonObject(house.get(show.path("/sale")));
+    JsonObject sale = new JsonObject(server.get(show.path("/sale")));
     assertThat(sale.getString("onSaleAt")).isEqualTo("2099-07-01T08:00:00Z");
     assertThat(sale.getString("timeZone")).isEqualTo("Europe/Zurich");
     assertThat(sale.getJsonArray("presales").getJsonObject(0).getString("channel"))
@@ -254,7 +255,7 @@ class BoxOfficeTest {
     clerk.click("#close");
     clerk.click("#close-now");
     clerk.awaitText("Sales have closed.");
-    assertThat(house.get(show.path("/sale"))).contains("\"state\":\"closed\"");
+    assertThat(server.get(show.path("/sale"))).contains("\"state\":\"closed\"");
     clerk.assertContent();
   }
 
@@ -291,7 +292,7 @@ class BoxOfficeTest {
     clerk.click("#release");
     clerk.awaitStatus("S-A-5", "free");
 
-    JsonObject plan = new JsonObject(house.get(show.path("/plan")));
+    JsonObject plan = new JsonObject(server.get(show.path("/plan")));
     assertThat(plan.getJsonArray("blocks").getJsonObject(0).getJsonArray("labels"))
         .containsExactly("S-A-2", "S-A-3");
     assertThat(plan.getJsonArray("channels").getJsonObject(0).getJsonArray("labels")).hasSize(8);
@@ -312,14 +313,14 @@ class BoxOfficeTest {
   @Test
   void shouldLeaveBlockedWhatWasBlockedBeforeABlockThatIsUndone() {
     show.putOnSale();
-    house.updateObjects(show.key(), "{'label':'S-A-3','blockReason':'Sound desk'}");
+    server.updateObjects(show.key(), "{'label':'S-A-3','blockReason':'Sound desk'}");
     clerk.logIn().go("event/" + show.key() + "/map").awaitMap();
 
     blockForACamera();
     clerk.click("#undo");
     clerk.awaitText("Change undone.");
 
-    JsonObject plan = new JsonObject(house.get(show.path("/plan")));
+    JsonObject plan = new JsonObject(server.get(show.path("/plan")));
     assertThat(plan.getJsonArray("blocks"))
         .containsExactly(JsonObject.of("reason", "Sound desk", "labels", JsonArray.of("S-A-3")));
     clerk.assertContent();
@@ -393,7 +394,7 @@ class BoxOfficeTest {
     clerk.go("event/" + paused);
     clerk.find("#pause").waitFor();
 
-    assertThat(house.get(show.path("/sale"))).contains("\"state\":\"draft\"");
+    assertThat(server.get(show.path("/sale"))).contains("\"state\":\"draft\"");
     clerk.assertContent();
   }
 

@@ -36,10 +36,10 @@ class BoxOfficeWebhooksTest {
     shop.createContext("/told", this::answer);
     shop.start();
     try (Chromium chromium = new Chromium();
-        RunningHouse house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+        RunningServer server = new RunningServer(folder.resolve("house"), Mode.TEST);
         BoxOfficeClerk owner =
-            new BoxOfficeClerk(chromium.launch(), phone ? Look.PHONE : Look.LIGHT, house)) {
-      SmallShow show = new SmallShow(house, "gala");
+            new BoxOfficeClerk(chromium.launch(), phone ? Look.PHONE : Look.LIGHT, server)) {
+      SmallShow show = new SmallShow(server, "gala");
       show.putOnSale();
       show.setPrices(4500);
       owner.logIn().go("webhooks");
@@ -57,17 +57,17 @@ class BoxOfficeWebhooksTest {
       status.set(500);
       show.order("S-A-2");
       owner.awaitText("Next attempt");
-      owner.show("office-webhooks" + (phone ? "-phone" : ""));
+      owner.checkLayout("office-webhooks" + (phone ? "-phone" : ""));
       String secret = owner.find(".secret").textContent();
       owner.click("summary:has-text('Show secret')");
       owner.click(".rotate");
       owner.awaitText("This is the new secret.");
       assertThat(owner.find(".secret").textContent()).startsWith("whsec_").isNotEqualTo(secret);
-      owner.show("office-webhook-secret" + (phone ? "-phone" : ""));
+      owner.checkLayout("office-webhook-secret" + (phone ? "-phone" : ""));
       owner.click(".remove");
       owner.click(".sure");
       owner.page().waitForCondition(() -> owner.find(".again").count() == 0);
-      assertThat(house.get("/v1/webhooks")).doesNotContain("/told");
+      assertThat(server.get("/v1/webhooks")).doesNotContain("/told");
       owner.assertContent();
     } finally {
       shop.stop(0);

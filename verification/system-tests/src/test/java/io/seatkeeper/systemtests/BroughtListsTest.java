@@ -34,26 +34,26 @@ class BroughtListsTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
   @AutoClose private BoxOfficeClerk clerk;
 
   @BeforeAll
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
   }
 
   @BeforeEach
   void arrive() {
-    clerk = new BoxOfficeClerk(browser, Look.LIGHT, house);
+    clerk = new BoxOfficeClerk(browser, Look.LIGHT, server);
   }
 
   private void enter(Look look, String event, String tab) throws IOException {
-    house.putOnSale(
+    server.putOnSale(
         event, "Hamlet", Files.readAllBytes(Repository.path("examples/playhouse.json")), "");
     clerk.close();
-    clerk = new BoxOfficeClerk(browser, look, house).logIn().go("event/" + event + "/" + tab);
+    clerk = new BoxOfficeClerk(browser, look, server).logIn().go("event/" + event + "/" + tab);
   }
 
   private void choose(String list) {
@@ -79,26 +79,26 @@ class BroughtListsTest {
     choose(season.replace("%s", "999"));
     clerk.find("#show").selectOption("Hamlet");
     clerk.awaitText("This matches no seat in the venue");
-    clerk.show("a guest list with a fault");
+    clerk.checkLayout("a guest list with a fault");
     choose(season.replace("%s", "1-2"));
     clerk.find("#show").selectOption("Hamlet");
     clerk.awaitText("1 new order, 2 tickets.");
-    clerk.show("a guest list that is checked");
-    assertThat(house.get("/v1/events/" + event + "/orders")).doesNotContain("A-1");
+    clerk.checkLayout("a guest list that is checked");
+    assertThat(server.get("/v1/events/" + event + "/orders")).doesNotContain("A-1");
     clerk.click("#book");
 
     clerk.awaitText("1 order was booked.");
     clerk.awaitText("A guest");
     assertThat(clerk.find("td.state").textContent()).contains("Booked");
-    clerk.show("a guest list that is booked");
+    clerk.checkLayout("a guest list that is booked");
     clerk.assertContent(422);
   }
 
   @Test
   void shouldTakeTheCodesOfMembersAndLaterOthers() throws IOException {
-    house.putOnSale(
+    server.putOnSale(
         "members", "Hamlet", Files.readAllBytes(Repository.path("examples/playhouse.json")), "");
-    house.put(
+    server.put(
         "/v1/events/members/prices",
         "{\"currency\":\"EUR\",\"feePerTicket\":0,\"feePerOrder\":0,\"ticketTypes\":[{\"key\":\"adult\",\"name\":\"Adult\"}],\"prices\":[{\"category\":\"stalls\",\"ticketType\":\"adult\",\"amount\":4000}]}");
     clerk.logIn().go("event/members/codes");
@@ -109,7 +109,7 @@ class BroughtListsTest {
     clerk.awaitText("These columns were not read: Town.");
     clerk.find("#off").selectOption("percent");
     clerk.fill("#percent", "10");
-    clerk.show("codes from a spreadsheet");
+    clerk.checkLayout("codes from a spreadsheet");
     clerk.click("#make");
     clerk.awaitText("The list now has 2 codes.");
     clerk.click("text=New file");
@@ -117,8 +117,8 @@ class BroughtListsTest {
     clerk.click("#replace");
 
     clerk.awaitText("The list now has 1 code.");
-    clerk.show("a list of members");
-    assertThat(house.post("/v1/events/members/prices", "{\"code\":\"m1003\"}"))
+    clerk.checkLayout("a list of members");
+    assertThat(server.post("/v1/events/members/prices", "{\"code\":\"m1003\"}"))
         .contains("\"amount\":3600");
     clerk.assertContent();
   }
@@ -135,12 +135,12 @@ class BroughtListsTest {
         Three,Stalls,A,3,,OLD-3
         """);
     clerk.awaitText("The highlighted columns may change what is imported.");
-    clerk.show("a question about a column");
+    clerk.checkLayout("a question about a column");
     clerk.click("#confirm-columns");
     clerk.awaitText("Check-in will also accept 2 old barcodes.");
     clerk.click("#left-out summary");
     clerk.awaitText("Row 3, Two: Remark: refunded");
-    clerk.show("a list with a row left out");
+    clerk.checkLayout("a list with a row left out");
     clerk.click("#book");
     clerk.awaitText("2 orders were booked.");
 
@@ -148,7 +148,7 @@ class BroughtListsTest {
     clerk.awaitText("1 order differs from the list");
     clerk.click("#update");
     clerk.awaitText("1 order will be changed or cancelled.");
-    clerk.show("the difference of a later list");
+    clerk.checkLayout("the difference of a later list");
     clerk.click("#book");
 
     clerk.awaitText("1 order was changed or cancelled.");
@@ -160,15 +160,15 @@ class BroughtListsTest {
     clerk.logIn().go("new");
     clerk.upload("remarks.csv", "Row,Seat,Remark\nA,1-3,Front\nB,1-3,Back\n".getBytes(UTF_8));
     clerk.awaitText("Column 3 (Remark) was not read.");
-    assertThat(house.get("/v1/charts")).doesNotContain("remarks");
+    assertThat(server.get("/v1/charts")).doesNotContain("remarks");
 
     clerk.find("#column-3").selectOption("section");
     clerk.awaitText("2 sections, 2 rows");
-    clerk.show("the columns of a seat list");
+    clerk.checkLayout("the columns of a seat list");
     clerk.click("#use-list");
     clerk.find("#name").waitFor();
 
-    assertThat(house.get("/v1/charts/remarks/drawing")).contains("\"section\":\"Back\"");
+    assertThat(server.get("/v1/charts/remarks/drawing")).contains("\"section\":\"Back\"");
   }
 
   @Test
@@ -188,7 +188,7 @@ class BroughtListsTest {
 
     clerk.upload("cells.csv", ",,STAGE\nA,1,2,,3,4\nB,1,2,3,4,5\n".getBytes(UTF_8));
     clerk.awaitText("The sheet was read as a plan");
-    clerk.show("a plan in cells");
+    clerk.checkLayout("a plan in cells");
     clerk.click("#use-list");
     clerk.click(".acts a[href='#/house/cells']");
 
@@ -200,7 +200,7 @@ class BroughtListsTest {
                     "table => table.state.things.flatMap((thing) => thing.rows ?? []).flatMap((row)"
                         + " => row.seats).length"))
         .isEqualTo(9);
-    clerk.show("a plan in cells on the drawing table");
+    clerk.checkLayout("a plan in cells on the drawing table");
   }
 
   @Test
@@ -217,7 +217,7 @@ class BroughtListsTest {
                     "({ trace: { frame } }) => frame.width > 100 && frame.width === 2 *"
                         + " frame.height"))
         .isEqualTo(true);
-    clerk.show("an SVG to trace");
+    clerk.checkLayout("an SVG to trace");
     clerk.assertContent(404);
   }
 }

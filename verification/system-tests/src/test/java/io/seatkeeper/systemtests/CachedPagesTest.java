@@ -52,14 +52,14 @@ class CachedPagesTest {
   @Test
   void shouldAskTheNodeForFewPages() throws Exception {
     Path asked = folder.resolve("asked");
-    try (RunningHouse house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    try (RunningServer server = new RunningServer(folder.resolve("house"), Mode.TEST);
         Balancer cache =
             Balancer.nginxCache(
-                folder.resolve("cache"), URI.create(house.url("")).getPort(), asked);
+                folder.resolve("cache"), URI.create(server.url("")).getPort(), asked);
         ExecutorService people = Executors.newFixedThreadPool(AT_ONCE)) {
-      house.putOnSale("show", "A small show", SmallHall.drawing(), "");
-      house.createEvent("crowd", "show", "A crowded show", "");
-      house.put("/v1/events/crowd/waiting-room", "{'on':true}");
+      server.putOnSale("show", "A small show", SmallHall.drawing(), "");
+      server.createEvent("crowd", "show", "A crowded show", "");
+      server.put("/v1/events/crowd/waiting-room", "{'on':true}");
       String origin = "http://127.0.0.1:" + cache.port();
       Until.holds("the cache answers", () -> answers(origin));
       long startNanos = System.nanoTime();

@@ -2,7 +2,7 @@ package io.seatkeeper.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.systemtests.PageHouse.Show;
+import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
 import java.io.IOException;
@@ -17,11 +17,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class CalledOffPageTest {
   @TempDir private static Path folder;
-  private static PageHouse pages;
+  private static BrowserFixture pages;
 
   @BeforeAll
   static void start() throws IOException {
-    pages = new PageHouse(folder.resolve("house"));
+    pages = new BrowserFixture(folder.resolve("house"));
   }
 
   @AfterAll
@@ -45,13 +45,13 @@ class CalledOffPageTest {
 
       clerk.logIn().go("event/" + show.event() + "/end").click("#call-off");
       clerk.fill("office-calloff textarea", "The company is ill.\nWe are sorry.");
-      Accessibility.assertWell(clerk.page(), "a show to be called off");
+      Accessibility.assertAccessible(clerk.page(), "a show to be called off");
       clerk.click("#call-off-now");
       clerk.awaitText("1 order has been refunded.");
-      Accessibility.assertWell(clerk.page(), "a show that was called off");
+      Accessibility.assertAccessible(clerk.page(), "a show that was called off");
 
       buyer.awaitText("Refunded");
-      try (PageVisitor late = show.newcomer(Look.PHONE)) {
+      try (PageVisitor late = show.newVisitor(Look.PHONE)) {
         late.page().navigate(show.url());
         late.awaitText("This event has been cancelled.");
         assertThat(late.find("show-about .off").innerText()).contains("The company is ill.");

@@ -1,6 +1,6 @@
 package io.seatkeeper.systemtests;
 
-import io.seatkeeper.systemtests.PageHouse.Show;
+import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -15,11 +15,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class CancelledOrderTest {
   @TempDir private static Path folder;
-  private static PageHouse pages;
+  private static BrowserFixture pages;
 
   @BeforeAll
   static void start() throws IOException {
-    pages = new PageHouse(folder.resolve("house"));
+    pages = new BrowserFixture(folder.resolve("house"));
   }
 
   @AfterAll

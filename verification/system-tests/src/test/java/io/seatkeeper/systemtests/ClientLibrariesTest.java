@@ -47,13 +47,13 @@ class ClientLibrariesTest {
   private final HttpClient client = HttpClient.newHttpClient();
 
   @TempDir private Path folder;
-  private RunningHouse house;
+  private RunningServer server;
   private HttpServer lossy;
 
   @BeforeEach
   void start() throws IOException {
-    house = new RunningHouse(folder.resolve("house"), Mode.LIVE);
-    SmallShow show = new SmallShow(house, "gala");
+    server = new RunningServer(folder.resolve("house"), Mode.LIVE);
+    SmallShow show = new SmallShow(server, "gala");
     show.putOnSale();
     show.setPrices(4500);
     lossy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -65,7 +65,7 @@ class ClientLibrariesTest {
   void stop() {
     lossy.stop(0);
     client.close();
-    house.close();
+    server.close();
   }
 
   @Test
@@ -74,7 +74,7 @@ class ClientLibrariesTest {
     List<String> command =
         List.of(
             "env",
-            "SECRET=" + house.secretKey(),
+            "SECRET=" + server.secretKey(),
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-cp",
             library.toString(),
@@ -94,7 +94,7 @@ class ClientLibrariesTest {
     NpmProject library = NpmProject.install(folder, "clients/typescript");
     Files.writeString(library.folder().resolve("sale.js"), SALE);
 
-    library.run("node sale.js " + nodes(), "SECRET=" + house.secretKey());
+    library.run("node sale.js " + nodes(), "SECRET=" + server.secretKey());
 
     assertOneSale();
   }
@@ -105,7 +105,7 @@ class ClientLibrariesTest {
   }
 
   private void assertOneSale() {
-    JsonArray orders = new JsonObject(house.get("/v1/orders")).getJsonArray("items");
+    JsonArray orders = new JsonObject(server.get("/v1/orders")).getJsonArray("items");
     assertThat(orders).hasSize(1);
     assertThat(orders.getJsonObject(0).getString("state")).isEqualTo("captured");
     assertThat(orders.getJsonObject(0).getString("reference")).isEqualTo("cart-17");
@@ -118,7 +118,7 @@ class ClientLibrariesTest {
     try (exchange) {
       String path = exchange.getRequestURI().getPath();
       HttpRequest.Builder request =
-          HttpRequest.newBuilder(URI.create(house.url(path)))
+          HttpRequest.newBuilder(URI.create(server.url(path)))
               .POST(BodyPublishers.ofByteArray(exchange.getRequestBody().readAllBytes()));
       for (String name : List.of("Authorization", "Content-Type", "Idempotency-Key")) {
         request.header(name, exchange.getRequestHeaders().getFirst(name));

@@ -3,7 +3,7 @@ package io.seatkeeper.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.ApiClient;
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.systemtests.lab.Labs;
 import io.seatkeeper.testbed.faults.ClockSkewInjector;
 import io.seatkeeper.testsupport.Until;
@@ -29,7 +29,7 @@ class ClockFaultTest {
   /** Much less than the jumps, and more than a busy machine is late. */
   private static final long LATE_MILLIS = 30_000;
 
-  private static final TestHouse HOUSE = new TestHouse(1, 10, 0, 0, 0);
+  private static final GeneratedVenue VENUE = new GeneratedVenue(1, 10, 0, 0, 0);
 
   @TempDir private Path folder;
 
@@ -41,7 +41,7 @@ class ClockFaultTest {
     try (ClockSkewInjector clock = Labs.clock(folder);
         RunningNode node = RunningNode.start(folder.resolve("node"), Labs.by(clock));
         ApiClient client = new ApiClient(node.url(), node.secretKey())) {
-      node.createEvent("night", HOUSE);
+      node.createEvent("night", VENUE);
       List<Held> holds = new ArrayList<>();
       holds.add(hold(client, "R1-1"));
 

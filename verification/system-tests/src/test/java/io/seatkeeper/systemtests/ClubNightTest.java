@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.options.FilePayload;
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
@@ -43,10 +43,10 @@ class ClubNightTest {
   void shouldRunAGigFromTheFirstStartToTheDoor() throws IOException {
     int port = FreePort.any();
     String pages = "http://localhost:" + port;
-    try (TestPost post = TestPost.open();
+    try (TestMailServer smtp = TestMailServer.open();
         TestServer server =
             TestServer.start(
-                TestServer.config(folder).onPort(port).withMail(post.settings(pages)));
+                TestServer.config(folder).onPort(port).withMail(smtp.settings(pages)));
         Chromium chromium = new Chromium();
         Browser browser = chromium.launch();
         BoxOfficeClerk promoter =
@@ -63,23 +63,23 @@ class ClubNightTest {
           """);
       askForConsentAndAnAnswer(promoter);
       buy(browser, pages);
-      TestPost.Received tickets = mail(browser, post, FAN, "Your tickets");
+      TestMailServer.Received tickets = mail(browser, smtp, FAN, "Your tickets");
       assertThat(tickets.text("text/plain")).contains("Early bird", "Total paid: US$8.00");
       sendMessage(promoter);
-      mail(browser, post, FAN, "Doors at eight");
+      mail(browser, smtp, FAN, "Doors at eight");
 
       invite(promoter);
       choosePassword(
-          volunteer, mail(browser, post, VOLUNTEER, "Your invitation"), "a first long password");
-      scan(browser, volunteer, tickets.paper().codes().getFirst());
+          volunteer, mail(browser, smtp, VOLUNTEER, "Your invitation"), "a first long password");
+      scan(browser, volunteer, tickets.pdf().codes().getFirst());
       requestReset(volunteer);
       choosePassword(
           volunteer,
-          mail(browser, post, VOLUNTEER, "Reset your password"),
+          mail(browser, smtp, VOLUNTEER, "Reset your password"),
           "a second long password");
       volunteer.click("#account");
       volunteer.find("#totp-state").waitFor();
-      volunteer.show("staff-account");
+      volunteer.checkLayout("staff-account");
       promoter.assertContent(401);
     }
   }
@@ -87,12 +87,12 @@ class ClubNightTest {
   private void createGig(BoxOfficeClerk promoter, String pages, String key) {
     promoter.page().navigate(pages);
     fill(promoter, "#key", key);
-    promoter.show("login");
+    promoter.checkLayout("login");
     click(promoter, "office-login button");
     fill(promoter, "setup-welcome #house-name", "Basement Club");
     click(promoter, "#begin");
     promoter.find("#admission").waitFor();
-    promoter.show("gig-choice");
+    promoter.checkLayout("gig-choice");
     click(promoter, "#admission");
     fill(promoter, "#name", "Night Shift");
     fill(promoter, "#starts", LocalDate.now(ZoneOffset.UTC).plusDays(30) + "T22:00");
@@ -109,7 +109,7 @@ class ClubNightTest {
     addTier(promoter, 2, "Second release", "12");
     fill(promoter, "#quantity-2", "150");
     addTier(promoter, 3, "Final release", "15");
-    promoter.show("gig-form");
+    promoter.checkLayout("gig-form");
     click(promoter, "#sell");
     promoter.awaitText("is on sale.");
   }
@@ -124,13 +124,13 @@ class ClubNightTest {
 
   private static void askForConsentAndAnAnswer(BoxOfficeClerk promoter) {
     promoter.go("event/night-shift/prices").awaitText("100 left");
-    promoter.show("gig-prices");
+    promoter.checkLayout("gig-prices");
     promoter.go("event/night-shift/checkout").click("#asksMarketingConsent");
     promoter.click("#add-question");
     promoter.fill("[name^=label]", "Access needs");
     promoter.click("office-checkout #save");
     promoter.awaitText("The checkout settings have been saved.");
-    promoter.show("gig-checkout");
+    promoter.checkLayout("gig-checkout");
   }
 
   private static void buy(Browser browser, String pages) {
@@ -139,7 +139,7 @@ class ClubNightTest {
       for (PageVisitor visitor : List.of(desktop, fan)) {
         visitor.page().navigate(pages + "/e/night-shift");
         visitor.find(".add:enabled").waitFor();
-        Accessibility.assertWell(visitor.page(), "a general admission event");
+        Accessibility.assertAccessible(visitor.page(), "a general admission event");
         visitor.picture(visitor.equals(fan) ? "gig-phone" : "gig-desktop");
       }
       // Two taps lead to the payment form.
@@ -148,7 +148,7 @@ class ClubNightTest {
       fan.find("#buyer-mail").fill(FAN);
       assertThat(fan.find("#marketing").isChecked()).isFalse();
       fan.awaitText("By ordering you accept");
-      Accessibility.assertWell(fan.page(), "a checkout with questions");
+      Accessibility.assertAccessible(fan.page(), "a checkout with questions");
       fan.picture("gig-payment");
       fan.click("#pay");
       fan.find("a.order").waitFor();
@@ -162,10 +162,10 @@ class ClubNightTest {
     promoter.fill("#text", "We open earlier.\n\nPlease bring ID.");
     promoter.click("#preview");
     promoter.awaitText("Send to 1 buyer");
-    promoter.show("message-preview");
+    promoter.checkLayout("message-preview");
     promoter.click("#send");
     promoter.awaitText("1 of 1 sent");
-    promoter.show("message-sent");
+    promoter.checkLayout("message-sent");
   }
 
   private static void invite(BoxOfficeClerk promoter) {
@@ -173,11 +173,11 @@ class ClubNightTest {
     promoter.fill("office-staff #mail", VOLUNTEER);
     promoter.click("#invite");
     promoter.awaitText("Invitation sent to Margaret");
-    promoter.show("staff-invited");
+    promoter.checkLayout("staff-invited");
   }
 
   private static void choosePassword(
-      BoxOfficeClerk volunteer, TestPost.Received mail, String password) {
+      BoxOfficeClerk volunteer, TestMailServer.Received mail, String password) {
     volunteer
         .page()
         .navigate(
@@ -188,7 +188,7 @@ class ClubNightTest {
                 .orElseThrow());
     volunteer.awaitText("Choose a password");
     volunteer.fill("#new-password", password);
-    volunteer.show("staff-password");
+    volunteer.checkLayout("staff-password");
     volunteer.click("#set-password");
     volunteer.find("#log-out").waitFor();
   }
@@ -198,7 +198,7 @@ class ClubNightTest {
     volunteer.fill("#entrance", "Main door");
     volunteer.click("#open-door");
     String link = volunteer.find("#door-link").getAttribute("href");
-    volunteer.show("staff-door");
+    volunteer.checkLayout("staff-door");
     try (DoorPhone phone = new DoorPhone(browser, link)) {
       phone.photograph(ticket, DoorPhone.CHECKED_IN);
     }
@@ -210,18 +210,19 @@ class ClubNightTest {
     volunteer.fill("#by-mail [name=mail]", VOLUNTEER);
     volunteer.click("#request-reset");
     volunteer.find("#requested").waitFor();
-    volunteer.show("staff-reset");
+    volunteer.checkLayout("staff-reset");
   }
 
   /** Waits for an email, whose HTML part must fit a phone. */
-  private static TestPost.Received mail(Browser browser, TestPost post, String to, String subject) {
-    Supplier<Optional<TestPost.Received>> found =
+  private static TestMailServer.Received mail(
+      Browser browser, TestMailServer smtp, String to, String subject) {
+    Supplier<Optional<TestMailServer.Received>> found =
         () ->
-            post.lettersTo(to).stream()
+            smtp.emailsTo(to).stream()
                 .filter(each -> each.subject().startsWith(subject))
                 .findFirst();
     Until.holds(subject, () -> found.get().isPresent());
-    TestPost.Received mail = found.get().orElseThrow();
+    TestMailServer.Received mail = found.get().orElseThrow();
     for (Look look : List.of(Look.PHONE, Look.LIGHT)) {
       try (PageVisitor reader = new PageVisitor(browser, look)) {
         reader.page().setContent(mail.text("text/html"));

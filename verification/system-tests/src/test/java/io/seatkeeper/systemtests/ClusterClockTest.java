@@ -3,7 +3,7 @@ package io.seatkeeper.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.systemtests.RunningCluster.Place;
 import io.seatkeeper.systemtests.TimedHolds.Held;
 import io.seatkeeper.systemtests.lab.Labs;
@@ -73,8 +73,8 @@ class ClusterClockTest {
     drifting = clocks.get(2);
     cluster = RunningCluster.start(folder, "", places);
     client = new ClusterClient(cluster.urls(), cluster.secretKey(), ANSWER);
-    cluster.putOnSale("night", new TestHouse(1, 50, 0, 0, 0));
-    cluster.putOnSale("traffic", new TestHouse(1, 10, 0, 0, 0));
+    cluster.putOnSale("night", new GeneratedVenue(1, 50, 0, 0, 0));
+    cluster.putOnSale("traffic", new GeneratedVenue(1, 10, 0, 0, 0));
     traffic =
         SteadyHoldWorkload.start(
             new SteadyHoldWorkload.Options(cluster.urls(), "traffic", cluster.secretKey(), 3, 20));

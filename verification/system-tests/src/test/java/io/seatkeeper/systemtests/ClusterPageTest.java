@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.WaitForSelectorState;
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.systemtests.lab.Alertmanager;
 import io.seatkeeper.systemtests.lab.Haproxy;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class ClusterPageTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final double PATIENCE_MILLIS = 60_000;
-  private static final TestHouse HOUSE = new TestHouse(1, 600, 0, 0, 0);
+  private static final GeneratedVenue VENUE = new GeneratedVenue(1, 600, 0, 0, 0);
   private static final int ENOUGH = 60;
 
   /** What HAProxy may answer until it knows that a node is back or gone. */
@@ -129,10 +129,10 @@ class ClusterPageTest {
       awaitLeader(operator, next);
       awaitText(operator.find("#checks"), killed + " has not responded for");
       awaitText(operator.find("box-office .told"), killed + " is down");
-      operator.show("office-cluster-gone");
+      operator.checkLayout("office-cluster-gone");
       awaitText(atTheNode.find("#stale"), killed + ", which was serving this page");
       assertThat(atTheNode.find("#drain-" + next).isDisabled()).isTrue();
-      atTheNode.show("office-cluster-unheard");
+      atTheNode.checkLayout("office-cluster-unheard");
 
       cluster.startAgain(killed);
       awaitNode(operator, killed, "Ready");
@@ -174,7 +174,7 @@ class ClusterPageTest {
       operator.find("#drain-" + node).focus();
       operator.page().keyboard().press("Enter");
       awaitText(operator.find("#wish"), "It will hand over main");
-      operator.show("office-cluster-drain");
+      operator.checkLayout("office-cluster-drain");
       operator.page().keyboard().press("Shift+Tab");
       operator.page().keyboard().press("Enter");
 
@@ -235,16 +235,16 @@ class ClusterPageTest {
           .isEqualTo("https://runbooks.example/no-leader");
       operator.find("office-plot .uplot").first().waitFor();
       awaitText(operator.find("cluster-view .pill").first(), "Action required");
-      operator.show("office-cluster");
+      operator.checkLayout("office-cluster");
       operator.assertContent(NOT_NOW);
     }
   }
 
   @Test
   void shouldDrawWhatBuyersDo() throws Exception {
-    cluster.putOnSale("night", HOUSE);
+    cluster.putOnSale("night", VENUE);
     List<String> seats =
-        IntStream.rangeClosed(1, HOUSE.seats()).mapToObj(seat -> "R1-" + seat).toList();
+        IntStream.rangeClosed(1, VENUE.seats()).mapToObj(seat -> "R1-" + seat).toList();
     try (ClusterClient client =
             new ClusterClient(cluster.urls(), cluster.secretKey(), Duration.ofSeconds(10));
         SteadyBuyers buyers = SteadyBuyers.start(client, "night", seats);
@@ -264,7 +264,7 @@ class ClusterPageTest {
                   + " return [...plots.seconds.values()].filter(({ holds, median, slow }) =>"
                   + " holds > 0 && median > 0 && slow >= median).length >= 3; }");
       operator.find("cluster-plots .plots").scrollIntoViewIfNeeded();
-      operator.show("office-cluster-shards");
+      operator.checkLayout("office-cluster-shards");
       operator.assertContent(NOT_NOW);
     }
   }
@@ -274,7 +274,8 @@ class ClusterPageTest {
     for (Look look : List.of(Look.PHONE, Look.LIGHT)) {
       try (BoxOfficeClerk operator = operator(look, front())) {
         operator.find("office-plot .uplot").first().waitFor();
-        operator.show(look.equals(Look.PHONE) ? "office-cluster-phone" : "office-cluster-light");
+        operator.checkLayout(
+            look.equals(Look.PHONE) ? "office-cluster-phone" : "office-cluster-light");
         operator.assertContent(NOT_NOW);
       }
     }

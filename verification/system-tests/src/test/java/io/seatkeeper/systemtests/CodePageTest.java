@@ -32,19 +32,19 @@ class CodePageTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
 
   @BeforeAll
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
   }
 
   private static SmallShow show(String key) {
-    SmallShow show = new SmallShow(house, key);
+    SmallShow show = new SmallShow(server, key);
     show.putOnSale();
-    house.put(show.path("/prices"), PRICES);
+    server.put(show.path("/prices"), PRICES);
     return show;
   }
 
@@ -57,10 +57,10 @@ class CodePageTest {
   @Test
   void shouldSellAMembersTicketUntilTheCodeIsUsedUp() {
     SmallShow show = show("members");
-    house.put(show.path("/codes/CLUB-26"), "{'opens':['member'],'mostOrders':1}");
+    server.put(show.path("/codes/CLUB-26"), "{'opens':['member'],'mostOrders':1}");
     try (PageVisitor member = new PageVisitor(browser, Look.PHONE);
         PageVisitor late = new PageVisitor(browser, Look.DARK)) {
-      member.open(house.url("/e/members"));
+      member.open(server.url("/e/members"));
       hold(member, "S-B-4");
       assertThat(member.find("#total").textContent()).isEqualTo("€66.50");
       member.click(".presale summary");
@@ -69,10 +69,10 @@ class CodePageTest {
       member.awaitFocus("#drop-code");
       member.awaitHeard("Code accepted");
       assertThat(member.find("#total").textContent()).isEqualTo("€46.50");
-      Accessibility.assertWell(member.page(), "a basket with a code");
+      Accessibility.assertAccessible(member.page(), "a basket with a code");
       member.picture("page-code");
 
-      late.open(house.url("/e/members?code=CLUB-26"));
+      late.open(server.url("/e/members?code=CLUB-26"));
       hold(late, "S-B-6");
       assertThat(late.find("#total").textContent()).isEqualTo("€46.50");
 
@@ -95,9 +95,9 @@ class CodePageTest {
   @Test
   void shouldSayWhatACodeSavesAndGoOnWithoutIt() {
     SmallShow show = show("friends");
-    house.put(show.path("/codes/SUMMER"), "{'percent':10}");
+    server.put(show.path("/codes/SUMMER"), "{'percent':10}");
     try (PageVisitor friend = new PageVisitor(browser, Look.DARK)) {
-      friend.open(house.url("/e/friends?code=summer"));
+      friend.open(server.url("/e/friends?code=summer"));
       hold(friend, "S-B-4");
       assertThat(friend.find("#total").textContent()).isEqualTo("€60.00");
       assertThat(friend.find("#saved").textContent())
@@ -116,7 +116,7 @@ class CodePageTest {
   @Test
   void shouldTellWhoHasGuessedTooOftenToWait() {
     SmallShow show = show("guessed");
-    house.put(show.path("/codes/SUMMER"), "{'percent':10}");
+    server.put(show.path("/codes/SUMMER"), "{'percent':10}");
     // As a node answers; really to guess would have the other tests wait, too.
     String refusal =
         """
@@ -134,7 +134,7 @@ class CodePageTest {
                   route.resume();
                 }
               });
-      guest.open(house.url("/e/guessed"));
+      guest.open(server.url("/e/guessed"));
       hold(guest, "S-B-4");
       guest.click(".presale summary");
       guest.find("#code").fill("winter");
@@ -147,7 +147,7 @@ class CodePageTest {
   @Test
   void shouldMakeCodesAtTheBoxOffice() {
     SmallShow show = show("office");
-    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.DARK, house)) {
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.DARK, server)) {
       clerk.logIn();
       clerk.go("event/" + show.key() + "/codes");
       clerk.fill("#code", "winter");
@@ -162,7 +162,7 @@ class CodePageTest {
       clerk.fill("#percent", "50");
       clerk.click("#make");
       clerk.awaitText("0 of 300");
-      clerk.show("office-codes");
+      clerk.checkLayout("office-codes");
 
       assertThat(clerk.downloadSheet("#codes a >> nth=0")).hasSize(301);
       clerk.click("#codes [aria-label='Deactivate WINTER']");

@@ -3,7 +3,7 @@ package io.seatkeeper.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testsupport.Repository;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Tag("long")
 @Timeout(600)
 class CrowdSaleTest {
-  private static final TestHouse HOUSE = new TestHouse(89, 100, 0, 0, 0);
+  private static final GeneratedVenue VENUE = new GeneratedVenue(89, 100, 0, 0, 0);
   private static final List<String> ONSALE =
       List.of(
           Repository.path("seatkeeper").toString(),
@@ -52,14 +52,14 @@ class CrowdSaleTest {
       cluster.awaitOutput("the cluster is ready", said -> said.contains("The keys are in"));
       String key = KeysFile.secretKey(data.resolve("keys"));
       try (EventSetup setup = new EventSetup(front, key)) {
-        setup.importDrawing("house", HOUSE.drawing());
+        setup.importDrawing("house", VENUE.drawing());
         for (int sale = 1; sale <= SALES; sale++) {
           setup.createEvent("a" + sale, "house", "First night");
           setup.createEvent("b" + sale, "house", "Second night");
 
           JsonObject report = sell(front, key, "a" + sale + ",b" + sale);
 
-          assertThat(report.getLong("sold")).as("%s", report).isEqualTo(2 * HOUSE.places());
+          assertThat(report.getLong("sold")).as("%s", report).isEqualTo(2 * VENUE.places());
         }
       }
       assertThat(Files.readString(data.resolve("haproxy.log")))

@@ -3,7 +3,7 @@ package io.seatkeeper.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The demo from the outside, as a newcomer runs it. */
 @Timeout(180)
 class DemoTest {
-  private static final TestHouse HOUSE = new TestHouse(20, 30, 7, 5, 60);
+  private static final GeneratedVenue VENUE = new GeneratedVenue(20, 30, 7, 5, 60);
   private static final Pattern SOMETHING_SOLD = Pattern.compile("[1-9][0-9,]* of [0-9,]+ sold");
 
   @TempDir private Path folder;
@@ -40,8 +40,8 @@ class DemoTest {
 
     String output = demo.output();
     JsonObject report = new JsonObject(output.lines().reduce((_, last) -> last).orElseThrow());
-    assertThat(report.getLong("seats")).isEqualTo(HOUSE.places());
-    assertThat(report.getLong("sold")).isEqualTo(HOUSE.places());
+    assertThat(report.getLong("seats")).isEqualTo(VENUE.places());
+    assertThat(report.getLong("sold")).isEqualTo(VENUE.places());
     assertThat(report.getLong("doubleSold")).isZero();
     assertThat(report.getLong("lostAcks")).isZero();
     assertThat(report.getBoolean("ok")).isTrue();
@@ -98,7 +98,7 @@ class DemoTest {
   }
 
   private Program demo(String... options) throws IOException {
-    Path drawing = Files.write(folder.resolve("house.json"), HOUSE.drawing());
+    Path drawing = Files.write(folder.resolve("house.json"), VENUE.drawing());
     List<String> all = new ArrayList<>(List.of("--chart", drawing.toString()));
     all.addAll(List.of(options));
     return launch(all.toArray(String[]::new));

@@ -1,6 +1,5 @@
 package io.seatkeeper.systemtests;
 
-import java.math.BigInteger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
@@ -13,6 +12,7 @@ import io.seatkeeper.testsupport.Chromium;
 import io.seatkeeper.testsupport.Repository;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,13 +59,13 @@ class DoorPageTest {
 
   private static Chromium chromium;
   private static Browser browser;
-  private static RunningHouse house;
+  private static RunningServer server;
 
   @BeforeAll
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
   }
 
   @AfterAll
@@ -73,8 +73,8 @@ class DoorPageTest {
     if (chromium != null) {
       chromium.close();
     }
-    if (house != null) {
-      house.close();
+    if (server != null) {
+      server.close();
     }
   }
 
@@ -84,24 +84,24 @@ class DoorPageTest {
 
   private static String link(String event, String entrance) {
     String asked = "{'events':['%s'],'entrance':'%s'}".formatted(event, entrance);
-    JsonObject pass = new JsonObject(house.post("/v1/door-passes", asked));
-    return house.url(pass.getString("link"));
+    JsonObject pass = new JsonObject(server.post("/v1/door-passes", asked));
+    return server.url(pass.getString("link"));
   }
 
   /** Orders free tickets; answers with the order's path. */
   private static String order(String event, String seats) {
-    String token = new JsonObject(house.post("/v1/hold-tokens", "{}")).getString("holdToken");
+    String token = new JsonObject(server.post("/v1/hold-tokens", "{}")).getString("holdToken");
     String path = "/v1/events/" + event;
-    house.post(path + "/holds", "{'holdToken':'" + token + "','objects':[" + seats + "]}");
+    server.post(path + "/holds", "{'holdToken':'" + token + "','objects':[" + seats + "]}");
     JsonObject order =
-        new JsonObject(house.post(path + "/orders", "{'holdToken':'" + token + "'}"));
+        new JsonObject(server.post(path + "/orders", "{'holdToken':'" + token + "'}"));
     String orderPath = path + "/orders/" + order.getString("order");
-    house.post(orderPath + "/confirmation", "{'payment':''}");
+    server.post(orderPath + "/confirmation", "{'payment':''}");
     return orderPath;
   }
 
   private static String code(String order, int ticket) {
-    return new JsonObject(house.get(order + "/tickets"))
+    return new JsonObject(server.get(order + "/tickets"))
         .getJsonArray("tickets")
         .getJsonObject(ticket)
         .getString("code");
@@ -111,17 +111,17 @@ class DoorPageTest {
   private static DoorPhone phoneThatKnows(String event, String name) {
     putOnSale(event);
     String order = order(event, "'S-A-1','S-A-2'");
-    house.put(order + "/buyer", "{'name':'" + name + "'}");
+    server.put(order + "/buyer", "{'name':'" + name + "'}");
     String begins = Instant.now().plus(Duration.ofHours(1)).toString();
-    house.put("/v1/events/" + event + "/show", "{'startsAt':'" + begins + "'}");
+    server.put("/v1/events/" + event + "/show", "{'startsAt':'" + begins + "'}");
     String until = Instant.now().plus(Duration.ofDays(9)).toString();
     String asked = "{'events':['%s'],'entrance':'North','until':'%s'}".formatted(event, until);
-    JsonObject pass = new JsonObject(house.post("/v1/door-passes", asked));
-    return new DoorPhone(browser, house.url(pass.getString("link")));
+    JsonObject pass = new JsonObject(server.post("/v1/door-passes", asked));
+    return new DoorPhone(browser, server.url(pass.getString("link")));
   }
 
   private static void putOnSale(String event) {
-    house.putOnSale(event, "A small show", SmallHall.drawing(), "'purchaseLimit':20");
+    server.putOnSale(event, "A small show", SmallHall.drawing(), "'purchaseLimit':20");
   }
 
   @Test
@@ -134,8 +134,8 @@ class DoorPageTest {
         Two,Floor,2,4711000012,paid
         Three,S-A-3,,old-3x,paid
         """;
-    house.upload("/v1/events/imported/guest-imports?barcodes=true", list);
-    house.upload(
+    server.upload("/v1/events/imported/guest-imports?barcodes=true", list);
+    server.upload(
         "/v1/events/imported/guest-imports?barcodes=true&update=true",
         list.replace("3x,paid", "3x,refunded"));
     try (DoorPhone phone = phoneAt("imported", "North")) {
@@ -160,15 +160,15 @@ class DoorPageTest {
     String cancelledCode = code(cancelled, 0);
     try (DoorPhone phone = phoneAt("offline", "North")) {
       phone.awaitExpected(3);
-      house.post(cancelled + "/cancellation", "{}");
+      server.post(cancelled + "/cancellation", "{}");
       phone.awaitExpected(2);
       phone.network(false);
 
       phone.photograph(code(family, 0), DoorPhone.CHECKED_IN);
-      Accessibility.assertWell(phone.page(), "a ticket that is let in");
+      Accessibility.assertAccessible(phone.page(), "a ticket that is let in");
       phone.picture("door-yes");
       phone.photograph(code(family, 0), "Already checked in");
-      Accessibility.assertWell(phone.page(), "a ticket that is refused");
+      Accessibility.assertAccessible(phone.page(), "a ticket that is refused");
       phone.picture("door-no");
       phone.photograph(cancelledCode, "Cancelled");
       phone.photograph("https://theatre.example", "Not a ticket");
@@ -181,24 +181,25 @@ class DoorPageTest {
   }
 
   @Test
-void shouldVerifySignaturesOfflineWithoutWebCrypto() {
- putOnSale("plain");
- String genuine = code(order("plain", "'S-A-1'"), 0);
- String forged = new BigInteger(genuine).add(BigInteger.ONE).toString();
- PageVisitor visitor = new PageVisitor(browser, Look.PHONE);
- visitor.page().addInitScript("delete Crypto.prototype.subtle");
- // The first download fails; a retry has another URL.
- visitor.page().route("**/signature-verifier.js", route -> route.abort());
- try (DoorPhone phone = new DoorPhone(visitor, link("plain", "North"))) {
-  phone.awaitExpected(1);
-  phone.network(false);
+  void shouldVerifySignaturesOfflineWithoutWebCrypto() {
+    putOnSale("plain");
+    String genuine = code(order("plain", "'S-A-1'"), 0);
+    String forged = new BigInteger(genuine).add(BigInteger.ONE).toString();
+    PageVisitor visitor = new PageVisitor(browser, Look.PHONE);
+    visitor.page().addInitScript("delete Crypto.prototype.subtle");
+    // The first download fails; a retry has another URL.
+    visitor.page().route("**/signature-verifier.js", route -> route.abort());
+    try (DoorPhone phone = new DoorPhone(visitor, link("plain", "North"))) {
+      phone.awaitExpected(1);
+      phone.network(false);
 
-  phone.photograph(forged, "Not a ticket");
-  phone.photograph(genuine, DoorPhone.CHECKED_IN);
- }
-}
+      phone.photograph(forged, "Not a ticket");
+      phone.photograph(genuine, DoorPhone.CHECKED_IN);
+    }
+  }
 
-@Test void shouldShowAGuestWhoWasMovedTheNewSeat() {
+  @Test
+  void shouldShowAGuestWhoWasMovedTheNewSeat() {
     putOnSale("moved");
     String order = order("moved", "'S-A-1','S-A-2'");
     String inside = code(order, 0);
@@ -207,7 +208,7 @@ void shouldVerifySignaturesOfflineWithoutWebCrypto() {
       phone.awaitExpected(2);
       phone.photograph(inside, DoorPhone.CHECKED_IN);
 
-      house.post(
+      server.post(
           order + "/corrections",
           "{'returned':[{'label':'S-A-1'},{'label':'S-A-2'}],"
               + "'taken':[{'label':'S-B-1'},{'label':'S-B-2'},{'label':'S-B-3'}]}");
@@ -222,7 +223,7 @@ void shouldVerifySignaturesOfflineWithoutWebCrypto() {
   @Test
   void shouldTellGuestsApartWhoWereMovedToAnotherDate() {
     putOnSale("leaving");
-    house.createEvent("leaving.later", "leaving", "Later", "'purchaseLimit':20");
+    server.createEvent("leaving.later", "leaving", "Later", "'purchaseLimit':20");
     String order = order("leaving", "'S-A-1','S-A-2','S-A-3'");
     String first = code(order, 0);
     String second = code(order, 1);
@@ -231,7 +232,7 @@ void shouldVerifySignaturesOfflineWithoutWebCrypto() {
       phone.photograph(first, DoorPhone.CHECKED_IN);
       phone.photograph(second, DoorPhone.CHECKED_IN);
 
-      house.post(
+      server.post(
           order + "/corrections",
           "{'returned':[{'label':'S-A-1'},{'label':'S-A-2'}],'taken':["
               + "{'event':'leaving.later','label':'S-A-1'},"
@@ -246,10 +247,10 @@ void shouldVerifySignaturesOfflineWithoutWebCrypto() {
   @Test
   void shouldNameTheNewSeatOfATicketThatWasExchangedForThisDate() {
     putOnSale("arriving");
-    house.createEvent("arriving.later", "arriving", "Later", "'purchaseLimit':20");
+    server.createEvent("arriving.later", "arriving", "Later", "'purchaseLimit':20");
     String order = order("arriving", "'S-A-1'");
     String old = code(order, 0);
-    house.post(
+    server.post(
         order + "/corrections",
         "{'returned':[{'label':'S-A-1'}],'taken':[{'event':'arriving.later','label':'S-B-2'}]}");
     try (DoorPhone phone = phoneAt("arriving.later", "North")) {
@@ -292,7 +293,7 @@ void shouldVerifySignaturesOfflineWithoutWebCrypto() {
         assertThat(phone.page().locator(".alarm").innerText())
             .contains("S, row A, seat 1 was checked in twice", "North", "South");
       }
-      assertThat(new JsonObject(house.get("/v1/events/twice/door")).getJsonArray("twice"))
+      assertThat(new JsonObject(server.get("/v1/events/twice/door")).getJsonArray("twice"))
           .hasSize(1);
     }
   }
@@ -318,7 +319,7 @@ void shouldVerifySignaturesOfflineWithoutWebCrypto() {
   @Test
   void shouldSayWhereAndWhenATicketIsGood() throws IOException {
     byte[] theatre = Files.readAllBytes(Repository.path("examples/theatre.json"));
-    house.putOnSale("tonight", "Tonight", theatre, "'purchaseLimit':20");
+    server.putOnSale("tonight", "Tonight", theatre, "'purchaseLimit':20");
     putOnSale("tomorrow");
     try (DoorPhone phone = phoneAt("tonight", "Upper foyer")) {
       phone.photograph(code(order("tonight", "'Stalls-A-1'"), 0), "Wrong entrance: use Foyer");
@@ -330,12 +331,12 @@ void shouldVerifySignaturesOfflineWithoutWebCrypto() {
   void shouldOpenADoorFromTheBoxOffice() {
     putOnSale("opened");
     String code = code(order("opened", "'S-A-1'"), 0);
-    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, house)) {
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, server)) {
       Page page = clerk.logIn().go("event/opened/door").page();
       page.locator("#entrance").fill("North");
       page.locator("#open-door").click();
       page.getByRole(AriaRole.IMG).waitFor();
-      Accessibility.assertWell(page, "the doors in the box office");
+      Accessibility.assertAccessible(page, "the doors in the box office");
       try (DoorPhone phone =
           new DoorPhone(browser, page.locator("#door-link").getAttribute("href"))) {
         phone.photograph(code, DoorPhone.CHECKED_IN);
@@ -350,7 +351,7 @@ void shouldVerifySignaturesOfflineWithoutWebCrypto() {
   void shouldBringWhatWasScannedWithTheNextCodeWhenAllWereEnded() {
     putOnSale("ended");
     String code = code(order("ended", "'S-A-1'"), 0);
-    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, house);
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, server);
         DoorPhone phone = phoneAt("ended", "North")) {
       phone.network(false);
       phone.photograph(code, DoorPhone.CHECKED_IN);
@@ -390,7 +391,7 @@ void shouldVerifySignaturesOfflineWithoutWebCrypto() {
       phone.page().locator("#search").click();
       phone.page().locator("#seat").fill("mueller jorg");
       phone.page().locator("#found li").getByText("Jörg Müller").first().waitFor();
-      Accessibility.assertWell(phone.page(), "people who are found by name");
+      Accessibility.assertAccessible(phone.page(), "people who are found by name");
 
       phone.page().locator("#found li").getByText("Admit").first().click();
       phone.awaitVerdict(DoorPhone.CHECKED_IN);

@@ -30,9 +30,12 @@ final class DoorPhone implements AutoCloseable {
 
   private final PageVisitor visitor;
 
-  DoorPhone(Browser browser, String url) { this(new PageVisitor(browser, Look.PHONE), url); }
+  DoorPhone(Browser browser, String url) {
+    this(new PageVisitor(browser, Look.PHONE), url);
+  }
 
-DoorPhone(PageVisitor visitor, String url) { this.visitor = visitor;
+  DoorPhone(PageVisitor visitor, String url) {
+    this.visitor = visitor;
     open(url);
   }
 

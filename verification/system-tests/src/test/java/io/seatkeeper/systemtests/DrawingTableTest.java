@@ -39,7 +39,7 @@ class DrawingTableTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
   private static int charts;
 
   private BoxOfficeClerk clerk;
@@ -49,13 +49,13 @@ class DrawingTableTest {
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
   }
 
   @BeforeEach
   void enter() {
     chart = "theatre-" + ++charts;
-    clerk = new BoxOfficeClerk(browser, Look.DARK, house);
+    clerk = new BoxOfficeClerk(browser, Look.DARK, server);
     clerk.logIn();
     open();
   }
@@ -86,7 +86,7 @@ class DrawingTableTest {
   }
 
   private JsonArray things() {
-    return new JsonObject(house.get("/v1/charts/" + chart + "/drawing"))
+    return new JsonObject(server.get("/v1/charts/" + chart + "/drawing"))
         .getJsonArray("floors")
         .getJsonObject(0)
         .getJsonArray("things");
@@ -110,7 +110,7 @@ class DrawingTableTest {
     clerk.fill("thing-panel #section", "Stalls");
     clerk.click("#tool-round");
     clickFloor(120, 200);
-    clerk.show("drawing-table");
+    clerk.checkLayout("drawing-table");
     awaitSaved();
 
     assertThat(types()).containsExactly("shape", "block", "table");
@@ -118,7 +118,7 @@ class DrawingTableTest {
     clerk.awaitText("Old Harbour");
     clerk.page().waitForURL(url -> url.endsWith("#/new/house/" + chart));
 
-    assertThat(house.get("/v1/charts")).contains("\"name\":\"Old Harbour\"", "\"seats\":208");
+    assertThat(server.get("/v1/charts")).contains("\"name\":\"Old Harbour\"", "\"seats\":208");
     clerk.assertContent(NOT_FOUND);
   }
 
@@ -129,11 +129,11 @@ class DrawingTableTest {
     press("Escape");
     clerk.click("#mark-best");
     clickFloor(300, 300);
-    clerk.show("drawing-table-best");
+    clerk.checkLayout("drawing-table-best");
     clerk.click("#sell");
     clerk.page().waitForURL(url -> url.endsWith("#/new/house/" + chart));
 
-    assertThat(house.get("/v1/charts/" + chart + "/drawing")).contains("\"focus\":{");
+    assertThat(server.get("/v1/charts/" + chart + "/drawing")).contains("\"focus\":{");
   }
 
   @Test
@@ -225,7 +225,7 @@ class DrawingTableTest {
         .dragTo(
             clerk.find("house-canvas canvas"),
             new Locator.DragToOptions().setSourcePosition(450, 200).setTargetPosition(450, 150));
-    clerk.show("corners");
+    clerk.checkLayout("corners");
     awaitSaved();
     assertThat(corners()).hasSize(5);
 
@@ -255,7 +255,7 @@ class DrawingTableTest {
 
     chart = "other-" + chart;
     try (Page tab = clerk.page().context().newPage()) {
-      tab.navigate(house.url("/admin#/house/" + chart));
+      tab.navigate(server.url("/admin#/house/" + chart));
       tab.locator("#tool-choose").waitFor();
       tab.keyboard().press("Control+v");
       tab.locator("thing-panel").getByText("Table 1").waitFor();
@@ -265,7 +265,7 @@ class DrawingTableTest {
     }
 
     assertThat(types()).containsExactly("table", "table");
-    assertThat(house.get("/v1/charts/" + chart + "/drawing"))
+    assertThat(server.get("/v1/charts/" + chart + "/drawing"))
         .contains("\"name\":\"Standard\"", "\"name\":\"Category 2\"");
   }
 
@@ -311,7 +311,7 @@ class DrawingTableTest {
     clerk.fill("#other-name", "Mine " + chart);
     clerk.click("#keep-mine");
     clerk.page().waitForURL(url -> url.endsWith("#/house/mine-" + chart));
-    assertThat(house.get("/v1/charts/" + chart + "/drawing")).contains("Theirs");
+    assertThat(server.get("/v1/charts/" + chart + "/drawing")).contains("Theirs");
     chart = "mine-" + chart;
     assertThat(types()).containsExactly("table", "table");
     clerk.assertContent(NOT_FOUND, OVERTAKEN);
@@ -333,12 +333,12 @@ class DrawingTableTest {
     clerk.find("#keeping.changed").waitFor();
     awaitSaved();
 
-    assertThat(house.get("/v1/charts/" + chart + "/drawing")).contains("Ours");
+    assertThat(server.get("/v1/charts/" + chart + "/drawing")).contains("Ours");
   }
 
   /** Somebody else at another table, who has seen what was saved last. */
   private void saveElsewhere(String name) {
-    try (BoxOfficeClerk other = new BoxOfficeClerk(browser, Look.LIGHT, house)) {
+    try (BoxOfficeClerk other = new BoxOfficeClerk(browser, Look.LIGHT, server)) {
       other.logIn();
       other.go("house/" + chart);
       other.fill("#house-name", name);
@@ -415,11 +415,11 @@ class DrawingTableTest {
 
   @Test
   void shouldCorrectAHouseThatWasImported() {
-    house.importDrawing(chart, SmallHall.drawing());
+    server.importDrawing(chart, SmallHall.drawing());
     clerk.page().reload();
     clerk.find("category-panel").getByText("capacity").first().waitFor();
     assertThat(clerk.find("fault-list li").count()).isZero();
-    clerk.show("drawing-table-imported");
+    clerk.checkLayout("drawing-table-imported");
 
     clerk.find("house-canvas canvas").focus();
     press("Tab", "ArrowLeft");
@@ -427,7 +427,7 @@ class DrawingTableTest {
     awaitSaved();
     clerk.click("#sell");
     clerk.page().waitForURL(url -> url.endsWith("#/new/house/" + chart));
-    assertThat(house.get("/v1/charts/" + chart)).contains("\"version\":2", "\"seats\":80");
+    assertThat(server.get("/v1/charts/" + chart)).contains("\"version\":2", "\"seats\":80");
     clerk.assertContent(NOT_FOUND);
   }
 }

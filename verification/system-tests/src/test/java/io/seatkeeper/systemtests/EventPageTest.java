@@ -28,7 +28,7 @@ class EventPageTest {
   @AutoClose private static Chromium chromium;
   private static Browser firstBrowser;
   private static Browser secondBrowser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
   private static int events;
 
   private PageVisitor first;
@@ -40,7 +40,7 @@ class EventPageTest {
     chromium = new Chromium();
     firstBrowser = chromium.launch();
     secondBrowser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
   }
 
   @BeforeEach
@@ -57,9 +57,9 @@ class EventPageTest {
   }
 
   private void open(String settings) {
-    house.putOnSale(event, "A small show", SmallHall.drawing(), settings);
-    first.open(house.url("/e/" + event));
-    second.open(house.url("/e/" + event));
+    server.putOnSale(event, "A small show", SmallHall.drawing(), settings);
+    first.open(server.url("/e/" + event));
+    second.open(server.url("/e/" + event));
   }
 
   @Test
@@ -91,8 +91,8 @@ class EventPageTest {
 
   @Test
   void shouldInviteToWinSeatsAgainstTheFansOfADemonstration() {
-    house.putOnSale(event, "A small show", SmallHall.drawing(), SETTINGS);
-    first.open(house.url("/e/" + event + "#fans=3000"));
+    server.putOnSale(event, "A small show", SmallHall.drawing(), SETTINGS);
+    first.open(server.url("/e/" + event + "#fans=3000"));
 
     first.awaitText("Race 3,000 fans for two seats");
     first.click("#best");
@@ -163,7 +163,7 @@ class EventPageTest {
     first.click("#hold");
     first.find("#countdown").waitFor();
 
-    first.open(house.url("/e/" + event));
+    first.open(server.url("/e/" + event));
     first.find("#countdown").waitFor();
     first.click("#book");
     second.awaitStatus("S-B-2", "booked", PATIENCE);
@@ -171,10 +171,10 @@ class EventPageTest {
 
   @Test
   void shouldHoldStillForThoseWhoAskForIt() {
-    house.putOnSale(event, "A small show", SmallHall.drawing(), SETTINGS);
+    server.putOnSale(event, "A small show", SmallHall.drawing(), SETTINGS);
     try (PageVisitor calm = new PageVisitor(firstBrowser, Look.CALM)) {
-      calm.open(house.url("/e/" + event));
-      house.post("/v1/events/" + event + "/bookings", "{'objects':['S-B-7','S-B-8']}");
+      calm.open(server.url("/e/" + event));
+      server.post("/v1/events/" + event + "/bookings", "{'objects':['S-B-7','S-B-8']}");
       calm.awaitStatus("S-B-7", "booked", PATIENCE);
 
       assertThat(
@@ -188,10 +188,10 @@ class EventPageTest {
   void shouldComeBackAfterTheNodeHasBeenAway() throws IOException {
     open(SETTINGS);
 
-    house.stop();
+    server.stop();
     first.awaitText("Reconnecting");
-    house.startAgain();
-    house.post("/v1/events/" + event + "/bookings", "{'objects':['S-A-9']}");
+    server.startAgain();
+    server.post("/v1/events/" + event + "/bookings", "{'objects':['S-A-9']}");
 
     first.awaitStatus("S-A-9", "booked", 2 * PATIENCE);
     first.awaitGone(".banner p");
@@ -199,7 +199,7 @@ class EventPageTest {
 
   @Test
   void shouldOfferNoBookingInALiveWorkspace() throws IOException {
-    try (RunningHouse live = new RunningHouse(folder.resolve("live"), Mode.LIVE)) {
+    try (RunningServer live = new RunningServer(folder.resolve("live"), Mode.LIVE)) {
       live.putOnSale(event, "A real show", SmallHall.drawing(), SETTINGS);
       first.open(live.url("/e/" + event));
 
@@ -212,10 +212,10 @@ class EventPageTest {
 
   @Test
   void shouldShowTheHouseToWhoIsTurnedAwayAndThatItIsNotLive() {
-    house.putOnSale(event, "A small show", SmallHall.drawing(), SETTINGS);
+    server.putOnSale(event, "A small show", SmallHall.drawing(), SETTINGS);
     Route.FulfillOptions full = new Route.FulfillOptions().setStatus(503);
     first.page().route("**/changes*", route -> route.fulfill(full));
-    first.page().navigate(house.url("/e/" + event));
+    first.page().navigate(server.url("/e/" + event));
 
     first.awaitStatus("S-A-1", "free", 2 * PATIENCE);
     first.find("seatkeeper-map[stale]").waitFor();
@@ -223,9 +223,9 @@ class EventPageTest {
 
   @Test
   void shouldShowNothingAsFreeBeforeItKnows() {
-    house.putOnSale(event, "A small show", SmallHall.drawing(), SETTINGS);
+    server.putOnSale(event, "A small show", SmallHall.drawing(), SETTINGS);
     first.page().route("**/changes*", Route::abort);
-    first.page().navigate(house.url("/e/" + event));
+    first.page().navigate(server.url("/e/" + event));
 
     first.awaitText("Loading seat map");
     assertThat(first.page().getByText("left").count()).isZero();
@@ -233,7 +233,7 @@ class EventPageTest {
 
   @Test
   void shouldSayThatThereIsNoSuchEvent() {
-    first.page().navigate(house.url("/e/nothing-here"));
+    first.page().navigate(server.url("/e/nothing-here"));
 
     first.awaitText("We can’t find this event.");
   }

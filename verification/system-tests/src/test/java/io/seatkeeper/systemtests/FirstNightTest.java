@@ -7,7 +7,7 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
@@ -44,16 +44,16 @@ class FirstNightTest {
     int port = FreePort.any();
     String pages = "http://localhost:" + port;
     try (FakeStripeServer fakeStripeServer = new FakeStripeServer(KEYS.secret());
-        TestPost post = TestPost.open();
+        TestMailServer smtp = TestMailServer.open();
         TestServer server =
             TestServer.start(
                 TestServer.config(folder)
                     .onPort(port)
                     .withWorkspace("house", Mode.LIVE)
-                    .withMail(post.settings(pages)),
+                    .withMail(smtp.settings(pages)),
                 StripeProvider.settings(
                     StripeSettings.of(KEYS)
-                        .at(fakeStripeServer.url(), fakeStripeServer.url() + "/stripe.js"),
+                        .withUrls(fakeStripeServer.url(), fakeStripeServer.url() + "/stripe.js"),
                     new Scheduler(TimeSource.SYSTEM)));
         Chromium chromium = new Chromium();
         Browser browser = chromium.launch()) {
@@ -62,8 +62,8 @@ class FirstNightTest {
 
       String order = buy(browser, pages);
       Until.holds("the money is taken", () -> fakeStripeServer.taken(order) > 0);
-      Until.holds("the mail has come", () -> post.letters().size() == 1);
-      String ticket = post.letters().getFirst().paper().codes().getFirst();
+      Until.holds("the mail has come", () -> smtp.emails().size() == 1);
+      String ticket = smtp.emails().getFirst().pdf().codes().getFirst();
 
       String pass = "{\"events\":[\"gala\"],\"entrance\":\"Foyer\"}";
       Response door = sound(server.post("/v1/door-passes", pass));
@@ -80,7 +80,7 @@ class FirstNightTest {
         phone.awaitExpected(0);
         phone.photograph(ticket, "Cancelled");
       }
-      Until.holds("the buyer hears of the money", () -> post.letters().size() > 1);
+      Until.holds("the buyer hears of the money", () -> smtp.emails().size() > 1);
     }
   }
 

@@ -7,8 +7,8 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
-import io.seatkeeper.server.http.TestPost;
-import io.seatkeeper.server.http.TestPost.Received;
+import io.seatkeeper.server.http.TestMailServer;
+import io.seatkeeper.server.http.TestMailServer.Received;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testbed.stripe.FakeStripeCard;
 import io.seatkeeper.testbed.stripe.FakeStripeServer;
@@ -46,7 +46,7 @@ class FirstRealSaleTest {
   void shouldSellForRealInSixtyClicks() throws Exception {
     try (Pebble authority = new Pebble(folder.resolve("pebble"), Duration.ofDays(90));
         FakeStripeServer fakeStripeServer = new FakeStripeServer("sk_live_standin");
-        TestPost post = TestPost.open();
+        TestMailServer smtp = TestMailServer.open();
         RunningNode node = start(authority, fakeStripeServer);
         Chromium chromium = new Chromium();
         Browser browser =
@@ -63,7 +63,7 @@ class FirstRealSaleTest {
       setUpTrial(owner);
       sellOut(owner);
       goReal(owner);
-      connect(owner, post);
+      connect(owner, smtp);
       openTheSale(owner);
 
       try (PageVisitor buyer = new PageVisitor(browser, Look.PHONE)) {
@@ -81,8 +81,8 @@ class FirstRealSaleTest {
             () ->
                 fakeStripeServer.taken().values().stream().mapToLong(Long::longValue).sum()
                     == 5000);
-        Until.holds("her tickets have come", () -> post.letters().size() == 2);
-        Received mail = post.letters().stream().filter(this::isForAda).findFirst().orElseThrow();
+        Until.holds("her tickets have come", () -> smtp.emails().size() == 2);
+        Received mail = smtp.emails().stream().filter(this::isForAda).findFirst().orElseThrow();
         assertThat(mail.text("text/plain")).contains(site + "/o/", "Harbour Theatre");
       }
       System.out.println("From the first start to the first real sale: " + clicks + " clicks");
@@ -109,7 +109,7 @@ class FirstRealSaleTest {
   private void setUpTrial(BoxOfficeClerk owner) {
     Page page = owner.page();
     fill(page, "setup-welcome #house-name", "Harbour Theatre");
-    owner.show("setup-welcome");
+    owner.checkLayout("setup-welcome");
     click(page, "#begin");
     click(page, "#describe");
     fill(page, "start-house #house-name", "Studio");
@@ -121,7 +121,7 @@ class FirstRealSaleTest {
     fill(page, "#name", "The Tempest");
     fill(page, "#starts", LocalDate.now(ZoneOffset.UTC).plusDays(30) + "T19:30");
     fill(page, ".amount input", "25");
-    owner.show("setup-first-show");
+    owner.checkLayout("setup-first-show");
     click(page, "#sell");
     owner.awaitText("is on sale.");
   }
@@ -149,13 +149,13 @@ class FirstRealSaleTest {
     Page page = owner.page();
     click(page, "#to-real");
     owner.find("#start-real").waitFor();
-    owner.show("setup-real");
+    owner.checkLayout("setup-real");
     click(page, "#start-real");
     click(page, "#copy");
     click(page, "#kept");
   }
 
-  private void connect(BoxOfficeClerk owner, TestPost post) {
+  private void connect(BoxOfficeClerk owner, TestMailServer smtp) {
     Page page = owner.page();
     fill(page, "#site", NAME);
     click(page, "#save-address");
@@ -164,7 +164,7 @@ class FirstRealSaleTest {
     fill(page, "#from", "tickets@example.org");
     fill(page, "#host", "127.0.0.1");
     choose(page, "#security", "none");
-    fill(page, "#port", String.valueOf(post.port()));
+    fill(page, "#port", String.valueOf(smtp.port()));
     click(page, "#save-mail");
     click(page, "#try-mail");
     owner.awaitText("Test email sent.");
@@ -173,7 +173,7 @@ class FirstRealSaleTest {
     fill(page, "#secret", "sk_live_standin");
     click(page, "#save-cards");
     owner.find("#try-cards").waitFor();
-    owner.show("setup-connections");
+    owner.checkLayout("setup-connections");
     click(page, "#try-cards");
     typeCard(page);
     click(page, "#try-payment");

@@ -125,7 +125,7 @@ class FirstTicketTest {
     visitor.awaitText("Stalls, row D, seat 5");
     visitor.click("#order");
     visitor.awaitText("Yours until");
-    Accessibility.assertWell(page, "an order to be paid on the example shop's page");
+    Accessibility.assertAccessible(page, "an order to be paid on the example shop's page");
     visitor.click("#pay");
     visitor.awaitText("See you there!");
     visitor.assertContent();

@@ -81,14 +81,14 @@ class FocusTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
   private static int events;
 
   @BeforeAll
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
   }
 
   static Stream<Look> looks() {
@@ -97,7 +97,7 @@ class FocusTest {
 
   private static String putOnSale() {
     String event = "focus" + ++events;
-    house.putOnSale(event, "A small show", SmallHall.drawing(), "'purchaseLimit':100");
+    server.putOnSale(event, "A small show", SmallHall.drawing(), "'purchaseLimit':100");
     return event;
   }
 
@@ -129,7 +129,7 @@ class FocusTest {
   @MethodSource("looks")
   void shouldShowWhatHasTheFocusInABasketOfManySeats(Look look) {
     try (PageVisitor buyer = new PageVisitor(browser, look)) {
-      buyer.open(house.url("/e/" + putOnSale()));
+      buyer.open(server.url("/e/" + putOnSale()));
       buyer.page().evaluate("() => document.querySelector('seat-page').shop.holdBest(14, '')");
       buyer.find("#countdown").waitFor();
       assertSeen(buyer.page());
@@ -140,7 +140,7 @@ class FocusTest {
   @MethodSource("looks")
   void shouldShowWhatHasTheFocusAmongManyChosenSeats(Look look) {
     try (PageVisitor buyer = new PageVisitor(browser, look)) {
-      buyer.open(house.url("/e/" + putOnSale()));
+      buyer.open(server.url("/e/" + putOnSale()));
       buyer.askMap("map.select(...Array.from({ length: 10 }, (_, at) => `S-A-${at + 1}`))");
       buyer.find("#hold").waitFor();
       assertSeen(buyer.page());
@@ -152,9 +152,9 @@ class FocusTest {
   void shouldShowWhatHasTheFocusBesideAnOffer(Look look) {
     try (PageVisitor buyer = new PageVisitor(browser, look)) {
       String event = putOnSale();
-      buyer.open(house.url("/e/" + event));
+      buyer.open(server.url("/e/" + event));
       buyer.clickSeat("S-B-4");
-      house.post("/v1/events/" + event + "/bookings", "{'objects':['S-B-4']}");
+      server.post("/v1/events/" + event + "/bookings", "{'objects':['S-B-4']}");
       buyer.find("#take").waitFor();
       assertSeen(buyer.page());
     }
@@ -165,9 +165,9 @@ class FocusTest {
   void shouldShowWhatHasTheFocusInTheBoxOffice(Look look) {
     String event = putOnSale();
     for (int show = 0; show < SHOWS; show++) {
-      house.createEvent(event + "-" + show, event, "One of many", "'purchaseLimit':10");
+      server.createEvent(event + "-" + show, event, "One of many", "'purchaseLimit':10");
     }
-    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, look, house).logIn()) {
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, look, server).logIn()) {
       for (String place :
           List.of("", "new", "event/" + event + "/prices", "event/" + event + "/sale")) {
         clerk.go(place);

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.systemtests.lab.Haproxy;
 import io.seatkeeper.testsupport.RequiredProgram;
 import io.seatkeeper.testsupport.Until;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class GatewaySaleTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Duration ANSWER = Duration.ofSeconds(10);
-  private static final TestHouse HOUSE = new TestHouse(20, 100, 0, 0, 0);
+  private static final GeneratedVenue VENUE = new GeneratedVenue(20, 100, 0, 0, 0);
   private static final int ENOUGH = 15;
 
   @TempDir private Path folder;
@@ -46,9 +46,9 @@ class GatewaySaleTest {
         ClusterClient direct = new ClusterClient(List.of(), cluster.secretKey(), ANSWER)) {
       URI front = URI.create("http://127.0.0.1:" + haproxy.port());
       haproxy.awaitNodes();
-      cluster.putOnSale("night", HOUSE);
+      cluster.putOnSale("night", VENUE);
       try (ClusterClient people = new ClusterClient(List.of(front), cluster.secretKey(), ANSWER);
-          SteadyBuyers buyers = SteadyBuyers.start(people, "night", HOUSE.seatLabels())) {
+          SteadyBuyers buyers = SteadyBuyers.start(people, "night", VENUE.seatLabels())) {
         buyers.awaitMore(ENOUGH, PATIENCE);
         String resumeAt = lastEventId(cluster, front);
         first.process().kill();

@@ -14,7 +14,7 @@ import io.seatkeeper.server.charts.BenchmarkVenue;
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.ProgramClasspath;
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.testbed.cluster.ClusterProcessFactory;
 import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testbed.load.EventSetup;
@@ -267,7 +267,7 @@ class GrowingClusterTest {
   private void sell(List<URI> urls) throws Exception {
     String key = secretKey();
     try (EventSetup setup = new EventSetup(urls, key)) {
-      setup.importDrawing("hall", new TestHouse(2, 10, 0, 0, 0).drawing());
+      setup.importDrawing("hall", new GeneratedVenue(2, 10, 0, 0, 0).drawing());
       for (String event : EVENTS) {
         setup.createEvent(event, "hall", "Test night");
         setup.awaitEverywhere(event);

@@ -26,11 +26,11 @@ class HaproxyPagesTest {
 
   @Test
   void shouldFindAFileAtTheOnlyNodeOfItsRelease() throws Exception {
-    try (RunningHouse house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    try (RunningServer server = new RunningServer(folder.resolve("house"), Mode.TEST);
         Haproxy haproxy =
             Haproxy.start(
                 folder.resolve("log"),
-                List.of(ofAnotherRelease(), URI.create(house.url("")), ofAnotherRelease()),
+                List.of(ofAnotherRelease(), URI.create(server.url("")), ofAnotherRelease()),
                 Map.of());
         HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
       haproxy.awaitNodes();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import io.seatkeeper.server.http.ApiClient;
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.systemtests.lab.Haproxy;
 import io.seatkeeper.testsupport.RequiredProgram;
 import io.seatkeeper.testsupport.Until;
@@ -47,7 +47,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Timeout(180)
 class HaproxyTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
-  private static final TestHouse HOUSE = new TestHouse(1, 10, 0, 0, 0);
+  private static final GeneratedVenue VENUE = new GeneratedVenue(1, 10, 0, 0, 0);
   private static final int CALLERS = 4;
   private static final int ENOUGH = 20;
   private static final int SOCKET_MILLIS = 30_000;
@@ -111,7 +111,7 @@ class HaproxyTest {
 
         String stopped = others.getLast();
         node(stopped).close();
-        assertThat(node(stopped).process().lastWords()).startsWith("Exit code 0.");
+        assertThat(node(stopped).process().lastOutput()).startsWith("Exit code 0.");
         assertThat(haproxy.isNode(stopped, "DOWN")).isTrue();
         awaitAnswersOfOthers(killed, stopped);
         assertThat(failures).as(haproxy.said()).isEmpty();
@@ -162,7 +162,7 @@ class HaproxyTest {
       String name = "n" + (index + 1);
       nodes.put(name, node);
       try (ApiClient client = new ApiClient(node.url(), node.secretKey())) {
-        client.importDrawing("house", HOUSE.drawing());
+        client.importDrawing("house", VENUE.drawing());
         client.createEvent("night", "house", name, "");
       }
     }

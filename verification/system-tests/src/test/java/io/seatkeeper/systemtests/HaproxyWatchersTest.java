@@ -44,9 +44,9 @@ class HaproxyWatchersTest {
   @Test
   void shouldAnswerBuyersHoweverManyWantToWatch() throws Exception {
     RequiredProgram.haproxy().path();
-    try (RunningHouse house = new RunningHouse(folder.resolve("house"), Mode.TEST)) {
-      house.putOnSale("night", "A night", SmallHall.drawing(), "'purchaseLimit':10");
-      URI node = URI.create(house.url(""));
+    try (RunningServer server = new RunningServer(folder.resolve("house"), Mode.TEST)) {
+      server.putOnSale("night", "A night", SmallHall.drawing(), "'purchaseLimit':10");
+      URI node = URI.create(server.url(""));
       try (Haproxy haproxy =
           Haproxy.start(
               folder.resolve("haproxy.log"),

@@ -72,7 +72,7 @@ class HinderedBrowserTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
   private static int events;
 
   private String event;
@@ -81,21 +81,21 @@ class HinderedBrowserTest {
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
   }
 
   @BeforeEach
   void putOnSale() {
     event = "hindered" + ++events;
-    house.putOnSale(event, "A small show", SmallHall.drawing(), "'purchaseLimit':100");
+    server.putOnSale(event, "A small show", SmallHall.drawing(), "'purchaseLimit':100");
   }
 
   private void book(String label) {
-    house.post("/v1/events/" + event + "/bookings", "{'objects':['" + label + "']}");
+    server.post("/v1/events/" + event + "/bookings", "{'objects':['" + label + "']}");
   }
 
   private static boolean isWatchedBy(int watchers) {
-    return house
+    return server
         .get("/metrics")
         .lines()
         .anyMatch(("seatkeeper_watchers " + watchers + ".0")::equals);
@@ -103,7 +103,7 @@ class HinderedBrowserTest {
 
   @Test
   void shouldOpenTheMapAndSellBehindAProxyThatHoldsTheFeedBack() throws IOException {
-    try (HoldingProxy proxy = new HoldingProxy(URI.create(house.url("")));
+    try (HoldingProxy proxy = new HoldingProxy(URI.create(server.url("")));
         PageVisitor buyer = new PageVisitor(browser, Look.DARK)) {
       buyer.page().navigate(proxy.url("/e/" + event));
       buyer
@@ -145,7 +145,7 @@ class HinderedBrowserTest {
                   route.resume();
                 }
               });
-      visitor.page().navigate(house.url("/orders"));
+      visitor.page().navigate(server.url("/orders"));
 
       List<?> pauses = (List<?>) visitor.page().evaluate(LOAD_TEXTS);
 
@@ -159,12 +159,12 @@ class HinderedBrowserTest {
   void shouldBuyInTheFirstOfManyTabs() {
     try (PageVisitor buyer = new PageVisitor(browser, Look.DARK)) {
       buyer.page().context().addInitScript(HIDEABLE);
-      buyer.open(house.url("/e/" + event));
+      buyer.open(server.url("/e/" + event));
       List<Page> tabs = new ArrayList<>(List.of(buyer.page()));
       for (int tab = 1; tab < TABS; tab++) {
         tabs.getLast().evaluate("() => window.hide(true)");
         Page next = buyer.page().context().newPage();
-        next.navigate(house.url("/e/" + event));
+        next.navigate(server.url("/e/" + event));
         next.waitForFunction("() => document.querySelector('seat-page')?.map?.ready === true");
         tabs.add(next);
       }
@@ -187,7 +187,7 @@ class HinderedBrowserTest {
       buyer.page().context().addInitScript(HIDEABLE);
       buyer.page().context().addInitScript("window.isHidden = true;");
 
-      buyer.page().navigate(house.url("/e/" + event));
+      buyer.page().navigate(server.url("/e/" + event));
       buyer
           .page()
           .waitForFunction("() => document.querySelector('seat-page')?.map?.ready === true");
@@ -203,14 +203,14 @@ class HinderedBrowserTest {
   void shouldSellAndSayWhatAReloadLosesWhereStorageIsBlocked() {
     try (PageVisitor buyer = new PageVisitor(browser, Look.DARK)) {
       buyer.page().addInitScript(BLOCK_STORAGE);
-      buyer.open(house.url("/e/" + event));
+      buyer.open(server.url("/e/" + event));
 
       buyer.clickSeat("S-A-1");
       buyer.click("#hold");
       buyer.find("#countdown").waitFor();
       buyer.awaitHeard("Do not reload this page");
       assertThat(buyer.find(".unkept").textContent()).contains("is blocking");
-      Accessibility.assertWell(buyer.page(), "held, and storage blocked");
+      Accessibility.assertAccessible(buyer.page(), "held, and storage blocked");
       buyer.click("#book");
       buyer.awaitText("Booked. Enjoy the show!");
       assertThat(buyer.find(".unkept").textContent()).contains("Save the link");
@@ -220,7 +220,7 @@ class HinderedBrowserTest {
 
   @Test
   void shouldSayNothingOfReloadsWhereStorageWorks() {
-    try (PageVisitor buyer = new PageVisitor(browser, Look.DARK).open(house.url("/e/" + event))) {
+    try (PageVisitor buyer = new PageVisitor(browser, Look.DARK).open(server.url("/e/" + event))) {
       buyer.clickSeat("S-A-1");
       buyer.click("#hold");
       buyer.find("#countdown").waitFor();
@@ -231,7 +231,7 @@ class HinderedBrowserTest {
 
   @Test
   void shouldRunTheBoxOfficeWhereOnlyStorageIsBlocked() {
-    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.DARK, house)) {
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.DARK, server)) {
       clerk.page().addInitScript(BLOCK_STORAGE);
       clerk.logIn();
       clerk.page().reload();
@@ -242,7 +242,7 @@ class HinderedBrowserTest {
 
   @Test
   void shouldSayThatTheBoxOfficeNeedsCookies() {
-    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.DARK, house)) {
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.DARK, server)) {
       clerk.page().addInitScript(BLOCK_STORAGE);
       clerk
           .page()
@@ -256,8 +256,8 @@ class HinderedBrowserTest {
                   route.fulfill(new Route.FulfillOptions().setStatus(401));
                 }
               });
-      clerk.page().navigate(house.url("/admin"));
-      clerk.fill("#key", house.secretKey());
+      clerk.page().navigate(server.url("/admin"));
+      clerk.fill("#key", server.secretKey());
       clerk.page().keyboard().press("Enter");
 
       clerk.awaitText("Allow cookies for this site");

@@ -3,7 +3,7 @@ package io.seatkeeper.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Route;
-import io.seatkeeper.systemtests.PageHouse.Show;
+import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
 import java.io.IOException;
@@ -26,11 +26,11 @@ class InterruptedPurchaseTest {
   private static final int ANSWERS_LOST = 3;
 
   @TempDir private static Path folder;
-  private static PageHouse pages;
+  private static BrowserFixture pages;
 
   @BeforeAll
   static void start() throws IOException {
-    pages = new PageHouse(folder.resolve("house"));
+    pages = new BrowserFixture(folder.resolve("house"));
   }
 
   @AfterAll
@@ -128,7 +128,7 @@ class InterruptedPurchaseTest {
       assertThat(buyer.page().getByLabel("Ticket type for Section S, row C, seat 1").isDisabled())
           .isTrue();
       assertThat(buyer.find("#release").isDisabled()).isTrue();
-      Accessibility.assertWell(buyer.page(), "an order without an answer");
+      Accessibility.assertAccessible(buyer.page(), "an order without an answer");
 
       buyer.clickSeat("S-C-2");
       buyer.awaitHeard("Press Check out again");

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.server.http.TestPost;
-import io.seatkeeper.server.http.TestPost.Received;
+import io.seatkeeper.server.http.TestMailServer;
+import io.seatkeeper.server.http.TestMailServer.Received;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.systemtests.PageVisitor.Look;
@@ -44,7 +44,7 @@ class JourneyOfThreeDatesTest {
 
   @TempDir private static Path folder;
 
-  private TestPost post;
+  private TestMailServer smtp;
   private TestServer server;
   private Chromium chromium;
   private Browser browser;
@@ -54,9 +54,9 @@ class JourneyOfThreeDatesTest {
   void open() {
     int port = FreePort.any();
     pages = "http://localhost:" + port;
-    post = TestPost.open();
+    smtp = TestMailServer.open();
     server =
-        TestServer.start(TestServer.config(folder).onPort(port).withMail(post.settings(pages)));
+        TestServer.start(TestServer.config(folder).onPort(port).withMail(smtp.settings(pages)));
     chromium = new Chromium();
     browser = chromium.launch();
     server.createEvent(FIRST);
@@ -72,7 +72,7 @@ class JourneyOfThreeDatesTest {
   void close() {
     chromium.close();
     server.close();
-    post.close();
+    smtp.close();
   }
 
   private static String show(String date) {
@@ -103,7 +103,7 @@ class JourneyOfThreeDatesTest {
   }
 
   private List<Received> letters(String mail) {
-    return post.letters().stream().filter(letter -> letter.header("To").contains(mail)).toList();
+    return smtp.emails().stream().filter(letter -> letter.header("To").contains(mail)).toList();
   }
 
   private String letter(String mail, int number) {

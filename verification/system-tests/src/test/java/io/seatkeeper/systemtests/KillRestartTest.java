@@ -2,7 +2,7 @@ package io.seatkeeper.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.testbed.load.LoadReport;
 import io.seatkeeper.testbed.load.OnSaleLoadRun;
 import io.seatkeeper.testbed.load.SaleConsistencyCount;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Timeout(240)
 @Tag("slow")
 class KillRestartTest {
-  private static final TestHouse HOUSE = new TestHouse(60, 50, 20, 10, 400);
+  private static final GeneratedVenue VENUE = new GeneratedVenue(60, 50, 20, 10, 400);
   private static final int KILLS = 4;
   private static final int FANS = 300;
   private static final long PACE_SECONDS = 20;
@@ -32,11 +32,11 @@ class KillRestartTest {
   @Test
   void shouldSellTheWholeHouseOnceThoughItIsKilledInMidSale() throws Exception {
     try (RunningNode node = RunningNode.start(folder)) {
-      node.createEvent("night", HOUSE);
+      node.createEvent("night", VENUE);
       try (OnSaleLoadRun run = OnSaleLoadRun.open(node.sale("night", FANS, PACE_SECONDS))) {
         CompletableFuture<LoadReport> selling = run.start();
         for (int kill = 1; kill <= KILLS; kill++) {
-          long enough = HOUSE.places() * kill / (KILLS + 2);
+          long enough = VENUE.places() * kill / (KILLS + 2);
           Until.holds(
               enough + " are sold",
               Duration.ofSeconds(60),
@@ -55,7 +55,7 @@ class KillRestartTest {
 
         assertThat(report.faults()).isEmpty();
         assertThat(report.soldOut()).isTrue();
-        assertThat(report.sold()).isEqualTo(report.seats()).isEqualTo(HOUSE.places());
+        assertThat(report.sold()).isEqualTo(report.seats()).isEqualTo(VENUE.places());
         assertThat(report.doubleSold()).isZero();
         assertThat(report.lostAcks()).isZero();
         assertThat(report.lostConnections()).as("the kills were felt").isPositive();

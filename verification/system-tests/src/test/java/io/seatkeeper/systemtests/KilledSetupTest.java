@@ -6,7 +6,7 @@ import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.server.http.ApiClient;
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.testsupport.TestSeed;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonArray;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Tag("long")
 @Timeout(240)
 class KilledSetupTest {
-  private static final TestHouse HOUSE = new TestHouse(10, 20, 0, 0, 0);
+  private static final GeneratedVenue VENUE = new GeneratedVenue(10, 20, 0, 0, 0);
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int COMMAND_MILLIS = 900;
   private static final int START_MILLIS = 2_500;
@@ -170,7 +170,7 @@ class KilledSetupTest {
 
   /** Imports the chart and creates the event, each under its own key; whether both were done. */
   private static boolean create(ApiClient client, String event) {
-    return client.tell("/v1/charts/" + event, HOUSE.drawing(), "chart-" + event)
+    return client.tell("/v1/charts/" + event, VENUE.drawing(), "chart-" + event)
         && client.tell("/v1/events", "{'key':'%1$s','chart':'%1$s'}".formatted(event), event);
   }
 

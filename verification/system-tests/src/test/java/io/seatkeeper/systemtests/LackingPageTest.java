@@ -3,7 +3,7 @@ package io.seatkeeper.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Route;
-import io.seatkeeper.systemtests.PageHouse.Show;
+import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import java.io.IOException;
 import java.net.URI;
@@ -26,13 +26,13 @@ class LackingPageTest {
   private static final String REST = "**/page-rest.js*";
 
   @TempDir private static Path folder;
-  @AutoClose private static PageHouse pages;
+  @AutoClose private static BrowserFixture pages;
 
   private Show show;
 
   @BeforeAll
   static void start() throws IOException {
-    pages = new PageHouse(folder.resolve("house"));
+    pages = new BrowserFixture(folder.resolve("house"));
   }
 
   @BeforeEach
@@ -51,7 +51,7 @@ class LackingPageTest {
 
   @Test
   void shouldAskForTheEventOnceAndBeforeItsModulesHaveCome() {
-    try (PageVisitor buyer = show.newcomer(Look.PHONE)) {
+    try (PageVisitor buyer = show.newVisitor(Look.PHONE)) {
       List<Route> modules = new ArrayList<>();
       List<String> asked = new ArrayList<>();
       buyer.page().route("**/main.js", modules::add);
@@ -73,7 +73,7 @@ class LackingPageTest {
   @ParameterizedTest
   @ValueSource(strings = {"**/main.js", "**/page/texts/**"})
   void shouldSayWhatHasNotComeAndBeginWhenItDoes(String files) {
-    try (PageVisitor buyer = show.newcomer(Look.PHONE)) {
+    try (PageVisitor buyer = show.newVisitor(Look.PHONE)) {
       buyer.page().route(files, Route::abort);
       buyer.page().navigate(show.url());
       buyer.find(NOTE).waitFor();
@@ -88,7 +88,7 @@ class LackingPageTest {
 
   @Test
   void shouldLoadThePageAgainEverMoreSlowly() {
-    try (PageVisitor buyer = show.newcomer(Look.PHONE)) {
+    try (PageVisitor buyer = show.newVisitor(Look.PHONE)) {
       buyer.page().route("**/main.js", LackingPageTest::notFound);
       buyer.page().navigate(show.url());
 
@@ -98,7 +98,7 @@ class LackingPageTest {
 
   @Test
   void shouldHoldSeatsWithoutThePaymentAndPayWhenThatHasCome() {
-    try (PageVisitor buyer = show.newcomer(Look.PHONE)) {
+    try (PageVisitor buyer = show.newVisitor(Look.PHONE)) {
       buyer.page().route(REST, Route::abort);
       checkOut(buyer.open(show.url()));
       buyer.find(NOTE).waitFor();
@@ -113,7 +113,7 @@ class LackingPageTest {
 
   @Test
   void shouldGoOnWithTheOrderOnThePageOfANewerRelease() {
-    try (PageVisitor buyer = show.newcomer(Look.PHONE)) {
+    try (PageVisitor buyer = show.newVisitor(Look.PHONE)) {
       buyer.page().route(REST, LackingPageTest::notFound);
       buyer.open(show.url());
       buyer.page().evaluate("() => { window.older = true; }");
@@ -140,7 +140,7 @@ class LackingPageTest {
 
   @Test
   void shouldFollowTheMapWhenANodeOfAnotherReleaseIsAskedForItsWorker() {
-    try (PageVisitor buyer = show.newcomer(Look.PHONE)) {
+    try (PageVisitor buyer = show.newVisitor(Look.PHONE)) {
       List<String> refused = new ArrayList<>();
       buyer
           .page()

@@ -2,7 +2,7 @@ package io.seatkeeper.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.systemtests.PageHouse.Show;
+import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
 import java.io.IOException;
@@ -28,11 +28,11 @@ class LanguageTest {
       """;
 
   @TempDir private static Path folder;
-  private static PageHouse pages;
+  private static BrowserFixture pages;
 
   @BeforeAll
   static void start() throws IOException {
-    pages = new PageHouse(folder.resolve("house"));
+    pages = new BrowserFixture(folder.resolve("house"));
   }
 
   @AfterAll
@@ -53,7 +53,7 @@ class LanguageTest {
       assertThat(buyer.page().evaluate(LANGUAGE)).isEqualTo("de");
       buyer.find("#best").getByText("Beste 2 · 133 €").waitFor();
       assertInside(buyer);
-      Accessibility.assertWell(buyer.page(), "the house in German");
+      Accessibility.assertAccessible(buyer.page(), "the house in German");
       buyer.clickSeat("S-B-4");
       buyer.find(".onward").getByText("Block S, Reihe B, Platz 4").waitFor();
       buyer.click("#hold");

@@ -55,7 +55,7 @@ class LateMoneyTest {
   @AutoClose private static Chromium chromium;
   private static Browser browser;
   @AutoClose private static FakeStripeServer fakeStripeServer;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
 
   @BeforeAll
   static void start() throws IOException {
@@ -63,85 +63,87 @@ class LateMoneyTest {
     browser = chromium.launch();
     fakeStripeServer = new FakeStripeServer(KEYS.secret());
     StripeSettings settings =
-        StripeSettings.of(KEYS).at(fakeStripeServer.url(), fakeStripeServer.url() + "/stripe.js");
-    house =
-        new RunningHouse(
+        StripeSettings.of(KEYS)
+            .withUrls(fakeStripeServer.url(), fakeStripeServer.url() + "/stripe.js");
+    server =
+        new RunningServer(
             folder.resolve("house"),
             Mode.LIVE,
             StripeProvider.settings(settings, new Scheduler(TimeSource.SYSTEM)));
-    fakeStripeServer.tell(URI.create(house.url("/v1/payments/webhook")), SECRET);
-    house.putOnSale("gala", "Gala", SmallHall.drawing(), "");
-    house.put(EVENT + "/prices", PRICES);
+    fakeStripeServer.setWebhook(URI.create(server.url("/v1/payments/webhook")), SECRET);
+    server.putOnSale("gala", "Gala", SmallHall.drawing(), "");
+    server.put(EVENT + "/prices", PRICES);
   }
 
   /** The reference of an order of one seat that was paid with a card. */
   private static String paid(FakeStripeCard card) {
-    String token = new JsonObject(house.post("/v1/hold-tokens", "{}")).getString("holdToken");
-    house.post(EVENT + "/holds", "{'holdToken':'%s','bestAvailable':{'count':1}}".formatted(token));
+    String token = new JsonObject(server.post("/v1/hold-tokens", "{}")).getString("holdToken");
+    server.post(
+        EVENT + "/holds", "{'holdToken':'%s','bestAvailable':{'count':1}}".formatted(token));
     JsonObject order =
-        new JsonObject(house.post(EVENT + "/orders", "{'holdToken':'%s'}".formatted(token)));
+        new JsonObject(server.post(EVENT + "/orders", "{'holdToken':'%s'}".formatted(token)));
     String path = EVENT + "/orders/" + order.getString("order");
-    house.post(
+    server.post(
         path + "/payment", "{'card':{'number':'%s'}}".formatted(fakeStripeServer.token(card)));
-    Until.holds("it is paid", () -> house.get(path).contains("\"captured\""));
+    Until.holds("it is paid", () -> server.get(path).contains("\"captured\""));
     return order.getString("order");
   }
 
   @Test
   void shouldShowThatARefundCameBack() {
     String order = paid(FakeStripeCard.GOOD);
-    house.post(EVENT + "/orders/" + order + "/cancellation", "{}");
-    house.post(EVENT + "/orders/" + order + "/refund", "{}");
+    server.post(EVENT + "/orders/" + order + "/cancellation", "{}");
+    server.post(EVENT + "/orders/" + order + "/refund", "{}");
 
-    fakeStripeServer.sendBack(order);
+    fakeStripeServer.failRefunds(order);
 
-    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, house).logIn()) {
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, server).logIn()) {
       clerk.go("refunds");
       clerk.awaitText("refund failed");
-      Accessibility.assertWell(clerk.page(), "refunds that came back");
+      Accessibility.assertAccessible(clerk.page(), "refunds that came back");
       clerk.click("a:has-text('" + order + "')");
       clerk.find("#came-back").waitFor();
       picture(clerk.page(), "came-back");
     }
-    assertThat(house.get("/metrics")).contains("seatkeeper_refunds_failed 1.0");
+    assertThat(server.get("/metrics")).contains("seatkeeper_refunds_failed 1.0");
   }
 
   @Test
   void shouldShowASellerWhatIsLeftAfterARefundInTheDashboard() {
     String order = paid(FakeStripeCard.GOOD);
     String tickets = EVENT + "/orders/" + order + "/tickets";
-    house.put(EVENT + "/resale", "{'returns':true}");
+    server.put(EVENT + "/resale", "{'returns':true}");
     fakeStripeServer.refund(order, 1000);
     String ticket =
-        new JsonObject(house.get(tickets))
+        new JsonObject(server.get(tickets))
             .getJsonArray("tickets")
             .getJsonObject(0)
             .getString("ticket");
 
-    house.put(tickets + "/" + ticket + "/return", "{}");
+    server.put(tickets + "/" + ticket + "/return", "{}");
 
-    assertThat(house.get(tickets)).contains("\"refund\":3500");
-    house.put(EVENT + "/resale", "{}");
-    Until.holds("the offer has ended", () -> !house.get(tickets).contains("\"offered\""));
+    assertThat(server.get(tickets)).contains("\"refund\":3500");
+    server.put(EVENT + "/resale", "{}");
+    Until.holds("the offer has ended", () -> !server.get(tickets).contains("\"offered\""));
   }
 
   @Test
   void shouldListADisputeUntilItIsOver() {
     String order = paid(FakeStripeCard.DISPUTED);
 
-    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.PHONE, house).logIn()) {
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.PHONE, server).logIn()) {
       clerk.go("refunds");
       clerk.find("#disputes").waitFor();
       clerk.awaitText("reported as fraud");
       picture(clerk.page(), "dispute");
-      Accessibility.assertWell(clerk.page(), "a dispute");
-      assertThat(house.get("/metrics")).contains("seatkeeper_disputes_open 1.0");
+      Accessibility.assertAccessible(clerk.page(), "a dispute");
+      assertThat(server.get("/metrics")).contains("seatkeeper_disputes_open 1.0");
 
-      fakeStripeServer.decide(order, true);
+      fakeStripeServer.closeDispute(order, true);
 
-      Until.holds("it is won", () -> house.get("/v1/disputes").contains("\"won\""));
+      Until.holds("it is won", () -> server.get("/v1/disputes").contains("\"won\""));
     }
-    assertThat(house.get(EVENT + "/orders/" + order)).contains("\"captured\"");
+    assertThat(server.get(EVENT + "/orders/" + order)).contains("\"captured\"");
   }
 
   @Test
@@ -151,7 +153,7 @@ class LateMoneyTest {
       page.clock().install();
       // Only the page's clock is advanced: a poll of the order would set the countdown back.
       page.route("**/orders/*", Route::abort);
-      page.navigate(house.url("/e/gala"));
+      page.navigate(server.url("/e/gala"));
       buyer.click("#best");
       buyer.click("#checkout");
       page.frameLocator("iframe[title=Card]").locator("#number").waitFor();
@@ -171,10 +173,10 @@ class LateMoneyTest {
 
   @Test
   void shouldGiveMoreTimeToABuyerWhoApprovesAtTheBank() {
-    house.createEvent("brief", "gala", "Brief", "'maxHoldMillis':%d".formatted(BRIEF.toMillis()));
-    house.put("/v1/events/brief/prices", PRICES);
+    server.createEvent("brief", "gala", "Brief", "'maxHoldMillis':%d".formatted(BRIEF.toMillis()));
+    server.put("/v1/events/brief/prices", PRICES);
     try (PageVisitor buyer = new PageVisitor(browser, Look.LIGHT)) {
-      buyer.page().navigate(house.url("/e/brief"));
+      buyer.page().navigate(server.url("/e/brief"));
       buyer.click("#best");
       buyer.click("#checkout");
       FrameLocator card = buyer.page().frameLocator("iframe[title=Card]");

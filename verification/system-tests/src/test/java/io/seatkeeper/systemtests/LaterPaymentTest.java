@@ -25,7 +25,7 @@ class LaterPaymentTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
   private static int shows;
 
   private SmallShow show;
@@ -34,18 +34,18 @@ class LaterPaymentTest {
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.LIVE);
+    server = new RunningServer(folder.resolve("house"), Mode.LIVE);
   }
 
   @BeforeEach
   void chooseShow() {
-    show = new SmallShow(house, "show" + ++shows);
+    show = new SmallShow(server, "show" + ++shows);
   }
 
   private void sell(String ways) {
     show.putOnSale();
     show.setPrices(4500);
-    house.put(show.path("/payment-ways"), ways);
+    server.put(show.path("/payment-ways"), ways);
   }
 
   private static String transfer() {
@@ -55,7 +55,7 @@ class LaterPaymentTest {
   /** Somebody with a seat in the basket, who is asked how to pay. */
   private PageVisitor atTheTill(Look look) {
     PageVisitor buyer = new PageVisitor(browser, look);
-    buyer.page().navigate(house.url("/e/" + show.key()));
+    buyer.page().navigate(server.url("/e/" + show.key()));
     buyer.click("#best");
     buyer.click("#checkout");
     buyer.find("#way-means").waitFor();
@@ -66,19 +66,19 @@ class LaterPaymentTest {
   void shouldSellByBankTransfer() {
     sell("{" + transfer() + ",'counter':{'days':3,'text':'Tuesday to Friday, 10 to 18'}}");
     try (PageVisitor buyer = atTheTill(Look.PHONE)) {
-      Accessibility.assertWell(buyer.page(), "the choice of a way to pay");
+      Accessibility.assertAccessible(buyer.page(), "the choice of a way to pay");
       buyer.picture("page-ways");
       buyer.click("#pay");
       buyer.find("a.order").waitFor();
       buyer.picture("page-unpaid");
       buyer.click("a.order");
       buyer.find("#iban").waitFor();
-      Accessibility.assertWell(buyer.page(), "how to pay a transfer");
+      Accessibility.assertAccessible(buyer.page(), "how to pay a transfer");
       buyer.picture("order-transfer");
 
       assertThat(buyer.find("#iban").textContent()).isEqualTo(IBAN);
       assertThat(buyer.find("#amount").textContent()).isEqualTo("€93.00");
-      assertThat(house.get(show.path("/orders"))).contains("\"confirmed\"");
+      assertThat(server.get(show.path("/orders"))).contains("\"confirmed\"");
       buyer.assertContent();
     }
   }
@@ -87,7 +87,7 @@ class LaterPaymentTest {
   private String ordered(String... labels) {
     JsonObject order = show.order(labels);
     String reference = order.getString("order");
-    house.post(show.path("/orders/" + reference + "/payment"), "{'way':'transfer'}");
+    server.post(show.path("/orders/" + reference + "/payment"), "{'way':'transfer'}");
     return reference;
   }
 
@@ -95,31 +95,31 @@ class LaterPaymentTest {
   void shouldHaveAClerkMarkItPaid() {
     sell("{" + transfer() + "}");
     String order = ordered("S-A-1");
-    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, house)) {
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, server)) {
       clerk.logIn().go("payments");
       clerk.fill("#search", order.replace('-', ' '));
       clerk.click("#find");
       clerk.find("button[aria-label*='" + order + "']").waitFor();
-      clerk.show("office-payments");
+      clerk.checkLayout("office-payments");
       clerk.click("button[aria-label*='" + order + "']");
       clerk.awaitText(order + " is marked as paid.");
       clerk.assertContent();
     }
 
-    assertThat(house.get(show.path("/orders/" + order))).contains("\"captured\"");
+    assertThat(server.get(show.path("/orders/" + order))).contains("\"captured\"");
   }
 
   @Test
   void shouldAskHowMuchArrivedForAReservationThatWasChanged() {
     sell("{" + transfer() + "}");
     String order = ordered("S-A-1", "S-A-2");
-    house.post(show.path("/orders/" + order + "/corrections"), "{'returned':[{'label':'S-A-2'}]}");
-    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.PHONE, house)) {
+    server.post(show.path("/orders/" + order + "/corrections"), "{'returned':[{'label':'S-A-2'}]}");
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.PHONE, server)) {
       clerk.logIn().go("payments");
       clerk.click("button[aria-label*='" + order + "']");
       assertThat(clerk.find("#received").inputValue()).isEqualTo("46.50");
       clerk.fill("#received", "93");
-      clerk.show("office-payment-amount");
+      clerk.checkLayout("office-payment-amount");
       clerk.click("text=Record payment");
       clerk.awaitText("A refund of €46.50 is due on " + order);
       clerk.assertContent();
@@ -130,8 +130,8 @@ class LaterPaymentTest {
   void shouldNotCountAReservationAsPaid() {
     sell("{" + transfer() + "}");
     ordered("S-A-1", "S-A-2");
-    house.post(show.path("/orders/" + ordered("S-A-3") + "/payments"), "{'payment':'bank'}");
-    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, house)) {
+    server.post(show.path("/orders/" + ordered("S-A-3") + "/payments"), "{'payment':'bank'}");
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, server)) {
       clerk.logIn().go("events");
 
       clerk.find("tr:has(a[href$='/" + show.key() + "']) td:text-is('€46.50')").waitFor();
@@ -142,8 +142,8 @@ class LaterPaymentTest {
   void shouldSayThatLateMoneyIsToBeReturned() {
     sell("{" + transfer() + "}");
     String order = ordered("S-A-2");
-    house.post(show.path("/orders/" + order + "/voiding"), "{}");
-    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.PHONE, house)) {
+    server.post(show.path("/orders/" + order + "/voiding"), "{}");
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.PHONE, server)) {
       clerk.logIn().go("payments");
       clerk.fill("#search", order);
       clerk.click("#find");
@@ -151,14 +151,14 @@ class LaterPaymentTest {
       clerk.awaitText("is due on " + order);
     }
 
-    assertThat(house.get(show.path("/orders/" + order))).contains("\"refund-due\"");
+    assertThat(server.get(show.path("/orders/" + order))).contains("\"refund-due\"");
   }
 
   @Test
   void shouldOfferWhatTheOrganiserChooses() {
     show.putOnSale();
     show.setPrices(4500);
-    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.DARK, house)) {
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.DARK, server)) {
       clerk.logIn().go("event/" + show.key() + "/prices");
       clerk.find("#transfer").check();
       clerk.fill("#holder", "Old Harbour Theatre");
@@ -170,7 +170,7 @@ class LaterPaymentTest {
       clerk.fill("#counter-days", "3");
       clerk.click("#save");
       clerk.awaitText("Payment methods saved.");
-      clerk.show("office-ways");
+      clerk.checkLayout("office-ways");
       clerk.assertContent(400);
     }
     try (PageVisitor buyer = atTheTill(Look.LIGHT)) {

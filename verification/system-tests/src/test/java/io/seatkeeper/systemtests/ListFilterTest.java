@@ -24,13 +24,13 @@ class ListFilterTest {
       new Look(390, 664, 1, ColorScheme.LIGHT, ReducedMotion.NO_PREFERENCE);
 
   @TempDir private static Path folder;
-  @AutoClose private static PageHouse pages;
+  @AutoClose private static BrowserFixture pages;
 
   private PageVisitor buyer;
 
   @BeforeAll
   static void start() throws IOException {
-    pages = new PageHouse(folder.resolve("house"));
+    pages = new BrowserFixture(folder.resolve("house"));
   }
 
   @BeforeEach
@@ -70,7 +70,7 @@ class ListFilterTest {
     assertThat(told("sum")).isEqualTo("50 tickets available");
     assertThat(told("rest")).isEqualTo("30 more tickets hidden by your filter");
     buyer.picture("list-filter");
-    Accessibility.assertWell(buyer.page(), "a list of some seats");
+    Accessibility.assertAccessible(buyer.page(), "a list of some seats");
   }
 
   @Test
@@ -127,7 +127,7 @@ class ListFilterTest {
 
       assertThat(phone.find("seatkeeper-list #scroll").boundingBox().height)
           .isGreaterThanOrEqualTo(120);
-      Accessibility.assertWell(phone.page(), "a list of some seats on a phone");
+      Accessibility.assertAccessible(phone.page(), "a list of some seats on a phone");
     }
   }
 }

@@ -25,7 +25,7 @@ class ListQuestionTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
 
   @AutoClose private BoxOfficeClerk clerk;
 
@@ -33,16 +33,16 @@ class ListQuestionTest {
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
   }
 
   @BeforeEach
   void enter() {
-    clerk = new BoxOfficeClerk(browser, Look.DARK, house);
+    clerk = new BoxOfficeClerk(browser, Look.DARK, server);
   }
 
   private String drawing(String chart) {
-    return house.get("/v1/charts/" + chart + "/drawing");
+    return server.get("/v1/charts/" + chart + "/drawing");
   }
 
   @Test
@@ -51,11 +51,11 @@ class ListQuestionTest {
     clerk.upload("saal.csv", RANG.getBytes(UTF_8));
     clerk.awaitText("Is this the row or the section?");
     clerk.awaitText("capacity 7");
-    assertThat(house.get("/v1/charts")).doesNotContain("saal");
+    assertThat(server.get("/v1/charts")).doesNotContain("saal");
 
     clerk.find("#column-1").selectOption("section");
     clerk.awaitText("2 sections, 2 rows");
-    clerk.show("a list with one question");
+    clerk.checkLayout("a list with one question");
     clerk.click("#use-list");
     clerk.find("#name").waitFor();
 
@@ -98,7 +98,7 @@ class ListQuestionTest {
     clerk.find("#venue").selectOption("Opera");
     clerk.awaitText("What order are the seats in along each row?");
     clerk.awaitText("Column 4 (Sponsor) was not read.");
-    clerk.show("a venue and an order");
+    clerk.checkLayout("a venue and an order");
     clerk.click("#use-list");
     clerk.find("#name").waitFor();
 
@@ -108,20 +108,20 @@ class ListQuestionTest {
 
   @Test
   void shouldShowTheHallOfAPlanInCells() {
-    try (BoxOfficeClerk other = new BoxOfficeClerk(browser, Look.PHONE, house)) {
+    try (BoxOfficeClerk other = new BoxOfficeClerk(browser, Look.PHONE, server)) {
       other.logIn().go("new");
       other.upload("plan.csv", ",,STAGE\nA,1,2,3,,4,5,6\nB,1,2,3,4,5,6,7\n".getBytes(UTF_8));
 
       other.awaitText("The sheet was read as a plan");
       other.awaitText("capacity 13");
-      other.show("a plan in cells");
+      other.checkLayout("a plan in cells");
       other.assertContent();
     }
   }
 
   @Test
   void shouldShowHowWordsAreSpelled() {
-    try (BoxOfficeClerk other = new BoxOfficeClerk(browser, Look.PHONE, house)) {
+    try (BoxOfficeClerk other = new BoxOfficeClerk(browser, Look.PHONE, server)) {
       other.logIn().go("new");
       other.upload(
           "divadlo.csv",
@@ -129,7 +129,7 @@ class ListQuestionTest {
       other.awaitText("Which of these is spelled correctly?");
       other.find("#encoding").selectOption("windows-1250");
       other.find("td").getByText("Řada").waitFor();
-      other.show("words in two spellings");
+      other.checkLayout("words in two spellings");
       other.click("#use-list");
       other.find("#name").waitFor();
       other.assertContent(422);

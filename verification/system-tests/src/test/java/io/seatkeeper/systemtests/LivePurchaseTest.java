@@ -44,7 +44,7 @@ class LivePurchaseTest {
   @AutoClose private static Chromium chromium;
   private static Browser browser;
   @AutoClose private static FakeStripeServer fakeStripeServer;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
 
   @BeforeAll
   static void start() throws IOException {
@@ -53,15 +53,15 @@ class LivePurchaseTest {
     fakeStripeServer = new FakeStripeServer(KEYS.secret());
     StripeSettings settings =
         StripeSettings.of(KEYS)
-            .at(fakeStripeServer.url(), fakeStripeServer.url() + "/stripe.js")
-            .asking(CALLS_PER_SECOND, Duration.ofMinutes(1));
-    house =
-        new RunningHouse(
+            .withUrls(fakeStripeServer.url(), fakeStripeServer.url() + "/stripe.js")
+            .withRateLimit(CALLS_PER_SECOND, Duration.ofMinutes(1));
+    server =
+        new RunningServer(
             folder.resolve("house"),
             Mode.LIVE,
             StripeProvider.settings(settings, new Scheduler(TimeSource.SYSTEM)));
-    house.putOnSale("gala", "Gala", SmallHall.drawing(), "");
-    house.put("/v1/events/gala/prices", prices(4500));
+    server.putOnSale("gala", "Gala", SmallHall.drawing(), "");
+    server.put("/v1/events/gala/prices", prices(4500));
   }
 
   private static String prices(int amount) {
@@ -72,7 +72,7 @@ class LivePurchaseTest {
 
   private static PageVisitor atTheTill(Look look) {
     PageVisitor buyer = new PageVisitor(browser, look);
-    buyer.page().navigate(house.url("/e/gala"));
+    buyer.page().navigate(server.url("/e/gala"));
     buyer.click("#best");
     buyer.click("#checkout");
     buyer.page().frameLocator("iframe[title=Card]").locator("#number").waitFor();
@@ -96,7 +96,7 @@ class LivePurchaseTest {
   @Test
   void shouldSellWithACardThatAsksForApproval() {
     try (PageVisitor buyer = atTheTill(Look.PHONE)) {
-      Accessibility.assertWell(buyer.page(), "a live payment");
+      Accessibility.assertAccessible(buyer.page(), "a live payment");
       pay(buyer, FakeStripeCard.APPROVED);
       approval(buyer).click();
 
@@ -104,22 +104,22 @@ class LivePurchaseTest {
 
       String order = orderOf(buyer);
       Until.holds("the money is taken", () -> fakeStripeServer.taken(order) > 0);
-      assertThat(house.get("/v1/events/gala/orders/" + order)).contains("\"captured\"");
+      assertThat(server.get("/v1/events/gala/orders/" + order)).contains("\"captured\"");
     }
   }
 
   @Test
   void shouldTakeCardsFromWhoeverComesThroughAWaitingRoom() {
-    house.putOnSale("awaited", "Awaited", SmallHall.drawing(), "");
-    house.put("/v1/events/awaited/prices", prices(4500));
-    house.put(
+    server.putOnSale("awaited", "Awaited", SmallHall.drawing(), "");
+    server.put("/v1/events/awaited/prices", prices(4500));
+    server.put(
         "/v1/events/awaited/waiting-room",
         "{'on':true,'opensBeforeMillis':60000,'drawBeforeMillis':2000}");
     String guest =
-        new JsonObject(house.post("/v1/events/awaited/waiting-room/guests", "{}"))
+        new JsonObject(server.post("/v1/events/awaited/waiting-room/guests", "{}"))
             .getString("holdToken");
     try (PageVisitor buyer = new PageVisitor(browser, Look.DARK)) {
-      buyer.page().navigate(house.url("/e/awaited#guest=" + guest));
+      buyer.page().navigate(server.url("/e/awaited#guest=" + guest));
       buyer.click("#best");
       buyer.click("#checkout");
       buyer.page().frameLocator("iframe[title=Card]").locator("#number").waitFor();
@@ -161,10 +161,10 @@ class LivePurchaseTest {
       pay(buyer, FakeStripeCard.GOOD);
       buyer.find("a.order").waitFor();
       String path = "/v1/events/gala/orders/" + orderOf(buyer);
-      Until.holds("the money is taken", () -> house.get(path).contains("\"captured\""));
-      JsonObject order = new JsonObject(house.get(path));
+      Until.holds("the money is taken", () -> server.get(path).contains("\"captured\""));
+      JsonObject order = new JsonObject(server.get(path));
       String seat = order.getJsonArray("lines").getJsonObject(0).getString("label");
-      house.post(
+      server.post(
           path + "/corrections",
           "{'returned':[{'label':'%s'}],'taken':[{'label':'S-C-7','price':6000}]}".formatted(seat));
 
@@ -186,35 +186,35 @@ class LivePurchaseTest {
 
   @Test
   void shouldTellOfTheLineAndKeepTheSeats() {
-    house.putOnSale("rush", "Rush", SmallHall.withFloorFor(1_000), "");
-    house.put("/v1/events/rush/prices", prices(4500).replace("stalls", "floor"));
+    server.putOnSale("rush", "Rush", SmallHall.withFloorFor(1_000), "");
+    server.put("/v1/events/rush/prices", prices(4500).replace("stalls", "floor"));
     // They take twelve seconds: the browser waits for twenty.
     List<String> others = Stream.generate(LivePurchaseTest::order).limit(24).toList();
     try (PageVisitor buyer = atTheTill(Look.PHONE);
         ExecutorService line = Executors.newVirtualThreadPerTaskExecutor()) {
       others.forEach(order -> line.execute(() -> payWithoutAPage(order)));
-      Until.holds("there is a line", () -> house.get("/metrics").contains("payments_line 2"));
+      Until.holds("there is a line", () -> server.get("/metrics").contains("payments_line 2"));
       pay(buyer, FakeStripeCard.GOOD);
 
       buyer.find("#payline").waitFor();
       buyer.picture("payment-line");
       assertThat(buyer.find("#payline").textContent())
           .contains("We’re holding your tickets.", "payments ahead of yours");
-      Accessibility.assertWell(buyer.page(), "a line before the payment");
+      Accessibility.assertAccessible(buyer.page(), "a line before the payment");
       buyer.find("a.order").waitFor();
     }
   }
 
   /** An order of somebody else. */
   private static String order() {
-    String token = field(house.post("/v1/hold-tokens", "{'holdMillis':600000}"), "holdToken");
+    String token = field(server.post("/v1/hold-tokens", "{'holdMillis':600000}"), "holdToken");
     String held = "{'holdToken':'%s'".formatted(token);
-    house.post("/v1/events/rush/holds", held + ",'objects':['Floor']}");
-    return field(house.post("/v1/events/rush/orders", held + "}"), "order");
+    server.post("/v1/events/rush/holds", held + ",'objects':['Floor']}");
+    return field(server.post("/v1/events/rush/orders", held + "}"), "order");
   }
 
   private static void payWithoutAPage(String order) {
-    house.post(
+    server.post(
         "/v1/events/rush/orders/" + order + "/payment",
         "{'card':{'number':'%s'}}".formatted(fakeStripeServer.token(FakeStripeCard.GOOD)));
   }
@@ -225,7 +225,7 @@ class LivePurchaseTest {
 
   @Test
   void shouldRefusePricesThatNobodyCouldPay() {
-    assertThatThrownBy(() -> house.put("/v1/events/gala/prices", prices(20)))
+    assertThatThrownBy(() -> server.put("/v1/events/gala/prices", prices(20)))
         .hasMessageContaining("below Stripe's minimum");
   }
 }

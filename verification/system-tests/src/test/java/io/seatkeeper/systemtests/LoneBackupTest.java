@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.testbed.load.OnSaleLoadRun;
 import io.seatkeeper.testbed.load.SaleConsistencyCount;
 import io.seatkeeper.testsupport.Until;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Order(2)
 class LoneBackupTest {
-  private static final TestHouse HOUSE = new TestHouse(30, 40, 0, 0, 0);
+  private static final GeneratedVenue VENUE = new GeneratedVenue(30, 40, 0, 0, 0);
 
   @TempDir private Path folder;
 
@@ -43,14 +43,14 @@ class LoneBackupTest {
     long after;
     String key;
     try (RunningNode node = RunningNode.start(lost)) {
-      node.createEvent("night", HOUSE);
+      node.createEvent("night", VENUE);
       key = node.secretKey();
       try (OnSaleLoadRun run = OnSaleLoadRun.open(node.sale("night", 50, 15))) {
         var selling = run.start();
         Until.holds(
             "half is sold",
             Duration.ofSeconds(60),
-            () -> run.progress().booked() >= HOUSE.places() / 2);
+            () -> run.progress().booked() >= VENUE.places() / 2);
         before = booked(node.url(), key);
         admin("backup", "--config", configuration(lost, ""), "--to", backup.toString());
         after = booked(node.url(), key);
@@ -81,14 +81,14 @@ class LoneBackupTest {
     String key;
     try (RunningNode node =
         RunningNode.start(lost, Surroundings.NONE, "--config", configuration(lost, settings))) {
-      node.createEvent("night", HOUSE);
+      node.createEvent("night", VENUE);
       key = node.secretKey();
       try (OnSaleLoadRun run = OnSaleLoadRun.open(node.sale("night", 50, 15))) {
         var selling = run.start();
         Until.holds(
             "a third is sold",
             Duration.ofSeconds(60),
-            () -> run.progress().booked() >= HOUSE.places() / 3);
+            () -> run.progress().booked() >= VENUE.places() / 3);
         before = booked(node.url(), key);
         moment = Instant.now();
         after = booked(node.url(), key);
@@ -137,7 +137,7 @@ class LoneBackupTest {
     String backup = folder.resolve("backup").toString();
     Path home = folder.resolve("node");
     try (RunningNode node = RunningNode.start(home)) {
-      node.createEvent("night", HOUSE);
+      node.createEvent("night", VENUE);
       admin(
           "backup",
           "--config",

@@ -2,7 +2,7 @@ package io.seatkeeper.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.systemtests.PageHouse.Show;
+import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.TestSeed;
 import java.io.IOException;
@@ -41,11 +41,11 @@ final class LoneSeatAgreementTest {
       """;
 
   @TempDir private static Path folder;
-  @AutoClose private static PageHouse pages;
+  @AutoClose private static BrowserFixture pages;
 
   @BeforeAll
   static void start() throws IOException {
-    pages = new PageHouse(folder.resolve("house"));
+    pages = new BrowserFixture(folder.resolve("house"));
   }
 
   private static List<String> some(Random random, List<String> seats, int percent) {

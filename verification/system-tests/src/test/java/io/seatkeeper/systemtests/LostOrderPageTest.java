@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Response;
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.server.http.TestPost;
-import io.seatkeeper.server.http.TestPost.Received;
+import io.seatkeeper.server.http.TestMailServer;
+import io.seatkeeper.server.http.TestMailServer.Received;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
@@ -33,7 +33,7 @@ class LostOrderPageTest {
       """;
 
   @TempDir private static Path folder;
-  private static TestPost post;
+  private static TestMailServer smtp;
   private static TestServer server;
   private static Chromium chromium;
   private static Browser browser;
@@ -43,9 +43,9 @@ class LostOrderPageTest {
   static void start() {
     int port = FreePort.any();
     pages = "http://localhost:" + port;
-    post = TestPost.open();
+    smtp = TestMailServer.open();
     server =
-        TestServer.start(TestServer.config(folder).onPort(port).withMail(post.settings(pages)));
+        TestServer.start(TestServer.config(folder).onPort(port).withMail(smtp.settings(pages)));
     chromium = new Chromium();
     browser = chromium.launch();
   }
@@ -54,7 +54,7 @@ class LostOrderPageTest {
   static void stop() {
     chromium.close();
     server.close();
-    post.close();
+    smtp.close();
   }
 
   private static PageVisitor atTheTill(String event, Look look) {
@@ -71,9 +71,7 @@ class LostOrderPageTest {
   }
 
   private static List<Received> withLinks() {
-    return post.letters().stream()
-        .filter(letter -> letter.subject().equals("Your orders"))
-        .toList();
+    return smtp.emails().stream().filter(letter -> letter.subject().equals("Your orders")).toList();
   }
 
   @Test
@@ -90,7 +88,7 @@ class LostOrderPageTest {
       later.find(".find a").waitFor();
       later.picture("event-find");
       later.click(".find a");
-      Accessibility.assertWell(later.page(), "where orders are found again");
+      Accessibility.assertAccessible(later.page(), "where orders are found again");
       later.find("#mail").fill("Ada@example.org");
       later.click("#send");
       later.awaitText("If we have orders for this address, an email is on its way.");

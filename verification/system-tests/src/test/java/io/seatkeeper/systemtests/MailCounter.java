@@ -17,7 +17,9 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 
-/** An SMTP server that keeps only headers, for more recipients than {@code TestPost} can hold. */
+/**
+ * An SMTP server that keeps only headers, for more recipients than {@code TestMailServer} can hold.
+ */
 final class MailCounter implements AutoCloseable {
   private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   private final Queue<Mail> mails = new ConcurrentLinkedQueue<>();

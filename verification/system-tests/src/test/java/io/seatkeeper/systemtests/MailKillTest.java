@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import io.seatkeeper.server.http.ApiClient;
-import io.seatkeeper.server.http.HinderedPost;
-import io.seatkeeper.server.http.TestHouse;
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.FaultyMailProxy;
+import io.seatkeeper.server.http.GeneratedVenue;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
@@ -41,8 +41,8 @@ class MailKillTest {
 
   @Test
   void shouldSendTheSameMailAgain() throws Exception {
-    try (TestPost post = TestPost.open();
-        HinderedPost hindered = new HinderedPost(post)) {
+    try (TestMailServer smtp = TestMailServer.open();
+        FaultyMailProxy hindered = new FaultyMailProxy(smtp)) {
       hindered.mute(true);
       Path config =
           Files.writeString(
@@ -60,20 +60,20 @@ class MailKillTest {
       try (RunningNode node =
               RunningNode.start(folder.resolve("node"), Surroundings.NONE, options);
           ApiClient shop = new ApiClient(node.url(), node.secretKey())) {
-        node.createEvent("night", new TestHouse(2, 5, 0, 0, 0));
+        node.createEvent("night", new GeneratedVenue(2, 5, 0, 0, 0));
         String order = ordered(shop);
-        Until.holds("the server has the mail", PATIENCE, () -> post.letters().size() == 1);
+        Until.holds("the server has the mail", PATIENCE, () -> smtp.emails().size() == 1);
 
         hindered.mute(false);
         node.killAndRestart();
 
-        Until.holds("it comes again", PATIENCE, () -> post.letters().size() == 2);
+        Until.holds("it comes again", PATIENCE, () -> smtp.emails().size() == 2);
         Until.holds(
             "the office knows", PATIENCE, () -> shop.get(order + "/buyer").contains("\"sent\""));
-        assertThat(post.letters())
+        assertThat(smtp.emails())
             .extracting(letter -> letter.header("Message-ID"))
             .hasSize(2)
-            .containsOnly(post.letters().getFirst().header("Message-ID"));
+            .containsOnly(smtp.emails().getFirst().header("Message-ID"));
       }
     }
   }

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.server.http.TestPost;
-import io.seatkeeper.server.http.TestPost.Received;
+import io.seatkeeper.server.http.TestMailServer;
+import io.seatkeeper.server.http.TestMailServer.Received;
 import io.seatkeeper.server.http.TestServer;
-import io.seatkeeper.server.ticketing.ticket.ReadPaper;
+import io.seatkeeper.server.ticketing.ticket.ParsedPdf;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
 import io.seatkeeper.testsupport.Chromium;
@@ -40,10 +40,10 @@ class MailedTicketTest {
   void shouldOpenTheTicketFromTheMail() throws IOException {
     int port = FreePort.any();
     String pages = "http://localhost:" + port;
-    try (TestPost post = TestPost.open();
+    try (TestMailServer smtp = TestMailServer.open();
         TestServer server =
             TestServer.start(
-                TestServer.config(folder).onPort(port).withMail(post.settings(pages)));
+                TestServer.config(folder).onPort(port).withMail(smtp.settings(pages)));
         Chromium chromium = new Chromium();
         Browser browser = chromium.launch()) {
       server.createEvent("gala");
@@ -59,8 +59,8 @@ class MailedTicketTest {
         buyer.find("a.order").waitFor();
       }
 
-      Until.holds("the mail has come", () -> post.letters().size() == 1);
-      Received mail = post.letters().getFirst();
+      Until.holds("the mail has come", () -> smtp.emails().size() == 1);
+      Received mail = smtp.emails().getFirst();
       assertThat(mail.subject()).isEqualTo("Vos billets : Show");
       String link = linkIn(mail.text("text/plain"), pages + "/o/");
       try (PageVisitor reader = new PageVisitor(browser, Look.PHONE)) {
@@ -68,9 +68,9 @@ class MailedTicketTest {
         Locator code = reader.find("ticket-card figure").first();
         code.waitFor();
         byte[] picture = code.screenshot();
-        List<String> shown = ReadPaper.codes(ImageIO.read(new ByteArrayInputStream(picture)));
+        List<String> shown = ParsedPdf.codes(ImageIO.read(new ByteArrayInputStream(picture)));
 
-        assertThat(shown).containsExactly(mail.paper().codes().getFirst());
+        assertThat(shown).containsExactly(mail.pdf().codes().getFirst());
       }
     }
   }
@@ -79,10 +79,10 @@ class MailedTicketTest {
   void shouldSendFreeTicketsOnceTheButtonBehindTheMailIsPressed() {
     int port = FreePort.any();
     String pages = "http://localhost:" + port;
-    try (TestPost post = TestPost.open();
+    try (TestMailServer smtp = TestMailServer.open();
         TestServer server =
             TestServer.start(
-                TestServer.config(folder).onPort(port).withMail(post.settings(pages)));
+                TestServer.config(folder).onPort(port).withMail(smtp.settings(pages)));
         Chromium chromium = new Chromium();
         Browser browser = chromium.launch()) {
       server.createEvent("gala");
@@ -100,26 +100,26 @@ class MailedTicketTest {
         buyer.click("#pay");
         buyer.find("a.order").waitFor();
       }
-      Until.holds("the question has come", () -> post.letters().size() == 1);
-      String link = linkIn(post.letters().getFirst().text("text/plain"), pages + "/o/");
+      Until.holds("the question has come", () -> smtp.emails().size() == 1);
+      String link = linkIn(smtp.emails().getFirst().text("text/plain"), pages + "/o/");
 
       try (PageVisitor reader = new PageVisitor(browser, Look.PHONE)) {
         reader.page().navigate(link);
         reader.find("ticket-card figure").first().waitFor();
-        Accessibility.assertWell(reader.page(), "a question about the address");
+        Accessibility.assertAccessible(reader.page(), "a question about the address");
         reader.click("#confirm-mail");
         reader.awaitText("Your tickets are on their way to you by email.");
       }
 
-      Until.holds("the tickets have come", () -> post.letters().size() == 2);
-      assertThat(post.letters().getLast().subject()).isEqualTo("Your tickets: Show");
+      Until.holds("the tickets have come", () -> smtp.emails().size() == 2);
+      assertThat(smtp.emails().getLast().subject()).isEqualTo("Your tickets: Show");
     }
   }
 
   @Test
   void shouldChooseWhenTheBuyersOfOneShowAreReminded() {
-    try (TestPost post = TestPost.open();
-        TestServer server = post.serverIn(folder);
+    try (TestMailServer smtp = TestMailServer.open();
+        TestServer server = smtp.serverIn(folder);
         Chromium chromium = new Chromium();
         Browser browser = chromium.launch();
         BoxOfficeClerk clerk =

@@ -7,7 +7,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.server.ticketing.ticket.ReadPaper;
+import io.seatkeeper.server.ticketing.ticket.ParsedPdf;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Chromium;
 import io.seatkeeper.testsupport.Until;
@@ -31,7 +31,7 @@ class ManagersTasksTest {
   private static Browser browser;
 
   @TempDir private Path folder;
-  @AutoClose private RunningHouse house;
+  @AutoClose private RunningServer server;
   private SmallSeason season;
   @AutoClose private BoxOfficeClerk clerk;
 
@@ -43,9 +43,9 @@ class ManagersTasksTest {
 
   @BeforeEach
   void open() throws IOException {
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
-    season = SmallSeason.in(house);
-    clerk = new BoxOfficeClerk(browser, Look.LIGHT, house).logIn();
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
+    season = SmallSeason.in(server);
+    clerk = new BoxOfficeClerk(browser, Look.LIGHT, server).logIn();
   }
 
   private void follow(String words) {
@@ -70,7 +70,7 @@ class ManagersTasksTest {
     field("Find an order").fill("mueller");
     press("Find");
     clerk.find("#buyers").getByText("Jonas Müller").waitFor();
-    clerk.show("task-find");
+    clerk.checkLayout("task-find");
     clerk.find("#buyers tr:has-text('Fri,') a").click();
     press("Exchange or refund");
     field("Move to other seats").check();
@@ -78,7 +78,7 @@ class ManagersTasksTest {
     clerk.clickSeat("S-C-3");
     clerk.clickSeat("S-C-4");
     clerk.awaitText("row C, seats 3 and 4");
-    clerk.show("task-move");
+    clerk.checkLayout("task-move");
     press("Confirm changes");
 
     clerk.awaitText(season.muellers() + " has been updated.");
@@ -110,23 +110,24 @@ class ManagersTasksTest {
     press("Best available");
     press("To pay: €135.00");
     field("Buyer’s name").fill("Ole Berg");
-    clerk.show("office-till");
+    clerk.checkLayout("office-till");
     press("Cash");
     Until.holds(
         "his name is kept",
-        () -> house.post("/v1/people/search", "{'text':'Berg'}").contains("Ole"));
+        () -> server.post("/v1/people/search", "{'text':'Berg'}").contains("Ole"));
 
     field("Find an order").fill("Berg");
     press("Find");
     press("Exchange or refund");
     clerk.find("[name=returned]").last().check();
     clerk.awaitText("The buyer will be refunded €45.00.");
-    clerk.show("task-give-back");
+    clerk.checkLayout("task-give-back");
     press("Confirm changes");
     press("Cash refund");
 
     clerk.awaitText("has been refunded.");
-    JsonObject till = new JsonObject(house.get("/v1/tills")).getJsonArray("items").getJsonObject(0);
+    JsonObject till =
+        new JsonObject(server.get("/v1/tills")).getJsonArray("items").getJsonObject(0);
     assertThat(till.getLong("expected")).isEqualTo(9000);
     clerk.assertContent();
   }
@@ -142,7 +143,7 @@ class ManagersTasksTest {
     clerk.find(".head").getByText("Draft").waitFor();
     String year = String.valueOf(season.day().getYear() + 1);
     assertThat(clerk.find(".head h1").textContent()).contains("The Tempest", year, "19:30");
-    assertThat(house.get("/v1/events/tempest." + season.day().plusYears(1) + "/sale"))
+    assertThat(server.get("/v1/events/tempest." + season.day().plusYears(1) + "/sale"))
         .contains("\"state\":\"draft\"");
   }
 
@@ -154,7 +155,7 @@ class ManagersTasksTest {
 
     assertThat(clerk.downloadSheet("text=Export to Excel").toString())
         .contains("The Tempest", "Card online", "186");
-    assertThat(ReadPaper.of(clerk.page().pdf()).sheets()).hasSize(1);
+    assertThat(ParsedPdf.of(clerk.page().pdf()).pages()).hasSize(1);
     clerk.assertContent();
   }
 }

@@ -38,7 +38,7 @@ class MapEmbedTest {
   private static Browser browser;
   private static HttpServer shop;
   private static HttpServer stranger;
-  private static RunningHouse house;
+  private static RunningServer node;
 
   @BeforeAll
   static void start() throws IOException {
@@ -46,10 +46,10 @@ class MapEmbedTest {
     browser = chromium.launch();
     shop = serve();
     stranger = serve();
-    house =
-        new RunningHouse(
+    node =
+        new RunningServer(
             folder.resolve("house"), Mode.TEST, AllowedOrigins.of(List.of(origin(shop))));
-    house.putOnSale("show", "A small show", SmallHall.drawing(), "'purchaseLimit':20");
+    node.putOnSale("show", "A small show", SmallHall.drawing(), "'purchaseLimit':20");
   }
 
   @AfterAll
@@ -61,8 +61,8 @@ class MapEmbedTest {
       shop.stop(0);
       stranger.stop(0);
     }
-    if (house != null) {
-      house.close();
+    if (node != null) {
+      node.close();
     }
   }
 
@@ -104,9 +104,9 @@ class MapEmbedTest {
   private static String url(HttpServer server) {
     return origin(server)
         + "/embed.html?node="
-        + house.url("")
+        + node.url("")
         + "&event=show&key="
-        + house.publicKey();
+        + node.publicKey();
   }
 
   @Test
@@ -120,10 +120,10 @@ class MapEmbedTest {
       Map<?, ?> seat = (Map<?, ?>) page.evaluate("() => " + MAP + ".locate('S-B-4')");
       page.mouse().click(number(seat.get("x")), number(seat.get("y")));
       visitor.awaitText("Chosen: S-B-4 (Stalls)");
-      Accessibility.assertWell(page, "the map on a shop's page");
+      Accessibility.assertAccessible(page, "the map on a shop's page");
       visitor.picture("map-embedded");
 
-      house.post("/v1/events/show/bookings", "{'objects':['S-B-4']}");
+      node.post("/v1/events/show/bookings", "{'objects':['S-B-4']}");
       visitor.awaitText("Section S, row B, seat 4 has just gone to someone else.");
       visitor.click("#instead");
       visitor.awaitText("Chosen: S-B-");
@@ -206,7 +206,7 @@ class MapEmbedTest {
               + MAP
               + ".addEventListener('say', ({ detail }) => window.said.push(detail.text)); }");
 
-      house.post(
+      node.post(
           "/v1/events/show/bookings", "{'holdToken':'" + token + "','objects':['S-A-1','S-A-2']}");
 
       page.waitForFunction("() => " + MAP + ".held === null");
@@ -217,7 +217,7 @@ class MapEmbedTest {
 
   @Test
   void shouldTellTheShopsPageWhereTheSaleStands() {
-    house.createEvent("paused", "show", "Paused", "");
+    node.createEvent("paused", "show", "Paused", "");
     try (PageVisitor visitor = new PageVisitor(browser, Look.LIGHT)) {
       Page page = visitor.page();
       page.navigate(url(shop).replace("event=show", "event=paused"));
@@ -227,7 +227,7 @@ class MapEmbedTest {
               + MAP
               + ".addEventListener('sale', ({ detail }) => window.told.push(detail.state)); }");
 
-      house.put("/v1/events/paused/sale/state", "{'state':'paused'}");
+      node.put("/v1/events/paused/sale/state", "{'state':'paused'}");
       page.waitForFunction("() => window.told.length > 0");
 
       assertThat(page.evaluate("() => window.told")).isEqualTo(List.of("paused"));
@@ -241,8 +241,8 @@ class MapEmbedTest {
       Page page = visitor.page();
       page.navigate(url(stranger));
 
-      page.waitForCondition(() -> !visitor.complaints().isEmpty());
-      assertThat(visitor.complaints()).anyMatch(text -> text.contains("CORS"));
+      page.waitForCondition(() -> !visitor.consoleErrors().isEmpty());
+      assertThat(visitor.consoleErrors()).anyMatch(text -> text.contains("CORS"));
       assertThat(page.evaluate("() => customElements.get('seatkeeper-map') === undefined"))
           .isEqualTo(true);
     }

@@ -104,14 +104,14 @@ class MapFramesTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
 
   @BeforeAll
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
-    house.putOnSale("big", "A large show", drawing(), "");
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
+    server.putOnSale("big", "A large show", drawing(), "");
   }
 
   private static byte[] drawing() {
@@ -152,7 +152,7 @@ class MapFramesTest {
         continue;
       }
       if (booked.size() > 50) {
-        house.post("/v1/events/big/releases", booked.remove());
+        server.post("/v1/events/big/releases", booked.remove());
       } else {
         List<String> labels = new ArrayList<>();
         for (int seat = 0; seat < CHANGES_A_REQUEST; seat++) {
@@ -162,7 +162,7 @@ class MapFramesTest {
                   .formatted(place / (ROWS * SEATS), place / SEATS % ROWS, place % SEATS));
         }
         String objects = "{'objects':[" + String.join(",", labels) + "]}";
-        house.post("/v1/events/big/bookings", objects);
+        server.post("/v1/events/big/bookings", objects);
         booked.add(objects);
       }
       changes += CHANGES_A_REQUEST;
@@ -177,7 +177,7 @@ class MapFramesTest {
     boolean quiet = false;
     try (PageVisitor nothing = new PageVisitor(browser, Look.PHONE);
         PageVisitor visitor = new PageVisitor(browser, Look.PHONE.with(PIXELS))) {
-      visitor.open(house.url("/e/big"));
+      visitor.open(server.url("/e/big"));
       CDPSession devtools = visitor.page().context().newCDPSession(visitor.page());
       Thread feeder = Thread.ofVirtual().start(() -> changes[0] = change(stopped));
       long beganNanos = System.nanoTime();
@@ -230,7 +230,7 @@ class MapFramesTest {
   @Test
   void shouldListAHouseOfAnySizeWithAFewItems() {
     try (PageVisitor visitor = new PageVisitor(browser, Look.PHONE)) {
-      visitor.open(house.url("/e/big"));
+      visitor.open(server.url("/e/big"));
       visitor.click("#list");
       visitor.find("seatkeeper-list .here").waitFor();
       Object[] seen =

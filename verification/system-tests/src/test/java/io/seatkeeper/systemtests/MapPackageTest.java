@@ -35,7 +35,7 @@ class MapPackageTest {
   @TempDir private static Path folder;
   private static Chromium chromium;
   private static Browser browser;
-  private static RunningHouse house;
+  private static RunningServer server;
   private static Program vite;
   private static int shows;
 
@@ -52,7 +52,7 @@ class MapPackageTest {
     vite = project.start("npm run dev -- --host 127.0.0.1 --port " + PORT, "NO_COLOR=1");
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
     vite.awaitOutput("Vite is ready", said -> said.contains(":" + PORT));
   }
 
@@ -64,14 +64,14 @@ class MapPackageTest {
     if (chromium != null) {
       chromium.close();
     }
-    if (house != null) {
-      house.close();
+    if (server != null) {
+      server.close();
     }
   }
 
   @BeforeEach
   void come() {
-    show = new SmallShow(house, "show" + ++shows);
+    show = new SmallShow(server, "show" + ++shows);
     show.putOnSale();
     show.setPrices(4500);
     visitor = new PageVisitor(browser, shows % 2 == 0 ? Look.PHONE : Look.LIGHT);
@@ -91,7 +91,7 @@ class MapPackageTest {
     visitor.awaitText("Chosen: 1.");
     pick("S-B-5");
     assertThat(visitor.find("dialog button[value=child]").isDisabled()).isTrue();
-    Accessibility.assertWell(visitor.page(), "the question for a ticket type");
+    Accessibility.assertAccessible(visitor.page(), "the question for a ticket type");
     visitor.picture("map-package-" + page);
     visitor.click("dialog button[value=adult]");
     visitor.awaitText("Chosen: 2.");
@@ -101,7 +101,7 @@ class MapPackageTest {
     assertThat(ask("map.held.items.map(({ ticketType }) => ticketType)"))
         .isEqualTo(List.of("child", "adult"));
     assertThat(show.status("S-B-5")).isEqualTo("held");
-    Accessibility.assertWell(visitor.page(), "the map with " + page);
+    Accessibility.assertAccessible(visitor.page(), "the map with " + page);
     visitor.assertContent();
   }
 
@@ -112,10 +112,10 @@ class MapPackageTest {
     visitor.awaitGone("seatkeeper-map");
     Until.holds(
         "the worker ends", Duration.ofSeconds(20), () -> visitor.page().workers().isEmpty());
-    house.post(show.path("/bookings"), "{'objects':['S-A-1']}");
+    server.post(show.path("/bookings"), "{'objects':['S-A-1']}");
     visitor.click("#show");
     await("map?.ready");
-    house.post(show.path("/bookings"), "{'objects':['S-A-2']}");
+    server.post(show.path("/bookings"), "{'objects':['S-A-2']}");
 
     await("['S-A-1', 'S-A-2'].every((label) => map.locate(label).status === 'booked')");
     await("document.querySelector('seatkeeper-list').map === map");
@@ -137,12 +137,12 @@ class MapPackageTest {
     assertThat(ask("fetched.filter((address) => address.includes('/v1/events/'))"))
         .asInstanceOf(InstanceOfAssertFactories.list(String.class))
         .isNotEmpty()
-        .allMatch(address -> address.startsWith(house.url(show.path(""))));
+        .allMatch(address -> address.startsWith(server.url(show.path(""))));
   }
 
   @Test
   void shouldBeginWithTheSeatsAndTheTokenOfThePage() {
-    String token = new JsonObject(house.post("/v1/hold-tokens", "{}")).getString("holdToken");
+    String token = new JsonObject(server.post("/v1/hold-tokens", "{}")).getString("holdToken");
     open("index");
     ask(
         "{ const next = Object.assign(document.createElement('seatkeeper-map'), { id: 'map', node:"
@@ -152,7 +152,8 @@ class MapPackageTest {
     await("map.selection?.length === 2");
     ask("map.hold()");
 
-    house.post(show.path("/bookings"), "{'holdToken':'" + token + "','objects':['S-A-3','S-A-4']}");
+    server.post(
+        show.path("/bookings"), "{'holdToken':'" + token + "','objects':['S-A-3','S-A-4']}");
     assertThat(show.status("S-A-4")).isEqualTo("booked");
   }
 
@@ -160,7 +161,8 @@ class MapPackageTest {
   void shouldSayWhenTheHoldHasEnded() {
     open("index");
     String token =
-        new JsonObject(house.post("/v1/hold-tokens", "{'holdMillis':5000}")).getString("holdToken");
+        new JsonObject(server.post("/v1/hold-tokens", "{'holdMillis':5000}"))
+            .getString("holdToken");
     ask("map.addEventListener('expired', ({ detail }) => (window.ended = detail.objects))");
     ask("map.holdToken = '" + token + "'");
     await("map.ready");
@@ -187,12 +189,12 @@ class MapPackageTest {
 
   @Test
   void shouldRunWhereThePageAllowsOnlyBlobsAsWorkers() {
-    if (house.get("/page/map-worker.js").contains("from './")) {
+    if (server.get("/page/map-worker.js").contains("from './")) {
       throw RequiredProgram.npm().missing("the pages are not bundled: run mvn verify");
     }
     allowWorkers("blob:");
     open("index");
-    house.post(show.path("/bookings"), "{'objects':['S-A-2']}");
+    server.post(show.path("/bookings"), "{'objects':['S-A-2']}");
 
     await("map.locate('S-A-2').status === 'booked'");
   }
@@ -220,7 +222,7 @@ class MapPackageTest {
 
   private String url(String page) {
     return "http://127.0.0.1:%d/%s.html?node=%s&event=%s&key=%s"
-        .formatted(PORT, page, house.url(""), show.key(), house.publicKey());
+        .formatted(PORT, page, server.url(""), show.key(), server.publicKey());
   }
 
   private void open(String page) {

@@ -6,7 +6,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Chromium;
 import io.seatkeeper.testsupport.TestSeed;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class MapStormTest {
-  private static final TestHouse HOUSE = new TestHouse(100, 150, 40, 20, 900);
+  private static final GeneratedVenue VENUE = new GeneratedVenue(100, 150, 40, 20, 900);
   private static final int CHANGES = 10_000;
 
   private static final String PAGE =
@@ -87,14 +87,14 @@ class MapStormTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
 
   @BeforeAll
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
-    house.putOnSale("storm", "A storm", HOUSE.drawing(), "'objectsPerToken':1000");
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
+    server.putOnSale("storm", "A storm", VENUE.drawing(), "'objectsPerToken':1000");
   }
 
   /** Somebody who looks at the map and nothing else, so much nearer than the whole house. */
@@ -104,7 +104,7 @@ class MapStormTest {
       Route.FulfillOptions page =
           new Route.FulfillOptions().setContentType("text/html").setBody(PAGE);
       watcher.page().route("**/bare", route -> route.fulfill(page));
-      watcher.page().navigate(house.url("/bare"));
+      watcher.page().navigate(server.url("/bare"));
       watcher.page().waitForFunction("() => document.querySelector('seatkeeper-map')?.ready");
       watcher.look(nearer);
       return watcher;
@@ -125,8 +125,8 @@ class MapStormTest {
   }
 
   private static List<String> seats() {
-    List<String> seats = new ArrayList<>(HOUSE.seatLabels());
-    for (int thing = 1; thing <= HOUSE.booths(); thing++) {
+    List<String> seats = new ArrayList<>(VENUE.seatLabels());
+    for (int thing = 1; thing <= VENUE.booths(); thing++) {
       seats.add("B" + thing);
       seats.add("T" + (2 * thing - 1));
     }
@@ -137,7 +137,7 @@ class MapStormTest {
   void shouldShowAfterAStormWhatANewcomerSees() {
     long seed = TestSeed.orRandom();
     System.out.println("[map] storm: -Dseatkeeper.seed=" + seed);
-    SeatStorm storm = new SeatStorm(house, "storm", seats(), List.of("GA1", "GA2"), seed);
+    SeatStorm storm = new SeatStorm(server, "storm", seats(), List.of("GA1", "GA2"), seed);
     List<Watcher> watchers =
         List.of(
             Watcher.of(Look.LIGHT, 1),

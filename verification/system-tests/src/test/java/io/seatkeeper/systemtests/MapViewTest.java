@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Route;
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Chromium;
 import io.vertx.core.json.JsonObject;
@@ -40,22 +40,22 @@ class MapViewTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
   private static int events;
 
   @BeforeAll
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
-    house.putOnSale("small", "A small show", SmallHall.drawing(), "");
-    house.putOnSale("large", "A large show", new TestHouse(90, 120, 0, 0, 0).drawing(), "");
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
+    server.putOnSale("small", "A small show", SmallHall.drawing(), "");
+    server.putOnSale("large", "A large show", new GeneratedVenue(90, 120, 0, 0, 0).drawing(), "");
   }
 
   @Test
   void shouldStayWhereItIsWhenSeatsInViewAreHeld() {
     try (PageVisitor visitor = new PageVisitor(browser, Look.DARK)) {
-      visitor.open(house.url("/e/small"));
+      visitor.open(server.url("/e/small"));
       Object before = visitor.askMap("map.camera.view()");
 
       visitor.click("#best");
@@ -68,7 +68,7 @@ class MapViewTest {
   @Test
   void shouldComeNearerWhereSeatsAreTooSmallToAimAt() {
     try (PageVisitor visitor = new PageVisitor(browser, Look.PHONE)) {
-      visitor.open(house.url("/e/large"));
+      visitor.open(server.url("/e/large"));
 
       visitor.clickSeat("R40-60");
       visitor.awaitMap("map.camera.scale > 2 * map.camera.whole().scale && !map.camera.flight");
@@ -83,7 +83,7 @@ class MapViewTest {
   @Test
   void shouldChooseTheSmallestSeatByKeyboard() {
     try (PageVisitor visitor = new PageVisitor(browser, Look.PHONE)) {
-      visitor.open(house.url("/e/large"));
+      visitor.open(server.url("/e/large"));
       visitor.find("seatkeeper-map").focus();
 
       visitor.type("ArrowRight", "Enter");
@@ -97,7 +97,7 @@ class MapViewTest {
     try (PageVisitor visitor = new PageVisitor(browser, Look.LIGHT)) {
       visitor.page().context().route("**/changes*", Route::abort);
       visitor.page().context().route("**/objects*", Route::abort);
-      visitor.page().navigate(house.url("/e/small"));
+      visitor.page().navigate(server.url("/e/small"));
 
       visitor.awaitMap("map?.fitted && !map.frame");
 
@@ -114,9 +114,9 @@ class MapViewTest {
     String drawing = new String(SmallHall.drawing(), UTF_8);
     byte[] doubleSeats =
         drawing.replace("{\"label\":\"1\",", "{\"label\":\"1-2\",").getBytes(UTF_8);
-    house.putOnSale("double", "With a double seat", doubleSeats, "");
+    server.putOnSale("double", "With a double seat", doubleSeats, "");
     try (PageVisitor visitor = new PageVisitor(browser, Look.DARK)) {
-      visitor.open(house.url("/e/double"));
+      visitor.open(server.url("/e/double"));
 
       visitor.clickSeat("S-A-1-2");
       visitor.awaitMap("map.selection.length === 1");
@@ -135,14 +135,14 @@ class MapViewTest {
             .replace(
                 "\"rows\":[",
                 "\"rows\":[{\"label\":\"D\",\"seats\":[{\"label\":\"3-4\",\"x\":400,\"y\":200}]},");
-    house.putOnSale("ordered", "With double seats", drawing.getBytes(UTF_8), "");
-    String token = new JsonObject(house.post("/v1/hold-tokens", "{}")).getString("holdToken");
+    server.putOnSale("ordered", "With double seats", drawing.getBytes(UTF_8), "");
+    String token = new JsonObject(server.post("/v1/hold-tokens", "{}")).getString("holdToken");
     String named = "'holdToken':'" + token + "'";
     String event = "/v1/events/ordered";
-    house.post(event + "/holds", "{" + named + ",'objects':['S-A-1-2','S-A-2','S-D-3-4']}");
-    JsonObject order = new JsonObject(house.post(event + "/orders", "{" + named + "}"));
+    server.post(event + "/holds", "{" + named + ",'objects':['S-A-1-2','S-A-2','S-D-3-4']}");
+    JsonObject order = new JsonObject(server.post(event + "/orders", "{" + named + "}"));
     try (PageVisitor visitor = new PageVisitor(browser, Look.DARK)) {
-      visitor.page().navigate(house.url(order.getString("link")));
+      visitor.page().navigate(server.url(order.getString("link")));
       visitor.find(".lines b").first().waitFor();
 
       assertThat(visitor.find(".lines b").allInnerTexts())
@@ -162,13 +162,13 @@ class MapViewTest {
         "{\"label\":\"%s\",\"seats\":[{\"label\":\"%s\",\"x\":400,\"y\":200}]},"
             .formatted(row, seat);
     String event = "alone" + ++events;
-    house.putOnSale(
+    server.putOnSale(
         event,
         "With a seat alone",
         drawing.replace("\"rows\":[", "\"rows\":[" + alone).getBytes(UTF_8),
         "");
     try (PageVisitor visitor = new PageVisitor(browser, Look.DARK)) {
-      visitor.open(house.url("/e/" + event));
+      visitor.open(server.url("/e/" + event));
 
       String label = "S-" + row + "-" + seat;
       assertThat(

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import io.seatkeeper.server.http.ApiClient;
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
@@ -39,7 +39,7 @@ class MessageRestartTest {
               RunningNode.start(
                   folder.resolve("node"), Surroundings.NONE, "--config", config.toString());
           ApiClient shop = new ApiClient(node.url(), node.secretKey())) {
-        node.createEvent("gig", new TestHouse(1, 1, 0, 0, BUYERS));
+        node.createEvent("gig", new GeneratedVenue(1, 1, 0, 0, BUYERS));
         post.allow(BUYERS);
         // One at a time: a node that has just started rejects a burst as overload.
         IntStream.range(0, BUYERS).forEach(buyer -> buy(shop, buyer));

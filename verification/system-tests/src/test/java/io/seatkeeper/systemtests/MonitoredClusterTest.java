@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import io.seatkeeper.server.http.ApiClient;
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.systemtests.RunningCluster.Place;
 import io.seatkeeper.systemtests.monitoring.AlertRule;
 import io.seatkeeper.systemtests.monitoring.Dashboard;
@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class MonitoredClusterTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
-  private static final TestHouse HOUSE = new TestHouse(10, 20, 4, 2, 50);
+  private static final GeneratedVenue VENUE = new GeneratedVenue(10, 20, 4, 2, 50);
   private static final int FANS = 20;
   private static final long PACE_SECONDS = 6;
   private static final String EVENT = "night";
@@ -94,7 +94,7 @@ class MonitoredClusterTest {
     String settings = SETTINGS + "backup: {folder: '" + copies + "', every-seconds: 1}\n";
     try (RunningCluster cluster = RunningCluster.start(folder.resolve("c"), settings, places);
         WatchProgram prometheus = watch(cluster)) {
-      cluster.putOnSale(EVENT, HOUSE);
+      cluster.putOnSale(EVENT, VENUE);
       Until.holds(
           "the event is watched", PATIENCE, () -> isShown(prometheus, "seatkeeper_event_objects"));
       sell(cluster);
@@ -150,7 +150,7 @@ class MonitoredClusterTest {
     try (OnSaleLoadRun run = OnSaleLoadRun.open(options)) {
       LoadReport report = run.start().get(180, TimeUnit.SECONDS);
       assertThat(report.faults()).isEmpty();
-      assertThat(report.sold()).isEqualTo(HOUSE.places());
+      assertThat(report.sold()).isEqualTo(VENUE.places());
     }
   }
 

@@ -2,7 +2,7 @@ package io.seatkeeper.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.systemtests.RunningCluster.Log;
 import io.seatkeeper.systemtests.RunningCluster.Place;
 import io.seatkeeper.systemtests.lab.Labs;
@@ -42,7 +42,7 @@ class NetworkCutTest {
   /** A request whose fate is not known is given up sooner than usual: the test waits for it. */
   private static final String SETTINGS = "log:\n  answer-millis: 2000\n";
 
-  private static final TestHouse HOUSE = new TestHouse(60, 50, 0, 0, 0);
+  private static final GeneratedVenue VENUE = new GeneratedVenue(60, 50, 0, 0, 0);
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   /** Twice the longest that a follower waits for its leader. */
@@ -79,17 +79,17 @@ class NetworkCutTest {
     cluster = RunningCluster.start(folder, SETTINGS, places);
     client = new ClusterClient(cluster.urls(), cluster.secretKey(), BUYERS_WAIT);
     patientClient = new ClusterClient(cluster.urls(), cluster.secretKey(), WAIT);
-    cluster.putOnSale("night", HOUSE);
-    cluster.putOnSale("minority", new TestHouse(1, 10, 0, 0, 0));
+    cluster.putOnSale("night", VENUE);
+    cluster.putOnSale("minority", new GeneratedVenue(1, 10, 0, 0, 0));
     buyers = SteadyBuyers.start(client, "night", seats());
     buyers.awaitMore(ENOUGH, PATIENCE);
   }
 
   private static List<String> seats() {
-    return IntStream.rangeClosed(1, HOUSE.rows())
+    return IntStream.rangeClosed(1, VENUE.rows())
         .boxed()
         .flatMap(
-            row -> IntStream.rangeClosed(1, HOUSE.seats()).mapToObj(seat -> "R" + row + "-" + seat))
+            row -> IntStream.rangeClosed(1, VENUE.seats()).mapToObj(seat -> "R" + row + "-" + seat))
         .toList();
   }
 

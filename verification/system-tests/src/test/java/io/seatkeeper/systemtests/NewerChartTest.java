@@ -23,13 +23,13 @@ class NewerChartTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
 
   @BeforeAll
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
   }
 
   /** The hall with another row, which comes first in the drawing. */
@@ -44,9 +44,9 @@ class NewerChartTest {
 
   @Test
   void shouldShowNewPlacesWithoutAReloadAndKeepWhatTheVisitorHas() {
-    house.putOnSale("small", "A small show", SmallHall.drawing(), "");
+    server.putOnSale("small", "A small show", SmallHall.drawing(), "");
     try (PageVisitor visitor = new PageVisitor(browser, Look.DARK)) {
-      visitor.open(house.url("/e/small"));
+      visitor.open(server.url("/e/small"));
       visitor.click("#best");
       visitor.awaitMap("map.held !== null");
       Object held = visitor.askMap(HELD);
@@ -54,8 +54,8 @@ class NewerChartTest {
       visitor.awaitMap("map.selection.length === 1");
       visitor.page().evaluate("() => { window.sameDocument = true; }");
 
-      house.importDrawing("small", withRowD());
-      house.patch("/v1/events/small", "{'chartVersion':0}");
+      server.importDrawing("small", withRowD());
+      server.patch("/v1/events/small", "{'chartVersion':0}");
 
       visitor.awaitMap("map.ready && map.chart.indexOf('S-D-1') >= 0 && map.held !== null");
       assertThat(visitor.askMap(HELD)).isEqualTo(held);
@@ -68,9 +68,9 @@ class NewerChartTest {
 
   @Test
   void shouldGoOverToANewerDrawingInTheBoxOffice() {
-    house.putOnSale("office", "A show at the office", SmallHall.drawing(), "");
-    house.importDrawing("office", withRowD());
-    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, house)) {
+    server.putOnSale("office", "A show at the office", SmallHall.drawing(), "");
+    server.importDrawing("office", withRowD());
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, server)) {
       clerk.logIn().go("event/office/map");
 
       clerk.click("#renew-chart");

@@ -30,7 +30,7 @@ class OfficePathTest {
   private static Browser browser;
 
   @TempDir private Path folder;
-  @AutoClose private RunningHouse house;
+  @AutoClose private RunningServer server;
   private SmallSeason season;
 
   @BeforeAll
@@ -41,12 +41,12 @@ class OfficePathTest {
 
   @BeforeEach
   void open() throws IOException {
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
-    season = SmallSeason.in(house);
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
+    season = SmallSeason.in(server);
   }
 
   private BoxOfficeClerk enter(Look look) {
-    return new BoxOfficeClerk(browser, look, house).logIn();
+    return new BoxOfficeClerk(browser, look, server).logIn();
   }
 
   @Test
@@ -57,8 +57,8 @@ class OfficePathTest {
 
       clerk.find("dialog[open]").getByText("The event has no date.").waitFor();
       clerk.find("dialog[open]").getByText("No prices are set").waitFor();
-      clerk.show("path-warning");
-      assertThat(house.get(draft.path("/sale"))).contains("\"draft\"");
+      clerk.checkLayout("path-warning");
+      assertThat(server.get(draft.path("/sale"))).contains("\"draft\"");
       clerk.click("#sell-anyway");
       clerk.awaitText("anyone can buy now");
     }
@@ -69,12 +69,12 @@ class OfficePathTest {
     SmallShow draft = season.friday().later();
     try (BoxOfficeClerk clerk = enter(Look.LIGHT).go("event/" + draft.key())) {
       clerk.awaitText("The event has no date.");
-      clerk.show("path-show");
+      clerk.checkLayout("path-show");
       clerk.fill("#starts", season.day() + "T20:00");
       clerk.click("#onward");
 
       clerk.awaitText("Step 2 of 4");
-      assertThat(house.get(draft.path("/show"))).contains("startsAt");
+      assertThat(server.get(draft.path("/show"))).contains("startsAt");
     }
   }
 
@@ -94,11 +94,11 @@ class OfficePathTest {
 
   @Test
   void shouldBeginWithARealSaleForWhoWantsNoTrial() throws IOException {
-    try (RunningHouse empty = new RunningHouse(folder.resolve("empty"), Mode.TEST);
+    try (RunningServer empty = new RunningServer(folder.resolve("empty"), Mode.TEST);
         BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.PHONE, empty).logIn()) {
       clerk.fill("#house-name", "Harbour Theatre");
       clerk.click("#real");
-      clerk.show("path-welcome");
+      clerk.checkLayout("path-welcome");
       clerk.click("#begin");
 
       assertThat(clerk.find("#real-key").inputValue()).startsWith("sk_live_");
@@ -162,7 +162,7 @@ class OfficePathTest {
         for (String jargon : List.of("S-A-", season.saturday().key())) {
           assertThat(clerk.page().getByText(jargon).allTextContents()).as(place).isEmpty();
         }
-        clerk.show("%d-%s-%s".formatted(width, scheme, place.replace('/', '-')));
+        clerk.checkLayout("%d-%s-%s".formatted(width, scheme, place.replace('/', '-')));
       }
       clerk.assertContent();
     }

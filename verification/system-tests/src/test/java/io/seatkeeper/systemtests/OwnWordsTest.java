@@ -19,28 +19,28 @@ class OwnWordsTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
 
   @BeforeAll
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
   }
 
   @Test
   void shouldTellBuyersWhatTheOrganiserWrote() {
-    house.putOnSale("gala", "Gala", SmallHall.drawing(), "");
-    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.PHONE, house)) {
+    server.putOnSale("gala", "Gala", SmallHall.drawing(), "");
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.PHONE, server)) {
       clerk.logIn().go("texts");
       clerk.fill("#search", "shop.testMode");
       clerk.fill("textarea[lang]", "A <i>rehearsal</i>: no money moves.");
       clerk.page().keyboard().press("Tab");
       clerk.awaitText("Saved.");
-      Accessibility.assertWell(clerk.page(), "own texts");
+      Accessibility.assertAccessible(clerk.page(), "own texts");
     }
     try (PageVisitor visitor = new PageVisitor(browser, Look.LIGHT)) {
-      visitor.page().navigate(house.url("/e/gala"));
+      visitor.page().navigate(server.url("/e/gala"));
       visitor.awaitText("A <i>rehearsal</i>: no money moves.");
     }
   }

@@ -98,7 +98,7 @@ class PagePicturesTest {
                           .setHeaders(Map.of("retry-after", "5"))));
       visitor.page().navigate(house.url(ArenaFixture.PAGE));
       visitor.awaitText("We’re very busy right now");
-      Accessibility.assertWell(visitor.page(), "page-busy");
+      Accessibility.assertAccessible(visitor.page(), "page-busy");
       visitor.picture("page-busy");
     }
     try (PageVisitor visitor = house.visit(Look.LIGHT)) {

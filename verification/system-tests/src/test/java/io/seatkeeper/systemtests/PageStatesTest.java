@@ -38,7 +38,7 @@ class PageStatesTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
   private static int events;
 
   private String event;
@@ -47,27 +47,27 @@ class PageStatesTest {
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
   }
 
   @BeforeEach
   void putOnSale() {
     event = "state" + ++events;
-    house.putOnSale(event, "A small show", SmallHall.drawing(), "'purchaseLimit':100");
+    server.putOnSale(event, "A small show", SmallHall.drawing(), "'purchaseLimit':100");
   }
 
   private PageVisitor visit(Look look) {
-    return new PageVisitor(browser, look).open(house.url("/e/" + event));
+    return new PageVisitor(browser, look).open(server.url("/e/" + event));
   }
 
   private void book(String... labels) {
     String objects = String.join("','", labels);
-    house.post("/v1/events/" + event + "/bookings", "{'objects':['" + objects + "']}");
+    server.post("/v1/events/" + event + "/bookings", "{'objects':['" + objects + "']}");
   }
 
   private void sellOut() {
     String seats = SmallHall.seats().stream().collect(Collectors.joining("','"));
-    house.post(
+    server.post(
         "/v1/events/" + event + "/bookings",
         "{'objects':['" + seats + "',{'label':'Floor','quantity':50}]}");
   }
@@ -85,19 +85,19 @@ class PageStatesTest {
   @MethodSource("looks")
   void shouldBeReadableAtEveryStepOfAPurchase(String name, Look look) {
     try (PageVisitor visitor = visit(look)) {
-      Accessibility.assertWell(visitor.page(), name + " at the start");
+      Accessibility.assertAccessible(visitor.page(), name + " at the start");
       visitor.click("#list");
       visitor.find("seatkeeper-list .here").waitFor();
       visitor.find("seatkeeper-list #scroll").focus();
       visitor.type("ArrowDown", "ArrowRight", "ArrowDown", "ArrowRight", "ArrowDown", "Enter");
       visitor.find("#hold").waitFor();
-      Accessibility.assertWell(visitor.page(), name + " list with a chosen seat");
+      Accessibility.assertAccessible(visitor.page(), name + " list with a chosen seat");
       visitor.click("#hold");
       visitor.find("#countdown").waitFor();
-      Accessibility.assertWell(visitor.page(), name + " held");
+      Accessibility.assertAccessible(visitor.page(), name + " held");
       visitor.click("#book");
       visitor.awaitHeard("Booked");
-      Accessibility.assertWell(visitor.page(), name + " booked");
+      Accessibility.assertAccessible(visitor.page(), name + " booked");
       visitor.assertContent();
     }
   }
@@ -114,7 +114,7 @@ class PageStatesTest {
       visitor.awaitHeard(
           "Section S, row B, seat 4 has just gone to someone else. Section S, row B, seat 6"
               + " instead?");
-      Accessibility.assertWell(visitor.page(), "an offer of neighbours");
+      Accessibility.assertAccessible(visitor.page(), "an offer of neighbours");
       visitor.find("seatkeeper-map").focus();
       visitor.type("t");
 
@@ -170,9 +170,9 @@ class PageStatesTest {
     try (PageVisitor visitor = visit(Look.LIGHT)) {
       visitor.awaitText("Check back here for returns.");
       assertThat(visitor.find("#best").isDisabled()).isTrue();
-      Accessibility.assertWell(visitor.page(), "sold out");
+      Accessibility.assertAccessible(visitor.page(), "sold out");
 
-      house.post("/v1/events/" + event + "/releases", "{'objects':['S-B-3']}");
+      server.post("/v1/events/" + event + "/releases", "{'objects':['S-B-3']}");
       visitor.awaitHeard("Back on sale: Section S, row B, seat 3.");
       assertThat(visitor.askMap("map.glow.glows.some(({ kind }) => kind === 'returned')"))
           .isEqualTo(true);
@@ -183,14 +183,14 @@ class PageStatesTest {
 
   @Test
   void shouldNotOfferAnAreaThatIsBlocked() {
-    house.updateObjects(event, "{'label':'Floor','blockReason':'wet paint'}");
+    server.updateObjects(event, "{'label':'Floor','blockReason':'wet paint'}");
     try (PageVisitor visitor = visit(Look.DARK)) {
       visitor.awaitMap("map.counts.free() === 30");
       assertThat(visitor.askMap("map.describe(map.chart.indexOf('Floor')).status"))
           .isEqualTo("not for sale");
-      house.updateObjects(event, "{'label':'Floor','blockReason':''}");
+      server.updateObjects(event, "{'label':'Floor','blockReason':''}");
       visitor.awaitMap("map.counts.free() === 80 && map.isFree(map.chart.indexOf('Floor'))");
-      house.updateObjects(event, "{'label':'Floor','blockReason':'wet paint'}");
+      server.updateObjects(event, "{'label':'Floor','blockReason':'wet paint'}");
       book(SmallHall.seats().toArray(String[]::new));
 
       visitor.awaitMap("map.soldOut");
@@ -202,10 +202,10 @@ class PageStatesTest {
     AtomicInteger refusals = new AtomicInteger(2);
     try (PageVisitor visitor = new PageVisitor(browser, Look.DARK)) {
       refuse(visitor, "**/chart", refusals);
-      visitor.page().navigate(house.url("/e/" + event));
+      visitor.page().navigate(server.url("/e/" + event));
 
       visitor.awaitText("We’re very busy right now");
-      Accessibility.assertWell(visitor.page(), "overload at the door");
+      Accessibility.assertAccessible(visitor.page(), "overload at the door");
       visitor.awaitMap("map.ready");
       assertThat(refusals.get()).isNegative();
     }
@@ -220,7 +220,7 @@ class PageStatesTest {
       visitor.click("#hold");
 
       visitor.awaitText("Very busy right now.");
-      Accessibility.assertWell(visitor.page(), "overload at a hold");
+      Accessibility.assertAccessible(visitor.page(), "overload at a hold");
       visitor.find("#countdown").waitFor();
       visitor.awaitGone(".banner p");
     }
@@ -249,13 +249,13 @@ class PageStatesTest {
   @Test
   void shouldSayHowOldTheMapIsWhileTheNodeIsAway() throws IOException {
     try (PageVisitor visitor = visit(Look.DARK)) {
-      house.stop();
+      server.stop();
       try {
         visitor.awaitMap("map.stale");
         visitor.awaitText("The map was last updated");
-        Accessibility.assertWell(visitor.page(), "stale");
+        Accessibility.assertAccessible(visitor.page(), "stale");
       } finally {
-        house.startAgain();
+        server.startAgain();
       }
       visitor.awaitMap("!map.stale");
       visitor

@@ -36,7 +36,7 @@ final class PageVisitor implements AutoCloseable {
 
   private final BrowserContext context;
   private final Page page;
-  private final List<String> complaints = new ArrayList<>();
+  private final List<String> consoleErrors = new ArrayList<>();
 
   /** How a visitor looks at the page; {@code pixels} are those of the screen to a CSS pixel. */
   record Look(int width, int height, int pixels, ColorScheme scheme, ReducedMotion motion) {
@@ -93,11 +93,11 @@ final class PageVisitor implements AutoCloseable {
   }
 
   private void listen() {
-    page.onPageError(complaints::add);
+    page.onPageError(consoleErrors::add);
     page.onConsoleMessage(
         message -> {
           if (message.type().equals("error")) {
-            complaints.add(message.text() + " at " + message.location());
+            consoleErrors.add(message.text() + " at " + message.location());
           }
         });
   }
@@ -245,19 +245,19 @@ final class PageVisitor implements AutoCloseable {
   }
 
   /** What the browser has complained about so far. */
-  List<String> complaints() {
-    return List.copyOf(complaints);
+  List<String> consoleErrors() {
+    return List.copyOf(consoleErrors);
   }
 
   /** Holds the browser to having had nothing to complain about. */
   void assertContent() {
-    assertThat(complaints).as("what the browser complained about").isEmpty();
+    assertThat(consoleErrors).as("what the browser complained about").isEmpty();
   }
 
   @Override
   public void close() {
     // For the report of a test that timed out waiting for the page.
-    complaints.forEach(complaint -> System.err.println("Browser: " + complaint));
+    consoleErrors.forEach(complaint -> System.err.println("Browser: " + complaint));
     context.close();
   }
 }

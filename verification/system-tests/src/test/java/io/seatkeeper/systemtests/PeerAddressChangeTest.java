@@ -6,7 +6,7 @@ import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.systemtests.MovingHosts.Host;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
@@ -37,7 +37,7 @@ class PeerAddressChangeTest {
       try (RunningNode first = start(hosts, "n1", firstAddress);
           ClusterClient client =
               new ClusterClient(List.of(), first.secretKey(), Duration.ofSeconds(2))) {
-        first.createEvent("before", new TestHouse(2, 5, 0, 0, 0));
+        first.createEvent("before", new GeneratedVenue(2, 5, 0, 0, 0));
         joiner.join();
         try (RunningNode second = start(hosts, "n2", moving.nameAndPort())) {
           Until.holds(

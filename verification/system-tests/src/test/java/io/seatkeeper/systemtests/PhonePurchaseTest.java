@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ReducedMotion;
-import io.seatkeeper.systemtests.PageHouse.Show;
+import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,11 +41,11 @@ class PhonePurchaseTest {
       """;
 
   @TempDir private static Path folder;
-  private static PageHouse pages;
+  private static BrowserFixture pages;
 
   @BeforeAll
   static void start() throws IOException {
-    pages = new PageHouse(folder.resolve("house"));
+    pages = new BrowserFixture(folder.resolve("house"));
   }
 
   @AfterAll

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Request;
 import com.microsoft.playwright.Route;
-import io.seatkeeper.systemtests.PageHouse.Show;
+import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
 import java.io.IOException;
@@ -33,11 +33,11 @@ class PurchaseTest {
   private static final String LATE = "4000 0000 0000 0093";
 
   @TempDir private static Path folder;
-  private static PageHouse pages;
+  private static BrowserFixture pages;
 
   @BeforeAll
   static void start() throws IOException {
-    pages = new PageHouse(folder.resolve("house"));
+    pages = new BrowserFixture(folder.resolve("house"));
   }
 
   @AfterAll
@@ -67,7 +67,7 @@ class PurchaseTest {
       hold(buyer, "S-B-4", "S-B-5");
       buyer.page().getByLabel("Ticket type for Section S, row B, seat 5").selectOption("child");
       assertThat(buyer.find("#total").textContent()).isEqualTo("€108.00");
-      Accessibility.assertWell(buyer.page(), "a basket");
+      Accessibility.assertAccessible(buyer.page(), "a basket");
       buyer.page().reload();
       buyer.find("#total").waitFor();
       assertThat(buyer.find("#total").textContent()).isEqualTo("€108.00");
@@ -75,16 +75,16 @@ class PurchaseTest {
       buyer.click("#checkout");
       buyer.find("#pay").waitFor();
       assertThat(buyer.find("#pay").textContent()).isEqualTo("Pay €108.00");
-      Accessibility.assertWell(buyer.page(), "an order to pay");
+      Accessibility.assertAccessible(buyer.page(), "an order to pay");
       buyer.click("#pay");
 
       buyer.awaitText("Booked. Enjoy the show!");
       buyer.awaitStatus("S-B-4", "booked", PATIENCE);
-      Accessibility.assertWell(buyer.page(), "a paid order");
+      Accessibility.assertAccessible(buyer.page(), "a paid order");
       buyer.click("a.order");
       buyer.awaitText("the seats are yours");
       buyer.awaitText("€108.00");
-      Accessibility.assertWell(buyer.page(), "an order's page");
+      Accessibility.assertAccessible(buyer.page(), "an order's page");
       buyer.assertContent();
     }
   }
@@ -92,7 +92,7 @@ class PurchaseTest {
   @Test
   void shouldListWhatAddsUpToTheTotalOfAnOrder() {
     Show show = pages.show("'purchaseLimit':20");
-    try (PageVisitor buyer = show.newcomer(Look.DARK)) {
+    try (PageVisitor buyer = show.newVisitor(Look.DARK)) {
       buyer.page().navigate(show.orderUrl("{'label':'Floor','quantity':4}"));
 
       assertThat(buyer.find(".lines em").innerText()).isEqualTo("€120.00");
@@ -179,7 +179,7 @@ class PurchaseTest {
       buyer.find("#checkout").waitFor();
       buyer.find(".declined").waitFor();
       buyer.awaitStatus("S-C-3", "held", PATIENCE);
-      Accessibility.assertWell(buyer.page(), "a declined card");
+      Accessibility.assertAccessible(buyer.page(), "a declined card");
 
       buyer.click("#checkout");
       buyer.find("#pay").waitFor();
@@ -313,7 +313,7 @@ class PurchaseTest {
   void shouldSayThatASeatHasBeenKeptForOthersMeanwhile() {
     Show show = pages.show("'purchaseLimit':20");
     show.updateObjects("{'label':'S-A-5','channel':'sponsor'}");
-    try (PageVisitor buyer = show.newcomer(Look.DARK)) {
+    try (PageVisitor buyer = show.newVisitor(Look.DARK)) {
       Route.FulfillOptions before = new Route.FulfillOptions().setBody("{\"ranges\":[]}");
       buyer.page().route("**/kept", route -> route.fulfill(before));
       buyer.open(show.url());
@@ -333,11 +333,11 @@ class PurchaseTest {
     Show show = pages.show("'purchaseLimit':2");
     String buyer = "#buyer=anna-7&buyer-signature=" + pages.signatureOf("anna-7");
     for (String seat : List.of("S-A-1", "S-A-2")) {
-      try (PageVisitor visitor = show.newcomer(Look.DARK).open(show.url() + buyer)) {
+      try (PageVisitor visitor = show.newVisitor(Look.DARK).open(show.url() + buyer)) {
         hold(visitor, seat);
       }
     }
-    try (PageVisitor visitor = show.newcomer(Look.DARK).open(show.url() + buyer)) {
+    try (PageVisitor visitor = show.newVisitor(Look.DARK).open(show.url() + buyer)) {
       visitor.clickSeat("S-A-3");
       visitor.click("#hold");
 
@@ -355,11 +355,11 @@ class PurchaseTest {
 
       buyer.find(".ended").waitFor();
       buyer.awaitStatus("S-A-6", "free", PATIENCE);
-      Accessibility.assertWell(buyer.page(), "a late payment");
+      Accessibility.assertAccessible(buyer.page(), "a late payment");
       buyer.click(".ended a");
       buyer.awaitText("Refund pending");
       assertThat(show.get("/orders?state=refund-due")).contains("S-A-6");
-      Accessibility.assertWell(buyer.page(), "the page of an order that is to be refunded");
+      Accessibility.assertAccessible(buyer.page(), "the page of an order that is to be refunded");
     }
   }
 
@@ -370,7 +370,7 @@ class PurchaseTest {
       hold(buyer, "S-A-8");
       buyer.find("#extend").waitFor();
       buyer.awaitMap("map.held.remainingMillis < 17000");
-      Accessibility.assertWell(buyer.page(), "the last minute of a hold");
+      Accessibility.assertAccessible(buyer.page(), "the last minute of a hold");
       Request request = buyer.page().waitForRequest("**/extensions", () -> buyer.click("#extend"));
 
       assertThat(request.postData()).as("a tenth of the time").contains(":10000}");

@@ -30,7 +30,7 @@ class ReceiptPageTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
   private static int shows;
 
   private SmallShow show;
@@ -39,20 +39,20 @@ class ReceiptPageTest {
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
-    house.put("/v1/seller", "{'name':'Old Harbour Theatre','address':'Quay 1'}");
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
+    server.put("/v1/seller", "{'name':'Old Harbour Theatre','address':'Quay 1'}");
   }
 
   @BeforeEach
   void sell() {
-    show = new SmallShow(house, "show" + ++shows);
+    show = new SmallShow(server, "show" + ++shows);
     show.putOnSale();
     show.setPrices(4500);
   }
 
   private PageVisitor atTheTill(Look look) {
     PageVisitor buyer = new PageVisitor(browser, look);
-    buyer.page().navigate(house.url("/e/" + show.key()));
+    buyer.page().navigate(server.url("/e/" + show.key()));
     buyer.click("#best");
     buyer.click("#checkout");
     buyer.find("#pay").waitFor();
@@ -61,7 +61,7 @@ class ReceiptPageTest {
 
   @Test
   void shouldLeadFromThePurchaseToTheReceipt() {
-    house.put(show.path("/taxes"), EUROPE);
+    server.put(show.path("/taxes"), EUROPE);
     try (PageVisitor buyer = atTheTill(Look.PHONE)) {
       buyer.awaitText("including 7% VAT");
       buyer.click("#pay");
@@ -69,7 +69,7 @@ class ReceiptPageTest {
       buyer.click("#receipt");
       Locator sheet = buyer.find("receipt-sheet section");
       sheet.waitFor();
-      Accessibility.assertWell(buyer.page(), "a receipt");
+      Accessibility.assertAccessible(buyer.page(), "a receipt");
       buyer.picture("receipt");
 
       assertThat(sheet.innerText())
@@ -88,7 +88,7 @@ class ReceiptPageTest {
 
   @Test
   void shouldListTheTaxThatComesOnTop() {
-    house.put(show.path("/taxes"), AMERICA);
+    server.put(show.path("/taxes"), AMERICA);
     try (PageVisitor buyer = atTheTill(Look.LIGHT)) {
       buyer.find("#net").waitFor();
 
@@ -101,7 +101,7 @@ class ReceiptPageTest {
 
   @Test
   void shouldTakeNetPricesInTheBoxOffice() {
-    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, house)) {
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, server)) {
       clerk.logIn().go("event/" + show.key() + "/prices");
       clerk.find("#tax-on-top").check();
       for (String name : List.of("percent adult", "percent child", "percent ")) {
@@ -111,19 +111,19 @@ class ReceiptPageTest {
       clerk.find("#net").waitFor();
       clerk.fill("office-prices tbody td >> nth=0 >> input", "50");
       clerk.awaitText("Buyers pay €54.44");
-      clerk.show("office-taxes");
+      clerk.checkLayout("office-taxes");
       clerk.click("#save");
       clerk.awaitText("Saved. New orders use these prices");
       clerk.assertContent();
     }
 
-    assertThat(house.get(show.path("/prices"))).contains("\"amount\":5444");
+    assertThat(server.get(show.path("/prices"))).contains("\"amount\":5444");
   }
 
   @Test
   void shouldShowAClerkTheReceiptOfAnOrder() {
     String order = show.buy("S-A-1");
-    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.DARK, house)) {
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.DARK, server)) {
       clerk.logIn().go("event/" + show.key() + "/orders/" + order);
 
       assertThat(clerk.find("#receipt").getAttribute("href")).contains(order + "/receipt?key=");
@@ -132,7 +132,7 @@ class ReceiptPageTest {
       clerk.go("books");
       clerk.find("#month").selectOption(new SelectOption().setIndex(2));
       assertThat(clerk.downloadSheet("#month-receipts")).hasSize(1);
-      clerk.show("office-month");
+      clerk.checkLayout("office-month");
       clerk.assertContent();
     }
   }

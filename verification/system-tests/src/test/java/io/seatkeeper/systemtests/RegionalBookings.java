@@ -1,6 +1,6 @@
 package io.seatkeeper.systemtests;
 
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,10 +42,10 @@ final class RegionalBookings {
   }
 
   /** Lets in one person for each row of the house, who books its seats. */
-  void start(TestHouse house) {
-    for (int row = 1; row <= house.rows(); row++) {
+  void start(GeneratedVenue venue) {
+    for (int row = 1; row <= venue.rows(); row++) {
       int own = row;
-      people.add(Thread.ofVirtual().name("row " + row).start(() -> book(own, house.seats())));
+      people.add(Thread.ofVirtual().name("row " + row).start(() -> book(own, venue.seats())));
     }
   }
 

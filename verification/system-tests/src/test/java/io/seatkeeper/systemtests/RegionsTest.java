@@ -3,7 +3,7 @@ package io.seatkeeper.systemtests;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.systemtests.RegionalBookings.Acknowledged;
 import io.seatkeeper.systemtests.Regions.Site;
 import io.seatkeeper.testsupport.Until;
@@ -41,12 +41,12 @@ class RegionsTest {
 
   private static final int TRIES = 10_000;
   private static final int PEOPLE = 256;
-  private static final TestHouse HOUSE = new TestHouse(16, 30, 0, 0, 0);
+  private static final GeneratedVenue VENUE = new GeneratedVenue(16, 30, 0, 0, 0);
   private static final int FEW = 16;
   private static final int READS = 2_000;
   private static final double READ_MILLIS = 10;
 
-  private static final TestHouse LARGE_HOUSE = new TestHouse(12, 100, 0, 0, 0);
+  private static final GeneratedVenue LARGE_VENUE = new GeneratedVenue(12, 100, 0, 0, 0);
   private static final int HOLDS = 7;
   private static final int BOOKINGS = 40;
   private static final long GAP_MILLIS = 10_000;
@@ -60,7 +60,7 @@ class RegionsTest {
         Buyers buyers = new Buyers(regions.secretKey())) {
       URI near = regions.url("near");
       URI far = regions.url("far");
-      regions.node("near").createEvent(EVENT, HOUSE);
+      regions.node("near").createEvent(EVENT, VENUE);
       awaitShown(buyers, far);
       OwnWrites writes = new OwnWrites(buyers, EVENT, List.of(near, far), far);
       AtomicInteger left = new AtomicInteger(TRIES);
@@ -99,12 +99,12 @@ class RegionsTest {
         Buyers buyers = new Buyers(regions.secretKey())) {
       Map<String, URI> nodes = new LinkedHashMap<>();
       sites.forEach(site -> nodes.put(site.region(), regions.url(site.region())));
-      regions.node("east").createEvent(EVENT, LARGE_HOUSE);
+      regions.node("east").createEvent(EVENT, LARGE_VENUE);
       nodes.values().forEach(node -> awaitShown(buyers, node));
       String lost = awaitLeader(buyers, nodes, "");
       Map<String, Latencies> holds = holdEverywhere(buyers, nodes);
       RegionalBookings bookings = new RegionalBookings(buyers, EVENT, nodes);
-      bookings.start(new TestHouse(12, 90, 0, 0, 0));
+      bookings.start(new GeneratedVenue(12, 90, 0, 0, 0));
       Until.holds("people book", PATIENCE, () -> bookings.acknowledged().size() >= BOOKINGS);
 
       regions.cutOff(lost);

@@ -1,7 +1,7 @@
 package io.seatkeeper.systemtests;
 
 import io.seatkeeper.replication.storage.DurableFiles;
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated
 @Timeout(300)
 class ReplacedMachinesTest {
-  private static final TestHouse HOUSE = new TestHouse(60, 100, 0, 0, 0);
+  private static final GeneratedVenue VENUE = new GeneratedVenue(60, 100, 0, 0, 0);
   private static final Duration ANSWER = Duration.ofSeconds(2);
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int SOME = 10;
@@ -28,9 +28,9 @@ class ReplacedMachinesTest {
   @Test
   void shouldSellOnWhenTwoMachinesAreReplacedOneAfterTheOther() throws Exception {
     try (RunningCluster cluster = RunningCluster.stable(folder, "")) {
-      cluster.putOnSale("night", HOUSE);
+      cluster.putOnSale("night", VENUE);
       try (ClusterClient shop = new ClusterClient(cluster.urls(), cluster.secretKey(), ANSWER);
-          SteadyBuyers buyers = SteadyBuyers.start(shop, "night", HOUSE.seatLabels())) {
+          SteadyBuyers buyers = SteadyBuyers.start(shop, "night", VENUE.seatLabels())) {
         buyers.awaitMore(SOME, PATIENCE);
 
         for (String node : List.of("n3", "n2")) {

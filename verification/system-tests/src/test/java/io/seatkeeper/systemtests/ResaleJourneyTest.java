@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.server.http.TestPost;
-import io.seatkeeper.server.http.TestPost.Received;
+import io.seatkeeper.server.http.TestMailServer;
+import io.seatkeeper.server.http.TestMailServer.Received;
 import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestResale.Link;
 import io.seatkeeper.server.http.TestServer;
@@ -35,10 +35,10 @@ class ResaleJourneyTest {
 
   @Test
   void shouldPassOneTicketToAWaitingFanAndAnotherToAFriend() {
-    try (TestPost post = TestPost.open();
+    try (TestMailServer smtp = TestMailServer.open();
         TestServer server =
             TestServer.start(
-                TestServer.config(folder).onPort(port).withMail(post.settings(pages)));
+                TestServer.config(folder).onPort(port).withMail(smtp.settings(pages)));
         Chromium chromium = new Chromium();
         Browser browser = chromium.launch();
         PageVisitor seller = new PageVisitor(browser, Look.PHONE);
@@ -46,38 +46,39 @@ class ResaleJourneyTest {
         PageVisitor friend = new PageVisitor(browser, Look.PHONE)) {
       TestResale resale = TestResale.open(server, "gala", 2);
       Opened order = resale.shop().order("A-1", "A-2");
-      TestShop.sound(resale.shop().pay(order, TestCard.SUCCEEDS));
+      TestShop.succeeded(resale.shop().pay(order, TestCard.SUCCEEDS));
       String soldCode = resale.tickets(order).getFirst().getString("code");
       String oldCode = resale.tickets(order).getLast().getString("code");
 
-      join(fan, post);
+      join(fan, smtp);
       seller.page().navigate(pages + "/o/gala/" + order.order() + "?key=" + order.key());
       offerFirstTicket(seller);
-      buyOffer(fan, post);
+      buyOffer(fan, smtp);
       Until.holds(
-          "the seller is refunded", () -> resale.shop().known(order).number("refunded") == 6650);
+          "the seller is refunded",
+          () -> resale.shop().getAsShop(order).number("refunded") == 6650);
 
       seller.page().reload();
-      transfer(seller, friend, post);
+      transfer(seller, friend, smtp);
       checkAtDoor(browser, server, soldCode, oldCode);
       try (BoxOfficeClerk clerk =
           new BoxOfficeClerk(browser, Look.LIGHT, pages, server.secretKey())) {
         clerk.logIn().go("event/gala/resale");
         assertThat(clerk.page().locator("#count-resold b").innerText()).isEqualTo("1");
-        clerk.show("resale-office");
+        clerk.checkLayout("resale-office");
         clerk.go("event/gala/orders/" + order.order());
         clerk.awaitText("Held by Ben, friend@example.org");
-        clerk.show("resale-office-holders");
+        clerk.checkLayout("resale-office-holders");
       }
     }
   }
 
   @Test
   void shouldLetStaffReturnAndTransferTicketsForABuyer() {
-    try (TestPost post = TestPost.open();
+    try (TestMailServer smtp = TestMailServer.open();
         TestServer server =
             TestServer.start(
-                TestServer.config(folder).onPort(port).withMail(post.settings(pages)));
+                TestServer.config(folder).onPort(port).withMail(smtp.settings(pages)));
         Chromium chromium = new Chromium();
         Browser browser = chromium.launch();
         BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.PHONE, pages, server.secretKey())) {
@@ -94,7 +95,7 @@ class ResaleJourneyTest {
       clerk.awaitText("Sent, but not accepted yet");
       assertThat(states(resale, order)).containsExactly("offered", "sent", "none");
       clerk.click("office-order-tickets li:nth-child(3) .transfer summary");
-      clerk.show("resale-office-order-phone");
+      clerk.checkLayout("resale-office-order-phone");
 
       clerk.click("office-order-tickets .withdraw");
       clerk.find("office-order-tickets li:nth-child(1) .return").waitFor();
@@ -103,7 +104,7 @@ class ResaleJourneyTest {
       assertThat(states(resale, order)).containsOnly("none");
 
       clerk.go("event/gala/resale").find("#count-waiting").waitFor();
-      clerk.show("resale-office-phone");
+      clerk.checkLayout("resale-office-phone");
     }
   }
 
@@ -115,25 +116,25 @@ class ResaleJourneyTest {
 
   @Test
   void shouldKeepTheWaitingRoomsOrderOnTheList() {
-    try (TestPost post = TestPost.open();
+    try (TestMailServer smtp = TestMailServer.open();
         TestServer server =
             TestServer.start(
-                TestServer.config(folder).onPort(port).withMail(post.settings(pages)));
+                TestServer.config(folder).onPort(port).withMail(smtp.settings(pages)));
         Chromium chromium = new Chromium();
         Browser browser = chromium.launch();
         PageVisitor fan = new PageVisitor(browser, Look.PHONE)) {
       TestResale resale = TestResale.open(server, "gala", 1);
-      TestShop.sound(server.put("/v1/events/gala/waiting-room", "{\"on\":true}"));
-      TestShop.sound(server.put("/v1/events/gala/waiting-room/door", "{\"paused\":true}"));
+      TestShop.succeeded(server.put("/v1/events/gala/waiting-room", "{\"on\":true}"));
+      TestShop.succeeded(server.put("/v1/events/gala/waiting-room/door", "{\"paused\":true}"));
       fan.page().navigate(pages + "/e/gala");
       fan.find("dt:text-is('Your place') + dd").waitFor();
-      TestShop.sound(server.post("/v1/events/gala/bookings", "{\"objects\":[\"A-1\"]}"));
+      TestShop.succeeded(server.post("/v1/events/gala/bookings", "{\"objects\":[\"A-1\"]}"));
       Link quicker = resale.join("quicker@example.org", 1);
 
       fan.click("#waiting-list");
       fan.find("#mail").fill("fan@example.org");
       fan.click("#join");
-      fan.page().navigate(link(post, "fan@example.org", "Confirm"));
+      fan.page().navigate(link(smtp, "fan@example.org", "Confirm"));
       fan.click("#confirm");
 
       assertThat(fan.find("#position").innerText()).isEqualTo("1");
@@ -141,7 +142,7 @@ class ResaleJourneyTest {
     }
   }
 
-  private void join(PageVisitor fan, TestPost post) {
+  private void join(PageVisitor fan, TestMailServer smtp) {
     fan.page().navigate(pages + "/e/gala");
     fan.find("#join-waiting-list").waitFor();
     fan.picture("resale-1-sold-out");
@@ -150,7 +151,7 @@ class ResaleJourneyTest {
     look(fan, "resale-2-join");
     fan.click("#join");
     fan.awaitText("fan@example.org");
-    fan.page().navigate(link(post, "fan@example.org", "Confirm"));
+    fan.page().navigate(link(smtp, "fan@example.org", "Confirm"));
     fan.click("#confirm");
     assertThat(fan.find("#position").innerText()).isEqualTo("1");
     look(fan, "resale-3-position");
@@ -164,9 +165,9 @@ class ResaleJourneyTest {
     look(seller, "resale-5-offered");
   }
 
-  private void buyOffer(PageVisitor fan, TestPost post) {
+  private void buyOffer(PageVisitor fan, TestMailServer smtp) {
     fan.page().navigate("about:blank");
-    fan.page().navigate(link(post, "fan@example.org", "Tickets are held"));
+    fan.page().navigate(link(smtp, "fan@example.org", "Tickets are held"));
     assertThat(fan.find("#total").innerText()).endsWith("€67.50");
     look(fan, "resale-6-offer");
     fan.click("#buy");
@@ -176,13 +177,13 @@ class ResaleJourneyTest {
     fan.find("a.order").waitFor();
   }
 
-  private void transfer(PageVisitor sender, PageVisitor friend, TestPost post) {
+  private void transfer(PageVisitor sender, PageVisitor friend, TestMailServer smtp) {
     sender.click("#transfer summary");
     sender.find("#transfer input").fill("friend@example.org");
     look(sender, "resale-8-transfer");
     sender.click("#transfer button");
     sender.find("#cancel-transfer").waitFor();
-    friend.page().navigate(link(post, "friend@example.org", "Someone sent"));
+    friend.page().navigate(link(smtp, "friend@example.org", "Someone sent"));
     friend.find("input[name=name]").fill("Ben");
     look(friend, "resale-9-invitation");
     friend.click("#accept");
@@ -214,14 +215,14 @@ class ResaleJourneyTest {
   }
 
   private static void look(PageVisitor visitor, String name) {
-    Accessibility.assertWell(visitor.page(), name);
+    Accessibility.assertAccessible(visitor.page(), name);
     visitor.picture(name);
   }
 
-  private String link(TestPost post, String address, String subject) {
+  private String link(TestMailServer smtp, String address, String subject) {
     Supplier<Optional<Received>> mail =
         () ->
-            post.lettersTo(address).stream()
+            smtp.emailsTo(address).stream()
                 .filter(each -> each.subject().startsWith(subject))
                 .findFirst();
     Until.holds(address + " gets " + subject, () -> mail.get().isPresent());

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.storage.DurableFiles;
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.systemtests.ClusterClient.Answer;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
@@ -31,14 +31,14 @@ class ReturningNodeTest {
   private static final Duration ANSWER = Duration.ofSeconds(2);
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String FORGOTTEN = "so it rejoins its cluster as a new node";
-  private static final TestHouse HOUSE = new TestHouse(2, 10, 0, 0, 0);
+  private static final GeneratedVenue VENUE = new GeneratedVenue(2, 10, 0, 0, 0);
   private static final int TRIES = 5;
 
   @TempDir private Path folder;
 
   private RunningCluster start() throws Exception {
     RunningCluster cluster = RunningCluster.stable(folder, "");
-    cluster.putOnSale("night", HOUSE);
+    cluster.putOnSale("night", VENUE);
     return cluster;
   }
 
@@ -49,7 +49,7 @@ class ReturningNodeTest {
   @Test
   void shouldNotSellAgainWhatANodeHasForgotten() throws Exception {
     String path = "/v1/events/night/bookings";
-    List<String> seats = HOUSE.seatLabels().subList(0, TRIES);
+    List<String> seats = VENUE.seatLabels().subList(0, TRIES);
     try (RunningCluster cluster = start();
         ClusterClient shop = new ClusterClient(cluster.urls(), cluster.secretKey(), ANSWER);
         ExecutorService starts = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -2,7 +2,7 @@ package io.seatkeeper.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.testsupport.Until;
 import java.net.URI;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class RevokedKeyTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Duration ANSWER = Duration.ofSeconds(10);
-  private static final TestHouse HOUSE = new TestHouse(20, 100, 0, 0, 0);
+  private static final GeneratedVenue VENUE = new GeneratedVenue(20, 100, 0, 0, 0);
   private static final int ENOUGH = 15;
   private static final String REPORT = "/v1/events/night/report";
 
@@ -29,11 +29,11 @@ class RevokedKeyTest {
   @Test
   void shouldRefuseARevokedKeyOnEveryNodeAndNothingElse() throws Exception {
     try (RunningCluster cluster = RunningCluster.stable(folder, "")) {
-      cluster.putOnSale("night", HOUSE);
+      cluster.putOnSale("night", VENUE);
       String leaked = key(cluster.admin("keys", "n2", "--add", "leaked"));
       try (ClusterClient shop = new ClusterClient(cluster.urls(), cluster.secretKey(), ANSWER);
           ClusterClient thief = new ClusterClient(cluster.urls(), leaked, ANSWER);
-          SteadyBuyers buyers = SteadyBuyers.start(shop, "night", HOUSE.seatLabels())) {
+          SteadyBuyers buyers = SteadyBuyers.start(shop, "night", VENUE.seatLabels())) {
         for (URI node : cluster.urls()) {
           Until.holds("the new key opens", PATIENCE, () -> status(thief, node) == 200);
         }

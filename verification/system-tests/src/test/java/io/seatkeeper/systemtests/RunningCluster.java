@@ -9,7 +9,7 @@ import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testsupport.Until;
@@ -218,10 +218,10 @@ final class RunningCluster implements AutoCloseable {
   }
 
   /** Puts a house on sale, and waits until every node shows it. */
-  void putOnSale(String event, TestHouse house)
+  void putOnSale(String event, GeneratedVenue venue)
       throws IOException, OnSaleException, InterruptedException {
     try (EventSetup setup = new EventSetup(urls(), secretKey())) {
-      setup.importDrawing(event, house.drawing());
+      setup.importDrawing(event, venue.drawing());
       setup.createEvent(event, event, "Test night");
       setup.awaitEverywhere(event);
     }
@@ -232,7 +232,7 @@ final class RunningCluster implements AutoCloseable {
     nodes.forEach(
         (name, node) ->
             assertThat(node.process().alive())
-                .as("%s runs. %s", name, node.process().lastWords())
+                .as("%s runs. %s", name, node.process().lastOutput())
                 .isTrue());
   }
 

@@ -3,7 +3,7 @@ package io.seatkeeper.systemtests;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.load.OnSaleOptions;
@@ -79,10 +79,10 @@ final class RunningNode implements AutoCloseable {
   }
 
   /** Puts a house on sale. */
-  void createEvent(String event, TestHouse house)
+  void createEvent(String event, GeneratedVenue venue)
       throws IOException, OnSaleException, InterruptedException {
     try (EventSetup setup = new EventSetup(url(), secretKey())) {
-      setup.importDrawing("house", house.drawing());
+      setup.importDrawing("house", venue.drawing());
       setup.createEvent(event, "house", "Test night");
     }
   }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Route;
-import io.seatkeeper.systemtests.PageHouse.Show;
+import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
 import java.io.IOException;
@@ -27,11 +27,11 @@ class SaleDoorsTest {
   private static final Duration LAST_SECONDS = Duration.ofSeconds(2);
 
   @TempDir private static Path folder;
-  private static PageHouse pages;
+  private static BrowserFixture pages;
 
   @BeforeAll
   static void start() throws IOException {
-    pages = new PageHouse(folder.resolve("house"));
+    pages = new BrowserFixture(folder.resolve("house"));
   }
 
   @AfterAll
@@ -49,7 +49,7 @@ class SaleDoorsTest {
     try (PageVisitor buyer = show.withAdjustableClock(Look.DARK).open(show.url())) {
       buyer.find("#doors").waitFor();
       assertThat(buyer.find(".doors").textContent()).contains("Europe/Zurich");
-      Accessibility.assertWell(buyer.page(), "closed doors");
+      Accessibility.assertAccessible(buyer.page(), "closed doors");
       buyer.clickSeat("S-A-1");
       buyer.awaitText("Sales have not opened yet.");
 
@@ -86,7 +86,7 @@ class SaleDoorsTest {
   void shouldNotCloseTheDoorsAgainWhenAnOlderAnswerComesLate() {
     Show show = pages.draft();
     show.put("/sale/schedule", "{'onSaleAt':'" + pages.now().plusSeconds(3600) + "'}");
-    try (PageVisitor buyer = show.newcomer(Look.DARK)) {
+    try (PageVisitor buyer = show.newVisitor(Look.DARK)) {
       List<Route> late = new ArrayList<>();
       buyer.page().route("**/prices", late::add);
       buyer.open(show.url());
@@ -119,11 +119,11 @@ class SaleDoorsTest {
         "{'onSaleAt':'%s','presales':[{'channel':'','code':'SESAME','from':'%s','until':'%s'}]}"
             .formatted(now.plusSeconds(7200), now.minusSeconds(60), now.plusSeconds(3600)));
     try (PageVisitor buyer = show.visit(Look.DARK)) {
-      Accessibility.assertWell(buyer.page(), "a presale's door");
+      Accessibility.assertAccessible(buyer.page(), "a presale's door");
       buyer.find("#code").fill("guessed");
       buyer.click("#presale");
       buyer.awaitText("This code does not unlock any tickets right now.");
-      Accessibility.assertWell(buyer.page(), "a wrong code");
+      Accessibility.assertAccessible(buyer.page(), "a wrong code");
 
       buyer.find("#code").fill("sesame");
       buyer.click("#presale");
@@ -161,7 +161,7 @@ class SaleDoorsTest {
 
       buyer.awaitText("This presale is sold out.");
       buyer.find("#doors").waitFor();
-      Accessibility.assertWell(buyer.page(), "a presale whose seats are taken");
+      Accessibility.assertAccessible(buyer.page(), "a presale whose seats are taken");
       Object asked = buyer.askMap("map.shop.keptSeats.asked");
       show.put("/sale/state", "{'state':'on-sale'}");
       buyer.awaitMap("map.sale.state === 'on-sale'");
@@ -227,7 +227,7 @@ class SaleDoorsTest {
       show.put("/sale/state", "{'state':'paused'}");
       buyer.awaitText("Sales are paused.");
       other.awaitText("Sales are paused.");
-      Accessibility.assertWell(other.page(), "a pause");
+      Accessibility.assertAccessible(other.page(), "a pause");
       assertThat(other.find("#best").isDisabled()).isTrue();
 
       show.put("/sale/state", "{'state':'on-sale'}");
@@ -246,7 +246,7 @@ class SaleDoorsTest {
 
       buyer.awaitText("Sales have closed.");
       assertThat(buyer.find("#best").isDisabled()).isTrue();
-      Accessibility.assertWell(buyer.page(), "a closed sale");
+      Accessibility.assertAccessible(buyer.page(), "a closed sale");
       buyer.assertContent();
     }
   }

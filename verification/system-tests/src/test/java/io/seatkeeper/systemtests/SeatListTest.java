@@ -29,7 +29,7 @@ class SeatListTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
   private static int events;
 
   private PageVisitor visitor;
@@ -39,15 +39,15 @@ class SeatListTest {
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
   }
 
   @BeforeEach
   void visit() {
     event = "list" + ++events;
-    house.putOnSale(event, "A small show", SmallHall.drawing(), "'purchaseLimit':20");
+    server.putOnSale(event, "A small show", SmallHall.drawing(), "'purchaseLimit':20");
     visitor = new PageVisitor(browser, Look.DARK);
-    visitor.open(house.url("/e/" + event));
+    visitor.open(server.url("/e/" + event));
   }
 
   @AfterEach
@@ -117,7 +117,7 @@ class SeatListTest {
     openRowA();
     visitor.type("PageDown", "ArrowUp");
     assertThat(here()).isEqualTo("Section S, row A, seat 10, Stalls, wheelchair space, available");
-    house.post("/v1/events/" + event + "/bookings", "{'objects':['S-A-1']}");
+    server.post("/v1/events/" + event + "/bookings", "{'objects':['S-A-1']}");
     visitor.awaitStatus("S-A-1", "booked", PATIENCE);
 
     visitor.type("Home", "ArrowDown", "ArrowDown", "ArrowDown");
@@ -132,7 +132,7 @@ class SeatListTest {
     visitor.type("ArrowDown", "ArrowDown");
     assertThat(here()).isEqualTo("Section S, row A, seat 3, Stalls, available");
 
-    house.post("/v1/events/" + event + "/bookings", "{'objects':['S-A-3']}");
+    server.post("/v1/events/" + event + "/bookings", "{'objects':['S-A-3']}");
 
     awaitHere("Section S, row A, seat 4, Stalls, available");
   }
@@ -142,7 +142,7 @@ class SeatListTest {
     openRowA();
     visitor.type("Enter");
     visitor.awaitMap("map.selection[0]?.label === 'S-A-1'");
-    house.post("/v1/events/" + event + "/bookings", "{'objects':['S-A-1']}");
+    server.post("/v1/events/" + event + "/bookings", "{'objects':['S-A-1']}");
     visitor.awaitHeard(
         "Section S, row A, seat 1 has just gone to someone else. Section S, row A, seat 2"
             + " instead?");

@@ -15,7 +15,7 @@ final class SeatStorm {
   private static final int MAX_OF_AREA = 20;
   private static final int MAX_TAKEN = 40;
 
-  private final RunningHouse house;
+  private final RunningServer server;
   private final String event;
   private final List<String> free;
   private final List<String> areas;
@@ -32,8 +32,8 @@ final class SeatStorm {
    * @param seats labels of free seats, tables and booths
    * @param areas labels of areas with room for some hundreds
    */
-  SeatStorm(RunningHouse house, String event, List<String> seats, List<String> areas, long seed) {
-    this.house = house;
+  SeatStorm(RunningServer server, String event, List<String> seats, List<String> areas, long seed) {
+    this.server = server;
     this.event = event;
     this.free = new ArrayList<>(seats);
     this.areas = areas;
@@ -76,7 +76,7 @@ final class SeatStorm {
         yield () -> post("releases", sold);
       }
       case 1 -> {
-        String token = new JsonObject(house.post("/v1/hold-tokens", "{}")).getString("holdToken");
+        String token = new JsonObject(server.post("/v1/hold-tokens", "{}")).getString("holdToken");
         String held = "'holdToken':'" + token + "'," + objects;
         post("holds", held);
         yield () -> post("releases", held);
@@ -89,7 +89,7 @@ final class SeatStorm {
   }
 
   private void post(String path, String json) {
-    house.post("/v1/events/" + event + "/" + path, "{" + json + "}");
+    server.post("/v1/events/" + event + "/" + path, "{" + json + "}");
   }
 
   private void offer(List<String> seats, boolean forSale) {
@@ -97,6 +97,6 @@ final class SeatStorm {
         seats.stream()
             .map(seat -> "{'label':'%s','forSale':%b}".formatted(seat, forSale))
             .collect(Collectors.joining(","));
-    house.updateObjects(event, updates);
+    server.updateObjects(event, updates);
   }
 }

@@ -15,14 +15,14 @@ class SeatsioClientTest {
   void shouldAnswerAsTheirClientExpects() throws Exception {
     NpmProject shop =
         NpmProject.install(folder, "verification/system-tests/src/test/resources/seatsio");
-    try (RunningHouse house = new RunningHouse(folder.resolve("house"), Mode.LIVE)) {
-      house.importDrawing("hall", SmallHall.drawing());
-      house.importDrawing("growing", SmallHall.drawing());
+    try (RunningServer server = new RunningServer(folder.resolve("house"), Mode.LIVE)) {
+      server.importDrawing("hall", SmallHall.drawing());
+      server.importDrawing("growing", SmallHall.drawing());
 
       shop.run(
           "node --test --test-reporter=dot shop.test.js",
-          "NODE=" + house.url(""),
-          "SECRET=" + house.secretKey());
+          "NODE=" + server.url(""),
+          "SECRET=" + server.secretKey());
     }
   }
 }

@@ -26,7 +26,7 @@ class SellingPageTest {
   private static Browser browser;
 
   @TempDir private Path folder;
-  @AutoClose private RunningHouse house;
+  @AutoClose private RunningServer server;
   private SmallSeason season;
   @AutoClose private PageVisitor buyer;
 
@@ -38,15 +38,15 @@ class SellingPageTest {
 
   @BeforeEach
   void open() throws IOException {
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
-    season = SmallSeason.in(house);
-    buyer = new PageVisitor(browser, Look.DARK).open(house.url("/e/tempest"));
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
+    season = SmallSeason.in(server);
+    buyer = new PageVisitor(browser, Look.DARK).open(server.url("/e/tempest"));
   }
 
   @Test
   void shouldLeadToTheOtherDates() {
-    Until.holds("it is listed", () -> house.get("/v1/events/tempest/show").contains("otherDates"));
-    buyer.open(house.url("/e/tempest")).find(".dates a").waitFor();
+    Until.holds("it is listed", () -> server.get("/v1/events/tempest/show").contains("otherDates"));
+    buyer.open(server.url("/e/tempest")).find(".dates a").waitFor();
     buyer.picture("selling-dates");
     buyer.click(".dates a:has-text('Sat')");
 
@@ -81,13 +81,13 @@ class SellingPageTest {
 
   @Test
   void shouldSayWhichSeatsTimedOutAndTakeThemAgain() {
-    house.patch("/v1/events/tempest", "{'settings':{'maxHoldMillis':3000}}");
-    buyer.open(house.url("/e/tempest"));
+    server.patch("/v1/events/tempest", "{'settings':{'maxHoldMillis':3000}}");
+    buyer.open(server.url("/e/tempest"));
     buyer.clickSeat("S-C-2");
     buyer.click("#hold");
     buyer.find("#lapsed").getByText("row C, seat 2").waitFor();
     buyer.picture("selling-lapsed");
-    house.patch("/v1/events/tempest", "{'settings':{'maxHoldMillis':600000}}");
+    server.patch("/v1/events/tempest", "{'settings':{'maxHoldMillis':600000}}");
     Until.holds("it is free", () -> season.friday().status("S-C-2").equals("free"));
 
     buyer.click("#take-again");

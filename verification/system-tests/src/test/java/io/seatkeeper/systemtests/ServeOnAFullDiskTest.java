@@ -2,7 +2,7 @@ package io.seatkeeper.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.testsupport.RequiredProgram;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code serve} on a disk that fills: one line, exit code 3, and nothing lost. */
 @Timeout(180)
 class ServeOnAFullDiskTest {
-  private static final TestHouse HOUSE = new TestHouse(2, 10, 0, 0, 0);
+  private static final GeneratedVenue VENUE = new GeneratedVenue(2, 10, 0, 0, 0);
   private static final int MAX_EVENTS = 2_000;
   private static final String DISK = "24m";
 
@@ -59,13 +59,13 @@ class ServeOnAFullDiskTest {
   void shouldEndWithOneLineAndKeepWhatItAcknowledged() throws Exception {
     List<String> acknowledged = new ArrayList<>();
     try (RunningNode node = RunningNode.start(folder)) {
-      node.createEvent("first", HOUSE);
+      node.createEvent("first", VENUE);
       acknowledged.add("first");
       fillDisk();
       createEventsUntilItEnds(node, acknowledged);
 
       Until.holds("it ends", Duration.ofSeconds(30), () -> !node.process().alive());
-      assertThat(node.process().lastWords()).startsWith("Exit code 3. ");
+      assertThat(node.process().lastOutput()).startsWith("Exit code 3. ");
       assertThat(Files.readAllLines(folder.resolve("node.log")))
           .filteredOn(line -> line.startsWith("seatkeeper: "))
           .singleElement()
@@ -74,7 +74,7 @@ class ServeOnAFullDiskTest {
 
       Files.delete(filler());
       node.killAndRestart();
-      node.createEvent("later", HOUSE);
+      node.createEvent("later", VENUE);
       acknowledged.add("later");
       for (String event : acknowledged) {
         assertThat(statusOf(node, event)).as(event).isEqualTo(200);

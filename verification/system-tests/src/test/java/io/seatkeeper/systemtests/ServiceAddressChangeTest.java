@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.seatkeeper.server.http.ApiClient;
-import io.seatkeeper.server.http.TestHouse;
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.GeneratedVenue;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.systemtests.MovingHosts.Host;
 import io.seatkeeper.testbed.stripe.FakeStripeCard;
 import io.seatkeeper.testbed.stripe.FakeStripeServer;
@@ -34,7 +34,7 @@ class ServiceAddressChangeTest {
 
   @TempDir private static Path folder;
   private static HttpServer httpServer;
-  private static TestPost mailServer;
+  private static TestMailServer mailServer;
   private static FakeStripeServer stripeServer;
   private static MovingHosts hosts;
   private static Host shop;
@@ -49,7 +49,7 @@ class ServiceAddressChangeTest {
     httpServer = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     httpServer.createContext("/", ServiceAddressChangeTest::respondWithEmptyList);
     httpServer.start();
-    mailServer = TestPost.open();
+    mailServer = TestMailServer.open();
     stripeServer = new FakeStripeServer(STRIPE_KEY);
     hosts = new MovingHosts(folder);
     shop = hosts.add("shop.test", httpServer.getAddress().getPort());
@@ -58,7 +58,7 @@ class ServiceAddressChangeTest {
     stripe = hosts.add("stripe.test", URI.create(stripeServer.url()).getPort());
     node = RunningNode.start(folder, hosts.surroundings(), "--config", config().toString());
     api = new ApiClient(node.url(), node.secretKey());
-    node.createEvent("night", new TestHouse(2, 5, 0, 0, 0));
+    node.createEvent("night", new GeneratedVenue(2, 5, 0, 0, 0));
   }
 
   @AfterAll
@@ -147,7 +147,7 @@ class ServiceAddressChangeTest {
   }
 
   private static boolean hasMail(String buyer) {
-    return !mailServer.lettersTo(buyer).isEmpty();
+    return !mailServer.emailsTo(buyer).isEmpty();
   }
 
   /** A test email would not do: it has a client of its own, without the node's connection pool. */

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.http.ApiClient;
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.systemtests.lab.LoopbackClient;
 import io.seatkeeper.systemtests.lab.LoopbackClient.Heard;
 import io.seatkeeper.testbed.cluster.KeysFile;
@@ -52,7 +52,7 @@ class SharedAddressTest {
   private static final int ARRIVAL_MILLIS = 2_000;
   private static final int THOUGHT_MILLIS = 300;
   private static final InetAddress GATEWAY = InetAddress.ofLiteral("127.0.0.9");
-  private static final TestHouse HOUSE = new TestHouse(200, 100, 0, 0, 0);
+  private static final GeneratedVenue VENUE = new GeneratedVenue(200, 100, 0, 0, 0);
   private static final String EVENT = "/v1/events/night";
   private static final List<String> PAGE =
       List.of("", "/prices", "/sale", "/chart", "/objects", "/kept");
@@ -82,7 +82,7 @@ class SharedAddressTest {
     publicKey = KeysFile.publicKey(keys);
     secretKey = KeysFile.secretKey(keys);
     try (ApiClient client = new ApiClient(URI.create("http://127.0.0.1:" + port), secretKey)) {
-      client.putOnSale("night", "A night", HOUSE.drawing(), "'purchaseLimit':20");
+      client.putOnSale("night", "A night", VENUE.drawing(), "'purchaseLimit':20");
     }
   }
 

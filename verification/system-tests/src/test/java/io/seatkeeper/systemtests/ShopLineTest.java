@@ -41,7 +41,7 @@ class ShopLineTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
   @AutoClose private static ManualShop shop;
 
   @BeforeAll
@@ -49,8 +49,8 @@ class ShopLineTest {
     chromium = new Chromium();
     browser = chromium.launch();
     int port = FreePort.any();
-    house =
-        new RunningHouse(
+    server =
+        new RunningServer(
             folder.resolve("house"),
             Mode.LIVE,
             AllowedOrigins.of(List.of("http://127.0.0.1:" + port)));
@@ -60,9 +60,9 @@ class ShopLineTest {
         <script type="module" src="%s"></script>
         <seatkeeper-map style="height: 400px" event="%s" public-key="%s" selectable></seatkeeper-map>
         """
-            .formatted(house.url("/page/seatkeeper-map.js"), EVENT, house.publicKey());
-    shop = ManualShop.inNodeJs(folder, port, house.secretKey(), page, house.url(""));
-    house.putOnSale(EVENT, "The gala", SmallHall.drawing(), "'purchaseLimit':20");
+            .formatted(server.url("/page/seatkeeper-map.js"), EVENT, server.publicKey());
+    shop = ManualShop.inNodeJs(folder, port, server.secretKey(), page, server.url(""));
+    server.putOnSale(EVENT, "The gala", SmallHall.drawing(), "'purchaseLimit':20");
   }
 
   @BeforeEach
@@ -72,11 +72,11 @@ class ShopLineTest {
   }
 
   private static void turnRoom(String plan) {
-    house.put("/v1/events/gala/waiting-room", "{" + plan + "}");
+    server.put("/v1/events/gala/waiting-room", "{" + plan + "}");
   }
 
   private static void pauseLine(boolean paused) {
-    house.put("/v1/events/gala/waiting-room/door", "{'paused':" + paused + "}");
+    server.put("/v1/events/gala/waiting-room/door", "{'paused':" + paused + "}");
   }
 
   /** Somebody who opens the shop, and is sent to the line before it. */
@@ -88,7 +88,7 @@ class ShopLineTest {
   }
 
   private static void show(PageVisitor visitor, String state) {
-    Accessibility.assertWell(visitor.page(), state);
+    Accessibility.assertAccessible(visitor.page(), state);
     visitor.picture(state);
   }
 
@@ -109,7 +109,7 @@ class ShopLineTest {
   @Test
   void shouldLeadFromTheLineToTheShopWhoseMapHolds() {
     try (PageVisitor buyer = wait(PHONE)) {
-      assertThat(buyer.page().url()).startsWith(house.url("/e/gala?shop="));
+      assertThat(buyer.page().url()).startsWith(server.url("/e/gala?shop="));
       buyer.awaitText("We’ll then take you to 127.0.0.1:");
       show(buyer, "line-shop-phone");
 
@@ -205,7 +205,7 @@ class ShopLineTest {
                   route.fulfill(
                       new Route.FulfillOptions()
                           .setStatus(302)
-                          .setHeaders(Map.of("location", house.url("/e/gala?shop=" + deaf)))));
+                          .setHeaders(Map.of("location", server.url("/e/gala?shop=" + deaf)))));
       pauseLine(false);
 
       buyer.awaitText("The shop sent you back here");
@@ -215,14 +215,14 @@ class ShopLineTest {
 
   @Test
   void shouldLeadAGuestToTheShop() {
-    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, PHONE, house).logIn();
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, PHONE, server).logIn();
         PageVisitor guest = new PageVisitor(browser, PHONE)) {
       clerk.go("event/gala/room");
       clerk.fill("#guest-shop", shop.url("/gala"));
       clerk.click("#let-in");
       String link = clerk.find("#guest-link").inputValue();
       clerk.find("#copy-guest").scrollIntoViewIfNeeded();
-      clerk.show("office-room-guest-phone");
+      clerk.checkLayout("office-room-guest-phone");
 
       guest.page().navigate(link);
       awaitShop(guest);
@@ -234,11 +234,11 @@ class ShopLineTest {
 
   @Test
   void shouldSayThatTheSaleIsOver() {
-    house.createEvent("past", EVENT, "A night that was", "");
-    house.put("/v1/events/past/waiting-room", "{'on':true}");
-    house.put("/v1/events/past/sale/state", "{'state':'closed'}");
+    server.createEvent("past", EVENT, "A night that was", "");
+    server.put("/v1/events/past/waiting-room", "{'on':true}");
+    server.put("/v1/events/past/sale/state", "{'state':'closed'}");
     try (PageVisitor buyer = new PageVisitor(browser, Look.LIGHT)) {
-      buyer.page().navigate(house.url("/e/past?shop=" + shop.url("/gala")));
+      buyer.page().navigate(server.url("/e/past?shop=" + shop.url("/gala")));
 
       buyer.awaitText("Sales have closed");
       show(buyer, "line-shop-over");
@@ -249,7 +249,7 @@ class ShopLineTest {
   void shouldRefuseALinkToASiteThatIsNotListed() {
     try (PageVisitor buyer = new PageVisitor(browser, PHONE)) {
       Response answer =
-          buyer.page().navigate(house.url("/e/gala?shop=https://other.example/%3Cb%3Egala"));
+          buyer.page().navigate(server.url("/e/gala?shop=https://other.example/%3Cb%3Egala"));
 
       assertThat(answer.status()).isEqualTo(403);
       buyer.awaitText("This link does not lead to the shop");

@@ -1,6 +1,6 @@
 package io.seatkeeper.systemtests;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
@@ -42,7 +42,7 @@ class ShopRulesPageTest {
     pages = "http://127.0.0.1:" + server.port();
     chromium = new Chromium();
     browser = chromium.launch();
-    sound(
+    succeeded(
         server.post(
             "/v1/charts/floor",
             json(
@@ -57,7 +57,7 @@ class ShopRulesPageTest {
   }
 
   private static void put(String path, String body) {
-    sound(server.put(path, json(body)));
+    succeeded(server.put(path, json(body)));
   }
 
   private static PageVisitor buyer(String event) {
@@ -72,7 +72,8 @@ class ShopRulesPageTest {
 
   /** One early bird is left. */
   private static void createGig(String event) {
-    sound(server.post("/v1/events", json("{'key':'" + event + "','chart':'floor','name':'Gig'}")));
+    succeeded(
+        server.post("/v1/events", json("{'key':'" + event + "','chart':'floor','name':'Gig'}")));
     put("/v1/events/" + event + "/checkout", "{'ticketList':true}");
     put(
         "/v1/events/" + event + "/prices",
@@ -86,7 +87,7 @@ class ShopRulesPageTest {
   private static Opened reserve(TestShop shop) {
     put(shop.path("/payment-ways"), TRANSFER);
     Opened order = shop.order("Stalls-A-1");
-    sound(shop.step(order, "payment", json("{'way':'transfer'}")));
+    succeeded(shop.step(order, "payment", json("{'way':'transfer'}")));
     return order;
   }
 
@@ -148,10 +149,10 @@ class ShopRulesPageTest {
                 TestServer.config(folder.resolve("live")).withWorkspace("house", Mode.LIVE));
         PageVisitor buyer = new PageVisitor(browser, Look.PHONE)) {
       TestShop shop = TestShop.open(live, "tonight");
-      sound(
+      succeeded(
           live.put(
               shop.path("/show"), json("{'startsAt':'" + Instant.now().plusSeconds(3600) + "'}")));
-      sound(live.put(shop.path("/payment-ways"), json("{'counter':{'hoursBefore':2}}")));
+      succeeded(live.put(shop.path("/payment-ways"), json("{'counter':{'hoursBefore':2}}")));
 
       buyer.page().navigate("http://127.0.0.1:" + live.port() + "/e/tonight");
 
@@ -223,7 +224,7 @@ class ShopRulesPageTest {
 
       clerk.awaitText("The reservation now runs until");
       clerk.awaitText("Order changed");
-      clerk.show("office-extension");
+      clerk.checkLayout("office-extension");
       assertThat(server.get("/v1/payments-due").body()).contains("\"until\":\"" + day);
     }
   }
@@ -343,10 +344,10 @@ class ShopRulesPageTest {
       TestStaff owner = TestStaff.invite(node, "owner@example.org", "owner");
       owner.join();
       node.createEvent("gala");
-      sound(node.post("/v1/real-workspace", json("{'endTrial':true}")));
+      succeeded(node.post("/v1/real-workspace", json("{'endTrial':true}")));
 
       clerk.logIn().awaitText("Your shop is live");
-      clerk.show("gone-live");
+      clerk.checkLayout("gone-live");
       clerk.click("#to-live");
       clerk.fill("#mail", owner.mail());
       clerk.fill("#password", TestStaff.PASSWORD);

@@ -24,13 +24,13 @@ class ShowPageTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
 
   @BeforeAll
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
   }
 
   private static byte[] poster() throws IOException {
@@ -41,8 +41,8 @@ class ShowPageTest {
 
   @Test
   void shouldAnnounceAShowAndItsFurtherDates() throws IOException {
-    house.putOnSale("gala", "Gala", SmallHall.drawing(), "");
-    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, house)) {
+    server.putOnSale("gala", "Gala", SmallHall.drawing(), "");
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, server)) {
       clerk.logIn().go("event/gala/show");
       clerk.fill("#zone", "Europe/Zurich");
       clerk.fill("#starts", "2099-03-05T19:30");
@@ -62,21 +62,21 @@ class ShowPageTest {
       clerk.click("#make");
       clerk.awaitText("14 dates added.");
 
-      Accessibility.assertWell(clerk.page(), "a show and its dates");
+      Accessibility.assertAccessible(clerk.page(), "a show and its dates");
     }
     try (PageVisitor visitor = new PageVisitor(browser, Look.DARK)) {
-      visitor.page().navigate(house.url("/e/gala"));
+      visitor.page().navigate(server.url("/e/gala"));
       visitor.click("#about");
       visitor.awaitText("An evening with the whole company.");
-      Accessibility.assertWell(visitor.page(), "what a show is about");
+      Accessibility.assertAccessible(visitor.page(), "what a show is about");
 
       Until.holds(
           "all dates are listed",
           () -> {
-            visitor.page().navigate(house.url("/"));
+            visitor.page().navigate(server.url("/"));
             return visitor.page().locator("a.show").count() == 15;
           });
-      Accessibility.assertWell(visitor.page(), "the list of shows");
+      Accessibility.assertAccessible(visitor.page(), "the list of shows");
     }
   }
 }

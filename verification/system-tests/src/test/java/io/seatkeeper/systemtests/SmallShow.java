@@ -5,17 +5,17 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 
 /** An event in the small hall of a running house, as its shop sees it. */
-record SmallShow(RunningHouse house, String key) {
+record SmallShow(RunningServer server, String key) {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   void putOnSale() {
-    house.putOnSale(key, "A small show", SmallHall.drawing(), "'purchaseLimit':20");
+    server.putOnSale(key, "A small show", SmallHall.drawing(), "'purchaseLimit':20");
   }
 
   /** A draft on the same drawing. */
   SmallShow later() {
-    SmallShow later = new SmallShow(house, key + "-later");
-    house.post(
+    SmallShow later = new SmallShow(server, key + "-later");
+    server.post(
         "/v1/events",
         "{'key':'%s','chart':'%s','name':'Later','draft':true}".formatted(later.key, key));
     return later;
@@ -27,7 +27,7 @@ record SmallShow(RunningHouse house, String key) {
   }
 
   String status(String label) {
-    return new JsonObject(house.get(path("/objects/" + label))).getString("status");
+    return new JsonObject(server.get(path("/objects/" + label))).getString("status");
   }
 
   /**
@@ -35,7 +35,7 @@ record SmallShow(RunningHouse house, String key) {
    * floor.
    */
   void setPrices(int stalls) {
-    house.put(
+    server.put(
         path("/prices"),
         ("{'currency':'EUR','feePerTicket':150,'feePerOrder':0,'ticketTypes':["
                 + "{'key':'adult','name':'Adult'},{'key':'child','name':'Child'}],'prices':["
@@ -47,23 +47,23 @@ record SmallShow(RunningHouse house, String key) {
 
   /** Somebody opens an order for seats. */
   JsonObject order(String... labels) {
-    JsonObject token = new JsonObject(house.post("/v1/hold-tokens", "{}"));
+    JsonObject token = new JsonObject(server.post("/v1/hold-tokens", "{}"));
     String named = "'holdToken':'" + token.getString("holdToken") + "'";
-    house.post(path("/holds"), "{" + named + ",'objects':['" + String.join("','", labels) + "']}");
-    return new JsonObject(house.post(path("/orders"), "{" + named + "}"));
+    server.post(path("/holds"), "{" + named + ",'objects':['" + String.join("','", labels) + "']}");
+    return new JsonObject(server.post(path("/orders"), "{" + named + "}"));
   }
 
   /** Somebody buys seats with a test card. */
   String buy(String... labels) {
     JsonObject order = order(labels);
     String reference = order.getString("order");
-    house.post(
+    server.post(
         path("/orders/" + reference + "/payment"),
         "{'key':'" + order.getString("key") + "','card':{'number':'4242424242424242'}}");
     Until.holds(
         "the order is paid",
         PATIENCE,
-        () -> house.get(path("/orders/" + reference)).contains("\"state\":\"captured\""));
+        () -> server.get(path("/orders/" + reference)).contains("\"state\":\"captured\""));
     return reference;
   }
 }

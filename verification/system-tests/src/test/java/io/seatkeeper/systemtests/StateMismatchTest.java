@@ -3,7 +3,7 @@ package io.seatkeeper.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.simulation.mutation.EngineMutant;
 import io.seatkeeper.systemtests.Buyers.Heard;
 import io.seatkeeper.systemtests.RunningCluster.Place;
@@ -42,7 +42,7 @@ class StateMismatchTest {
             new Place("n3", "127.0.0.1", new Surroundings(List.of(), Map.of(), List.of(broken))));
     try (RunningCluster cluster = RunningCluster.start(folder, LOG, places);
         Buyers shop = new Buyers(cluster.secretKey())) {
-      cluster.putOnSale("night", new TestHouse(4, 10, 0, 0, 0));
+      cluster.putOnSale("night", new GeneratedVenue(4, 10, 0, 0, 0));
       if (cluster.leader().equals("n3")) {
         cluster.transfer("n1");
       }
@@ -65,7 +65,7 @@ class StateMismatchTest {
       assertThat(cluster.meter("n3", "seatkeeper_live")).isZero();
       assertThat(cluster.meter("n3", "seatkeeper_state_hash_mismatch")).isEqualTo(1);
       Until.holds("n3 ends", PATIENCE, () -> !cluster.process("n3").alive());
-      assertThat(cluster.process("n3").lastWords()).startsWith("Exit code 6. ");
+      assertThat(cluster.process("n3").lastOutput()).startsWith("Exit code 6. ");
       assertThat(book(shop, cluster, "n2", "R1-2", "after").ok()).isTrue();
 
       cluster.startMended("n3");

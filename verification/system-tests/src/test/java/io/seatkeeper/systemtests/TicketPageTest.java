@@ -3,8 +3,8 @@ package io.seatkeeper.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
-import io.seatkeeper.server.ticketing.ticket.ReadPaper;
-import io.seatkeeper.systemtests.PageHouse.Show;
+import io.seatkeeper.server.ticketing.ticket.ParsedPdf;
+import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
@@ -36,11 +36,11 @@ class TicketPageTest {
       """;
 
   @TempDir private static Path folder;
-  private static PageHouse pages;
+  private static BrowserFixture pages;
 
   @BeforeAll
   static void start() throws IOException {
-    pages = new PageHouse(folder.resolve("house"));
+    pages = new BrowserFixture(folder.resolve("house"));
   }
 
   @AfterAll
@@ -71,13 +71,13 @@ class TicketPageTest {
   /** What a scanner reads on the screen. */
   private static List<String> scan(Locator ticket) throws IOException {
     byte[] picture = ticket.locator("figure").screenshot();
-    return ReadPaper.codes(ImageIO.read(new ByteArrayInputStream(picture)));
+    return ParsedPdf.codes(ImageIO.read(new ByteArrayInputStream(picture)));
   }
 
   @Test
   void shouldShowCodesThatScannersReadOnADarkPhone() throws IOException {
     Paid paid = Paid.of("'S-B-4','S-B-5'");
-    try (PageVisitor buyer = paid.show.newcomer(Look.PHONE)) {
+    try (PageVisitor buyer = paid.show.newVisitor(Look.PHONE)) {
       buyer.page().navigate(paid.url);
       Locator tickets = buyer.find("ticket-card");
       tickets.nth(1).waitFor();
@@ -91,7 +91,7 @@ class TicketPageTest {
   @Test
   void shouldShowTheTicketsWithoutANetwork() throws IOException {
     Paid paid = Paid.of("'S-B-4'");
-    try (PageVisitor buyer = paid.show.newcomer(Look.PHONE)) {
+    try (PageVisitor buyer = paid.show.newVisitor(Look.PHONE)) {
       buyer.page().navigate(paid.url);
       buyer.page().evaluate(KEPT);
       List<String> codes = paid.codes();
@@ -110,8 +110,8 @@ class TicketPageTest {
   @Test
   void shouldPassOneTicketOn() throws IOException {
     Paid paid = Paid.of("'S-B-4','S-B-5'");
-    try (PageVisitor buyer = paid.show.newcomer(Look.DARK);
-        PageVisitor friend = paid.show.newcomer(Look.PHONE)) {
+    try (PageVisitor buyer = paid.show.newVisitor(Look.DARK);
+        PageVisitor friend = paid.show.newVisitor(Look.PHONE)) {
       buyer.page().navigate(paid.url);
       buyer.find("ticket-card #copy").nth(1).click();
       String link = buyer.find("ticket-card #link").inputValue();
@@ -131,7 +131,7 @@ class TicketPageTest {
   @Test
   void shouldSayWhyAnUnpaidOrderHasNoTickets() {
     Show show = pages.show("'purchaseLimit':20");
-    try (PageVisitor buyer = show.newcomer(Look.PHONE)) {
+    try (PageVisitor buyer = show.newVisitor(Look.PHONE)) {
       buyer.page().navigate(show.orderUrl("'S-B-4'"));
 
       buyer.awaitText("Your tickets will appear here automatically once we receive your payment.");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.server.ticketing.ticket.ReadPaper;
+import io.seatkeeper.server.ticketing.ticket.ParsedPdf;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Chromium;
 import io.vertx.core.json.JsonObject;
@@ -25,7 +25,7 @@ class TillTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
   private static int shows;
 
   private SmallShow show;
@@ -35,19 +35,19 @@ class TillTest {
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.LIVE);
+    server = new RunningServer(folder.resolve("house"), Mode.LIVE);
   }
 
   @BeforeEach
   void open() {
-    show = new SmallShow(house, "show" + ++shows);
+    show = new SmallShow(server, "show" + ++shows);
     show.putOnSale();
     show.setPrices(4500);
-    clerk = new BoxOfficeClerk(browser, shows % 2 == 0 ? Look.PHONE : Look.LIGHT, house);
+    clerk = new BoxOfficeClerk(browser, shows % 2 == 0 ? Look.PHONE : Look.LIGHT, server);
     clerk.logIn().go("event/" + show.key() + "/till");
     clerk.fill("#till-name", "Foyer " + show.key());
     clerk.fill("#float", "200");
-    clerk.show("till-opening");
+    clerk.checkLayout("till-opening");
     clerk.click("#open-till");
     clerk.find("#best").waitFor();
   }
@@ -64,7 +64,7 @@ class TillTest {
     clerk.fill("#received", "100");
     clerk.find("#change").waitFor();
     assertThat(clerk.find("#change").textContent()).isEqualTo("€10.00");
-    clerk.show("till-paying");
+    clerk.checkLayout("till-paying");
     clerk.click("#cash");
     clerk.find("#given").waitFor();
     return clerk.find("#sold code").textContent();
@@ -73,22 +73,23 @@ class TillTest {
   @Test
   void shouldSellForCashAndCountIt() {
     String order = sellTwo();
-    clerk.show("till-sold");
+    clerk.checkLayout("till-sold");
 
-    assertThat(house.get(show.path("/orders/" + order))).contains("\"captured\"", "\"cash/");
+    assertThat(server.get(show.path("/orders/" + order))).contains("\"captured\"", "\"cash/");
     clerk.click("#count-till");
     clerk.fill("#counted", "289.50");
-    clerk.show("till-counting");
+    clerk.checkLayout("till-counting");
     clerk.click("#close-till");
     clerk.awaitText("Till closed with a difference of -€0.50");
-    JsonObject till = new JsonObject(house.get("/v1/tills")).getJsonArray("items").getJsonObject(0);
+    JsonObject till =
+        new JsonObject(server.get("/v1/tills")).getJsonArray("items").getJsonObject(0);
     assertThat(till.getLong("expected")).isEqualTo(29_000);
     clerk.assertContent();
   }
 
   @Test
   void shouldTakeFeesAndCodesWhereTheClerkSaysSo() {
-    house.put(show.path("/codes/FRIEND"), "{'percent':10}");
+    server.put(show.path("/codes/FRIEND"), "{'percent':10}");
     clerk.click("#best");
     clerk.find("#with-fees").check();
     clerk.awaitText("To pay: €93.00");
@@ -105,11 +106,11 @@ class TillTest {
     clerk.find("#paper").selectOption("roll");
 
     String link = clerk.find("#sold a.print[href*=roll]").getAttribute("href");
-    ReadPaper paper = ReadPaper.of(clerk.page().request().get(house.url(link)).body());
-    assertThat(paper.sheets()).hasSize(2);
-    BufferedImage ticket = paper.sheets().getFirst();
+    ParsedPdf pdf = ParsedPdf.of(clerk.page().request().get(server.url(link)).body());
+    assertThat(pdf.pages()).hasSize(2);
+    BufferedImage ticket = pdf.pages().getFirst();
     assertThat(ticket.getWidth()).as("80 mm at 96 dots an inch").isLessThanOrEqualTo(303);
-    assertThat(ReadPaper.codes(ticket)).hasSize(1);
+    assertThat(ParsedPdf.codes(ticket)).hasSize(1);
   }
 
   @Test
@@ -119,28 +120,30 @@ class TillTest {
     clerk.click("#find");
     clerk.click("#cancel-to-return");
     clerk.find("#to-return").waitFor();
-    clerk.show("till-refund");
+    clerk.checkLayout("till-refund");
     clerk.click("#found #cash");
     clerk.awaitText(order + " has been refunded.");
 
-    assertThat(house.get(show.path("/orders/" + order))).contains("\"refunded\"");
-    JsonObject till = new JsonObject(house.get("/v1/tills")).getJsonArray("items").getJsonObject(0);
+    assertThat(server.get(show.path("/orders/" + order))).contains("\"refunded\"");
+    JsonObject till =
+        new JsonObject(server.get("/v1/tills")).getJsonArray("items").getJsonObject(0);
     assertThat(till.getLong("expected")).isEqualTo(20_000);
   }
 
   @Test
   void shouldTakeTheMoneyForAnOrderFromThePage() {
-    house.put(show.path("/payment-ways"), "{'counter':{'days':3}}");
+    server.put(show.path("/payment-ways"), "{'counter':{'days':3}}");
     String order = show.order("S-C-1").getString("order");
-    house.post(show.path("/orders/" + order + "/payment"), "{'way':'counter'}");
+    server.post(show.path("/orders/" + order + "/payment"), "{'way':'counter'}");
     clerk.fill("#reference", order);
     clerk.click("#find");
     clerk.find("#found #terminal").waitFor();
-    clerk.show("till-order");
+    clerk.checkLayout("till-order");
     clerk.click("#found #terminal");
     clerk.awaitText(order + " is marked as paid.");
 
-    JsonObject till = new JsonObject(house.get("/v1/tills")).getJsonArray("items").getJsonObject(0);
+    JsonObject till =
+        new JsonObject(server.get("/v1/tills")).getJsonArray("items").getJsonObject(0);
     assertThat(till.getJsonObject("sums").getLong("terminal")).isEqualTo(4650);
   }
 }

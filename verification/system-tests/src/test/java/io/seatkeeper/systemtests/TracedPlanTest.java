@@ -49,7 +49,7 @@ class TracedPlanTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
   private static int charts;
 
   private BoxOfficeClerk clerk;
@@ -58,12 +58,12 @@ class TracedPlanTest {
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
   }
 
   @BeforeEach
   void enter() {
-    clerk = new BoxOfficeClerk(browser, Look.DARK, house);
+    clerk = new BoxOfficeClerk(browser, Look.DARK, server);
     clerk.logIn().go("house/traced-" + ++charts);
     clerk.find("#tool-choose").waitFor();
   }
@@ -91,7 +91,7 @@ class TracedPlanTest {
     clerk.find("#measure").waitFor();
 
     clerk.page().waitForFunction(SHOWN);
-    clerk.show("traced-plan");
+    clerk.checkLayout("traced-plan");
     clerk.page().reload();
     clerk.page().waitForFunction(SHOWN);
     clerk.assertContent(NOT_FOUND);

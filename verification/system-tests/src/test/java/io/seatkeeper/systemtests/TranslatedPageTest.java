@@ -2,7 +2,7 @@ package io.seatkeeper.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.systemtests.PageHouse.Show;
+import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,11 +41,11 @@ class TranslatedPageTest {
       """;
 
   @TempDir private static Path folder;
-  private static PageHouse pages;
+  private static BrowserFixture pages;
 
   @BeforeAll
   static void start() throws IOException {
-    pages = new PageHouse(folder.resolve("house"));
+    pages = new BrowserFixture(folder.resolve("house"));
   }
 
   @AfterAll
@@ -87,7 +87,7 @@ class TranslatedPageTest {
   @Test
   void shouldShowWhatBecomesOfAnOrder() {
     Show show = pages.show("'purchaseLimit':20");
-    try (PageVisitor buyer = show.newcomer(Look.DARK)) {
+    try (PageVisitor buyer = show.newVisitor(Look.DARK)) {
       buyer.page().navigate(show.orderUrl("'S-A-1'"));
       buyer.find("#state").getByText("Not paid yet").waitFor();
       buyer.page().evaluate(TRANSLATE);

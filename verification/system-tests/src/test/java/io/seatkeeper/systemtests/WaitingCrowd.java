@@ -22,7 +22,7 @@ final class WaitingCrowd implements AutoCloseable {
 
   WaitingCrowd(SmallShow show) {
     this.show = show;
-    this.browsers = new ApiClient(URI.create(show.house().url("")), show.house().publicKey());
+    this.browsers = new ApiClient(URI.create(show.server().url("")), show.server().publicKey());
   }
 
   /** So many more join at once. */
@@ -31,7 +31,7 @@ final class WaitingCrowd implements AutoCloseable {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int number = 0; number < people; number++) {
         String buyer = "{'buyer':'anna-" + (places.size() + number) + "'}";
-        answers.add(threads.submit(() -> show.house().post(show.path("/line"), buyer)));
+        answers.add(threads.submit(() -> show.server().post(show.path("/line"), buyer)));
       }
     }
     for (Future<String> answer : answers) {
@@ -61,7 +61,7 @@ final class WaitingCrowd implements AutoCloseable {
   }
 
   private long called() {
-    return new JsonObject(show.house().get(show.path("/waiting-room")))
+    return new JsonObject(show.server().get(show.path("/waiting-room")))
         .getJsonObject("figures")
         .getLong("called");
   }

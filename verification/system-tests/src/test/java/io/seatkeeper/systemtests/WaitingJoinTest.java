@@ -2,7 +2,7 @@ package io.seatkeeper.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.systemtests.PageHouse.Show;
+import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -27,16 +27,16 @@ class WaitingJoinTest {
   private static final String HAS_PLACE = "dt:text-is('Your place')";
 
   @TempDir private static Path folder;
-  @AutoClose private static PageHouse pages;
+  @AutoClose private static BrowserFixture pages;
 
   @BeforeAll
   static void start() throws IOException {
-    pages = new PageHouse(folder.resolve("house"));
+    pages = new BrowserFixture(folder.resolve("house"));
   }
 
   private static Show standing() {
-    Show show = pages.show("'purchaseLimit':20").withRoom("");
-    show.pauseLine(true);
+    Show show = pages.show("'purchaseLimit':20").withWaitingRoom("");
+    show.pauseQueue(true);
     return show;
   }
 
@@ -44,7 +44,7 @@ class WaitingJoinTest {
   void shouldJoinRightAfterADrawThatIsAboutToClose() {
     Show show = pages.draft();
     show.put("/waiting-room", "{'on':true,'drawBeforeMillis':120000}");
-    try (PageVisitor buyer = show.newcomer(Look.PHONE)) {
+    try (PageVisitor buyer = show.newVisitor(Look.PHONE)) {
       show.put("/sale/schedule", "{'onSaleAt':'" + Instant.now().plusSeconds(127) + "'}");
       buyer.page().navigate(show.url());
       buyer.awaitText("The draw is about to close");
@@ -61,7 +61,7 @@ class WaitingJoinTest {
   void shouldSendTheSameSlipAgainWhenTheAnswerIsLost() {
     Show show = standing();
     List<JsonObject> sent = new ArrayList<>();
-    try (PageVisitor buyer = show.newcomer(Look.DARK)) {
+    try (PageVisitor buyer = show.newVisitor(Look.DARK)) {
       buyer
           .page()
           .route(
@@ -93,10 +93,10 @@ class WaitingJoinTest {
   void shouldLetInABuyerWhomTheShopHasSigned() {
     Show show = standing();
     String signed = "#buyer=anna&buyer-signature=" + pages.signatureOf("anna");
-    try (PageVisitor buyer = show.newcomer(Look.DARK)) {
+    try (PageVisitor buyer = show.newVisitor(Look.DARK)) {
       buyer.page().navigate(show.url() + signed);
       buyer.find(HAS_PLACE).waitFor();
-      show.pauseLine(false);
+      show.pauseQueue(false);
 
       buyer.hold("S-A-1");
       buyer.assertContent();
@@ -105,13 +105,13 @@ class WaitingJoinTest {
 
   @Test
   void shouldLeadPastTheLineWithAPresalesCode() {
-    Show show = pages.draft().withRoom("");
+    Show show = pages.draft().withWaitingRoom("");
     Instant now = Instant.now();
     show.put(
         "/sale/schedule",
         "{'onSaleAt':'%s','presales':[{'channel':'','code':'SESAME','from':'%s','until':'%s'}]}"
             .formatted(now.plusSeconds(7200), now.minusSeconds(60), now.plusSeconds(3600)));
-    try (PageVisitor buyer = show.newcomer(Look.DARK)) {
+    try (PageVisitor buyer = show.newVisitor(Look.DARK)) {
       buyer.page().navigate(show.url());
       buyer.awaitText("The queue is not open yet");
       buyer.find("waiting-line #presale").click();
@@ -131,7 +131,7 @@ class WaitingJoinTest {
   @Test
   void shouldLetAGuestInPastTheLine() {
     Show show = standing();
-    try (PageVisitor guest = show.newcomer(Look.PHONE)) {
+    try (PageVisitor guest = show.newVisitor(Look.PHONE)) {
       guest.page().navigate(show.guestUrl());
       guest.find("seat-page").waitFor();
       guest.awaitHeard("It is your turn. You have");
@@ -146,8 +146,8 @@ class WaitingJoinTest {
 
   @Test
   void shouldBuyTwiceWhileTheTimeInsideLasts() {
-    Show show = pages.show("'purchaseLimit':20").withRoom("");
-    try (PageVisitor buyer = show.newcomer(Look.DARK)) {
+    Show show = pages.show("'purchaseLimit':20").withWaitingRoom("");
+    try (PageVisitor buyer = show.newVisitor(Look.DARK)) {
       buyer.page().navigate(show.url());
       buyer.hold("S-A-1");
       buyer.click("#checkout");

@@ -6,7 +6,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Response;
 import io.seatkeeper.server.CommandLineFactory;
-import io.seatkeeper.systemtests.PageHouse.Show;
+import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
 import io.seatkeeper.testsupport.Chromium;
@@ -47,11 +47,11 @@ class WaitingPageTest {
       """;
 
   @TempDir private static Path folder;
-  private static PageHouse pages;
+  private static BrowserFixture pages;
 
   @BeforeAll
   static void start() throws IOException {
-    pages = new PageHouse(folder.resolve("house"));
+    pages = new BrowserFixture(folder.resolve("house"));
   }
 
   @AfterAll
@@ -63,13 +63,13 @@ class WaitingPageTest {
 
   /** A show on sale whose line does not move. */
   private static Show standing() {
-    Show show = pages.show("'purchaseLimit':20").withRoom("");
-    show.pauseLine(true);
+    Show show = pages.show("'purchaseLimit':20").withWaitingRoom("");
+    show.pauseQueue(true);
     return show;
   }
 
   private static PageVisitor join(Show show, Look look) {
-    PageVisitor visitor = show.newcomer(look);
+    PageVisitor visitor = show.newVisitor(look);
     visitor.page().navigate(show.url());
     return visitor;
   }
@@ -87,7 +87,7 @@ class WaitingPageTest {
 
   @Test
   void shouldLetInWhoJoinedBeforeTheDoorsAndHoldTheSeats() {
-    Show show = pages.draft().withRoom("");
+    Show show = pages.draft().withWaitingRoom("");
     Instant opening = pages.now().plusSeconds(60);
     show.put("/sale/schedule", "{'onSaleAt':'" + opening + "'}");
     List<Response> loaded = new ArrayList<>();
@@ -100,7 +100,7 @@ class WaitingPageTest {
       assertThat(until).noneMatch(each -> each.url().contains("lit"));
       assertThat(until.stream().mapToInt(each -> each.request().sizes().responseBodySize).sum())
           .isLessThan(MAX_BYTES);
-      Accessibility.assertWell(buyer.page(), "a draw");
+      Accessibility.assertAccessible(buyer.page(), "a draw");
 
       pages.advanceTo(opening.minusSeconds(2), buyer);
       buyer.find("seat-page").waitFor();
@@ -127,7 +127,7 @@ class WaitingPageTest {
       assertThat(tab.evaluate(PLACE)).isEqualTo(place);
       tab.close();
       awaitOnePerson(show);
-      show.pauseLine(false);
+      show.pauseQueue(false);
       buyer.find("seat-page").waitFor();
       buyer.hold("S-A-1");
       buyer.page().reload();
@@ -142,7 +142,7 @@ class WaitingPageTest {
     try (PageVisitor buyer = join(show, Look.PHONE)) {
       awaitPlace(buyer);
       buyer.click("#proof summary");
-      Accessibility.assertWell(buyer.page(), "a line with its proof");
+      Accessibility.assertAccessible(buyer.page(), "a line with its proof");
       List<String> command = List.of(buyer.find("#check").textContent().split(" ", -1));
 
       StringWriter said = new StringWriter();
@@ -161,7 +161,7 @@ class WaitingPageTest {
   void shouldGoOnOnAnotherDeviceWithTheLink() {
     Show show = standing();
     try (PageVisitor buyer = join(show, Look.DARK);
-        PageVisitor phone = show.newcomer(Look.PHONE)) {
+        PageVisitor phone = show.newVisitor(Look.PHONE)) {
       awaitPlace(buyer);
       buyer.click("#device summary");
       String link = buyer.find("#link").inputValue();
@@ -171,7 +171,7 @@ class WaitingPageTest {
 
       assertThat(phone.page().url()).isEqualTo(show.url());
       awaitOnePerson(show);
-      show.pauseLine(false);
+      show.pauseQueue(false);
       phone.find("seat-page").waitFor();
       phone.hold("S-A-1");
       phone.assertContent();
@@ -185,7 +185,7 @@ class WaitingPageTest {
       awaitPlace(buyer);
       buyer.lookAway(true);
 
-      show.pauseLine(false);
+      show.pauseQueue(false);
 
       buyer.page().waitForFunction("() => document.title === '● It is your turn'");
       buyer.awaitText("We’re holding your turn.");
@@ -209,7 +209,7 @@ class WaitingPageTest {
       awaitPlace(buyer);
       buyer.lookAway(true);
 
-      show.pauseLine(false);
+      show.pauseQueue(false);
 
       buyer.page().waitForFunction("() => window.notified.length > 0");
       assertThat(buyer.page().evaluate("() => window.notified"))
@@ -224,7 +224,7 @@ class WaitingPageTest {
       awaitPlace(buyer);
       buyer.page().context().setOffline(true);
       buyer.awaitText("Connection lost. Your place is safe");
-      show.pauseLine(false);
+      show.pauseQueue(false);
       try (PageVisitor other = join(show, Look.DARK)) {
         other.find("seat-page").waitFor();
       }
@@ -244,9 +244,9 @@ class WaitingPageTest {
       String all = "'" + String.join("','", SmallHall.seats()) + "'";
       show.post("/bookings", "{'objects':[" + all + ",{'label':'Floor','quantity':50}]}");
       buyer.awaitText("No tickets available");
-      Accessibility.assertWell(buyer.page(), "a line without seats");
+      Accessibility.assertAccessible(buyer.page(), "a line without seats");
 
-      show.pauseLine(false);
+      show.pauseQueue(false);
       show.post("/releases", "{'objects':['S-A-1']}");
 
       buyer.find("seat-page").waitFor();
@@ -266,7 +266,7 @@ class WaitingPageTest {
       } finally {
         pages.startAgain();
       }
-      show.pauseLine(false);
+      show.pauseQueue(false);
 
       buyer.find("seat-page").waitFor();
       buyer.hold("S-A-1");
@@ -282,13 +282,13 @@ class WaitingPageTest {
       buyer.type("Enter", "Tab");
       assertThat(buyer.find("#link").evaluate("it => it === document.activeElement"))
           .isEqualTo(true);
-      Accessibility.assertWell(buyer.page(), "a line with its link");
+      Accessibility.assertAccessible(buyer.page(), "a line with its link");
       tabTo(buyer, "#leave");
       buyer.type("Enter");
       buyer.find("#stay:focus").waitFor();
       buyer.type("Tab", "Enter");
       buyer.awaitText("You have left the queue");
-      Accessibility.assertWell(buyer.page(), "a line that was left");
+      Accessibility.assertAccessible(buyer.page(), "a line that was left");
       buyer.type("Enter");
       awaitPlace(buyer);
       buyer.assertContent();
@@ -306,7 +306,7 @@ class WaitingPageTest {
   void shouldLeadBackToTheLineWhoHasNotComeThroughIt() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.visit(Look.DARK)) {
-      show.withRoom("").pauseLine(true);
+      show.withWaitingRoom("").pauseQueue(true);
       buyer.clickSeat("S-A-1");
       buyer.click("#hold");
 

@@ -2,7 +2,7 @@ package io.seatkeeper.systemtests;
 
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ReducedMotion;
-import io.seatkeeper.systemtests.PageHouse.Show;
+import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
 import java.io.IOException;
@@ -28,21 +28,21 @@ class WaitingPicturesTest {
   private static final int PEOPLE = 60;
 
   @TempDir private static Path folder;
-  @AutoClose private static PageHouse pages;
+  @AutoClose private static BrowserFixture pages;
 
   @BeforeAll
   static void start() throws IOException {
-    pages = new PageHouse(folder.resolve("house"));
+    pages = new BrowserFixture(folder.resolve("house"));
   }
 
   private static PageVisitor join(Show show, Look look) {
-    PageVisitor visitor = show.newcomer(look);
+    PageVisitor visitor = show.newVisitor(look);
     visitor.page().navigate(show.url());
     return visitor;
   }
 
   private static void show(PageVisitor visitor, String state) {
-    Accessibility.assertWell(visitor.page(), state);
+    Accessibility.assertAccessible(visitor.page(), state);
     visitor.picture(state);
   }
 
@@ -79,8 +79,8 @@ class WaitingPicturesTest {
 
   @Test
   void shouldShowTheLineAsItMovesAndStandsStill() {
-    Show show = pages.show("'purchaseLimit':20").withRoom("");
-    show.pauseLine(true);
+    Show show = pages.show("'purchaseLimit':20").withWaitingRoom("");
+    show.pauseQueue(true);
     crowd(show);
     try (PageVisitor desktop = join(show, Look.LIGHT);
         PageVisitor phone = join(show, PHONE);
@@ -96,7 +96,7 @@ class WaitingPicturesTest {
       phone.click("#device summary");
       show(phone, "line-moving-phone");
       show(small, "line-moving-small");
-      show.pauseLine(true);
+      show.pauseQueue(true);
       String all = "'" + String.join("','", SmallHall.seats()) + "'";
       show.post("/bookings", "{'objects':[" + all + ",{'label':'Floor','quantity':50}]}");
       phone.awaitText("No tickets available");

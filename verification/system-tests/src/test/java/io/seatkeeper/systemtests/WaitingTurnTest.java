@@ -2,7 +2,7 @@ package io.seatkeeper.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.systemtests.PageHouse.Show;
+import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
 import io.seatkeeper.testsupport.Until;
@@ -22,15 +22,15 @@ class WaitingTurnTest {
 
   @TempDir private static Path folder;
 
-  @AutoClose private static PageHouse pages;
+  @AutoClose private static BrowserFixture pages;
 
   @BeforeAll
   static void start() throws IOException {
-    pages = new PageHouse(folder.resolve("house"));
+    pages = new BrowserFixture(folder.resolve("house"));
   }
 
   private static Show withShortTurns() {
-    return pages.show("'purchaseLimit':20").withRoom(",'insideMillis':" + INSIDE.toMillis());
+    return pages.show("'purchaseLimit':20").withWaitingRoom(",'insideMillis':" + INSIDE.toMillis());
   }
 
   private static PageVisitor open(Show show, Look look) {
@@ -116,7 +116,7 @@ class WaitingTurnTest {
   @Test
   void shouldLeadAGuestWhoseTimeIsOverToTheLine() {
     Show show = withShortTurns();
-    show.pauseLine(true);
+    show.pauseQueue(true);
     String link = show.guestUrl();
     try (PageVisitor guest = show.withAdjustableClock(Look.PHONE)) {
       pages.advance(INSIDE, guest);
@@ -129,7 +129,7 @@ class WaitingTurnTest {
             return guest.find("seat-page").count() == 0;
           });
       guest.awaitText("This guest link is not valid");
-      Accessibility.assertWell(guest.page(), "a guest link that is over");
+      Accessibility.assertAccessible(guest.page(), "a guest link that is over");
       guest.picture("line-guest-over");
 
       guest.click("#go");

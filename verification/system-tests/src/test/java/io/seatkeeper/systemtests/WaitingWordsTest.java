@@ -2,7 +2,7 @@ package io.seatkeeper.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.systemtests.PageHouse.Show;
+import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
 import io.vertx.core.json.JsonObject;
@@ -30,27 +30,27 @@ class WaitingWordsTest {
 
   @TempDir private static Path folder;
 
-  @AutoClose private static PageHouse pages;
+  @AutoClose private static BrowserFixture pages;
 
   @BeforeAll
   static void start() throws IOException {
-    pages = new PageHouse(folder.resolve("house"));
+    pages = new BrowserFixture(folder.resolve("house"));
   }
 
   private static Show standing() {
-    Show show = pages.show("'purchaseLimit':20").withRoom("");
-    show.pauseLine(true);
+    Show show = pages.show("'purchaseLimit':20").withWaitingRoom("");
+    show.pauseQueue(true);
     return show;
   }
 
   private static PageVisitor open(Show show) {
-    PageVisitor visitor = show.newcomer(Look.PHONE);
+    PageVisitor visitor = show.newVisitor(Look.PHONE);
     visitor.page().navigate(show.url());
     return visitor;
   }
 
   private static void look(PageVisitor visitor, String state) {
-    Accessibility.assertWell(visitor.page(), state);
+    Accessibility.assertAccessible(visitor.page(), state);
     visitor.picture(state);
   }
 
@@ -94,7 +94,7 @@ class WaitingWordsTest {
       buyer.find(PLACE).waitFor();
       buyer.page().evaluate("() => { const { now } = Date; Date.now = () => now() + 600_000; }");
 
-      show.pauseLine(false);
+      show.pauseQueue(false);
 
       buyer.awaitText("We’re holding your turn.");
       buyer.picture("line-called-phone");
@@ -107,7 +107,7 @@ class WaitingWordsTest {
 
   @Test
   void shouldCountOnWithTheTimeThatTheOrganiserAdds() {
-    Show show = pages.show("'purchaseLimit':20").withRoom(",'insideMillis':55000");
+    Show show = pages.show("'purchaseLimit':20").withWaitingRoom(",'insideMillis':55000");
     try (PageVisitor buyer = open(show)) {
       buyer.hold("S-A-1");
 
@@ -160,7 +160,7 @@ class WaitingWordsTest {
             .getJsonArray("codes")
             .getString(0);
     try (PageVisitor buyer = open(show);
-        PageVisitor other = show.newcomer(Look.DARK)) {
+        PageVisitor other = show.newVisitor(Look.DARK)) {
       buyer.find("#by-code").fill("2222-2222-2222");
       buyer.type("Enter");
       buyer.awaitText("This code is not valid for this queue.");
@@ -176,7 +176,7 @@ class WaitingWordsTest {
       other.page().navigate(show.url() + "#registration=" + registration);
       other.find(PLACE).waitFor();
       assertThat(other.page().url()).isEqualTo(show.url());
-      show.pauseLine(false);
+      show.pauseQueue(false);
       other.hold("S-A-1");
       buyer.find("seat-page").waitFor();
       assertThat(show.get("/waiting-room")).contains("\"came\":1");

@@ -26,7 +26,7 @@ public final class Accessibility {
   private Accessibility() {}
 
   /** Fails on serious and critical violations in the page's current state. */
-  public static void assertWell(Page page, String state) {
+  public static void assertAccessible(Page page, String state) {
     if (!Boolean.TRUE.equals(page.evaluate("() => 'axe' in window"))) {
       page.evaluate(AXE);
     }

@@ -24,7 +24,7 @@ final class ArchiveDocumentsTest {
   private static final long ANY = PaperCommand.ANY_REVISION;
 
   private final ArchiveFixture archives = new ArchiveFixture();
-  private final EngineFixture house = archives.house;
+  private final EngineFixture shard = archives.shard;
 
   @BeforeEach
   void store() {
@@ -36,7 +36,7 @@ final class ArchiveDocumentsTest {
   void shouldTakeOnlyTheSubjectsDocumentsInTheGivenFolders() {
     archives.archiveDocuments("gala");
 
-    assertThat(house.engine.view().indexes().residentDocuments(WORKSPACE, ""))
+    assertThat(shard.engine.view().indexes().residentDocuments(WORKSPACE, ""))
         .extracting(StoredDocument::name)
         .containsExactly(
             "drawing/gala",
@@ -104,21 +104,21 @@ final class ArchiveDocumentsTest {
 
   @Test
   void shouldRestoreTheContentHash() {
-    long hash = house.engine.view().contentHash();
+    long hash = shard.engine.view().contentHash();
 
     archives.unarchive(archives.archiveDocuments("gala"));
 
-    assertThat(house.engine.view().contentHash()).isEqualTo(hash);
+    assertThat(shard.engine.view().contentHash()).isEqualTo(hash);
   }
 
   @Test
   void shouldKeepTheHighestRevisionInASnapshot() {
     archives.store("show/gala");
-    long revision = house.engine.view().documentRevision();
+    long revision = shard.engine.view().documentRevision();
 
     archives.archiveDocuments("gala");
 
-    assertThat(house.restored().engine.view().documentRevision()).isEqualTo(revision);
+    assertThat(shard.restored().engine.view().documentRevision()).isEqualTo(revision);
   }
 
   @Test
@@ -132,7 +132,7 @@ final class ArchiveDocumentsTest {
             new RemovePaper(WORKSPACE, "show/gala", ANY),
             new RenamePaper(WORKSPACE, "show/gala", ANY, "show/new"),
             new RenamePaper(WORKSPACE, "scan/gal", ANY, "show/gala"))) {
-      assertThat(house.refused(command, Rejection.ARCHIVED)).isEqualTo(NAME);
+      assertThat(shard.rejected(command, Rejection.ARCHIVED)).isEqualTo(NAME);
     }
   }
 
@@ -140,7 +140,7 @@ final class ArchiveDocumentsTest {
   void shouldChangeTheDocumentsOfAnotherSubject() {
     archives.archiveDocuments("gala");
 
-    assertThat(house.done(ArchiveFixture.storing("scan/gala.late")))
+    assertThat(shard.done(ArchiveFixture.storing("scan/gala.late")))
         .isInstanceOf(PaperStored.class);
   }
 
@@ -150,7 +150,7 @@ final class ArchiveDocumentsTest {
         archives.current(new ArchiveDocuments(WORKSPACE, "gala", ArchiveFixture.FOLDERS, 0));
     archives.store("scan/gala.P3");
 
-    assertThat(house.refused(command, Rejection.NOT_ARCHIVABLE)).isEqualTo(NAME);
+    assertThat(shard.rejected(command, Rejection.NOT_ARCHIVABLE)).isEqualTo(NAME);
   }
 
   @Test
@@ -170,7 +170,7 @@ final class ArchiveDocumentsTest {
 
   private void assertNotArchivable(String subject, String folder) {
     Drop command = new ArchiveDocuments(WORKSPACE, subject, List.of(folder), 0);
-    assertThat(house.engine.archiveContent(command)).isNull();
-    house.refused(command, Rejection.NOT_ARCHIVABLE);
+    assertThat(shard.engine.archiveContent(command)).isNull();
+    shard.rejected(command, Rejection.NOT_ARCHIVABLE);
   }
 }

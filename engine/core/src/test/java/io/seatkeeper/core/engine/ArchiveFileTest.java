@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A damaged file is never taken for an archive's content. */
 final class ArchiveFileTest {
   private final ArchiveFixture archives = new ArchiveFixture();
-  private final EngineFixture house = archives.house;
+  private final EngineFixture shard = archives.shard;
 
   private Archive archive(String kind) {
     archives.sell(archives.orders.priced("gala"), "o1", 0);
@@ -90,7 +90,7 @@ final class ArchiveFileTest {
   void shouldRejectOtherContentWithValidChecksums() {
     archives.sell(archives.orders.priced("gala"), "o1", 0);
     ArchiveContent content =
-        requireNonNull(house.engine.archiveContent(new ArchiveGroup("gala", 0)));
+        requireNonNull(shard.engine.archiveContent(new ArchiveGroup("gala", 0)));
     Archive archive = archives.archiveGroup("gala");
     byte[] withoutOrders =
         ArchiveCodec.encode(
@@ -105,13 +105,13 @@ final class ArchiveFileTest {
     // Random bytes do not compress.
     byte[] picture = new byte[3 * Limits.GROUP_CHUNK_BYTES];
     new Random(1).nextBytes(picture);
-    house.done(new StorePaper(WORKSPACE, "show/gala", 0, Bytes.copyOf(picture)));
+    shard.done(new StorePaper(WORKSPACE, "show/gala", 0, Bytes.copyOf(picture)));
     Archive archive = archives.archiveDocuments("gala");
 
     archives.unarchive(archive);
 
     assertThat(ArchiveCodec.toUnarchiveChunks(archive, archives.file(archive))).hasSize(4);
-    assertThat(requireNonNull(house.engine.view().document(WORKSPACE, "show/gala")).bytes())
+    assertThat(requireNonNull(shard.engine.view().document(WORKSPACE, "show/gala")).bytes())
         .isEqualTo(Bytes.copyOf(picture));
   }
 
@@ -120,7 +120,7 @@ final class ArchiveFileTest {
     int event = archives.orders.priced("gala");
     archives.sellAndRefund(event, "o1", 0);
     archives.sell(event, "o2", 1);
-    SeatEngine restored = house.restored().engine;
+    SeatEngine restored = shard.restored().engine;
 
     byte[] file = archives.file(archives.archiveGroup("gala"));
 

@@ -43,7 +43,7 @@ final class ArchiveFixture implements ArchiveDecoder.Storage {
   static final List<String> FOLDERS = List.of("scan/", "show/");
 
   final OrderFixture orders = new OrderFixture();
-  final EngineFixture house = orders.house;
+  final EngineFixture shard = orders.shard;
   final Map<String, byte[]> files = new HashMap<>();
 
   /** The parts of files that readers have asked for. */
@@ -52,7 +52,7 @@ final class ArchiveFixture implements ArchiveDecoder.Storage {
   private long tokens = 100;
 
   ArchiveFixture() {
-    house.done(new SwitchBehaviour(VersionedFeature.ARCHIVE.sinceVersion()));
+    shard.done(new SwitchBehaviour(VersionedFeature.ARCHIVE.sinceVersion()));
   }
 
   @Override
@@ -67,7 +67,7 @@ final class ArchiveFixture implements ArchiveDecoder.Storage {
 
   /** The state with the content of its archives. */
   ShardView view() {
-    return house.engine.view(new ArchiveDecoder(this));
+    return shard.engine.view(new ArchiveDecoder(this));
   }
 
   EventView event(int number) {
@@ -76,12 +76,12 @@ final class ArchiveFixture implements ArchiveDecoder.Storage {
 
   /** Applies a command without a key, so that no cached outcome changes the content hash. */
   Outcome apply(Command command) {
-    return house.apply(Request.unkeyed(command)).outcome();
+    return shard.apply(Request.unkeyed(command)).outcome();
   }
 
   /** The command with the hash that its content has now. */
   Drop current(Drop command) {
-    ArchiveContent content = requireNonNull(house.engine.archiveContent(command));
+    ArchiveContent content = requireNonNull(shard.engine.archiveContent(command));
     return command.withContentHash(content.archive().contentHash());
   }
 
@@ -95,7 +95,7 @@ final class ArchiveFixture implements ArchiveDecoder.Storage {
 
   private Archive archive(Drop command) {
     assertThat(apply(current(command))).isEqualTo(new Archived(command.archive()));
-    ArchiveContent content = requireNonNull(house.engine.takeArchived());
+    ArchiveContent content = requireNonNull(shard.engine.takeArchived());
     files.put(command.archive(), ArchiveCodec.encode(content));
     return content.archive();
   }
@@ -121,8 +121,8 @@ final class ArchiveFixture implements ArchiveDecoder.Storage {
 
   /** Opens an order of one seat, on a token of its own. */
   Command open(int event, String order, int seat, OrderCode code, String basket) {
-    house.done(house.hold(++tokens, event, seat));
-    long payBy = house.now + OrderFixture.PAY_MILLIS;
+    shard.done(shard.hold(++tokens, event, seat));
+    long payBy = shard.now + OrderFixture.PAY_MILLIS;
     return new OpenOrder(
         event,
         order,
@@ -141,16 +141,16 @@ final class ArchiveFixture implements ArchiveDecoder.Storage {
   }
 
   void sell(int event, String order, int seat, OrderCode code, String basket) {
-    house.done(open(event, order, seat, code, basket));
-    house.done(OrderFixture.confirm(event, order));
-    house.done(OrderFixture.paid(event, order));
+    shard.done(open(event, order, seat, code, basket));
+    shard.done(OrderFixture.confirm(event, order));
+    shard.done(OrderFixture.paid(event, order));
   }
 
   /** Sells a seat and refunds it, which leaves an order and frees the seat. */
   void sellAndRefund(int event, String order, int seat) {
     sell(event, order, seat);
-    house.done(OrderFixture.cancel(event, order));
-    house.done(OrderFixture.refunded(event, order));
+    shard.done(OrderFixture.cancel(event, order));
+    shard.done(OrderFixture.refunded(event, order));
   }
 
   static Command storing(String name) {
@@ -160,7 +160,7 @@ final class ArchiveFixture implements ArchiveDecoder.Storage {
 
   void store(String... names) {
     for (String name : names) {
-      house.done(storing(name));
+      shard.done(storing(name));
     }
   }
 }

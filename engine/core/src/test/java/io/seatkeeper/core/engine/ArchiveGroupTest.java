@@ -37,7 +37,7 @@ final class ArchiveGroupTest {
   private static final String NAME = "group/season";
 
   private final ArchiveFixture archives = new ArchiveFixture();
-  private final EngineFixture house = archives.house;
+  private final EngineFixture shard = archives.shard;
   private final int first = archives.orders.priced("season.first");
   private final int second = archives.orders.priced("season.second");
 
@@ -48,53 +48,53 @@ final class ArchiveGroupTest {
   /** There is no content, so no hash would be accepted. */
   private void assertNotArchivable(String group) {
     ArchiveGroup command = new ArchiveGroup(group, 0);
-    assertThat(house.engine.archiveContent(command)).isNull();
-    assertThat(house.refused(command, Rejection.NOT_ARCHIVABLE)).isEqualTo(command.archive());
+    assertThat(shard.engine.archiveContent(command)).isNull();
+    assertThat(shard.rejected(command, Rejection.NOT_ARCHIVABLE)).isEqualTo(command.archive());
   }
 
   private void assertNeedsArchive(Command command) {
-    assertThat(house.refused(command, Rejection.ARCHIVED)).isEqualTo(NAME);
+    assertThat(shard.rejected(command, Rejection.ARCHIVED)).isEqualTo(NAME);
   }
 
   @Test
   void shouldTakeEventsAndOrdersOutOfMemory() {
     archives.sell(first, "o1", 0);
-    int other = house.event("other");
+    int other = shard.event("other");
 
     archives.archiveGroup("season");
 
-    ShardView view = house.engine.view();
+    ShardView view = shard.engine.view();
     assertThat(view.residentEvents()).extracting(EventView::event).containsExactly(other);
     assertThat(view.eventCount()).isEqualTo(1);
     assertThat(view.orderCount()).isZero();
     assertThat(view.indexes().usage().eventObjects())
-        .isEqualTo(EngineFixture.house().objectCount());
+        .isEqualTo(EngineFixture.venue().objectCount());
     assertThat(view.archiveTotals()).isEqualTo(new ShardView.ArchiveTotals(1, 2, 1));
   }
 
   @Test
   void shouldPublishNoChange() {
-    assertThat(house.apply(current()).changes()).isEmpty();
+    assertThat(shard.apply(current()).changes()).isEmpty();
   }
 
   @Test
   void shouldHandOverTheContentOnce() {
-    house.done(current());
+    shard.done(current());
 
-    assertThat(house.engine.takeArchived()).isNotNull();
-    assertThat(house.engine.takeArchived()).isNull();
+    assertThat(shard.engine.takeArchived()).isNotNull();
+    assertThat(shard.engine.takeArchived()).isNull();
   }
 
   @Test
   void shouldChangeNothingWhenRetried() {
     Drop command = current();
     archives.archiveGroup("season");
-    long hash = house.engine.view().contentHash();
+    long hash = shard.engine.view().contentHash();
 
-    assertThat(house.done(command)).isEqualTo(new Archived(NAME));
+    assertThat(shard.done(command)).isEqualTo(new Archived(NAME));
 
-    assertThat(house.engine.view().contentHash()).isEqualTo(hash);
-    assertThat(house.engine.takeArchived()).isNull();
+    assertThat(shard.engine.view().contentHash()).isEqualTo(hash);
+    assertThat(shard.engine.takeArchived()).isNull();
   }
 
   @Test
@@ -102,7 +102,7 @@ final class ArchiveGroupTest {
     Drop command = current();
     archives.sell(second, "o1", 0);
 
-    house.refused(command, Rejection.NOT_ARCHIVABLE);
+    shard.rejected(command, Rejection.NOT_ARCHIVABLE);
   }
 
   @Test
@@ -120,14 +120,14 @@ final class ArchiveGroupTest {
 
   @Test
   void shouldRefuseAGroupWithAHeldSeat() {
-    house.done(house.hold(1, second, 0));
+    shard.done(shard.hold(1, second, 0));
 
     assertNotArchivable("season");
   }
 
   @Test
   void shouldRefuseAGroupWithHeldPlacesInAnArea() {
-    house.done(house.holdArea(1, second, 2));
+    shard.done(shard.holdArea(1, second, 2));
 
     assertNotArchivable("season");
   }
@@ -142,7 +142,7 @@ final class ArchiveGroupTest {
   @Test
   void shouldRefuseAGroupWithAnUncapturedPayment() {
     archives.orders.openTwoSeats(first, "o1", 1, 0, 1);
-    house.done(OrderFixture.confirm(first, "o1"));
+    shard.done(OrderFixture.confirm(first, "o1"));
 
     assertNotArchivable("season");
   }
@@ -150,39 +150,39 @@ final class ArchiveGroupTest {
   @Test
   void shouldRefuseAGroupWithARefundDue() {
     archives.sell(first, "o1", 0);
-    house.done(OrderFixture.cancel(first, "o1"));
+    shard.done(OrderFixture.cancel(first, "o1"));
 
     assertNotArchivable("season");
   }
 
   @Test
   void shouldRefuseAGroupWithADeletedEvent() {
-    house.done(new DeleteEvent(second));
+    shard.done(new DeleteEvent(second));
 
     assertNotArchivable("season");
   }
 
   @Test
   void shouldRefuseAGroupThatIsMoving() {
-    house.done(new FreezeGroup("season", 2, "there"));
+    shard.done(new FreezeGroup("season", 2, "there"));
 
     assertNotArchivable("season");
   }
 
   @Test
   void shouldRefuseAGroupWithAFencedEvent() {
-    house.done(EngineFixture.bookFree("o1", "bea", Selection.of(first, 0)));
-    Corruption.loseOrder(requireNonNull(house.engine.state().event(first)), 0);
-    house.apply(EngineFixture.release(first, 0));
+    shard.done(EngineFixture.bookFree("o1", "bea", Selection.of(first, 0)));
+    Corruption.loseOrder(requireNonNull(shard.engine.state().event(first)), 0);
+    shard.apply(EngineFixture.release(first, 0));
 
-    assertThat(house.view(first).fenced()).isTrue();
+    assertThat(shard.view(first).fenced()).isTrue();
     assertNotArchivable("season");
   }
 
   @Test
   void shouldRefuseAGroupWhoseSaleWillOpen() {
     int draft = archives.orders.draft("season.third");
-    house.done(new ScheduleSale(draft, new SaleSchedule(2_000_000, List.of())));
+    shard.done(new ScheduleSale(draft, new SaleSchedule(2_000_000, List.of())));
 
     assertNotArchivable("season");
   }
@@ -192,7 +192,7 @@ final class ArchiveGroupTest {
     archives.sell(first, "o1", 0);
     archives.archiveGroup("season");
 
-    assertNeedsArchive(house.hold(1, second, 1));
+    assertNeedsArchive(shard.hold(1, second, 1));
     assertNeedsArchive(OrderFixture.cancel(first, "o1"));
     assertNeedsArchive(new SetSaleState(first, SaleState.PAUSED));
     assertNeedsArchive(new SetRoom(first, RoomFixture.PLAN));
@@ -218,21 +218,21 @@ final class ArchiveGroupTest {
   void shouldNotActivateAGroupWithTheNameOfAnArchivedOne() {
     archives.archiveGroup("season");
 
-    house.refused(arrivalOfSeason(), Rejection.GROUP_THERE_ALREADY);
+    shard.rejected(arrivalOfSeason(), Rejection.GROUP_THERE_ALREADY);
   }
 
   @Test
   void shouldNotActivateAGroupWithTheNumberOfAnArchivedEvent() {
     ArchiveFixture target = new ArchiveFixture();
-    target.house.event("other");
+    target.shard.event("other");
     target.archiveGroup("other");
 
-    target.house.refused(arrivalOfSeason(), Rejection.EVENT_NUMBER_TAKEN);
+    target.shard.rejected(arrivalOfSeason(), Rejection.EVENT_NUMBER_TAKEN);
   }
 
   private static Command arrivalOfSeason() {
     MoveFixture source = new MoveFixture();
-    source.here.event("season.first");
+    source.source.event("season.first");
     source.freeze(2);
     return MoveFixture.whole(2, source.export(2));
   }
@@ -240,10 +240,10 @@ final class ArchiveGroupTest {
   @Test
   void shouldSkipTheNumberOfAnArchivedEventThatMovedHere() {
     ArchiveFixture target = new ArchiveFixture();
-    target.house.done(arrivalOfSeason());
+    target.shard.done(arrivalOfSeason());
     target.archiveGroup("season");
 
-    assertThat(target.house.event("other")).isEqualTo(2);
+    assertThat(target.shard.event("other")).isEqualTo(2);
   }
 
   @Test
@@ -260,7 +260,7 @@ final class ArchiveGroupTest {
             new ArchiveDocuments(WORKSPACE, "gala", ArchiveFixture.FOLDERS, 0),
             archives.third(archive, 0),
             new RemoveChartVersion(WORKSPACE, "hall", 1))) {
-      old.refused(command, Rejection.BEHAVIOUR_TOO_OLD);
+      old.rejected(command, Rejection.BEHAVIOUR_TOO_OLD);
     }
   }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** A restore must not take an archived event for one that is gone. */
 final class ArchiveRestoreBookingsTest {
   private final ArchiveFixture archives = new ArchiveFixture();
-  private final EngineFixture house = archives.house;
+  private final EngineFixture shard = archives.shard;
   private final int gala = archives.orders.priced("gala");
   private final int past = archives.orders.priced("past");
 
@@ -26,7 +26,7 @@ final class ArchiveRestoreBookingsTest {
     Command restore =
         new RestoreBookings(gala, List.of(), List.of(new RestoredBooking(past, 0, "withheld", 1)));
 
-    assertThat(house.refused(restore, Rejection.ARCHIVED)).isEqualTo("group/past");
+    assertThat(shard.rejected(restore, Rejection.ARCHIVED)).isEqualTo("group/past");
   }
 
   @Test
@@ -35,16 +35,16 @@ final class ArchiveRestoreBookingsTest {
     ArchiveFixture abandoned = new ArchiveFixture();
     abandoned.orders.priced("gala");
     abandoned.orders.priced("gala.late");
-    abandoned.house.done(
-        EngineFixture.hold(abandoned.house.lease(1), Selection.of(gala, 0), Selection.of(past, 0)));
-    abandoned.house.done(abandoned.orders.open(gala, "o1", 1));
-    abandoned.house.done(OrderFixture.confirm(gala, "o1"));
+    abandoned.shard.done(
+        EngineFixture.hold(abandoned.shard.lease(1), Selection.of(gala, 0), Selection.of(past, 0)));
+    abandoned.shard.done(abandoned.orders.open(gala, "o1", 1));
+    abandoned.shard.done(OrderFixture.confirm(gala, "o1"));
     Bytes order = OrderCodec.encode(abandoned.orders.order(gala, "o1"));
     Command restore = new RestoreBookings(gala, List.of(new RestoredOrder(order, 0)), List.of());
-    house.refused(restore, Rejection.EVENTS_IN_DIFFERENT_GROUPS);
+    shard.rejected(restore, Rejection.EVENTS_IN_DIFFERENT_GROUPS);
 
     archives.archiveGroup("past");
 
-    assertThat(house.refused(restore, Rejection.ARCHIVED)).isEqualTo("group/past");
+    assertThat(shard.rejected(restore, Rejection.ARCHIVED)).isEqualTo("group/past");
   }
 }

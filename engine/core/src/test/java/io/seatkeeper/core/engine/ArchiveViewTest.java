@@ -26,7 +26,7 @@ final class ArchiveViewTest {
   private static final OrderCode CODE = new OrderCode("friends", 0, 10, 0, List.of());
 
   private final ArchiveFixture archives = new ArchiveFixture();
-  private final EngineFixture house = archives.house;
+  private final EngineFixture shard = archives.shard;
   private final int first = archives.orders.priced("season.first");
   private final int other = archives.orders.priced("seasonal");
   private final int second = archives.orders.priced("season.second");
@@ -74,7 +74,7 @@ final class ArchiveViewTest {
 
     assertThat(found.event()).isEqualTo(second);
     assertThat(found.archived()).isTrue();
-    assertThat(found.venue().objectCount()).isEqualTo(EngineFixture.house().objectCount());
+    assertThat(found.venue().objectCount()).isEqualTo(EngineFixture.venue().objectCount());
     assertThat(archives.view().eventByKey("season.third")).isNull();
     assertThat(archives.loaded).isEmpty();
   }
@@ -93,9 +93,9 @@ final class ArchiveViewTest {
 
   @Test
   void shouldShowEverythingOfAnEvent() {
-    house.done(EngineFixture.bookFree("guests", "bea", EngineFixture.area(first, 3)));
-    house.done(EngineFixture.status("reserved", first, 1));
-    house.done(
+    shard.done(EngineFixture.bookFree("guests", "bea", EngineFixture.area(first, 3)));
+    shard.done(EngineFixture.status("reserved", first, 1));
+    shard.done(
         EngineFixture.update(
             first,
             EngineFixture.block(2, "broken"),
@@ -233,8 +233,8 @@ final class ArchiveViewTest {
 
   @Test
   void shouldCountVisitorsWhoAreStillChoosing() {
-    house.done(new SetRoom(first, RoomFixture.PLAN));
-    house.done(new LetIn(first, house.lease(1)));
+    shard.done(new SetRoom(first, RoomFixture.PLAN));
+    shard.done(new LetIn(first, shard.lease(1)));
 
     var read = assertUnchanged(view -> List.of(view.activeBuyers(first)));
 
@@ -245,7 +245,7 @@ final class ArchiveViewTest {
   void shouldFailRatherThanHideContentWithoutASource() {
     archives.archiveGroup("season");
 
-    assertThatThrownBy(() -> house.engine.view().orders(first))
+    assertThatThrownBy(() -> shard.engine.view().orders(first))
         .isInstanceOf(IllegalStateException.class);
   }
 }

@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Test;
 
 /** Changes say whose key asked for them. */
 class AskedByTest {
-  private final EngineFixture house = new EngineFixture();
-  private final int event = house.event("show");
+  private final EngineFixture shard = new EngineFixture();
+  private final int event = shard.event("show");
 
   @Test
   void shouldNameTheKeyInWhatItAskedFor() {
     ApplyResult applied =
-        house.apply(Request.unkeyed(house.hold(1, event, 2)).withCaller("till 2"));
-    ApplyResult after = house.apply(house.hold(2, event, 3));
+        shard.apply(Request.unkeyed(shard.hold(1, event, 2)).withCaller("till 2"));
+    ApplyResult after = shard.apply(shard.hold(2, event, 3));
 
     assertThat(applied.changes()).extracting(Change::by).containsExactly("till 2");
     assertThat(after.changes()).extracting(Change::by).containsExactly("");
@@ -27,11 +27,11 @@ class AskedByTest {
 
   @Test
   void shouldNotNameTheKeyInWhatHadToHappenAnyway() {
-    house.done(house.hold(1, event, 2));
-    house.now += EngineFixture.HOLD_MILLIS;
+    shard.done(shard.hold(1, event, 2));
+    shard.now += EngineFixture.HOLD_MILLIS;
 
     ApplyResult applied =
-        house.apply(Request.unkeyed(house.hold(2, event, 2)).withCaller("till 2"));
+        shard.apply(Request.unkeyed(shard.hold(2, event, 2)).withCaller("till 2"));
 
     assertThat(applied.changes())
         .map(ObjectChanged.class::cast)

@@ -26,13 +26,13 @@ final class CapturedOrderTest {
   private static final HexFormat HEX = HexFormat.of();
 
   private final OrderFixture orders = new OrderFixture();
-  private final EngineFixture house = orders.house;
+  private final EngineFixture shard = orders.shard;
   private final int event = orders.priced("show");
 
   @BeforeEach
   void reserve() {
     orders.openTwoSeats(event, "o1", 1, 0, 1);
-    house.done(confirm(event, "o1"));
+    shard.done(confirm(event, "o1"));
   }
 
   private Command captured(String payment, long taken) {
@@ -43,36 +43,36 @@ final class CapturedOrderTest {
     orders.assertState(event, "o1", state);
     assertThat(orders.order(event, "o1").payment()).isEqualTo(payment);
     assertThat(orders.order(event, "o1").refundDue()).isEqualTo(due);
-    house.engine.verify();
+    shard.engine.verify();
   }
 
   @Test
   void shouldPayTheOrderOnceWhateverItsReference() {
-    house.done(new SwitchBehaviour(VersionedFeature.CAPTURING.sinceVersion()));
+    shard.done(new SwitchBehaviour(VersionedFeature.CAPTURING.sinceVersion()));
 
-    house.done(captured("capture-1", 0));
-    house.done(captured("capture-1", TOTAL));
+    shard.done(captured("capture-1", 0));
+    shard.done(captured("capture-1", TOTAL));
     assertStands(OrderState.CAPTURED, "capture-1", 0);
 
-    house.done(captured("capture-2", 0));
+    shard.done(captured("capture-2", 0));
     assertStands(OrderState.CAPTURED, "capture-1", TOTAL);
   }
 
   @Test
   void shouldOweWhatWasTakenAfterTheOrderHadEnded() {
-    house.done(new SwitchBehaviour(VersionedFeature.CAPTURING.sinceVersion()));
-    house.done(cancel(event, "o1"));
+    shard.done(new SwitchBehaviour(VersionedFeature.CAPTURING.sinceVersion()));
+    shard.done(cancel(event, "o1"));
 
-    house.done(captured("capture-1", 0));
+    shard.done(captured("capture-1", 0));
 
     assertStands(OrderState.REFUND_DUE, "capture-1", TOTAL);
   }
 
   @Test
   void shouldOweItAsBeforeUntilTheWholeClusterIsNewer() {
-    house.done(new SwitchBehaviour(VersionedFeature.SOFT_DELETION.sinceVersion()));
+    shard.done(new SwitchBehaviour(VersionedFeature.SOFT_DELETION.sinceVersion()));
 
-    house.done(captured("capture-1", 0));
+    shard.done(captured("capture-1", 0));
 
     assertStands(OrderState.CONFIRMED, "pay-o1", TOTAL);
   }
@@ -80,16 +80,16 @@ final class CapturedOrderTest {
   /** The file says what the first build with behaviour version 12 wrote. */
   @Test
   void shouldWriteTheSameBytesAndHashes() {
-    house.done(new SwitchBehaviour(VersionedFeature.CAPTURING.sinceVersion()));
+    shard.done(new SwitchBehaviour(VersionedFeature.CAPTURING.sinceVersion()));
     List<String> written = new ArrayList<>();
     for (Command command : List.of(captured("capture-1", TOTAL), captured("capture-2", 0))) {
-      ApplyResult applied = house.apply(command);
+      ApplyResult applied = shard.apply(command);
       written.add(
           "%s %s %016x"
               .formatted(
                   HEX.formatHex(CommandCodec.encode(Request.unkeyed(command))),
                   HEX.formatHex(OutcomeCodec.encode(applied.outcome())),
-                  house.engine.view().stateHash()));
+                  shard.engine.view().stateHash()));
     }
 
     Golden.assertSame("behaviour-12/payments.txt", written);

@@ -37,27 +37,27 @@ class CatalogueTest {
   private static final String HASH = "0123456789abcdef".repeat(4);
   private static final Bytes SECRET = Bytes.copyOf(new byte[] {1, 2, 3});
 
-  private final EngineFixture house = new EngineFixture();
-  private final byte[] venue = VenueCodec.encode(EngineFixture.house());
+  private final EngineFixture shard = new EngineFixture();
+  private final byte[] venue = VenueCodec.encode(EngineFixture.venue());
 
   @Test
   void shouldFoundWorkspaces() {
-    house.done(new CreateWorkspace("bolt", Mode.LIVE, HASH, HASH, SECRET));
+    shard.done(new CreateWorkspace("bolt", Mode.LIVE, HASH, HASH, SECRET));
 
-    assertThat(house.engine.view().workspaces())
+    assertThat(shard.engine.view().workspaces())
         .extracting(WorkspaceView::workspace)
         .containsExactly(WORKSPACE, "bolt");
-    house.refused(
+    shard.rejected(
         new CreateWorkspace("bolt", Mode.TEST, HASH, HASH, SECRET), Rejection.WORKSPACE_EXISTS);
   }
 
   @Test
   void shouldRefuseWorkspacesThatCannotBe() {
-    house.refused(
+    shard.rejected(
         new CreateWorkspace("Bolt", Mode.LIVE, HASH, HASH, SECRET), Rejection.MALFORMED_COMMAND);
-    house.refused(
+    shard.rejected(
         new CreateWorkspace("bolt", Mode.LIVE, "short", HASH, SECRET), Rejection.MALFORMED_COMMAND);
-    house.refused(
+    shard.rejected(
         new CreateWorkspace("bolt", Mode.LIVE, HASH, HASH, Bytes.copyOf(new byte[0])),
         Rejection.MALFORMED_COMMAND);
   }
@@ -66,23 +66,23 @@ class CatalogueTest {
   void shouldJoinTheLastPieceToANewVersion() {
     int half = venue.length / 2;
 
-    assertThat(house.done(piece(1, 0, 2, 0, half))).isEqualTo(new ChartChunkStored(0));
-    assertThat(house.done(piece(1, 1, 2, half, venue.length)))
+    assertThat(shard.done(piece(1, 0, 2, 0, half))).isEqualTo(new ChartChunkStored(0));
+    assertThat(shard.done(piece(1, 1, 2, half, venue.length)))
         .isEqualTo(new ChartStored("opera", 1));
-    assertThat(house.done(piece(2, 0, 1, 0, venue.length))).isEqualTo(new ChartStored("opera", 2));
+    assertThat(shard.done(piece(2, 0, 1, 0, venue.length))).isEqualTo(new ChartStored("opera", 2));
 
-    ChartView chart = Objects.requireNonNull(house.engine.view().chart(WORKSPACE, "opera"));
+    ChartView chart = Objects.requireNonNull(shard.engine.view().chart(WORKSPACE, "opera"));
     assertThat(chart.version()).isEqualTo(2);
     assertThat(chart.venue().objectCount()).isEqualTo(14);
-    assertThat(house.engine.view().charts(WORKSPACE))
+    assertThat(shard.engine.view().charts(WORKSPACE))
         .extracting(ChartView::chart)
         .containsExactly("hall", "opera");
   }
 
   @Test
   void shouldForgetAVenueThatNobodyHas() {
-    house.done(piece(1, 0, 1, 0, venue.length));
-    ChartView chart = Objects.requireNonNull(house.engine.view().chart(WORKSPACE, "opera"));
+    shard.done(piece(1, 0, 1, 0, venue.length));
+    ChartView chart = Objects.requireNonNull(shard.engine.view().chart(WORKSPACE, "opera"));
     WeakReference<Venue> read = new WeakReference<>(chart.venue());
 
     for (int tries = 0; read.get() != null && tries < 1_000; tries++) {
@@ -95,10 +95,10 @@ class CatalogueTest {
 
   @Test
   void shouldReadAVenueOnceForAllItsEvents() {
-    ShardView view = house.engine.view();
-    EventView first = Objects.requireNonNull(view.event(house.event("first")));
+    ShardView view = shard.engine.view();
+    EventView first = Objects.requireNonNull(view.event(shard.event("first")));
 
-    EventView second = Objects.requireNonNull(view.event(house.event("second")));
+    EventView second = Objects.requireNonNull(view.event(shard.event("second")));
 
     assertThat(second.venue()).isSameAs(first.venue());
   }
@@ -171,38 +171,38 @@ class CatalogueTest {
     Bytes bytes = Bytes.copyOf(VenueCodec.encode(drawn));
     StoreChartChunk chart = new StoreChartChunk(WORKSPACE, "opera", 1, 0, 1, bytes);
 
-    house.done(new SwitchBehaviour(behaviour - 1));
-    house.refused(chart, Rejection.BEHAVIOUR_TOO_OLD);
-    house.done(new SwitchBehaviour(behaviour));
+    shard.done(new SwitchBehaviour(behaviour - 1));
+    shard.rejected(chart, Rejection.BEHAVIOUR_TOO_OLD);
+    shard.done(new SwitchBehaviour(behaviour));
 
-    assertThat(house.done(chart)).isEqualTo(new ChartStored("opera", 1));
+    assertThat(shard.done(chart)).isEqualTo(new ChartStored("opera", 1));
   }
 
   @Test
   void shouldRefusePiecesOutOfOrder() {
-    house.done(piece(1, 0, 3, 0, 10));
+    shard.done(piece(1, 0, 3, 0, 10));
 
-    house.refused(piece(1, 2, 3, 10, 20), Rejection.CHART_CHUNK_UNEXPECTED);
-    house.refused(piece(2, 1, 3, 10, 20), Rejection.CHART_CHUNK_UNEXPECTED);
-    house.refused(piece(1, 1, 4, 10, 20), Rejection.CHART_CHUNK_UNEXPECTED);
-    house.done(piece(1, 1, 3, 10, 20));
-    house.refused(piece(1, 1, 3, 10, 20), Rejection.CHART_CHUNK_UNEXPECTED);
+    shard.rejected(piece(1, 2, 3, 10, 20), Rejection.CHART_CHUNK_UNEXPECTED);
+    shard.rejected(piece(2, 1, 3, 10, 20), Rejection.CHART_CHUNK_UNEXPECTED);
+    shard.rejected(piece(1, 1, 4, 10, 20), Rejection.CHART_CHUNK_UNEXPECTED);
+    shard.done(piece(1, 1, 3, 10, 20));
+    shard.rejected(piece(1, 1, 3, 10, 20), Rejection.CHART_CHUNK_UNEXPECTED);
   }
 
   @Test
   void shouldBeginAnewWithAnotherUpload() {
-    house.done(piece(1, 0, 3, 0, 10));
-    house.done(piece(2, 0, 2, 0, 10));
+    shard.done(piece(1, 0, 3, 0, 10));
+    shard.done(piece(2, 0, 2, 0, 10));
 
-    house.refused(piece(1, 1, 3, 10, 20), Rejection.CHART_CHUNK_UNEXPECTED);
-    house.done(piece(2, 1, 2, 10, venue.length));
+    shard.rejected(piece(1, 1, 3, 10, 20), Rejection.CHART_CHUNK_UNEXPECTED);
+    shard.done(piece(2, 1, 2, 10, venue.length));
   }
 
   @Test
   void shouldRestoreAChartOnItsWay() {
-    house.done(piece(1, 0, 2, 0, 10));
+    shard.done(piece(1, 0, 2, 0, 10));
 
-    EngineFixture restored = house.restored();
+    EngineFixture restored = shard.restored();
 
     assertThat(restored.done(piece(1, 1, 2, 10, venue.length)))
         .isEqualTo(new ChartStored("opera", 1));
@@ -214,27 +214,27 @@ class CatalogueTest {
     damaged[venue.length / 2] ^= 0x55;
 
     assertThat(
-            house.refused(
+            shard.rejected(
                 new StoreChartChunk(WORKSPACE, "opera", 1, 0, 1, Bytes.copyOf(damaged)),
                 Rejection.CHART_UNREADABLE))
         .isEqualTo("opera");
-    house.refused(piece(1, 0, 1, 0, venue.length - 1), Rejection.CHART_UNREADABLE);
+    shard.rejected(piece(1, 0, 1, 0, venue.length - 1), Rejection.CHART_UNREADABLE);
   }
 
   @Test
   void shouldTakeAChartWhosePeopleCanAllBeCountedForOneOrder() {
-    house.storeChart("hall", areas(Limits.CHART_CAPACITY / 2, Limits.CHART_CAPACITY / 2));
-    int event = house.event("huge");
+    shard.storeChart("hall", areas(Limits.CHART_CAPACITY / 2, Limits.CHART_CAPACITY / 2));
+    int event = shard.event("huge");
     int half = Limits.CHART_CAPACITY / 2;
 
-    house.done(
+    shard.done(
         EngineFixture.bookFree(
             "order-1",
             "bea",
             Selection.withQuantities(event, new int[] {0, 1}, new int[] {half, half})));
 
-    assertThat(house.view(event).quantityOf("bea")).isEqualTo(Limits.CHART_CAPACITY);
-    assertThat(house.view(event).fenced()).isFalse();
+    assertThat(shard.view(event).quantityOf("bea")).isEqualTo(Limits.CHART_CAPACITY);
+    assertThat(shard.view(event).fenced()).isFalse();
   }
 
   /** Two such areas sold to one buyer would be more people than an int counts. */
@@ -242,8 +242,8 @@ class CatalogueTest {
   void shouldRefuseAChartWithTooManyPeople() {
     Venue overflowing = areas(Integer.MAX_VALUE, Integer.MAX_VALUE);
 
-    assertThat(house.refused(whole(overflowing), Rejection.CHART_TOO_LARGE)).contains("people");
-    house.refused(whole(areas(Limits.CHART_CAPACITY, 1)), Rejection.CHART_TOO_LARGE);
+    assertThat(shard.rejected(whole(overflowing), Rejection.CHART_TOO_LARGE)).contains("people");
+    shard.rejected(whole(areas(Limits.CHART_CAPACITY, 1)), Rejection.CHART_TOO_LARGE);
   }
 
   /** Each category is searched in each section: a drawing of both would fill every replica. */
@@ -258,9 +258,9 @@ class CatalogueTest {
       divided.section(new Section("s" + section, "", ""));
     }
 
-    assertThat(house.refused(whole(colourful.build()), Rejection.CHART_TOO_LARGE))
+    assertThat(shard.rejected(whole(colourful.build()), Rejection.CHART_TOO_LARGE))
         .contains("categories");
-    assertThat(house.refused(whole(divided.build()), Rejection.CHART_TOO_LARGE))
+    assertThat(shard.rejected(whole(divided.build()), Rejection.CHART_TOO_LARGE))
         .contains("sections");
   }
 
@@ -276,7 +276,7 @@ class CatalogueTest {
       venue.addRun(List.of(EngineFixture.seat("S-" + section, category, section, section)));
     }
 
-    assertThat(house.done(whole(venue.build()))).isEqualTo(new ChartStored("fields", 1));
+    assertThat(shard.done(whole(venue.build()))).isEqualTo(new ChartStored("fields", 1));
   }
 
   private static Venue areas(int... capacities) {
@@ -298,15 +298,15 @@ class CatalogueTest {
 
   @Test
   void shouldRefuseMalformedPieces() {
-    house.refused(piece(1, 0, 0, 0, 10), Rejection.MALFORMED_COMMAND);
-    house.refused(piece(1, -1, 1, 0, 10), Rejection.MALFORMED_COMMAND);
-    house.refused(piece(1, 0, 1, 0, 0), Rejection.MALFORMED_COMMAND);
-    house.refused(
+    shard.rejected(piece(1, 0, 0, 0, 10), Rejection.MALFORMED_COMMAND);
+    shard.rejected(piece(1, -1, 1, 0, 10), Rejection.MALFORMED_COMMAND);
+    shard.rejected(piece(1, 0, 1, 0, 0), Rejection.MALFORMED_COMMAND);
+    shard.rejected(
         new StoreChartChunk(WORKSPACE, "no spaces", 1, 0, 1, SECRET), Rejection.MALFORMED_COMMAND);
-    house.refused(
+    shard.rejected(
         new StoreChartChunk("nobody", "opera", 1, 0, 1, SECRET), Rejection.WORKSPACE_UNKNOWN);
     Bytes tooLong = Bytes.copyOf(new byte[Limits.CHART_CHUNK_BYTES + 1]);
-    house.refused(
+    shard.rejected(
         new StoreChartChunk(WORKSPACE, "opera", 1, 0, 1, tooLong), Rejection.MALFORMED_COMMAND);
   }
 
@@ -315,17 +315,17 @@ class CatalogueTest {
     Bytes large = Bytes.copyOf(new byte[Limits.CHART_CHUNK_BYTES]);
     int fit = (int) (Limits.UPLOAD_BYTES / Limits.CHART_CHUNK_BYTES);
     for (int number = 0; number < fit; number++) {
-      house.done(new StoreChartChunk(WORKSPACE, "large" + number, 1, 0, 2, large));
+      shard.done(new StoreChartChunk(WORKSPACE, "large" + number, 1, 0, 2, large));
     }
     StoreChartChunk oneMore = new StoreChartChunk(WORKSPACE, "opera", 1, 0, 2, large);
 
-    assertThat(house.refused(oneMore, Rejection.TOO_MUCH_STATE)).isEqualTo("chart uploads");
-    house.done(new StoreChartChunk(WORKSPACE, "large0", 2, 0, 2, large));
+    assertThat(shard.rejected(oneMore, Rejection.TOO_MUCH_STATE)).isEqualTo("chart uploads");
+    shard.done(new StoreChartChunk(WORKSPACE, "large0", 2, 0, 2, large));
 
-    house.now += Limits.UPLOAD_MILLIS + 1;
-    house.refused(
+    shard.now += Limits.UPLOAD_MILLIS + 1;
+    shard.rejected(
         new StoreChartChunk(WORKSPACE, "large1", 1, 1, 2, large), Rejection.CHART_CHUNK_UNEXPECTED);
-    house.done(oneMore);
+    shard.done(oneMore);
   }
 
   private StoreChartChunk piece(long upload, int chunk, int chunks, int from, int to) {

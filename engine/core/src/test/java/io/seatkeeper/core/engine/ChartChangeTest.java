@@ -38,85 +38,85 @@ class ChartChangeTest {
   private static final int NEW_SEAT = 14;
 
   private final OrderFixture orders = new OrderFixture();
-  private final EngineFixture house = orders.house;
-  private final int event = house.event("season.show");
+  private final EngineFixture shard = orders.shard;
+  private final int event = shard.event("season.show");
 
   ChartChangeTest() {
-    house.done(new SwitchBehaviour(VersionedFeature.CHART_CHANGES.sinceVersion()));
+    shard.done(new SwitchBehaviour(VersionedFeature.CHART_CHANGES.sinceVersion()));
   }
 
   /** Stores what the API makes of a drawing; the house itself is version 1. */
   private void draw(RevisedVenue drawing) {
-    house.storeChart(
-        "hall", IndexPreservingVenueRevision.of(house.view(event).venue(), drawing.venue()));
+    shard.storeChart(
+        "hall", IndexPreservingVenueRevision.of(shard.view(event).venue(), drawing.venue()));
   }
 
   private void change(int version) {
-    assertThat(house.done(new ChangeChart(event, version)))
+    assertThat(shard.done(new ChangeChart(event, version)))
         .isEqualTo(new ChartChanged(event, version));
   }
 
   private String refused(Rejection rejection) {
-    return house.refused(new ChangeChart(event, 2), rejection);
+    return shard.rejected(new ChangeChart(event, 2), rejection);
   }
 
   @Test
   void shouldSellNewPlacesAndKeepWhatIsTaken() {
-    house.done(house.hold(1, event, 0, TABLE));
-    house.done(bookFree("order", "ann", Selection.of(event, 1)));
-    house.done(house.holdArea(2, event, 4));
+    shard.done(shard.hold(1, event, 0, TABLE));
+    shard.done(bookFree("order", "ann", Selection.of(event, 1)));
+    shard.done(shard.holdArea(2, event, 4));
     draw(new RevisedVenue().withRowA(7).withArea(20));
 
-    assertThat(house.apply(new ChangeChart(event, 2)).changes())
+    assertThat(shard.apply(new ChangeChart(event, 2)).changes())
         .containsExactly(new EventChanged(event, 6, EventFact.CHART_CHANGED, "2"));
 
-    assertThat(house.view(event).chartVersion()).isEqualTo(2);
-    assertThat(house.view(event).token(0)).isEqualTo(1);
-    assertThat(house.view(event).order(1)).isEqualTo("order");
-    assertThat(house.view(event).areaHeld(AREA)).isEqualTo(4);
-    assertThat(house.view(event).counts()).isEqualTo(new InventoryCounts(27, 6, 1, 0, 0));
-    house.done(house.hold(3, event, NEW_SEAT));
-    house.done(house.holdArea(4, event, 16));
-    house.pass(EngineFixture.HOLD_MILLIS);
-    assertThat(house.view(event).counts()).isEqualTo(new InventoryCounts(33, 0, 1, 0, 0));
+    assertThat(shard.view(event).chartVersion()).isEqualTo(2);
+    assertThat(shard.view(event).token(0)).isEqualTo(1);
+    assertThat(shard.view(event).order(1)).isEqualTo("order");
+    assertThat(shard.view(event).areaHeld(AREA)).isEqualTo(4);
+    assertThat(shard.view(event).counts()).isEqualTo(new InventoryCounts(27, 6, 1, 0, 0));
+    shard.done(shard.hold(3, event, NEW_SEAT));
+    shard.done(shard.holdArea(4, event, 16));
+    shard.advance(EngineFixture.HOLD_MILLIS);
+    assertThat(shard.view(event).counts()).isEqualTo(new InventoryCounts(33, 0, 1, 0, 0));
   }
 
   @Test
   void shouldCarryOutWhatWasAskedBefore() {
     draw(new RevisedVenue().withRowA(7));
-    var before = house.hold(1, event, 6);
+    var before = shard.hold(1, event, 6);
     change(2);
 
-    house.done(before);
+    shard.done(before);
 
-    assertThat(house.view(event).venue().object(6).label()).isEqualTo("B-1");
-    assertThat(house.statusOf(event, 6)).isEqualTo("held");
+    assertThat(shard.view(event).venue().object(6).label()).isEqualTo("B-1");
+    assertThat(shard.statusOf(event, 6)).isEqualTo("held");
   }
 
   @Test
   void shouldLetAnOpenOrderBePaid() {
-    house.done(house.hold(1, event, 2, 3));
-    house.done(orders.open(event, "order", 1));
+    shard.done(shard.hold(1, event, 2, 3));
+    shard.done(orders.open(event, "order", 1));
     draw(new RevisedVenue().withRowA(7));
     change(2);
 
-    house.done(OrderFixture.confirmFree(event, "order"));
+    shard.done(OrderFixture.confirmFree(event, "order"));
 
     orders.assertState(event, "order", OrderState.CONFIRMED);
-    assertThat(house.view(event).order(3)).isEqualTo("order");
+    assertThat(shard.view(event).order(3)).isEqualTo("order");
   }
 
   @Test
   void shouldKnowANewSeatsNeighbours() {
     draw(new RevisedVenue().withRowA(7));
     change(2);
-    house.done(house.hold(1, event, 0, 1, 2, 3));
+    shard.done(shard.hold(1, event, 0, 1, 2, 3));
 
     ObjectsHeld held =
         (ObjectsHeld)
-            house.done(
+            shard.done(
                 new HoldBestAvailable(
-                    house.lease(2),
+                    shard.lease(2),
                     event,
                     3,
                     List.of("front"),
@@ -133,21 +133,21 @@ class ChartChangeTest {
 
   @Test
   void shouldRefuseToTakeAwayWhatSomebodyHas() {
-    house.done(house.hold(1, event, 0));
-    house.done(bookFree("order", "", Selection.of(event, 1)));
-    house.done(house.holdArea(2, event, 4));
+    shard.done(shard.hold(1, event, 0));
+    shard.done(bookFree("order", "", Selection.of(event, 1)));
+    shard.done(shard.holdArea(2, event, 4));
     draw(new RevisedVenue().withoutRowA().withArea(3));
 
     assertThat(refused(Rejection.PLACES_IN_USE)).isEqualTo("A-1, A-2, GA");
 
-    house.pass(EngineFixture.HOLD_MILLIS);
-    house.done(EngineFixture.releaseBooked("order", Selection.of(event, 1)));
+    shard.advance(EngineFixture.HOLD_MILLIS);
+    shard.done(EngineFixture.releaseBooked("order", Selection.of(event, 1)));
     change(2);
   }
 
   @Test
   void shouldNameTenPlacesAndCountTheOthers() {
-    house.done(house.hold(1, event, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, BOOTH));
+    shard.done(shard.hold(1, event, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, BOOTH));
     draw(new RevisedVenue().withoutRowA().withoutRowB().withoutBooth());
 
     assertThat(refused(Rejection.PLACES_IN_USE)).endsWith("B-4 and 1 more");
@@ -155,7 +155,7 @@ class ChartChangeTest {
 
   @Test
   void shouldRefuseOtherChairsAtATableThatSomebodyHas() {
-    house.done(house.hold(1, event, TABLE));
+    shard.done(shard.hold(1, event, TABLE));
     draw(new RevisedVenue().withChairs(6));
 
     assertThat(refused(Rejection.PLACES_IN_USE)).isEqualTo("T");
@@ -163,42 +163,42 @@ class ChartChangeTest {
 
   @Test
   void shouldLeaveChannelsTheirShareOfAnArea() {
-    house.done(update(event, allotments(AREA, new ChannelCapacity("club", 8))));
+    shard.done(update(event, allotments(AREA, new ChannelCapacity("club", 8))));
     draw(new RevisedVenue().withArea(7));
 
     assertThat(refused(Rejection.PLACES_IN_USE)).isEqualTo("GA");
 
     draw(new RevisedVenue().withArea(12));
     change(3);
-    assertThat(house.view(event).allotments(AREA).getFirst().capacity()).isEqualTo(4);
-    assertThat(house.view(event).freeToPublic()).isEqualTo(17);
+    assertThat(shard.view(event).allotments(AREA).getFirst().capacity()).isEqualTo(4);
+    assertThat(shard.view(event).freeToPublic()).isEqualTo(17);
   }
 
   @Test
   void shouldForgetWhatWasSaidOfPlacesThatAreGone() {
-    house.done(status("broken", event, 0));
-    house.done(update(event, block(1, "cameras"), channel(2, "club"), extraData(3, "{}")));
-    house.done(update(event, allotments(AREA, new ChannelCapacity("club", 5))));
+    shard.done(status("broken", event, 0));
+    shard.done(update(event, block(1, "cameras"), channel(2, "club"), extraData(3, "{}")));
+    shard.done(update(event, allotments(AREA, new ChannelCapacity("club", 5))));
     draw(new RevisedVenue().withoutRowA().withArea(0));
 
     change(2);
 
-    assertThat(house.view(event).counts()).isEqualTo(new InventoryCounts(7, 0, 0, 0, 0));
-    assertThat(house.view(event).freeToPublic()).isEqualTo(7);
-    assertThat(house.view(event).stateByte(0)).isEqualTo((byte) 0x40);
-    assertThat(house.refused(house.hold(1, event, 0), Rejection.OBJECT_UNKNOWN)).isEqualTo("0");
-    house.refused(house.holdArea(1, event, 1), Rejection.OBJECT_UNKNOWN);
-    house.refused(update(event, block(1, "cameras")), Rejection.OBJECT_UNKNOWN);
+    assertThat(shard.view(event).counts()).isEqualTo(new InventoryCounts(7, 0, 0, 0, 0));
+    assertThat(shard.view(event).freeToPublic()).isEqualTo(7);
+    assertThat(shard.view(event).stateByte(0)).isEqualTo((byte) 0x40);
+    assertThat(shard.rejected(shard.hold(1, event, 0), Rejection.OBJECT_UNKNOWN)).isEqualTo("0");
+    shard.rejected(shard.holdArea(1, event, 1), Rejection.OBJECT_UNKNOWN);
+    shard.rejected(update(event, block(1, "cameras")), Rejection.OBJECT_UNKNOWN);
 
     change(1);
-    assertThat(house.view(event).counts()).isEqualTo(new InventoryCounts(23, 0, 0, 0, 0));
-    house.done(house.holdArea(1, event, 10));
+    assertThat(shard.view(event).counts()).isEqualTo(new InventoryCounts(23, 0, 0, 0, 0));
+    shard.done(shard.holdArea(1, event, 10));
   }
 
   @Test
   void shouldRefuseAVersionInWhichIndexesMeanOtherPlaces() {
     Venue drawing = new RevisedVenue().withRowA(7).venue();
-    house.storeChart("hall", drawing);
+    shard.storeChart("hall", drawing);
 
     assertThat(refused(Rejection.CHART_NOT_CONTINUED)).isEqualTo("season.show");
   }
@@ -208,16 +208,16 @@ class ChartChangeTest {
     int priced = orders.priced("season.gala");
     draw(new RevisedVenue().withoutBack());
 
-    house.refused(new ChangeChart(priced, 2), Rejection.PRICES_NOT_POSSIBLE);
+    shard.rejected(new ChangeChart(priced, 2), Rejection.PRICES_NOT_POSSIBLE);
   }
 
   @Test
   void shouldRefuseWhatCannotBe() {
     assertThat(refused(Rejection.CHART_UNKNOWN)).isEqualTo("hall in version 2");
-    house.refused(new ChangeChart(event, 0), Rejection.MALFORMED_COMMAND);
-    house.refused(new ChangeChart(event + 9, 1), Rejection.EVENT_UNKNOWN);
-    assertThat(house.apply(new ChangeChart(event, 1)).changes()).isEmpty();
-    house.done(new FreezeGroup("season", 2, "there"));
+    shard.rejected(new ChangeChart(event, 0), Rejection.MALFORMED_COMMAND);
+    shard.rejected(new ChangeChart(event + 9, 1), Rejection.EVENT_UNKNOWN);
+    assertThat(shard.apply(new ChangeChart(event, 1)).changes()).isEmpty();
+    shard.done(new FreezeGroup("season", 2, "there"));
     refused(Rejection.GROUP_FROZEN);
   }
 
@@ -226,24 +226,24 @@ class ChartChangeTest {
     EngineFixture old = new EngineFixture();
     int show = old.event("show");
     Venue renewed =
-        IndexPreservingVenueRevision.of(EngineFixture.house(), new RevisedVenue().venue());
+        IndexPreservingVenueRevision.of(EngineFixture.venue(), new RevisedVenue().venue());
     StoreChartChunk chart = EngineFixture.chart("hall", renewed);
 
-    old.refused(new ChangeChart(show, 1), Rejection.BEHAVIOUR_TOO_OLD);
-    old.refused(chart, Rejection.BEHAVIOUR_TOO_OLD);
+    old.rejected(new ChangeChart(show, 1), Rejection.BEHAVIOUR_TOO_OLD);
+    old.rejected(chart, Rejection.BEHAVIOUR_TOO_OLD);
   }
 
   @Test
   void shouldGoOnAfterARestart() {
-    house.done(house.hold(1, event, 2));
+    shard.done(shard.hold(1, event, 2));
     draw(new RevisedVenue().withRowA(7).withoutBooth());
     change(2);
-    house.done(house.hold(2, event, NEW_SEAT));
+    shard.done(shard.hold(2, event, NEW_SEAT));
 
-    EngineFixture restored = house.restored();
+    EngineFixture restored = shard.restored();
 
     assertThat(restored.view(event).token(NEW_SEAT)).isEqualTo(2);
-    restored.refused(restored.hold(3, event, BOOTH), Rejection.OBJECT_UNKNOWN);
+    restored.rejected(restored.hold(3, event, BOOTH), Rejection.OBJECT_UNKNOWN);
     restored.done(restored.hold(3, event, 3));
   }
 }

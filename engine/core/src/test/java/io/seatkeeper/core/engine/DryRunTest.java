@@ -24,12 +24,12 @@ final class DryRunTest {
   private static final int UNKNOWN = 99;
 
   private final OrderFixture orders = new OrderFixture();
-  private final EngineFixture house = orders.house;
+  private final EngineFixture shard = orders.shard;
   private final int event = orders.priced("gala");
 
   @Test
   void shouldGiveTheRefusalThatTheCommandGets() {
-    house.done(new SwitchBehaviour(VersionedFeature.newestVersion()));
+    shard.done(new SwitchBehaviour(VersionedFeature.newestVersion()));
 
     for (Command command :
         List.of(
@@ -39,19 +39,19 @@ final class DryRunTest {
             new ChangeChart(UNKNOWN, 1),
             new DeleteEvent(UNKNOWN, true),
             new BringEventBack(UNKNOWN))) {
-      Refused refused = Objects.requireNonNull(house.engine.precheckRejection(command));
-      house.refused(command, refused.rejection());
+      Refused refused = Objects.requireNonNull(shard.engine.precheckRejection(command));
+      shard.rejected(command, refused.rejection());
     }
   }
 
   @Test
   void shouldChangeNothing() {
-    house.done(new SwitchBehaviour(VersionedFeature.newestVersion()));
-    long hash = house.engine.view().stateHash();
+    shard.done(new SwitchBehaviour(VersionedFeature.newestVersion()));
+    long hash = shard.engine.view().stateHash();
 
-    assertThat(house.engine.precheckRejection(new DeleteEvent(event, true))).isNull();
-    assertThat(house.engine.precheckRejection(new Tick())).isNull();
+    assertThat(shard.engine.precheckRejection(new DeleteEvent(event, true))).isNull();
+    assertThat(shard.engine.precheckRejection(new Tick())).isNull();
 
-    assertThat(house.engine.view().stateHash()).isEqualTo(hash);
+    assertThat(shard.engine.view().stateHash()).isEqualTo(hash);
   }
 }

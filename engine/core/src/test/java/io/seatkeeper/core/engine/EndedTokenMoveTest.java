@@ -25,8 +25,8 @@ class EndedTokenMoveTest {
   private static final long HOUR = 3_600_000;
 
   private final MoveFixture shards = new MoveFixture();
-  private final EngineFixture here = shards.here;
-  private final EngineFixture there = shards.there;
+  private final EngineFixture here = shards.source;
+  private final EngineFixture there = shards.target;
   private final int event = here.event("season.first", new EventSettings(0, 100, 24 * HOUR));
 
   @BeforeEach
@@ -37,9 +37,9 @@ class EndedTokenMoveTest {
     here.done(new LetIn(event, lease(here)));
     there.done(EngineFixture.end(lease(there)));
     shards.move(2);
-    there.pass(1000);
+    there.advance(1000);
     there.done(new FreezeGroup(GROUP, 3, "here"));
-    here.pass(HOUR);
+    here.advance(HOUR);
     here.done(MoveFixture.whole(3, MoveFixture.export(there, 3)));
   }
 
@@ -59,10 +59,10 @@ class EndedTokenMoveTest {
   @Test
   void shouldRefuseHoldsForAsLongAsTheTombstoneLasts() {
     here.done(new AddTime(event, 4000));
-    here.pass(2 * HOUR - 1001);
+    here.advance(2 * HOUR - 1001);
 
-    here.refused(here.hold(1, event, 0), Rejection.TOKEN_EXPIRED);
-    here.pass(1);
+    here.rejected(here.hold(1, event, 0), Rejection.TOKEN_EXPIRED);
+    here.advance(1);
     assertThat(here.engine.view().token(1)).isNull();
   }
 

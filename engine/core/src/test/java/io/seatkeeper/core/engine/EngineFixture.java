@@ -69,7 +69,7 @@ final class EngineFixture {
     done(
         new CreateWorkspace(
             WORKSPACE, Mode.TEST, hash, hash, Bytes.copyOf(new byte[] {1, 2, 3, 4})));
-    storeChart("hall", house());
+    storeChart("hall", venue());
   }
 
   EngineFixture(SeatEngine engine) {
@@ -78,7 +78,7 @@ final class EngineFixture {
     this.index = engine.view().index();
   }
 
-  static Venue house() {
+  static Venue venue() {
     VenueBuilder house = new VenueBuilder("House");
     int front = house.category(new Category("front", "Front", "", false));
     int back = house.category(new Category("back", "Back", "", false));
@@ -237,7 +237,7 @@ final class EngineFixture {
   }
 
   /** Applies a command that must be refused without a change; returns the refusal's subject. */
-  String refused(Command command, Rejection rejection) {
+  String rejected(Command command, Rejection rejection) {
     long content = engine.view().contentHash();
     ApplyResult applied = apply(command);
     assertThat(applied.outcome()).isInstanceOf(Refused.class);
@@ -249,7 +249,7 @@ final class EngineFixture {
   }
 
   /** Lets log time pass. */
-  List<Change> pass(long millis) {
+  List<Change> advance(long millis) {
     now += millis;
     return apply(Request.unkeyed(new Tick())).changes();
   }

@@ -23,52 +23,52 @@ import org.junit.jupiter.api.Test;
 
 /** What becomes of an event whose state broke, and of everybody else. */
 class EventFenceTest {
-  private final EngineFixture house = new EngineFixture();
-  private final int broken = house.event("broken");
-  private final int healthy = house.event("healthy");
+  private final EngineFixture shard = new EngineFixture();
+  private final int broken = shard.event("broken");
+  private final int healthy = shard.event("healthy");
 
   @Test
   void shouldFenceTheEventOfACommandThatMeetsABrokenInvariant() {
-    house.done(house.hold(1, broken, 0));
-    house.done(house.hold(2, broken, 1));
+    shard.done(shard.hold(1, broken, 0));
+    shard.done(shard.hold(2, broken, 1));
     Corruption.giveTo(state(broken), 1, 1);
 
-    ApplyResult applied = house.apply(bookHeld(1, "order-1", Selection.of(broken, 1)));
+    ApplyResult applied = shard.apply(bookHeld(1, "order-1", Selection.of(broken, 1)));
 
     assertThat(applied.outcome()).isEqualTo(new Refused(Rejection.EVENT_FENCED, "broken"));
     assertThat(applied.changes())
         .containsExactly(
             new EventChanged(broken, 4, EventFact.FENCED, "tokens hold what the objects say"));
-    assertThat(house.view(broken).fenced()).isTrue();
+    assertThat(shard.view(broken).fenced()).isTrue();
   }
 
   @Test
   void shouldFenceOnAnyExceptionInsideAnEvent() {
-    house.done(bookFree("order-1", "bea", Selection.of(broken, 0)));
+    shard.done(bookFree("order-1", "bea", Selection.of(broken, 0)));
     Corruption.loseOrder(state(broken), 0);
 
-    house.apply(EngineFixture.release(broken, 0));
+    shard.apply(EngineFixture.release(broken, 0));
 
-    assertThat(house.view(broken).fenced()).isTrue();
-    assertThat(house.view(broken).version()).isPositive();
+    assertThat(shard.view(broken).fenced()).isTrue();
+    assertThat(shard.view(broken).version()).isPositive();
   }
 
   @Test
   void shouldFenceAtADeadlineAndGoOn() {
-    house.done(EngineFixture.hold(house.lease(1), Selection.of(broken, 0, 1)));
-    house.done(house.hold(1, healthy, 2));
+    shard.done(EngineFixture.hold(shard.lease(1), Selection.of(broken, 0, 1)));
+    shard.done(shard.hold(1, healthy, 2));
     Corruption.giveTo(state(broken), 0, 77);
 
-    List<Change> changes = house.pass(EngineFixture.HOLD_MILLIS);
+    List<Change> changes = shard.advance(EngineFixture.HOLD_MILLIS);
 
     assertThat(changes.getFirst())
         .isEqualTo(
             new EventChanged(
                 broken, 4, EventFact.FENCED, "object has the owner that was recorded"));
     assertThat(EngineFixture.objects(changes)).containsExactly(2);
-    assertThat(house.statusOf(broken, 1)).isEqualTo("held");
-    assertThat(house.statusOf(healthy, 2)).isEqualTo("free");
-    assertThat(house.engine.view().token(1)).isNull();
+    assertThat(shard.statusOf(broken, 1)).isEqualTo("held");
+    assertThat(shard.statusOf(healthy, 2)).isEqualTo("free");
+    assertThat(shard.engine.view().token(1)).isNull();
   }
 
   @Test
@@ -78,45 +78,45 @@ class EventFenceTest {
 
     for (var command :
         List.of(
-            house.hold(3, broken, 3),
+            shard.hold(3, broken, 3),
             bookFree("order-9", "", seat),
             releaseBooked("order-9", seat),
             EngineFixture.status("free", broken, 3),
             EngineFixture.update(broken, EngineFixture.forSale(3, false)),
             new UpdateEvent(broken, "Another name", SettingsChange.NONE))) {
-      assertThat(house.refused(command, Rejection.EVENT_FENCED)).isEqualTo("broken");
+      assertThat(shard.rejected(command, Rejection.EVENT_FENCED)).isEqualTo("broken");
     }
-    house.done(new DeleteEvent(broken));
-    assertThat(house.engine.view().eventByKey("broken")).isNull();
+    shard.done(new DeleteEvent(broken));
+    assertThat(shard.engine.view().eventByKey("broken")).isNull();
   }
 
   @Test
   void shouldKeepOtherEventsSelling() {
     fence();
 
-    house.done(house.hold(3, healthy, 3));
+    shard.done(shard.hold(3, healthy, 3));
 
-    assertThat(house.statusOf(healthy, 3)).isEqualTo("held");
+    assertThat(shard.statusOf(healthy, 3)).isEqualTo("held");
   }
 
   @Test
   void shouldRestoreAFencedEventAsItIs() {
     fence();
 
-    EngineFixture restored = house.restored();
+    EngineFixture restored = shard.restored();
 
     assertThat(restored.view(broken).fenced()).isTrue();
-    assertThat(restored.engine.view().stateHash()).isEqualTo(house.engine.view().stateHash());
+    assertThat(restored.engine.view().stateHash()).isEqualTo(shard.engine.view().stateHash());
   }
 
   private void fence() {
-    house.done(house.hold(1, broken, 0));
+    shard.done(shard.hold(1, broken, 0));
     Corruption.giveTo(state(broken), 0, 77);
-    house.pass(EngineFixture.HOLD_MILLIS);
-    assertThat(house.view(broken).fenced()).isTrue();
+    shard.advance(EngineFixture.HOLD_MILLIS);
+    assertThat(shard.view(broken).fenced()).isTrue();
   }
 
   private EventState state(int event) {
-    return Objects.requireNonNull(house.engine.state().event(event));
+    return Objects.requireNonNull(shard.engine.state().event(event));
   }
 }

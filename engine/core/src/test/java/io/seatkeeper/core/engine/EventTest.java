@@ -26,63 +26,63 @@ import org.junit.jupiter.api.Test;
 
 /** Events created, described and removed. */
 class EventTest {
-  private final EngineFixture house = new EngineFixture();
+  private final EngineFixture shard = new EngineFixture();
 
   @Test
   void shouldCreateEventsUnderNumbersOfTheirOwn() {
-    house.now = 500;
-    var applied = house.apply(create("season.first"));
+    shard.now = 500;
+    var applied = shard.apply(create("season.first"));
 
     assertThat(applied.outcome()).isEqualTo(new EventCreated(1, "season.first"));
     assertThat(applied.changes())
         .containsExactly(new EventChanged(1, 1, EventFact.CREATED, "season.first"));
-    EventView view = house.view(1);
+    EventView view = shard.view(1);
     assertThat(view.group()).isEqualTo("season");
     assertThat(view.createdWallMillis()).isEqualTo(1_000_500);
     assertThat(view.chartVersion()).isEqualTo(1);
-    assertThat(house.done(create("show"))).isEqualTo(new EventCreated(2, "show"));
-    assertThat(house.engine.view().events(WORKSPACE))
+    assertThat(shard.done(create("show"))).isEqualTo(new EventCreated(2, "show"));
+    assertThat(shard.engine.view().events(WORKSPACE))
         .extracting(EventView::key)
         .containsExactly("season.first", "show");
   }
 
   @Test
   void shouldPinAChartVersion() {
-    house.storeChart("hall", EngineFixture.house());
+    shard.storeChart("hall", EngineFixture.venue());
     EventSettings settings = EventSettings.DEFAULT;
 
-    house.done(new CreateEvent(WORKSPACE, "old", "", "hall", 1, settings));
-    house.done(new CreateEvent(WORKSPACE, "new", "", "hall", 0, settings));
+    shard.done(new CreateEvent(WORKSPACE, "old", "", "hall", 1, settings));
+    shard.done(new CreateEvent(WORKSPACE, "new", "", "hall", 0, settings));
 
-    assertThat(house.view(1).chartVersion()).isEqualTo(1);
-    assertThat(house.view(2).chartVersion()).isEqualTo(2);
-    house.refused(
+    assertThat(shard.view(1).chartVersion()).isEqualTo(1);
+    assertThat(shard.view(2).chartVersion()).isEqualTo(2);
+    shard.rejected(
         new CreateEvent(WORKSPACE, "newer", "", "hall", 3, settings), Rejection.CHART_UNKNOWN);
   }
 
   @Test
   void shouldRefuseEventsThatCannotBe() {
     EventSettings settings = EventSettings.DEFAULT;
-    house.done(create("show"));
+    shard.done(create("show"));
 
-    house.refused(create("show"), Rejection.EVENT_EXISTS);
-    house.refused(
+    shard.rejected(create("show"), Rejection.EVENT_EXISTS);
+    shard.rejected(
         new CreateEvent("nobody", "other", "", "hall", 0, settings), Rejection.WORKSPACE_UNKNOWN);
-    house.refused(
+    shard.rejected(
         new CreateEvent(WORKSPACE, "other", "", "opera", 0, settings), Rejection.CHART_UNKNOWN);
     for (String key : List.of("", "Show", ".show", "show.", "a.b.c", "-show", "x".repeat(65))) {
-      house.refused(create(key), Rejection.MALFORMED_COMMAND);
+      shard.rejected(create(key), Rejection.MALFORMED_COMMAND);
     }
-    house.refused(
+    shard.rejected(
         new CreateEvent(WORKSPACE, "other", "n".repeat(257), "hall", 0, settings),
         Rejection.MALFORMED_COMMAND);
-    house.refused(
+    shard.rejected(
         new CreateEvent(WORKSPACE, "other", "", "hall", -1, settings), Rejection.MALFORMED_COMMAND);
   }
 
   @Test
   void shouldRefuseRulesThatCannotBe() {
-    int event = house.event("show");
+    int event = shard.event("show");
     for (EventSettings settings :
         List.of(
             new EventSettings(-1, 1, 1000),
@@ -90,8 +90,8 @@ class EventTest {
             new EventSettings(0, 1001, 1000),
             new EventSettings(0, 1, 999),
             new EventSettings(0, 1, Long.MAX_VALUE))) {
-      house.refused(new UpdateEvent(event, null, changeTo(settings)), Rejection.MALFORMED_COMMAND);
-      house.refused(
+      shard.rejected(new UpdateEvent(event, null, changeTo(settings)), Rejection.MALFORMED_COMMAND);
+      shard.rejected(
           new CreateEvent(WORKSPACE, "other", "", "hall", 0, settings),
           Rejection.MALFORMED_COMMAND);
     }
@@ -99,83 +99,83 @@ class EventTest {
 
   @Test
   void shouldChangeNameAndRules() {
-    int event = house.event("show");
+    int event = shard.event("show");
     EventSettings strict = new EventSettings(2, 4, 5000);
 
-    var applied = house.apply(new UpdateEvent(event, null, changeTo(strict)));
+    var applied = shard.apply(new UpdateEvent(event, null, changeTo(strict)));
 
     assertThat(applied.outcome()).isEqualTo(new EventUpdated(event));
     assertThat(applied.changes())
         .containsExactly(new EventChanged(event, 2, EventFact.UPDATED, "show"));
-    assertThat(house.view(event).settings()).isEqualTo(strict);
-    assertThat(house.view(event).name()).isEqualTo("A show");
-    assertThat(house.apply(new UpdateEvent(event, "A show", SettingsChange.NONE)).changes())
+    assertThat(shard.view(event).settings()).isEqualTo(strict);
+    assertThat(shard.view(event).name()).isEqualTo("A show");
+    assertThat(shard.apply(new UpdateEvent(event, "A show", SettingsChange.NONE)).changes())
         .isEmpty();
-    house.refused(new UpdateEvent(99, "x", SettingsChange.NONE), Rejection.EVENT_UNKNOWN);
+    shard.rejected(new UpdateEvent(99, "x", SettingsChange.NONE), Rejection.EVENT_UNKNOWN);
   }
 
   @Test
   void shouldLeaveTheRulesThatAChangeDoesNotName() {
-    int event = house.event("show", new EventSettings(2, 4, 5000));
+    int event = shard.event("show", new EventSettings(2, 4, 5000));
 
-    house.done(new UpdateEvent(event, null, new SettingsChange.Builder().purchaseLimit(3).build()));
-    house.done(
+    shard.done(new UpdateEvent(event, null, new SettingsChange.Builder().purchaseLimit(3).build()));
+    shard.done(
         new UpdateEvent(event, null, new SettingsChange.Builder().objectsPerToken(5).build()));
-    house.done(
+    shard.done(
         new UpdateEvent(event, null, new SettingsChange.Builder().maxHoldMillis(6000L).build()));
-    house.done(new UpdateEvent(event, null, SettingsChange.NONE));
+    shard.done(new UpdateEvent(event, null, SettingsChange.NONE));
 
-    assertThat(house.view(event).settings()).isEqualTo(new EventSettings(3, 5, 6000));
-    assertThat(house.view(event).version()).isEqualTo(4);
+    assertThat(shard.view(event).settings()).isEqualTo(new EventSettings(3, 5, 6000));
+    assertThat(shard.view(event).version()).isEqualTo(4);
   }
 
   @Test
   void shouldRefuseAChangeToARuleThatCannotBe() {
-    int event = house.event("show", new EventSettings(2, 4, 5000));
+    int event = shard.event("show", new EventSettings(2, 4, 5000));
 
     for (SettingsChange change :
         List.of(
             new SettingsChange.Builder().purchaseLimit(-1).build(),
             new SettingsChange.Builder().objectsPerToken(0).build(),
             new SettingsChange.Builder().maxHoldMillis(999L).build())) {
-      house.refused(new UpdateEvent(event, null, change), Rejection.MALFORMED_COMMAND);
+      shard.rejected(new UpdateEvent(event, null, change), Rejection.MALFORMED_COMMAND);
     }
   }
 
   @Test
   void shouldTakeADeletedEventFromItsTokens() {
-    int event = house.event("season.first");
-    int other = house.event("season.second");
-    house.done(
-        EngineFixture.hold(house.lease(1), Selection.of(event, 0, 1), Selection.of(other, 2)));
-    house.done(house.holdArea(1, event, 3));
-    house.done(bookFree("order-1", "bea", Selection.of(event, 5)));
+    int event = shard.event("season.first");
+    int other = shard.event("season.second");
+    shard.done(
+        EngineFixture.hold(shard.lease(1), Selection.of(event, 0, 1), Selection.of(other, 2)));
+    shard.done(shard.holdArea(1, event, 3));
+    shard.done(bookFree("order-1", "bea", Selection.of(event, 5)));
 
-    var applied = house.apply(new DeleteEvent(event));
+    var applied = shard.apply(new DeleteEvent(event));
 
     assertThat(applied.changes())
         .containsExactly(new EventChanged(event, 6, EventFact.DELETED, "season.first"));
-    assertThat(Objects.requireNonNull(house.engine.view().token(1)).selections())
+    assertThat(Objects.requireNonNull(shard.engine.view().token(1)).selections())
         .containsExactly(Selection.of(other, 2));
-    assertThat(house.engine.view().event(event)).isNull();
-    house.refused(new DeleteEvent(event), Rejection.EVENT_UNKNOWN);
+    assertThat(shard.engine.view().event(event)).isNull();
+    shard.rejected(new DeleteEvent(event), Rejection.EVENT_UNKNOWN);
   }
 
   @Test
   void shouldNeverUseANumberAgain() {
-    int event = house.event("show");
-    house.done(new DeleteEvent(event));
+    int event = shard.event("show");
+    shard.done(new DeleteEvent(event));
 
-    int again = house.event("show");
+    int again = shard.event("show");
 
     assertThat(again).isNotEqualTo(event);
-    house.refused(house.hold(1, event, 0), Rejection.EVENT_UNKNOWN);
-    house.done(house.hold(1, again, 0));
+    shard.rejected(shard.hold(1, event, 0), Rejection.EVENT_UNKNOWN);
+    shard.done(shard.hold(1, again, 0));
   }
 
   @Test
   void shouldRefuseAnEventWhenEveryNumberWasUsed() {
-    ShardStateSnapshot last = withNextEvent(house.engine.image(), Integer.MAX_VALUE - 1, 0);
+    ShardStateSnapshot last = withNextEvent(shard.engine.image(), Integer.MAX_VALUE - 1, 0);
     long hash = last.restore().computeStateHash();
     EngineFixture old =
         new EngineFixture(

@@ -23,16 +23,16 @@ final class ExtendReservationTest {
   private static final String FILE = "behaviour-21/snapshot.txt";
 
   private final OrderFixture orders = new OrderFixture();
-  private final EngineFixture house = orders.house;
+  private final EngineFixture shard = orders.shard;
   private final int event = orders.priced("show");
   private long deadline;
 
   @BeforeEach
   void reserve() {
-    house.done(new SwitchBehaviour(VersionedFeature.RESERVATION_EXTENSIONS.sinceVersion()));
+    shard.done(new SwitchBehaviour(VersionedFeature.RESERVATION_EXTENSIONS.sinceVersion()));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
-    house.done(OrderFixture.confirm(event, "o1"));
-    deadline = house.engine.view().wallMillis() + DAY_MILLIS;
+    shard.done(OrderFixture.confirm(event, "o1"));
+    deadline = shard.engine.view().wallMillis() + DAY_MILLIS;
   }
 
   private ExtendReservation extend(int days) {
@@ -41,9 +41,9 @@ final class ExtendReservationTest {
 
   @Test
   void shouldStoreTheLatestDeadline() {
-    house.done(extend(1));
-    house.done(extend(3));
-    house.done(extend(3));
+    shard.done(extend(1));
+    shard.done(extend(3));
+    shard.done(extend(3));
 
     assertThat(orders.order(event, "o1").annotations().extendedUntilWallMillis())
         .isEqualTo(deadline + 3 * DAY_MILLIS);
@@ -51,36 +51,36 @@ final class ExtendReservationTest {
 
   @Test
   void shouldNotShortenADeadline() {
-    house.done(extend(3));
+    shard.done(extend(3));
 
-    house.refused(extend(1), Rejection.MALFORMED_COMMAND);
+    shard.rejected(extend(1), Rejection.MALFORMED_COMMAND);
   }
 
   @Test
   void shouldRejectAnExtensionOnceTheDeadlineHasPassed() {
-    deadline = house.engine.view().wallMillis();
+    deadline = shard.engine.view().wallMillis();
 
-    house.refused(extend(1), Rejection.ORDER_ENDED);
+    shard.rejected(extend(1), Rejection.ORDER_ENDED);
   }
 
   @Test
   void shouldRejectAPaidOrder() {
-    house.done(OrderFixture.paid(event, "o1"));
+    shard.done(OrderFixture.paid(event, "o1"));
 
-    house.refused(extend(1), Rejection.ORDER_STEP_NOT_POSSIBLE);
+    shard.rejected(extend(1), Rejection.ORDER_STEP_NOT_POSSIBLE);
   }
 
   @Test
   void shouldWriteAndRestoreTheSnapshotOfItsVersion() throws IOException {
-    house.done(extend(1));
+    shard.done(extend(1));
     List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(house.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
+    SnapshotCodec.capture(shard.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
 
     Golden.assertSame(FILE, snapshot);
     Iterator<String> frames = Golden.lines(FILE).iterator();
     SeatEngine restored =
         SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
-    assertThat(restored.view().stateHash()).isEqualTo(house.engine.view().stateHash());
-    assertThat(restored.view().orders(event)).isEqualTo(house.engine.view().orders(event));
+    assertThat(restored.view().stateHash()).isEqualTo(shard.engine.view().stateHash());
+    assertThat(restored.view().orders(event)).isEqualTo(shard.engine.view().orders(event));
   }
 }

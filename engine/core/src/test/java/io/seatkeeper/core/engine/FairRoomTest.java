@@ -42,23 +42,23 @@ class FairRoomTest {
   private static final HexFormat HEX = HexFormat.of();
   private static final Bytes VALUE = Bytes.copyOf(new byte[48]);
 
-  private final EngineFixture house = new EngineFixture();
-  private final RoomFixture room = new RoomFixture(house, VersionedFeature.FAIR_WAITING);
+  private final EngineFixture shard = new EngineFixture();
+  private final RoomFixture room = new RoomFixture(shard, VersionedFeature.FAIR_WAITING);
   private final int event = room.scheduled("gala");
 
   private void open() {
-    house.pass(60_000);
+    shard.advance(60_000);
     room.draw(event);
-    house.done(new MoveDoor(event, 100, 100));
+    shard.done(new MoveDoor(event, 100, 100));
   }
 
   private void postpone() {
-    house.done(new ScheduleSale(event, new SaleSchedule(room.wall() + 60_000, List.of())));
+    shard.done(new ScheduleSale(event, new SaleSchedule(room.wall() + 60_000, List.of())));
   }
 
   private void name(String beacon) {
     WaitingRoomSettings settings = RoomFixture.PLAN;
-    house.done(
+    shard.done(
         new SetRoom(
             event,
             new WaitingRoomSettings(
@@ -71,7 +71,7 @@ class FairRoomTest {
   }
 
   private TokenLease lease(long token, String buyer) {
-    return new TokenLease(token, house.lease(token).workspace(), house.now + 30_000, buyer);
+    return new TokenLease(token, shard.lease(token).workspace(), shard.now + 30_000, buyer);
   }
 
   private Enter enter(TokenLease lease, Joined joined) {
@@ -79,7 +79,7 @@ class FairRoomTest {
   }
 
   private long leftMillis(long token) {
-    return Objects.requireNonNull(house.engine.view().token(token)).deadlineLogMillis() - house.now;
+    return Objects.requireNonNull(shard.engine.view().token(token)).deadlineLogMillis() - shard.now;
   }
 
   @Test
@@ -87,78 +87,78 @@ class FairRoomTest {
     Joined joined = room.join(event, 1);
     open();
     TokenLease lease = lease(1, "anna");
-    house.done(enter(lease, joined));
+    shard.done(enter(lease, joined));
 
-    house.done(new AddTime(event, 20_000));
-    house.pass(49_000);
+    shard.done(new AddTime(event, 20_000));
+    shard.advance(49_000);
 
-    house.done(RoomFixture.holdByBuyer(lease, event, 0));
+    shard.done(RoomFixture.holdByBuyer(lease, event, 0));
     assertThat(leftMillis(1)).isEqualTo(1000);
-    assertThat(house.done(enter(lease(2, "anna"), joined)))
-        .isEqualTo(new Entered(event, 1, house.now + 1000));
+    assertThat(shard.done(enter(lease(2, "anna"), joined)))
+        .isEqualTo(new Entered(event, 1, shard.now + 1000));
   }
 
   @Test
   void shouldGiveNoTimeToWhoHasNoneLeft() {
     Joined joined = room.join(event, 1);
     open();
-    house.done(enter(lease(1, "anna"), joined));
-    house.pass(30_000);
+    shard.done(enter(lease(1, "anna"), joined));
+    shard.advance(30_000);
 
-    house.done(new AddTime(event, 20_000));
+    shard.done(new AddTime(event, 20_000));
 
-    house.refused(enter(lease(2, "anna"), joined), Rejection.SLIP_USED);
+    shard.rejected(enter(lease(2, "anna"), joined), Rejection.SLIP_USED);
   }
 
   @Test
   void shouldGiveNoMoreTimeThanTheEventTakesAToken() {
-    house.done(new LetIn(event, lease(1, "guest")));
+    shard.done(new LetIn(event, lease(1, "guest")));
 
-    house.done(new AddTime(event, Limits.MAX_HOLD_MILLIS));
+    shard.done(new AddTime(event, Limits.MAX_HOLD_MILLIS));
 
-    assertThat(leftMillis(1)).isEqualTo(house.view(event).settings().maxHoldMillis());
+    assertThat(leftMillis(1)).isEqualTo(shard.view(event).settings().maxHoldMillis());
   }
 
   @Test
   void shouldRefuseTimeAndCallsThatAreNone() {
-    int plain = new OrderFixture(house).draft("plain");
+    int plain = new OrderFixture(shard).draft("plain");
 
-    house.refused(new AddTime(event, 0), Rejection.MALFORMED_COMMAND);
-    house.refused(new AddTime(event, Long.MAX_VALUE), Rejection.MALFORMED_COMMAND);
-    house.refused(new AddTime(plain, 1), Rejection.ROOM_NOT_OPEN);
-    house.refused(new CallMore(event, 0), Rejection.MALFORMED_COMMAND);
-    house.refused(new CallMore(plain, 1), Rejection.ROOM_NOT_OPEN);
-    house.refused(new CallMore(event, 1), Rejection.ROOM_NOT_POSSIBLE);
+    shard.rejected(new AddTime(event, 0), Rejection.MALFORMED_COMMAND);
+    shard.rejected(new AddTime(event, Long.MAX_VALUE), Rejection.MALFORMED_COMMAND);
+    shard.rejected(new AddTime(plain, 1), Rejection.ROOM_NOT_OPEN);
+    shard.rejected(new CallMore(event, 0), Rejection.MALFORMED_COMMAND);
+    shard.rejected(new CallMore(plain, 1), Rejection.ROOM_NOT_OPEN);
+    shard.rejected(new CallMore(event, 1), Rejection.ROOM_NOT_POSSIBLE);
   }
 
   @Test
   void shouldCallMoreThroughAPausedDoorAndNoMoreThanWait() {
     room.join(event, 5);
-    house.pass(60_000);
+    shard.advance(60_000);
     room.draw(event);
-    house.done(new SetDoor(event, new AdmissionPolicy(true, 0)));
+    shard.done(new SetDoor(event, new AdmissionPolicy(true, 0)));
 
-    assertThat(house.done(new CallMore(event, 3))).isEqualTo(new DoorMoved(event, 3, 3));
-    assertThat(house.done(new CallMore(event, 3))).isEqualTo(new DoorMoved(event, 5, 5));
-    assertThat(house.done(new CallMore(event, 3))).isEqualTo(new DoorMoved(event, 5, 5));
+    assertThat(shard.done(new CallMore(event, 3))).isEqualTo(new DoorMoved(event, 3, 3));
+    assertThat(shard.done(new CallMore(event, 3))).isEqualTo(new DoorMoved(event, 5, 5));
+    assertThat(shard.done(new CallMore(event, 3))).isEqualTo(new DoorMoved(event, 5, 5));
   }
 
   @Test
   void shouldGiveANamedBuyerOneTurn() {
     Joined joined = room.join(event, 1);
     open();
-    house.done(enter(lease(1, "anna"), joined));
-    house.pass(30_000);
+    shard.done(enter(lease(1, "anna"), joined));
+    shard.advance(30_000);
     Joined again = room.joinAgain(joined);
 
-    house.refused(enter(lease(2, "anna"), again), Rejection.SLIP_USED);
-    house.done(enter(lease(2, TokenLease.UNNAMED + 2), again));
+    shard.rejected(enter(lease(2, "anna"), again), Rejection.SLIP_USED);
+    shard.done(enter(lease(2, TokenLease.UNNAMED + 2), again));
   }
 
   @Test
   void shouldDrawNewcomersBehindAllWhoJoinedBeforeThePostponement() {
     Joined first = room.join(event, 3);
-    house.pass(56_000);
+    shard.advance(56_000);
     room.draw(event);
     long drawn = room.position(event, first, 0);
     Joined late = room.join(event, 2);
@@ -166,9 +166,9 @@ class FairRoomTest {
     Joined newcomers = room.join(event, 40);
     open();
 
-    house.done(enter(lease(1, "a"), first));
-    house.done(enter(lease(2, "b"), late));
-    house.done(enter(lease(3, "c"), newcomers));
+    shard.done(enter(lease(1, "a"), first));
+    shard.done(enter(lease(2, "b"), late));
+    shard.done(enter(lease(3, "c"), newcomers));
 
     assertThat(newcomers.answer().late()).isFalse();
     assertThat(room.room(event).draws()).extracting(QueueDraw::people).containsExactly(3L, 40L);
@@ -180,21 +180,21 @@ class FairRoomTest {
   @Test
   void shouldKeepTheDoorShutUntilEveryDrawHasItsSeed() {
     room.join(event, 3);
-    house.pass(56_000);
+    shard.advance(56_000);
     RecordSeed slow = room.seed(event);
     postpone();
     room.join(event, 3);
     open();
     assertThat(room.room(event).calledCount()).isZero();
 
-    house.done(slow);
+    shard.done(slow);
 
-    assertThat(house.done(new MoveDoor(event, 6, 6))).isEqualTo(new DoorMoved(event, 6, 6));
+    assertThat(shard.done(new MoveDoor(event, 6, 6))).isEqualTo(new DoorMoved(event, 6, 6));
   }
 
   @Test
   void shouldOpenADrawOfNobodyAgain() {
-    house.pass(56_000);
+    shard.advance(56_000);
 
     postpone();
 
@@ -203,7 +203,7 @@ class FairRoomTest {
 
   @Test
   void shouldKeepWhoCameAfterADrawOfNobodyInFront() {
-    house.pass(56_000);
+    shard.advance(56_000);
     room.join(event, 1);
 
     postpone();
@@ -215,7 +215,7 @@ class FairRoomTest {
   void shouldHavePeopleStandInOrderAfterTheLastDraw() {
     for (int draw = 0; draw < Limits.ROOM_DRAWS; draw++) {
       room.join(event, 1);
-      house.pass(56_000);
+      shard.advance(56_000);
       postpone();
     }
 
@@ -226,30 +226,30 @@ class FairRoomTest {
   void shouldTakeNoSeedWithoutTheBeaconThatWasNamed() {
     name("beacon");
     room.join(event, 3);
-    house.pass(56_000);
+    shard.advance(56_000);
 
-    house.refused(room.seed(event), Rejection.SEED_DIFFERS);
-    house.refused(seedWith(Bytes.copyOf(new byte[1001])), Rejection.MALFORMED_COMMAND);
-    house.done(seedWith(VALUE));
-    house.done(seedWith(VALUE));
-    house.refused(seedWith(Bytes.copyOf(new byte[47])), Rejection.SEED_DIFFERS);
+    shard.rejected(room.seed(event), Rejection.SEED_DIFFERS);
+    shard.rejected(seedWith(Bytes.copyOf(new byte[1001])), Rejection.MALFORMED_COMMAND);
+    shard.done(seedWith(VALUE));
+    shard.done(seedWith(VALUE));
+    shard.rejected(seedWith(Bytes.copyOf(new byte[47])), Rejection.SEED_DIFFERS);
   }
 
   @Test
   void shouldTakeNoBeaconThatWasNamedAfterTheClose() {
     room.join(event, 3);
-    house.pass(56_000);
+    shard.advance(56_000);
 
     name("beacon");
 
-    house.refused(seedWith(VALUE), Rejection.SEED_DIFFERS);
+    shard.rejected(seedWith(VALUE), Rejection.SEED_DIFFERS);
   }
 
   @Test
   void shouldRememberABeaconThatWasGivenUp() {
     name("beacon");
     room.join(event, 3);
-    house.pass(56_000);
+    shard.advance(56_000);
 
     name("");
     room.draw(event);
@@ -265,23 +265,23 @@ class FairRoomTest {
     int early = before.scheduled("gala");
     before.join(early, 1);
     old.done(new SwitchBehaviour(13));
-    old.pass(56_000);
+    old.advance(56_000);
 
     old.done(new ScheduleSale(early, new SaleSchedule(before.wall() + 60_000, List.of())));
 
     assertThat(before.join(early, 1).answer().late()).isTrue();
-    old.refused(new AddTime(early, 1), Rejection.BEHAVIOUR_TOO_OLD);
+    old.rejected(new AddTime(early, 1), Rejection.BEHAVIOUR_TOO_OLD);
   }
 
   private void drawTwice() {
     name("beacon");
     room.join(event, 3);
-    house.pass(56_000);
-    house.done(seedWith(VALUE));
+    shard.advance(56_000);
+    shard.done(seedWith(VALUE));
     postpone();
     room.join(event, 2);
-    house.done(new LetIn(event, lease(1, "guest")));
-    house.done(new AddTime(event, 5000));
+    shard.done(new LetIn(event, lease(1, "guest")));
+    shard.done(new AddTime(event, 5000));
   }
 
   @Test
@@ -289,20 +289,20 @@ class FairRoomTest {
     drawTwice();
     String file = "behaviour-14/snapshot.txt";
     List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(house.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
+    SnapshotCodec.capture(shard.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
     Golden.assertSame(file, snapshot);
 
     Iterator<String> frames = Golden.lines(file).iterator();
     SeatEngine restored =
         SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
 
-    assertThat(restored.view().stateHash()).isEqualTo(house.engine.view().stateHash());
+    assertThat(restored.view().stateHash()).isEqualTo(shard.engine.view().stateHash());
   }
 
   @Test
   void shouldSeeEverythingOfDrawsInTheStateHash() {
     drawTwice();
-    ShardStateSnapshot image = house.engine.image();
+    ShardStateSnapshot image = shard.engine.image();
 
     assertThat(ImageVariants.of(image))
         .filteredOn(variant -> variant.place().matches(".*room\\.(draws|plan).*"))

@@ -26,56 +26,56 @@ class ForgettingTest {
   private static final long WINDOW = 100_000;
 
   private final OrderFixture orders = new OrderFixture();
-  private final EngineFixture house = orders.house;
+  private final EngineFixture shard = orders.shard;
   private final int event = orders.priced("show");
-  private final int before = house.engine.view().requestCount();
+  private final int before = shard.engine.view().requestCount();
 
   @BeforeEach
   void switchBehaviour() {
-    house.apply(
+    shard.apply(
         Request.unkeyed(new SwitchBehaviour(VersionedFeature.CACHE_EVICTION.sinceVersion())));
   }
 
   @Test
   void shouldForgetTheOldestHoldForANewOne() {
     room(2);
-    house.apply(keyed(1, house.hold(1, event, 0)));
-    house.apply(keyed(2, house.hold(2, event, 1)));
+    shard.apply(keyed(1, shard.hold(1, event, 0)));
+    shard.apply(keyed(2, shard.hold(2, event, 1)));
 
-    house.apply(keyed(3, house.hold(3, event, 2)));
+    shard.apply(keyed(3, shard.hold(3, event, 2)));
 
     assertThat(isRemembered(1)).isFalse();
     assertThat(isRemembered(2)).isTrue();
     assertThat(isRemembered(3)).isTrue();
-    assertThat(house.engine.view().requestCount()).isEqualTo(before + 2);
+    assertThat(shard.engine.view().requestCount()).isEqualTo(before + 2);
   }
 
   @Test
   void shouldForgetAHoldForABookingAndNoBookingForAHold() {
     room(2);
-    house.apply(keyed(1, house.hold(1, event, 0)));
-    house.apply(keyed(2, bookHeld(1, "o", Selection.of(event, 0))));
+    shard.apply(keyed(1, shard.hold(1, event, 0)));
+    shard.apply(keyed(2, bookHeld(1, "o", Selection.of(event, 0))));
 
-    house.apply(keyed(3, house.hold(3, event, 2)));
-    house.apply(keyed(4, house.hold(4, event, 3)));
+    shard.apply(keyed(3, shard.hold(3, event, 2)));
+    shard.apply(keyed(4, shard.hold(4, event, 3)));
 
     assertThat(isRemembered(2)).isTrue();
     assertThat(isRemembered(3)).isFalse();
-    assertThat(house.engine.view().pinnedRequestCount()).isEqualTo(before + 1);
+    assertThat(shard.engine.view().pinnedRequestCount()).isEqualTo(before + 1);
   }
 
   @Test
   void shouldRefuseChangesOnlyWhenFirmOutcomesFillTheMemory() {
     room(2);
-    house.done(house.hold(1, event, 0, 1, 2));
-    house.done(bookHeld(1, "o", Selection.of(event, 0)));
-    house.done(bookHeld(1, "p", Selection.of(event, 1)));
+    shard.done(shard.hold(1, event, 0, 1, 2));
+    shard.done(bookHeld(1, "o", Selection.of(event, 0)));
+    shard.done(bookHeld(1, "p", Selection.of(event, 1)));
 
-    house.refused(bookHeld(1, "q", Selection.of(event, 2)), Rejection.REQUEST_LOG_FULL);
-    house.refused(house.hold(2, event, 3), Rejection.REQUEST_LOG_FULL);
+    shard.rejected(bookHeld(1, "q", Selection.of(event, 2)), Rejection.REQUEST_LOG_FULL);
+    shard.rejected(shard.hold(2, event, 3), Rejection.REQUEST_LOG_FULL);
 
-    house.pass(WINDOW);
-    house.done(house.hold(2, event, 3));
+    shard.advance(WINDOW);
+    shard.done(shard.hold(2, event, 3));
   }
 
   @Test
@@ -89,45 +89,45 @@ class ForgettingTest {
     old.apply(Request.unkeyed(new ConfigureShard(remembered, WINDOW)));
 
     assertThat(old.engine.view().pinnedRequestCount()).isEqualTo(remembered);
-    old.refused(old.hold(2, show, 1), Rejection.REQUEST_LOG_FULL);
+    old.rejected(old.hold(2, show, 1), Rejection.REQUEST_LOG_FULL);
   }
 
   @Test
   void shouldForgetAFewAtATimeWhenTheMemoryBecameSmaller() {
     int many = 3 * OutcomeCache.MAX_EVICTIONS_PER_PUT;
     for (int hold = 0; hold < many; hold++) {
-      house.done(house.hold(1, event, 0));
-      house.done(releaseHeld(1, Selection.of(event, 0)));
+      shard.done(shard.hold(1, event, 0));
+      shard.done(releaseHeld(1, Selection.of(event, 0)));
     }
     room(1);
 
-    house.done(house.hold(1, event, 1));
+    shard.done(shard.hold(1, event, 1));
 
-    assertThat(house.engine.view().requestCount())
+    assertThat(shard.engine.view().requestCount())
         .isEqualTo(before + 2 * many + 1 - OutcomeCache.MAX_EVICTIONS_PER_PUT);
   }
 
   @Test
   void shouldKnowAfterARestoreWhatMayBeForgotten() {
     room(2);
-    house.done(house.hold(1, event, 0));
-    house.done(bookHeld(1, "o", Selection.of(event, 0)));
+    shard.done(shard.hold(1, event, 0));
+    shard.done(bookHeld(1, "o", Selection.of(event, 0)));
 
-    EngineFixture restored = house.restored();
+    EngineFixture restored = shard.restored();
 
     assertThat(restored.engine.view().pinnedRequestCount()).isEqualTo(before + 1);
     restored.done(restored.hold(2, event, 1));
-    house.done(house.hold(2, event, 1));
-    assertThat(restored.engine.view().stateHash()).isEqualTo(house.engine.view().stateHash());
+    shard.done(shard.hold(2, event, 1));
+    assertThat(restored.engine.view().stateHash()).isEqualTo(shard.engine.view().stateHash());
   }
 
   /** What makes an order's outcome light: it finds its own traces, however late it comes. */
   @Test
   void shouldTakeNoStepOfAnOrderTwiceWhenItsAnswerWasForgotten() {
-    house.done(house.hold(1, event, 0, 1));
-    house.done(house.hold(2, event, 2));
-    house.done(house.hold(3, event, 3));
-    house.done(house.hold(4, event, 4));
+    shard.done(shard.hold(1, event, 0, 1));
+    shard.done(shard.hold(2, event, 2));
+    shard.done(shard.hold(3, event, 3));
+    shard.done(shard.hold(4, event, 4));
     List<Command> steps =
         List.of(
             orders.open(event, "paid", 1),
@@ -139,43 +139,43 @@ class ForgettingTest {
             OrderFixture.fail(event, "failed"),
             orders.open(event, "void", 3),
             OrderFixture.confirm(event, "void"),
-            OrderFixture.giveUp(event, "void"),
+            OrderFixture.voidPayment(event, "void"),
             orders.open(event, "late", 4));
     List<Command> taken = new ArrayList<>();
     for (Command step : steps) {
-      house.done(step);
+      shard.done(step);
       taken.add(step);
-      long content = house.engine.view().contentHash();
+      long content = shard.engine.view().contentHash();
       for (Command earlier : taken) {
-        ApplyResult again = house.apply(Request.unkeyed(earlier));
+        ApplyResult again = shard.apply(Request.unkeyed(earlier));
         assertThat(again.changes()).as("what %s changes again", earlier).isEmpty();
       }
-      assertThat(house.engine.view().contentHash()).isEqualTo(content);
+      assertThat(shard.engine.view().contentHash()).isEqualTo(content);
     }
     orders.assertState(event, "paid", OrderState.REFUNDED);
-    assertThat(house.engine.view().pinnedRequestCount()).isEqualTo(before);
+    assertThat(shard.engine.view().pinnedRequestCount()).isEqualTo(before);
   }
 
   @Test
   void shouldForgetWhatElseAHoldTokenDid() {
-    house.done(house.hold(1, event, 0, 1));
-    house.done(releaseHeld(1, Selection.of(event, 1)));
-    house.done(new ExtendToken(1, house.now + EngineFixture.HOLD_MILLIS + 1000));
-    house.done(EngineFixture.end(house.lease(1)));
-    assertThat(house.engine.view().pinnedRequestCount()).isEqualTo(before);
+    shard.done(shard.hold(1, event, 0, 1));
+    shard.done(releaseHeld(1, Selection.of(event, 1)));
+    shard.done(new ExtendToken(1, shard.now + EngineFixture.HOLD_MILLIS + 1000));
+    shard.done(EngineFixture.end(shard.lease(1)));
+    assertThat(shard.engine.view().pinnedRequestCount()).isEqualTo(before);
 
-    house.done(house.hold(2, event, 0));
-    house.done(EngineFixture.release(event, 0));
-    assertThat(house.engine.view().pinnedRequestCount()).isEqualTo(before + 1);
+    shard.done(shard.hold(2, event, 0));
+    shard.done(EngineFixture.release(event, 0));
+    assertThat(shard.engine.view().pinnedRequestCount()).isEqualTo(before + 1);
   }
 
   /** Leaves the log room for so many outcomes more than it had at first. */
   private void room(int outcomes) {
-    house.apply(Request.unkeyed(new ConfigureShard(before + outcomes, WINDOW)));
+    shard.apply(Request.unkeyed(new ConfigureShard(before + outcomes, WINDOW)));
   }
 
   private boolean isRemembered(long key) {
-    return house.engine.view().outcomeOf(key(key)) != null;
+    return shard.engine.view().outcomeOf(key(key)) != null;
   }
 
   private static Request keyed(long key, Command command) {

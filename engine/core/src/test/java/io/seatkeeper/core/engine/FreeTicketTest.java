@@ -19,12 +19,12 @@ final class FreeTicketTest {
   private static final int ORDER_FEE = 200;
 
   private final OrderFixture orders = new OrderFixture();
-  private final EngineFixture house = orders.house;
+  private final EngineFixture shard = orders.shard;
   private final int event = orders.priced("show");
 
   FreeTicketTest() {
     Prices prices = OrderFixture.PRICES;
-    house.done(
+    shard.done(
         new SetPrices(
             event,
             new Prices(
@@ -37,15 +37,15 @@ final class FreeTicketTest {
 
   private long total(String order, OrderItem... items) {
     for (OrderItem item : items) {
-      house.done(house.hold(1, event, item.object()));
+      shard.done(shard.hold(1, event, item.object()));
     }
-    house.done(orders.open(event, order, 1, items));
+    shard.done(orders.open(event, order, 1, items));
     return orders.order(event, order).total();
   }
 
   @Test
   void shouldTakeNoFeeForATicketThatCostsNothing() {
-    house.done(new SwitchBehaviour(VersionedFeature.FREE_TICKETS.sinceVersion()));
+    shard.done(new SwitchBehaviour(VersionedFeature.FREE_TICKETS.sinceVersion()));
 
     assertThat(total("o", seat(event, 0, "adult"), seat(event, 1, "child")))
         .isEqualTo(ADULT + TICKET_FEE + ORDER_FEE);
@@ -53,10 +53,10 @@ final class FreeTicketTest {
 
   @Test
   void shouldGiveFreeTicketsAwayWithoutAnyFee() {
-    house.done(new SwitchBehaviour(VersionedFeature.FREE_TICKETS.sinceVersion()));
+    shard.done(new SwitchBehaviour(VersionedFeature.FREE_TICKETS.sinceVersion()));
 
     assertThat(total("o", seat(event, 0, "child"))).isZero();
-    house.done(OrderFixture.confirmFree(event, "o"));
+    shard.done(OrderFixture.confirmFree(event, "o"));
   }
 
   @Test

@@ -31,7 +31,7 @@ class FreezeTest {
   private static final long DEADLINE = EngineFixture.HOLD_MILLIS;
 
   private final MoveFixture shards = new MoveFixture();
-  private final EngineFixture here = shards.here;
+  private final EngineFixture here = shards.source;
   private final int event = here.event("season.first");
   private final int other = here.event("gala");
 
@@ -55,7 +55,7 @@ class FreezeTest {
             create("season"));
 
     for (Command command : commands) {
-      assertThat(here.refused(command, Rejection.GROUP_FROZEN)).isEqualTo(GROUP);
+      assertThat(here.rejected(command, Rejection.GROUP_FROZEN)).isEqualTo(GROUP);
     }
 
     here.done(here.hold(2, other, 3));
@@ -78,16 +78,16 @@ class FreezeTest {
   void shouldLetTimeStandStillForWhatIsHeld() {
     here.done(here.hold(1, event, 0));
     here.done(here.holdArea(1, event, 3));
-    here.pass(DEADLINE - 10);
+    here.advance(DEADLINE - 10);
     shards.freeze(2);
 
-    assertThat(here.pass(DEADLINE)).isEmpty();
+    assertThat(here.advance(DEADLINE)).isEmpty();
     assertThat(here.statusOf(event, 0)).isEqualTo("held");
     here.done(new UnfreezeGroup(GROUP, 2));
 
     assertThat(deadlineOf(1)).isEqualTo(here.now + 10);
-    assertThat(here.pass(9)).isEmpty();
-    assertThat(EngineFixture.objects(here.pass(1))).containsExactly(0, EngineFixture.AREA);
+    assertThat(here.advance(9)).isEmpty();
+    assertThat(EngineFixture.objects(here.advance(1))).containsExactly(0, EngineFixture.AREA);
     assertThat(here.engine.view().group(GROUP))
         .isEqualTo(new PlacementGroupView(GROUP, 1, GroupState.ACTIVE, null));
   }
@@ -96,13 +96,13 @@ class FreezeTest {
   void shouldKeepTheLaterDeadlineOfATokenThatHoldsElsewhere() {
     here.done(here.hold(1, event, 0));
     here.done(here.hold(1, other, 2));
-    here.pass(DEADLINE - 10);
+    here.advance(DEADLINE - 10);
     shards.freeze(2);
-    here.pass(5);
+    here.advance(5);
     here.done(new UnfreezeGroup(GROUP, 2));
 
     assertThat(deadlineOf(1)).isEqualTo(here.now + 10);
-    assertThat(EngineFixture.objects(here.pass(10))).containsExactly(2, 0);
+    assertThat(EngineFixture.objects(here.advance(10))).containsExactly(2, 0);
   }
 
   @Test
@@ -111,7 +111,7 @@ class FreezeTest {
     here.done(here.hold(1, other, 2));
     shards.freeze(2);
 
-    assertThat(EngineFixture.objects(here.pass(DEADLINE))).containsExactly(2);
+    assertThat(EngineFixture.objects(here.advance(DEADLINE))).containsExactly(2);
     here.done(new UnfreezeGroup(GROUP, 2));
 
     assertThat(here.statusOf(event, 0)).isEqualTo("held");
@@ -122,18 +122,18 @@ class FreezeTest {
   void shouldRepeatAndRefuseByEpoch() {
     shards.freeze(3);
     assertThat(here.done(new FreezeGroup(GROUP, 3, "there"))).isEqualTo(new GroupFrozen(GROUP, 3));
-    here.refused(new FreezeGroup(GROUP, 3, "elsewhere"), Rejection.MOVE_UNDER_WAY);
-    here.refused(new FreezeGroup(GROUP, 2, "there"), Rejection.EPOCH_STALE);
-    here.refused(new UnfreezeGroup(GROUP, 2), Rejection.EPOCH_STALE);
-    here.refused(new ForgetGroup(GROUP, 2), Rejection.EPOCH_STALE);
-    here.refused(new ForgetGroup(GROUP, 4), Rejection.GROUP_NOT_FROZEN);
+    here.rejected(new FreezeGroup(GROUP, 3, "elsewhere"), Rejection.MOVE_UNDER_WAY);
+    here.rejected(new FreezeGroup(GROUP, 2, "there"), Rejection.EPOCH_STALE);
+    here.rejected(new UnfreezeGroup(GROUP, 2), Rejection.EPOCH_STALE);
+    here.rejected(new ForgetGroup(GROUP, 2), Rejection.EPOCH_STALE);
+    here.rejected(new ForgetGroup(GROUP, 4), Rejection.GROUP_NOT_FROZEN);
 
     here.done(new UnfreezeGroup(GROUP, 3));
 
     assertThat(here.done(new UnfreezeGroup(GROUP, 3))).isEqualTo(new GroupUnfrozen(GROUP, 3));
-    here.refused(new FreezeGroup(GROUP, 3, "there"), Rejection.EPOCH_STALE);
-    here.refused(new ForgetGroup(GROUP, 3), Rejection.EPOCH_STALE);
-    here.refused(new ForgetGroup(GROUP, 4), Rejection.GROUP_NOT_FROZEN);
+    here.rejected(new FreezeGroup(GROUP, 3, "there"), Rejection.EPOCH_STALE);
+    here.rejected(new ForgetGroup(GROUP, 3), Rejection.EPOCH_STALE);
+    here.rejected(new ForgetGroup(GROUP, 4), Rejection.GROUP_NOT_FROZEN);
     here.done(new FreezeGroup(GROUP, 4, "elsewhere"));
   }
 
@@ -141,7 +141,7 @@ class FreezeTest {
   void shouldRefuseAFreezeThatComesAfterItWasGivenUp() {
     here.done(new UnfreezeGroup(GROUP, 2));
 
-    here.refused(new FreezeGroup(GROUP, 2, "there"), Rejection.EPOCH_STALE);
+    here.rejected(new FreezeGroup(GROUP, 2, "there"), Rejection.EPOCH_STALE);
     here.done(here.hold(1, event, 0));
   }
 
@@ -149,7 +149,7 @@ class FreezeTest {
   void shouldTakeALaterMoveOverFromOneThatWasGivenUp() {
     here.done(here.hold(1, event, 0));
     shards.freeze(2);
-    here.pass(100);
+    here.advance(100);
 
     here.done(new FreezeGroup(GROUP, 3, "elsewhere"));
     here.done(new UnfreezeGroup(GROUP, 3));
@@ -159,11 +159,11 @@ class FreezeTest {
 
   @Test
   void shouldRefuseWhatIsMalformedOrTooEarly() {
-    here.refused(new FreezeGroup("Season", 2, "there"), Rejection.MALFORMED_COMMAND);
-    here.refused(new FreezeGroup(GROUP, 1, "there"), Rejection.MALFORMED_COMMAND);
-    here.refused(new FreezeGroup(GROUP, 2, "T"), Rejection.MALFORMED_COMMAND);
+    here.rejected(new FreezeGroup("Season", 2, "there"), Rejection.MALFORMED_COMMAND);
+    here.rejected(new FreezeGroup(GROUP, 1, "there"), Rejection.MALFORMED_COMMAND);
+    here.rejected(new FreezeGroup(GROUP, 2, "T"), Rejection.MALFORMED_COMMAND);
     EngineFixture old = new EngineFixture();
-    assertThat(old.refused(new FreezeGroup(GROUP, 2, "there"), Rejection.BEHAVIOUR_TOO_OLD))
+    assertThat(old.rejected(new FreezeGroup(GROUP, 2, "there"), Rejection.BEHAVIOUR_TOO_OLD))
         .isEqualTo("2");
   }
 
@@ -174,8 +174,8 @@ class FreezeTest {
     EngineFixture restored = here.restored();
 
     for (EngineFixture replica : List.of(here, restored)) {
-      replica.refused(replica.hold(2, event, 3), Rejection.GROUP_FROZEN);
-      replica.pass(3 * DEADLINE);
+      replica.rejected(replica.hold(2, event, 3), Rejection.GROUP_FROZEN);
+      replica.advance(3 * DEADLINE);
       replica.done(new UnfreezeGroup(GROUP, 2));
     }
 

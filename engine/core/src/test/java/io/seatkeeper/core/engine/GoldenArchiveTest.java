@@ -33,7 +33,7 @@ final class GoldenArchiveTest {
   private static final String DOCUMENTS = "behaviour-19/documents-archive.txt";
 
   private final ArchiveFixture archives = new ArchiveFixture();
-  private final EngineFixture house = archives.house;
+  private final EngineFixture shard = archives.shard;
   private final int first = archives.orders.priced("season.first");
   private final int second = archives.orders.priced("season.second");
 
@@ -44,19 +44,19 @@ final class GoldenArchiveTest {
     for (int order = 0; order < 64; order++) {
       archives.sellAndRefund(second, "r" + order, 1);
     }
-    house.done(EngineFixture.bookFree("guests", "bea", EngineFixture.area(first, 3)));
-    house.done(EngineFixture.status("reserved", first, 1));
-    house.done(
+    shard.done(EngineFixture.bookFree("guests", "bea", EngineFixture.area(first, 3)));
+    shard.done(EngineFixture.status("reserved", first, 1));
+    shard.done(
         EngineFixture.update(
             first,
             EngineFixture.block(2, "broken"),
             EngineFixture.channel(3, "club"),
             EngineFixture.extraData(4, "{}")));
-    house.done(new SetRoom(second, RoomFixture.PLAN));
-    house.done(new LetIn(second, house.lease(1)));
+    shard.done(new SetRoom(second, RoomFixture.PLAN));
+    shard.done(new LetIn(second, shard.lease(1)));
     archives.store("scan/season.P1", "scan/season.P2", "show/season");
     // Tokens and cached outcomes expire, which keeps the snapshot small.
-    house.pass(2 * house.engine.view().requestWindowMillis());
+    shard.advance(2 * shard.engine.view().requestWindowMillis());
   }
 
   private static SeatEngine restoreGolden() throws IOException {
@@ -87,7 +87,7 @@ final class GoldenArchiveTest {
     archives.archiveDocuments("season");
 
     List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(house.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
+    SnapshotCodec.capture(shard.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
 
     Golden.assertSame(SNAPSHOT, snapshot);
   }
@@ -104,13 +104,13 @@ final class GoldenArchiveTest {
           .forEach(chunk -> restored.apply(Request.unkeyed(chunk)));
     }
 
-    assertThat(restored.engine.view().contentHash()).isEqualTo(house.engine.view().contentHash());
+    assertThat(restored.engine.view().contentHash()).isEqualTo(shard.engine.view().contentHash());
   }
 
   @Test
   void shouldReadTheFilesOfThenBlockByBlock() throws IOException {
     useGoldenFiles();
-    ShardView expected = house.engine.view();
+    ShardView expected = shard.engine.view();
 
     ShardView view = restoreGolden().view(new ArchiveDecoder(archives));
 
@@ -119,7 +119,7 @@ final class GoldenArchiveTest {
         .isEqualTo(expected.documents(WORKSPACE, ""));
     for (int event : List.of(first, second)) {
       assertThat(view.orders(event)).isNotEmpty().isEqualTo(expected.orders(event));
-      assertThat(requireNonNull(view.event(event)).counts()).isEqualTo(house.view(event).counts());
+      assertThat(requireNonNull(view.event(event)).counts()).isEqualTo(shard.view(event).counts());
     }
   }
 }

@@ -29,38 +29,38 @@ class GoldenChartChangeTest {
   private static final int NEW_SEAT = 14;
 
   private final MoveFixture shards = new MoveFixture();
-  private final EngineFixture house = shards.here;
-  private final int event = house.event("season.first");
+  private final EngineFixture shard = shards.source;
+  private final int event = shard.event("season.first");
   private final Venue renewed =
       IndexPreservingVenueRevision.of(
-          EngineFixture.house(), new RevisedVenue().withRowA(7).withoutBooth().venue());
+          EngineFixture.venue(), new RevisedVenue().withRowA(7).withoutBooth().venue());
 
   GoldenChartChangeTest() {
-    house.done(new SwitchBehaviour(VersionedFeature.CHART_CHANGES.sinceVersion()));
-    house.done(house.hold(1, event, 2));
-    house.storeChart("hall", renewed);
-    house.done(new ChangeChart(event, 2));
-    house.done(house.hold(1, event, NEW_SEAT));
-    house.done(EngineFixture.bookFree("order", "ann", Selection.of(event, 3)));
+    shard.done(new SwitchBehaviour(VersionedFeature.CHART_CHANGES.sinceVersion()));
+    shard.done(shard.hold(1, event, 2));
+    shard.storeChart("hall", renewed);
+    shard.done(new ChangeChart(event, 2));
+    shard.done(shard.hold(1, event, NEW_SEAT));
+    shard.done(EngineFixture.bookFree("order", "ann", Selection.of(event, 3)));
   }
 
   @Test
   void shouldWriteAndRestoreTheSnapshotOfThen() throws IOException {
     List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(house.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
+    SnapshotCodec.capture(shard.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
     Golden.assertSame(FILE, snapshot);
     Iterator<String> frames = Golden.lines(FILE).iterator();
 
     SeatEngine restored =
         SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
 
-    assertThat(restored.view().stateHash()).isEqualTo(house.engine.view().stateHash());
+    assertThat(restored.view().stateHash()).isEqualTo(shard.engine.view().stateHash());
     restored.verify();
   }
 
   @Test
   void shouldMoveWithItsChart() {
-    EngineFixture there = shards.there;
+    EngineFixture there = shards.target;
     there.done(new SwitchBehaviour(VersionedFeature.CHART_CHANGES.sinceVersion()));
     shards.freeze(2);
     Request arrival = Request.unkeyed(MoveFixture.whole(2, shards.export(2)));
@@ -73,6 +73,6 @@ class GoldenChartChangeTest {
     assertThat(outcome).isEqualTo(new GroupActivated(MoveFixture.GROUP, 2));
     assertThat(there.view(event).token(NEW_SEAT)).isEqualTo(1);
     assertThat(there.view(event).chartVersion()).isEqualTo(2);
-    there.refused(there.hold(3, event, EngineFixture.BOOTH), Rejection.OBJECT_UNKNOWN);
+    there.rejected(there.hold(3, event, EngineFixture.BOOTH), Rejection.OBJECT_UNKNOWN);
   }
 }

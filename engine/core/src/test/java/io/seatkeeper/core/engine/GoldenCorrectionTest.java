@@ -28,25 +28,25 @@ class GoldenCorrectionTest {
   @Test
   void shouldWriteAndRestoreTheSnapshotOfThen() throws IOException {
     OrderFixture orders = new OrderFixture();
-    EngineFixture house = orders.house;
+    EngineFixture shard = orders.shard;
     int event = orders.priced("show");
-    house.done(new SwitchBehaviour(VersionedFeature.CORRECTING.sinceVersion()));
+    shard.done(new SwitchBehaviour(VersionedFeature.CORRECTING.sinceVersion()));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
-    house.done(confirm(event, "o1"));
-    house.done(paid(event, "o1"));
+    shard.done(confirm(event, "o1"));
+    shard.done(paid(event, "o1"));
     NewPlace other = new NewPlace(seat(event, 2, "child"), 7000);
-    house.done(
+    shard.done(
         new CorrectOrder(event, "o1", 0, List.of(seat(event, 0, "")), List.of(other), 500, 100));
-    house.done(new RecordPayment(event, "o1", "till-1", true, 2000));
+    shard.done(new RecordPayment(event, "o1", "till-1", true, 2000));
 
     List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(house.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
+    SnapshotCodec.capture(shard.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
     Golden.assertSame(FILE, snapshot);
     Iterator<String> frames = Golden.lines(FILE).iterator();
     SeatEngine restored =
         SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
 
-    assertThat(restored.view().stateHash()).isEqualTo(house.engine.view().stateHash());
+    assertThat(restored.view().stateHash()).isEqualTo(shard.engine.view().stateHash());
     assertThat(restored.view().revenue(event))
         .isEqualTo(new EventRevenueView(0, 0, 12_000, 0, 0, 500, 250));
     restored.verify();

@@ -22,20 +22,20 @@ class GoldenDeletionTest {
 
   @Test
   void shouldWriteAndRestoreTheSnapshotOfThen() throws IOException {
-    EngineFixture house = new EngineFixture();
-    house.done(new SwitchBehaviour(VersionedFeature.SOFT_DELETION.sinceVersion()));
-    int event = house.event("show");
-    house.done(new DeleteEvent(event));
-    int next = house.event("show");
+    EngineFixture shard = new EngineFixture();
+    shard.done(new SwitchBehaviour(VersionedFeature.SOFT_DELETION.sinceVersion()));
+    int event = shard.event("show");
+    shard.done(new DeleteEvent(event));
+    int next = shard.event("show");
 
     List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(house.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
+    SnapshotCodec.capture(shard.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
     Golden.assertSame(FILE, snapshot);
     Iterator<String> frames = Golden.lines(FILE).iterator();
     SeatEngine restored =
         SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
 
-    assertThat(restored.view().stateHash()).isEqualTo(house.engine.view().stateHash());
+    assertThat(restored.view().stateHash()).isEqualTo(shard.engine.view().stateHash());
     assertThat(restored.view().events()).extracting(EventView::event).containsExactly(next);
     assertThat(restored.view().deletedEvents()).extracting(EventView::event).containsExactly(event);
     restored.verify();

@@ -31,17 +31,17 @@ class GoldenForgettingTest {
   private static final HexFormat HEX = HexFormat.of();
   private static final String FOLDER = "behaviour-6/";
 
-  private final EngineFixture house = new EngineFixture();
-  private final int event = house.event("season.first");
+  private final EngineFixture shard = new EngineFixture();
+  private final int event = shard.event("season.first");
   private final List<String> lines = new ArrayList<>();
   private long index = 100;
 
   @Test
   void shouldForgetAsItDidThen() throws IOException {
     step(new Command.SwitchBehaviour(6));
-    step(new Command.ConfigureShard(house.engine.view().requestCount() + 7, 50_000));
+    step(new Command.ConfigureShard(shard.engine.view().requestCount() + 7, 50_000));
     for (int seat = 0; seat < 6; seat++) {
-      step(house.hold(1 + seat, event, seat));
+      step(shard.hold(1 + seat, event, seat));
       if (seat % 2 == 0) {
         step(EngineFixture.bookHeld(1 + seat, "o" + seat, Selection.of(event, seat)));
       }
@@ -50,8 +50,8 @@ class GoldenForgettingTest {
     step(new Command.FreezeGroup("season", 2, "s2"));
 
     Golden.assertSame(FOLDER + "log.txt", lines);
-    Golden.assertSame(FOLDER + "snapshot.txt", snapshot(house.engine));
-    Golden.assertSame(FOLDER + "group.txt", List.of(group(house.engine)));
+    Golden.assertSame(FOLDER + "snapshot.txt", snapshot(shard.engine));
+    Golden.assertSame(FOLDER + "group.txt", List.of(group(shard.engine)));
   }
 
   @Test
@@ -69,15 +69,15 @@ class GoldenForgettingTest {
 
   private void step(Command command) {
     index++;
-    house.now += 7;
+    shard.now += 7;
     Request request = new Request(command, new RequestKey(index, -index, 1000 + index, 1L << 60));
-    ApplyResult applied = house.engine.apply(index, house.now, house.now, request);
+    ApplyResult applied = shard.engine.apply(index, shard.now, shard.now, request);
     lines.add(
         String.join(
             " ",
             Long.toString(index),
-            Long.toString(house.now),
-            "%016x".formatted(house.engine.view().stateHash()),
+            Long.toString(shard.now),
+            "%016x".formatted(shard.engine.view().stateHash()),
             HEX.formatHex(CommandCodec.encode(request)),
             HEX.formatHex(OutcomeCodec.encode(applied.outcome())),
             Golden.printable(command)));

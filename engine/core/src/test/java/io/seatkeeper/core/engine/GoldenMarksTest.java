@@ -31,30 +31,30 @@ class GoldenMarksTest {
   @Test
   void shouldWriteAndRestoreTheSnapshotOfThen() throws IOException {
     OrderFixture orders = new OrderFixture();
-    EngineFixture house = orders.house;
+    EngineFixture shard = orders.shard;
     int event = orders.priced("show");
-    house.done(new SwitchBehaviour(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion()));
+    shard.done(new SwitchBehaviour(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion()));
     OrderCode code = new OrderCode("friends", 5, 10, 0, List.of());
-    long payBy = house.now + OrderFixture.PAY_MILLIS;
-    house.done(house.hold(1, event, 0));
-    house.done(new OpenOrder(event, "o1", 1, List.of(), payBy, "idem-o1", Caller.ORGANISER, code));
-    house.done(new ProlongOrder(event, "o1", payBy + 60_000));
+    long payBy = shard.now + OrderFixture.PAY_MILLIS;
+    shard.done(shard.hold(1, event, 0));
+    shard.done(new OpenOrder(event, "o1", 1, List.of(), payBy, "idem-o1", Caller.ORGANISER, code));
+    shard.done(new ProlongOrder(event, "o1", payBy + 60_000));
     orders.openTwoSeats(event, "o2", 2, 1, 2);
-    house.done(confirm(event, "o2"));
-    house.done(paid(event, "o2"));
-    house.done(cancel(event, "o2"));
-    house.done(refunded(event, "o2"));
-    house.done(new RecordRefundFailure(event, "o2", "refund-o2"));
+    shard.done(confirm(event, "o2"));
+    shard.done(paid(event, "o2"));
+    shard.done(cancel(event, "o2"));
+    shard.done(refunded(event, "o2"));
+    shard.done(new RecordRefundFailure(event, "o2", "refund-o2"));
 
     List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(house.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
+    SnapshotCodec.capture(shard.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
     Golden.assertSame(FILE, snapshot);
     Iterator<String> frames = Golden.lines(FILE).iterator();
     SeatEngine restored =
         SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
 
-    assertThat(restored.view().stateHash()).isEqualTo(house.engine.view().stateHash());
-    assertThat(restored.view().orders(event)).isEqualTo(house.engine.view().orders(event));
+    assertThat(restored.view().stateHash()).isEqualTo(shard.engine.view().stateHash());
+    assertThat(restored.view().orders(event)).isEqualTo(shard.engine.view().orders(event));
     assertThat(restored.view().event(event)).isNotNull();
     assertThat(restored.view().events().getFirst().codesUsed())
         .containsExactly(new PromoCodeUsage("friends", 1, 500));

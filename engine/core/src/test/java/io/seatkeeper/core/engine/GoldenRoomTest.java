@@ -28,22 +28,22 @@ class GoldenRoomTest {
   private static final String FILE = "behaviour-7/snapshot.txt";
 
   private final MoveFixture shards = new MoveFixture();
-  private final EngineFixture house = shards.here;
-  private final RoomFixture room = new RoomFixture(house);
+  private final EngineFixture shard = shards.source;
+  private final RoomFixture room = new RoomFixture(shard);
   private final int event = room.scheduled("season.first");
   private final Joined joined = room.join(event, 3);
 
   private void open() {
-    house.pass(60_000);
+    shard.advance(60_000);
     room.draw(event);
-    house.done(new MoveDoor(event, 2, 5));
+    shard.done(new MoveDoor(event, 2, 5));
   }
 
   private Joined letSomebodyIn() {
     open();
     int leaf = room.position(event, joined, 0) < 2 ? 0 : 1;
-    house.done(room.enter(event, 1, joined, leaf));
-    house.done(new LetIn(event, house.lease(2)));
+    shard.done(room.enter(event, 1, joined, leaf));
+    shard.done(new LetIn(event, shard.lease(2)));
     return joined;
   }
 
@@ -51,7 +51,7 @@ class GoldenRoomTest {
   void shouldWriteAndRestoreTheSnapshotOfThen() throws IOException {
     letSomebodyIn();
     List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(house.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
+    SnapshotCodec.capture(shard.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
     Golden.assertSame(FILE, snapshot);
     Iterator<String> frames = Golden.lines(FILE).iterator();
 
@@ -59,13 +59,13 @@ class GoldenRoomTest {
         SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
 
     restored.verify();
-    assertThat(restored.view().stateHash()).isEqualTo(house.engine.view().stateHash());
+    assertThat(restored.view().stateHash()).isEqualTo(shard.engine.view().stateHash());
   }
 
   @Test
   void shouldSeeEverythingOfARoomInTheStateHash() {
     letSomebodyIn();
-    ShardStateSnapshot image = house.engine.image();
+    ShardStateSnapshot image = shard.engine.image();
     List<String> unseen = new ArrayList<>();
     int looked = 0;
 
@@ -92,32 +92,32 @@ class GoldenRoomTest {
 
   @Test
   void shouldGoOnWhereTheEventMovesTo() {
-    new RoomFixture(shards.there);
+    new RoomFixture(shards.target);
     open();
     int leaf = room.position(event, joined, 0) < 2 ? 0 : 1;
-    Entered entered = (Entered) house.done(room.enter(event, 1, joined, leaf));
-    long left = entered.deadlineLogMillis() - house.now;
+    Entered entered = (Entered) shard.done(room.enter(event, 1, joined, leaf));
+    long left = entered.deadlineLogMillis() - shard.now;
 
     shards.move(2);
 
-    RoomFixture there = new RoomFixture(shards.there);
-    Entered again = (Entered) shards.there.done(there.enter(event, 9, joined, leaf));
+    RoomFixture there = new RoomFixture(shards.target);
+    Entered again = (Entered) shards.target.done(there.enter(event, 9, joined, leaf));
     assertThat(again.token()).isEqualTo(entered.token());
-    assertThat(again.deadlineLogMillis() - shards.there.now).isEqualTo(left);
-    shards.there.done(there.holdByBuyer(1, event, 0));
-    shards.there.refused(there.holdByBuyer(2, event, 1), Rejection.ROOM_FIRST);
+    assertThat(again.deadlineLogMillis() - shards.target.now).isEqualTo(left);
+    shards.target.done(there.holdByBuyer(1, event, 0));
+    shards.target.rejected(there.holdByBuyer(2, event, 1), Rejection.ROOM_FIRST);
   }
 
   @Test
   void shouldGiveBackTheTimeInWhichNothingCouldBeBought() {
     open();
     int leaf = room.position(event, joined, 0) < 2 ? 0 : 1;
-    Entered entered = (Entered) house.done(room.enter(event, 1, joined, leaf));
-    house.done(new FreezeGroup(MoveFixture.GROUP, 2, "there"));
-    house.pass(50_000);
-    house.done(new UnfreezeGroup(MoveFixture.GROUP, 2));
+    Entered entered = (Entered) shard.done(room.enter(event, 1, joined, leaf));
+    shard.done(new FreezeGroup(MoveFixture.GROUP, 2, "there"));
+    shard.advance(50_000);
+    shard.done(new UnfreezeGroup(MoveFixture.GROUP, 2));
 
-    Entered again = (Entered) house.done(room.enter(event, 2, joined, leaf));
+    Entered again = (Entered) shard.done(room.enter(event, 2, joined, leaf));
 
     assertThat(again)
         .isEqualTo(new Entered(event, entered.token(), entered.deadlineLogMillis() + 50_000));

@@ -34,17 +34,17 @@ class KeyTest {
   private static final HexFormat HEX = HexFormat.of();
   private static final String HASH = "0123456789abcdef".repeat(4);
 
-  private final EngineFixture house = new EngineFixture();
+  private final EngineFixture shard = new EngineFixture();
 
   private void switchBehaviour() {
-    house.done(new SwitchBehaviour(VersionedFeature.KEYS.sinceVersion()));
+    shard.done(new SwitchBehaviour(VersionedFeature.KEYS.sinceVersion()));
   }
 
   @Test
   void shouldAddKeysToThoseOfTheFounding() {
     switchBehaviour();
 
-    assertThat(house.done(new AddKey(WORKSPACE, "shop", true, HASH)))
+    assertThat(shard.done(new AddKey(WORKSPACE, "shop", true, HASH)))
         .isEqualTo(new KeyAdded("shop"));
 
     assertThat(keys()).extracting(WorkspaceKey::name).containsExactly("secret", "public", "shop");
@@ -53,12 +53,12 @@ class KeyTest {
 
   @Test
   void shouldKeepWhatAKeyIsFor() throws IOException {
-    house.done(new SwitchBehaviour(VersionedFeature.ROLES.sinceVersion()));
-    house.done(new AddKey(WORKSPACE, "till-2", true, HASH, KeyRole.BOX_OFFICE));
+    shard.done(new SwitchBehaviour(VersionedFeature.ROLES.sinceVersion()));
+    shard.done(new AddKey(WORKSPACE, "till-2", true, HASH, KeyRole.BOX_OFFICE));
 
     assertThat(keys().getLast().role()).isEqualTo(KeyRole.BOX_OFFICE);
-    house.refused(new RevokeKey(WORKSPACE, "secret"), Rejection.LAST_SECRET_KEY);
-    house.refused(
+    shard.rejected(new RevokeKey(WORKSPACE, "secret"), Rejection.LAST_SECRET_KEY);
+    shard.rejected(
         new AddKey(WORKSPACE, "page", false, HASH.replace('0', 'f'), KeyRole.DOOR),
         Rejection.MALFORMED_COMMAND);
   }
@@ -67,7 +67,7 @@ class KeyTest {
   void shouldGiveNoKeyARoleBeforeAllNodesKnowThem() {
     switchBehaviour();
 
-    house.refused(
+    shard.rejected(
         new AddKey(WORKSPACE, "till-2", true, HASH, KeyRole.BOX_OFFICE),
         Rejection.BEHAVIOUR_TOO_OLD);
   }
@@ -75,48 +75,48 @@ class KeyTest {
   @Test
   void shouldRevokeKeys() {
     switchBehaviour();
-    house.done(new AddKey(WORKSPACE, "shop", true, HASH));
+    shard.done(new AddKey(WORKSPACE, "shop", true, HASH));
 
-    assertThat(house.done(new RevokeKey(WORKSPACE, "secret"))).isEqualTo(new KeyRevoked("secret"));
+    assertThat(shard.done(new RevokeKey(WORKSPACE, "secret"))).isEqualTo(new KeyRevoked("secret"));
 
     assertThat(keys()).extracting(WorkspaceKey::name).containsExactly("public", "shop");
-    house.refused(new RevokeKey(WORKSPACE, "secret"), Rejection.KEY_NAME_UNKNOWN);
+    shard.rejected(new RevokeKey(WORKSPACE, "secret"), Rejection.KEY_NAME_UNKNOWN);
   }
 
   @Test
   void shouldKeepTheLastSecretKey() {
     switchBehaviour();
-    house.done(new RevokeKey(WORKSPACE, "public"));
+    shard.done(new RevokeKey(WORKSPACE, "public"));
 
-    house.refused(new RevokeKey(WORKSPACE, "secret"), Rejection.LAST_SECRET_KEY);
+    shard.rejected(new RevokeKey(WORKSPACE, "secret"), Rejection.LAST_SECRET_KEY);
   }
 
   @Test
   void shouldRefuseKeysThatCannotBe() {
     switchBehaviour();
 
-    house.refused(new AddKey("nobody", "shop", true, HASH), Rejection.WORKSPACE_UNKNOWN);
-    house.refused(new AddKey(WORKSPACE, "Shop", true, HASH), Rejection.KEY_NAME_NOT_POSSIBLE);
-    house.refused(new AddKey(WORKSPACE, "shop", true, "short"), Rejection.MALFORMED_COMMAND);
-    house.refused(new AddKey(WORKSPACE, "secret", true, HASH), Rejection.KEY_EXISTS);
-    house.done(new AddKey(WORKSPACE, "shop", true, HASH));
-    house.refused(new AddKey(WORKSPACE, "other", false, HASH), Rejection.KEY_EXISTS);
+    shard.rejected(new AddKey("nobody", "shop", true, HASH), Rejection.WORKSPACE_UNKNOWN);
+    shard.rejected(new AddKey(WORKSPACE, "Shop", true, HASH), Rejection.KEY_NAME_NOT_POSSIBLE);
+    shard.rejected(new AddKey(WORKSPACE, "shop", true, "short"), Rejection.MALFORMED_COMMAND);
+    shard.rejected(new AddKey(WORKSPACE, "secret", true, HASH), Rejection.KEY_EXISTS);
+    shard.done(new AddKey(WORKSPACE, "shop", true, HASH));
+    shard.rejected(new AddKey(WORKSPACE, "other", false, HASH), Rejection.KEY_EXISTS);
   }
 
   @Test
   void shouldTakeSoManyKeysOnly() {
     switchBehaviour();
     for (int key = 2; key < Limits.KEYS; key++) {
-      house.done(new AddKey(WORKSPACE, "key-" + key, false, "%064x".formatted(key)));
+      shard.done(new AddKey(WORKSPACE, "key-" + key, false, "%064x".formatted(key)));
     }
 
-    house.refused(new AddKey(WORKSPACE, "one-more", false, HASH), Rejection.TOO_MUCH_STATE);
+    shard.rejected(new AddKey(WORKSPACE, "one-more", false, HASH), Rejection.TOO_MUCH_STATE);
   }
 
   @Test
   void shouldKnowNothingOfThemAtAnOlderBehaviour() {
-    house.refused(new AddKey(WORKSPACE, "shop", true, HASH), Rejection.BEHAVIOUR_TOO_OLD);
-    house.refused(new RevokeKey(WORKSPACE, "public"), Rejection.BEHAVIOUR_TOO_OLD);
+    shard.rejected(new AddKey(WORKSPACE, "shop", true, HASH), Rejection.BEHAVIOUR_TOO_OLD);
+    shard.rejected(new RevokeKey(WORKSPACE, "public"), Rejection.BEHAVIOUR_TOO_OLD);
   }
 
   /** The file says what the first build with behaviour version 4 wrote. */
@@ -154,6 +154,6 @@ class KeyTest {
   }
 
   private List<WorkspaceKey> keys() {
-    return house.engine.view().workspaces().getFirst().keys();
+    return shard.engine.view().workspaces().getFirst().keys();
   }
 }

@@ -18,22 +18,22 @@ final class LoneSeatTest {
   private static final SettingsChange REFUSED =
       new SettingsChange.Builder().refusesLoneSeats(true).build();
 
-  private final EngineFixture house = new EngineFixture();
-  private final int event = house.event("show", new EventSettings(0, 100, 60_000));
+  private final EngineFixture shard = new EngineFixture();
+  private final int event = shard.event("show", new EventSettings(0, 100, 60_000));
 
   private void refuseLoneSeats() {
-    house.done(new UpdateEvent(event, null, REFUSED));
+    shard.done(new UpdateEvent(event, null, REFUSED));
   }
 
   private Command byBuyer(long token, int... seats) {
     return new HoldObjects(
-        house.lease(token),
+        shard.lease(token),
         List.of(Selection.of(event, seats)),
         ChannelAccess.ofBuyer(List.of(), ""));
   }
 
   private String alone(int... seats) {
-    return house.refused(byBuyer(1, seats), Rejection.SEAT_LEFT_ALONE);
+    return shard.rejected(byBuyer(1, seats), Rejection.SEAT_LEFT_ALONE);
   }
 
   @Test
@@ -42,17 +42,17 @@ final class LoneSeatTest {
 
     assertThat(alone(1, 2)).isEqualTo("A-1");
     assertThat(alone(3, 4)).isEqualTo("A-6");
-    house.done(byBuyer(1, 0, 1));
-    house.done(byBuyer(2, 4, 5));
+    shard.done(byBuyer(1, 0, 1));
+    shard.done(byBuyer(2, 4, 5));
   }
 
   @Test
   void shouldRefuseToLeaveOneBesideWhatOthersHave() {
     refuseLoneSeats();
-    house.done(house.hold(2, event, 5));
+    shard.done(shard.hold(2, event, 5));
 
     assertThat(alone(3)).isEqualTo("A-5");
-    house.done(byBuyer(1, 4));
+    shard.done(byBuyer(1, 4));
   }
 
   @Test
@@ -60,26 +60,26 @@ final class LoneSeatTest {
     refuseLoneSeats();
 
     assertThat(alone(0, 2)).isEqualTo("A-2");
-    house.done(byBuyer(1, 0, 1));
+    shard.done(byBuyer(1, 0, 1));
   }
 
   @Test
   void shouldSellWhereThereIsNoBetterChoice() {
     refuseLoneSeats();
-    house.done(house.hold(2, event, 3, 4, 5));
+    shard.done(shard.hold(2, event, 3, 4, 5));
 
-    house.done(byBuyer(1, 1, 2));
+    shard.done(byBuyer(1, 1, 2));
   }
 
   @Test
   void shouldLetTheOrganiserLeaveAnySeat() {
     refuseLoneSeats();
 
-    house.done(house.hold(1, event, 1, 2));
+    shard.done(shard.hold(1, event, 1, 2));
   }
 
   @Test
   void shouldLeaveBuyersTheirChoiceUnlessTheEventRefusesIt() {
-    house.done(byBuyer(1, 1, 2));
+    shard.done(byBuyer(1, 1, 2));
   }
 }

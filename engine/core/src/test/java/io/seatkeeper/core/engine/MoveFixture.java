@@ -21,23 +21,23 @@ import java.util.Objects;
 final class MoveFixture {
   static final String GROUP = "season";
 
-  final EngineFixture here = new EngineFixture();
-  final EngineFixture there = new EngineFixture();
+  final EngineFixture source = new EngineFixture();
+  final EngineFixture target = new EngineFixture();
 
   MoveFixture() {
-    there.now = 5_000_000;
-    there.keys = 1_000_000;
-    for (EngineFixture shard : List.of(here, there)) {
+    target.now = 5_000_000;
+    target.keys = 1_000_000;
+    for (EngineFixture shard : List.of(source, target)) {
       shard.apply(Request.unkeyed(new SwitchBehaviour(VersionedFeature.MOVING.sinceVersion())));
     }
   }
 
   void freeze(long epoch) {
-    here.done(new FreezeGroup(GROUP, epoch, "there"));
+    source.done(new FreezeGroup(GROUP, epoch, "there"));
   }
 
   byte[] export(long epoch) {
-    return export(here, epoch);
+    return export(source, epoch);
   }
 
   static byte[] export(EngineFixture shard, long epoch) {
@@ -64,9 +64,9 @@ final class MoveFixture {
   /** Moves the group from here to there. */
   ApplyResult move(long epoch) {
     freeze(epoch);
-    ApplyResult activated = there.apply(Request.unkeyed(whole(epoch, export(epoch))));
+    ApplyResult activated = target.apply(Request.unkeyed(whole(epoch, export(epoch))));
     assertThat(activated.outcome()).isEqualTo(new GroupActivated(GROUP, epoch));
-    here.done(new ForgetGroup(GROUP, epoch));
+    source.done(new ForgetGroup(GROUP, epoch));
     return activated;
   }
 }

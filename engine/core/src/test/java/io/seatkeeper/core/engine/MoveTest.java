@@ -43,8 +43,8 @@ import org.junit.jupiter.api.Test;
 /** How a placement group leaves one shard and becomes active on another. */
 class MoveTest {
   private final MoveFixture shards = new MoveFixture();
-  private final EngineFixture here = shards.here;
-  private final EngineFixture there = shards.there;
+  private final EngineFixture here = shards.source;
+  private final EngineFixture there = shards.target;
   private final int event = here.event("season.first", new EventSettings(3, 100, 3_600_000));
 
   @Test
@@ -71,7 +71,7 @@ class MoveTest {
     assertThat(there.view(event).areaShares(AREA))
         .containsExactlyInAnyOrder(
             new AreaShareView("", 1, "", 2), new AreaShareView("", 0, "order-1", 2));
-    there.refused(
+    there.rejected(
         bookFree("order-2", "bea", Selection.of(event, 2)), Rejection.PURCHASE_LIMIT_EXCEEDED);
     assertThat(there.engine.view().group(GROUP))
         .isEqualTo(new PlacementGroupView(GROUP, 2, GroupState.ACTIVE, null));
@@ -81,7 +81,7 @@ class MoveTest {
   void shouldRefuseAnActivationThatComesAfterTheMoveWasGivenUp() {
     shards.freeze(2);
     there.done(new UnfreezeGroup(GROUP, 2));
-    there.refused(MoveFixture.whole(2, shards.export(2)), Rejection.EPOCH_STALE);
+    there.rejected(MoveFixture.whole(2, shards.export(2)), Rejection.EPOCH_STALE);
 
     here.done(new UnfreezeGroup(GROUP, 2));
     shards.freeze(3);
@@ -99,11 +99,11 @@ class MoveTest {
 
     here.done(new UnfreezeGroup(GROUP, 3));
 
-    here.refused(new UnfreezeGroup(GROUP, 3), Rejection.GROUP_MOVED);
+    here.rejected(new UnfreezeGroup(GROUP, 3), Rejection.GROUP_MOVED);
     there.done(new FreezeGroup(GROUP, 3, "here"));
     byte[] leaving = MoveFixture.export(there, 3);
-    here.refused(MoveFixture.whole(3, leaving), Rejection.EPOCH_STALE);
-    here.restored().refused(MoveFixture.whole(3, leaving), Rejection.EPOCH_STALE);
+    here.rejected(MoveFixture.whole(3, leaving), Rejection.EPOCH_STALE);
+    here.restored().rejected(MoveFixture.whole(3, leaving), Rejection.EPOCH_STALE);
     there.done(new UnfreezeGroup(GROUP, 3));
     there.done(there.hold(1, event, 0));
   }
@@ -133,28 +133,28 @@ class MoveTest {
             new FreezeGroup(GROUP, 2, "there"),
             new UnfreezeGroup(GROUP, 2));
     for (Command command : commands) {
-      assertThat(here.refused(command, Rejection.GROUP_MOVED)).isEqualTo(GROUP);
+      assertThat(here.rejected(command, Rejection.GROUP_MOVED)).isEqualTo(GROUP);
     }
     assertThat(here.done(new ForgetGroup(GROUP, 2))).isEqualTo(new GroupForgotten(GROUP, 2));
     assertThat(here.engine.view().token(1)).isNotNull();
-    here.pass(EngineFixture.HOLD_MILLIS);
-    here.restored().refused(here.hold(2, event, 3), Rejection.GROUP_MOVED);
+    here.advance(EngineFixture.HOLD_MILLIS);
+    here.restored().rejected(here.hold(2, event, 3), Rejection.GROUP_MOVED);
   }
 
   @Test
   void shouldGiveTokensTheTimeTheyHadLeft() {
     here.done(here.hold(1, event, 0));
-    here.pass(EngineFixture.HOLD_MILLIS - 40);
+    here.advance(EngineFixture.HOLD_MILLIS - 40);
     shards.freeze(2);
-    here.pass(1000);
+    here.advance(1000);
     byte[] bytes = shards.export(2);
-    there.pass(1000);
+    there.advance(1000);
 
     there.done(MoveFixture.whole(2, bytes));
 
     assertThat(there.engine.view().nextDeadlineLogMillis()).isEqualTo(there.now + 40);
-    assertThat(there.pass(39)).isEmpty();
-    assertThat(EngineFixture.objects(there.pass(1))).containsExactly(0);
+    assertThat(there.advance(39)).isEmpty();
+    assertThat(EngineFixture.objects(there.advance(1))).containsExactly(0);
   }
 
   @Test
@@ -162,9 +162,9 @@ class MoveTest {
     there.done(new NumberEvents(1000, 1999));
     int gala = there.event("gala");
     there.done(there.hold(1, gala, 4));
-    here.pass(100);
+    here.advance(100);
     here.done(here.hold(1, event, 0));
-    there.pass(EngineFixture.HOLD_MILLIS - 5);
+    there.advance(EngineFixture.HOLD_MILLIS - 5);
 
     shards.move(2);
 
@@ -182,7 +182,7 @@ class MoveTest {
     RequestKey other = new RequestKey(90, 80, 70, 60);
     Request book = new Request(bookFree("order-1", "", Selection.of(event, 1)), other);
     Outcome booked = here.apply(book).outcome();
-    here.pass(50);
+    here.advance(50);
     shards.move(2);
 
     ApplyResult again = there.apply(hold);
@@ -202,14 +202,14 @@ class MoveTest {
     }
     RequestKey key = new RequestKey(9, 8, 7, 6);
     here.apply(new Request(bookFree("order-1", "", Selection.of(event, 1)), key));
-    here.pass(4000);
+    here.advance(4000);
     there.done(new NumberEvents(1000, 1999));
     there.event("gala");
     shards.move(2);
 
-    there.pass(5999);
+    there.advance(5999);
     assertThat(there.engine.view().outcomeOf(key)).isNotNull();
-    there.pass(1);
+    there.advance(1);
 
     assertThat(there.engine.view().outcomeOf(key)).isNull();
   }
@@ -220,7 +220,7 @@ class MoveTest {
     here.done(EngineFixture.end(here.lease(1)));
     shards.move(2);
 
-    there.refused(there.hold(1, event, 0), Rejection.TOKEN_EXPIRED);
+    there.rejected(there.hold(1, event, 0), Rejection.TOKEN_EXPIRED);
   }
 
   @Test
@@ -240,7 +240,7 @@ class MoveTest {
     here.done(new DeleteEvent(event));
     shards.move(2);
 
-    here.refused(create("season.second"), Rejection.GROUP_MOVED);
+    here.rejected(create("season.second"), Rejection.GROUP_MOVED);
     there.done(create("season.second"));
   }
 
@@ -254,7 +254,7 @@ class MoveTest {
     shards.move(2);
 
     assertThat(there.view(event).fenced()).isTrue();
-    there.refused(there.hold(2, event, 3), Rejection.EVENT_FENCED);
+    there.rejected(there.hold(2, event, 3), Rejection.EVENT_FENCED);
   }
 
   @Test
@@ -265,13 +265,13 @@ class MoveTest {
     there.done(new FreezeGroup(GROUP, 3, "here"));
     byte[] bytes = MoveFixture.export(there, 3);
 
-    here.refused(MoveFixture.whole(2, bytes), Rejection.EPOCH_STALE);
+    here.rejected(MoveFixture.whole(2, bytes), Rejection.EPOCH_STALE);
     here.done(MoveFixture.whole(3, bytes));
     there.done(new ForgetGroup(GROUP, 3));
 
     assertThat(here.statusOf(event, 3)).isEqualTo("held");
     here.done(here.hold(4, event, 4));
-    there.refused(there.hold(4, event, 4), Rejection.GROUP_MOVED);
+    there.rejected(there.hold(4, event, 4), Rejection.GROUP_MOVED);
     assertThat(here.event("season.second")).isEqualTo(event + 1);
   }
 
@@ -281,7 +281,7 @@ class MoveTest {
     shards.freeze(2);
     List<ActivateGroupChunk> pieces = MoveFixture.pieces(2, shards.export(2), 3);
 
-    there.refused(pieces.get(1), Rejection.GROUP_CHUNK_UNEXPECTED);
+    there.rejected(pieces.get(1), Rejection.GROUP_CHUNK_UNEXPECTED);
     there.done(pieces.get(0));
     there.done(pieces.get(1));
     assertThat(there.done(pieces.get(0))).isEqualTo(new GroupChunkStored(GROUP, 0));
@@ -302,9 +302,9 @@ class MoveTest {
     shards.freeze(2);
     List<ActivateGroupChunk> pieces = MoveFixture.pieces(2, shards.export(2), 2);
     there.done(pieces.get(0));
-    there.pass(Limits.UPLOAD_MILLIS + 1);
+    there.advance(Limits.UPLOAD_MILLIS + 1);
 
-    there.refused(pieces.get(1), Rejection.GROUP_CHUNK_UNEXPECTED);
+    there.rejected(pieces.get(1), Rejection.GROUP_CHUNK_UNEXPECTED);
     there.done(MoveFixture.whole(2, shards.export(2)));
   }
 
@@ -314,19 +314,19 @@ class MoveTest {
     byte[] bytes = shards.export(2);
     EngineFixture empty = new EngineFixture(new SeatEngine());
     empty.done(new Command.SwitchBehaviour(VersionedFeature.MOVING.sinceVersion()));
-    EngineFixture other = new MoveFixture().there;
+    EngineFixture other = new MoveFixture().target;
     here.done(new UnfreezeGroup(GROUP, 2));
     here.storeChart("hall", GoldenSale.hall());
     int later = here.event("season.later");
     here.done(new FreezeGroup(GROUP, 3, "there"));
     byte[] withLater = shards.export(3);
 
-    assertThat(empty.refused(MoveFixture.whole(2, bytes), Rejection.WORKSPACE_UNKNOWN))
+    assertThat(empty.rejected(MoveFixture.whole(2, bytes), Rejection.WORKSPACE_UNKNOWN))
         .isEqualTo(WORKSPACE);
-    assertThat(other.refused(MoveFixture.whole(3, withLater), Rejection.CHART_UNKNOWN))
+    assertThat(other.rejected(MoveFixture.whole(3, withLater), Rejection.CHART_UNKNOWN))
         .isEqualTo("hall in version 2");
-    other.storeChart("hall", EngineFixture.house());
-    assertThat(other.refused(MoveFixture.whole(3, withLater), Rejection.CHART_DIFFERS))
+    other.storeChart("hall", EngineFixture.venue());
+    assertThat(other.rejected(MoveFixture.whole(3, withLater), Rejection.CHART_DIFFERS))
         .isEqualTo("hall in version 2");
     assertThat(later).isEqualTo(event + 1);
   }
@@ -338,12 +338,12 @@ class MoveTest {
     int taken = there.event("gala");
     assertThat(taken).isEqualTo(event);
 
-    assertThat(there.refused(MoveFixture.whole(2, bytes), Rejection.EVENT_NUMBER_TAKEN))
+    assertThat(there.rejected(MoveFixture.whole(2, bytes), Rejection.EVENT_NUMBER_TAKEN))
         .isEqualTo(Integer.toString(event));
     there.done(new DeleteEvent(taken));
     there.done(create("season.there"));
-    there.refused(MoveFixture.whole(2, bytes), Rejection.GROUP_THERE_ALREADY);
-    here.refused(MoveFixture.whole(2, bytes), Rejection.MOVE_UNDER_WAY);
+    there.rejected(MoveFixture.whole(2, bytes), Rejection.GROUP_THERE_ALREADY);
+    here.rejected(MoveFixture.whole(2, bytes), Rejection.MOVE_UNDER_WAY);
   }
 
   @Test
@@ -352,7 +352,7 @@ class MoveTest {
     there.apply(Request.unkeyed(new ConfigureShard(1, 86_400_000)));
     shards.freeze(2);
 
-    there.refused(MoveFixture.whole(2, shards.export(2)), Rejection.REQUEST_LOG_FULL);
+    there.rejected(MoveFixture.whole(2, shards.export(2)), Rejection.REQUEST_LOG_FULL);
   }
 
   @Test
@@ -364,9 +364,9 @@ class MoveTest {
     for (int at = 0; at < bytes.length; at += 7) {
       byte[] damaged = bytes.clone();
       damaged[at] ^= 4;
-      there.refused(MoveFixture.whole(2, damaged), Rejection.GROUP_UNREADABLE);
+      there.rejected(MoveFixture.whole(2, damaged), Rejection.GROUP_UNREADABLE);
     }
-    there.refused(MoveFixture.whole(3, bytes), Rejection.GROUP_UNREADABLE);
+    there.rejected(MoveFixture.whole(3, bytes), Rejection.GROUP_UNREADABLE);
   }
 
   @Test
@@ -386,7 +386,7 @@ class MoveTest {
     byte[] bytes = shards.export(2);
 
     assertThat(MoveFixture.export(restored, 2)).isEqualTo(bytes);
-    here.pass(10_000);
+    here.advance(10_000);
     assertThat(shards.export(2)).as("while time stands still").isEqualTo(bytes);
     assertThat(PlacementGroupExportDecoder.read(bytes).charts()).hasSize(1);
     assertThat(PlacementGroupExport.capture(here.engine, GROUP, 3)).isNull();
@@ -401,7 +401,7 @@ class MoveTest {
     assertThat(there.event("gala")).isEqualTo(1000);
     assertThat(there.event("season.second")).isEqualTo(1001);
     assertThat(there.engine.view().events(WORKSPACE)).hasSize(3);
-    there.refused(create("opera"), Rejection.TOO_MUCH_STATE);
+    there.rejected(create("opera"), Rejection.TOO_MUCH_STATE);
   }
 
   private static CreateEvent create(String key) {

@@ -86,7 +86,7 @@ class MovingStateHashTest {
   /** A shard with a group frozen, one left, one come, one coming; and something of a catalogue. */
   private static EngineFixture shard() {
     MoveFixture shards = new MoveFixture();
-    EngineFixture here = shards.here;
+    EngineFixture here = shards.source;
     here.done(new NumberEvents(500, 599));
     here.done(here.hold(1, here.event("season.first"), 0));
     shards.move(2);
@@ -95,8 +95,8 @@ class MovingStateHashTest {
     here.done(here.holdArea(1, gala, 2));
     here.done(new FreezeGroup("gala", 5, "elsewhere"));
     here.done(new UnfreezeGroup("opera", 4));
-    shards.there.done(new FreezeGroup(MoveFixture.GROUP, 3, "here"));
-    byte[] coming = MoveFixture.export(shards.there, 3);
+    shards.target.done(new FreezeGroup(MoveFixture.GROUP, 3, "here"));
+    byte[] coming = MoveFixture.export(shards.target, 3);
     here.done(MoveFixture.pieces(3, coming, 2).getFirst());
     here.done(new PlaceGroup("season", "s1"));
     here.done(new PlaceGroup("gala", "s1"));

@@ -28,16 +28,16 @@ class OpenOrderTest {
   private static final long LONGEST = EventSettings.DEFAULT.maxHoldMillis();
 
   private final OrderFixture orders = new OrderFixture();
-  private final EngineFixture house = orders.house;
+  private final EngineFixture shard = orders.shard;
   private final int event = orders.priced("show.first");
   private final int second = orders.priced("show.second");
 
   OpenOrderTest() {
-    house.now = 1000;
+    shard.now = 1000;
   }
 
   private OpenOrder order(String reference, long token, String idempotencyId, OrderItem... items) {
-    long payBy = house.now + OrderFixture.PAY_MILLIS;
+    long payBy = shard.now + OrderFixture.PAY_MILLIS;
     return new OpenOrder(
         event, reference, token, List.of(items), payBy, idempotencyId, Caller.ORGANISER);
   }
@@ -58,68 +58,68 @@ class OpenOrderTest {
 
   @Test
   void shouldAnswerAReopeningThatNamesTheSame() {
-    house.done(house.hold(1, event, 0));
-    house.done(house.holdArea(1, event, 2));
+    shard.done(shard.hold(1, event, 0));
+    shard.done(shard.holdArea(1, event, 2));
     OrderItem area = new OrderItem(event, AREA, 2, "");
     OrderOpened opened =
-        (OrderOpened) house.done(order("o1", 1, "i", seat(event, 0, "adult"), area));
+        (OrderOpened) shard.done(order("o1", 1, "i", seat(event, 0, "adult"), area));
 
-    assertThat(house.done(order("o1", 1, "i", seat(event, 0, "adult"), area))).isEqualTo(opened);
-    assertThat(house.done(order("o1", 1, "i", seat(event, 0, ""), area)))
+    assertThat(shard.done(order("o1", 1, "i", seat(event, 0, "adult"), area))).isEqualTo(opened);
+    assertThat(shard.done(order("o1", 1, "i", seat(event, 0, ""), area)))
         .as("the first ticket type need not be named")
         .isEqualTo(opened);
-    assertThat(house.done(order("o1", 1, "i"))).as("nothing named").isEqualTo(opened);
+    assertThat(shard.done(order("o1", 1, "i"))).as("nothing named").isEqualTo(opened);
   }
 
   @ParameterizedTest
   @MethodSource("others")
   void shouldRefuseAReopeningThatNamesSomethingElse(List<OrderItem> items) {
     assertThat(event).isEqualTo(1);
-    house.done(house.hold(1, event, 0));
-    house.done(house.holdArea(1, event, 2));
-    house.done(order("o1", 1, "i", seat(event, 0, "adult"), new OrderItem(event, AREA, 2, "")));
+    shard.done(shard.hold(1, event, 0));
+    shard.done(shard.holdArea(1, event, 2));
+    shard.done(order("o1", 1, "i", seat(event, 0, "adult"), new OrderItem(event, AREA, 2, "")));
 
-    house.refused(order("o1", 1, "i", items.toArray(OrderItem[]::new)), Rejection.ORDER_EXISTS);
+    shard.rejected(order("o1", 1, "i", items.toArray(OrderItem[]::new)), Rejection.ORDER_EXISTS);
   }
 
   @Test
   void shouldRefuseAReopeningByAnotherTokenOrUnderAnotherId() {
-    house.done(house.hold(1, event, 0));
-    house.done(house.hold(2, event, 1));
-    house.done(order("o1", 1, "i"));
+    shard.done(shard.hold(1, event, 0));
+    shard.done(shard.hold(2, event, 1));
+    shard.done(order("o1", 1, "i"));
 
-    house.refused(order("o1", 2, "i"), Rejection.ORDER_EXISTS);
-    house.refused(order("o1", 1, "j"), Rejection.ORDER_EXISTS);
-    house.done(OrderFixture.fail(event, "o1"));
-    assertThat(house.refused(order("o1", 1, "i"), Rejection.ORDER_ENDED)).isEqualTo("FAILED");
+    shard.rejected(order("o1", 2, "i"), Rejection.ORDER_EXISTS);
+    shard.rejected(order("o1", 1, "j"), Rejection.ORDER_EXISTS);
+    shard.done(OrderFixture.fail(event, "o1"));
+    assertThat(shard.rejected(order("o1", 1, "i"), Rejection.ORDER_ENDED)).isEqualTo("FAILED");
   }
 
   @Test
   void shouldRefuseWhatIsNoOrder() {
-    house.done(house.hold(1, event, 0));
+    shard.done(shard.hold(1, event, 0));
 
-    assertThat(house.refused(order("", 1, ""), Rejection.MALFORMED_COMMAND)).isEqualTo("order");
-    assertThat(house.refused(order("o".repeat(65), 1, ""), Rejection.MALFORMED_COMMAND))
+    assertThat(shard.rejected(order("", 1, ""), Rejection.MALFORMED_COMMAND)).isEqualTo("order");
+    assertThat(shard.rejected(order("o".repeat(65), 1, ""), Rejection.MALFORMED_COMMAND))
         .isEqualTo("order");
-    assertThat(house.refused(order("o", 0, ""), Rejection.MALFORMED_COMMAND)).isEqualTo("token");
-    assertThat(house.refused(order("o", 1, "i".repeat(129)), Rejection.MALFORMED_COMMAND))
+    assertThat(shard.rejected(order("o", 0, ""), Rejection.MALFORMED_COMMAND)).isEqualTo("token");
+    assertThat(shard.rejected(order("o", 1, "i".repeat(129)), Rejection.MALFORMED_COMMAND))
         .isEqualTo("idempotencyId");
     assertThat(
-            house.refused(
+            shard.rejected(
                 order("o", 1, "", new OrderItem(event, 0, 0, "")), Rejection.QUANTITY_INVALID))
         .isEqualTo("0");
-    house.done(order("o".repeat(64), 1, "i".repeat(128)));
+    shard.done(order("o".repeat(64), 1, "i".repeat(128)));
   }
 
   @Test
   void shouldTakeAHundredItemsAndNoMore() {
-    house.done(house.hold(1, event, 0));
+    shard.done(shard.hold(1, event, 0));
     OrderItem item = seat(event, 0, "");
 
-    house.refused(
+    shard.rejected(
         order("o", 1, "", Collections.nCopies(100, item).toArray(OrderItem[]::new)),
         Rejection.OBJECT_REPEATED);
-    house.refused(
+    shard.rejected(
         order("o", 1, "", Collections.nCopies(101, item).toArray(OrderItem[]::new)),
         Rejection.TOO_MANY_OBJECTS);
   }
@@ -127,40 +127,40 @@ class OpenOrderTest {
   @Test
   void shouldRefuseAnOrderOfNothingOrOfOtherEvents() {
     int stranger = orders.priced("stranger");
-    house.done(house.hold(1, event, 0));
-    house.done(house.hold(1, stranger, 0));
+    shard.done(shard.hold(1, event, 0));
+    shard.done(shard.hold(1, stranger, 0));
 
-    assertThat(house.refused(order("o", 1, "", seat(second, 0, "")), Rejection.MALFORMED_COMMAND))
+    assertThat(shard.rejected(order("o", 1, "", seat(second, 0, "")), Rejection.MALFORMED_COMMAND))
         .isEqualTo("event");
     assertThat(
-            house.refused(
+            shard.rejected(
                 order("o", 1, "", seat(event, 0, ""), seat(stranger, 0, "")),
                 Rejection.EVENTS_IN_DIFFERENT_GROUPS))
         .isEqualTo("stranger");
-    house.refused(order("o", 1, "", seat(event, 99, "")), Rejection.OBJECT_UNKNOWN);
-    house.done(releaseHeld(1, Selection.of(event, 0)));
-    house.refused(order("o", 1, ""), Rejection.NOTHING_SELECTED);
+    shard.rejected(order("o", 1, "", seat(event, 99, "")), Rejection.OBJECT_UNKNOWN);
+    shard.done(releaseHeld(1, Selection.of(event, 0)));
+    shard.rejected(order("o", 1, ""), Rejection.NOTHING_SELECTED);
   }
 
   @Test
   void shouldAddUpWhatIsOrderedOfAnArea() {
-    house.done(house.holdArea(1, event, 3));
+    shard.done(shard.holdArea(1, event, 3));
     OrderItem one = new OrderItem(event, AREA, 1, "");
     OrderItem two = new OrderItem(event, AREA, 2, "adult");
     OrderItem three = new OrderItem(event, AREA, 3, "adult");
 
-    house.refused(order("o", 1, "", one, three), Rejection.NOT_HELD_BY_TOKEN);
-    house.refused(order("o", 1, "", two, two), Rejection.OBJECT_REPEATED);
-    house.done(order("o", 1, "", one, two));
+    shard.rejected(order("o", 1, "", one, three), Rejection.NOT_HELD_BY_TOKEN);
+    shard.rejected(order("o", 1, "", two, two), Rejection.OBJECT_REPEATED);
+    shard.done(order("o", 1, "", one, two));
   }
 
   @Test
   void shouldGiveAsLongToPayAsTheEventAllows() {
-    house.done(house.hold(1, event, 0));
+    shard.done(shard.hold(1, event, 0));
     OpenOrder usual = order("o", 1, "");
 
-    house.refused(until(usual, house.now + LONGEST + 1), Rejection.TOKEN_LEASE_TOO_LONG);
-    house.done(until(usual, house.now + LONGEST));
+    shard.rejected(until(usual, shard.now + LONGEST + 1), Rejection.TOKEN_LEASE_TOO_LONG);
+    shard.done(until(usual, shard.now + LONGEST));
   }
 
   private static OpenOrder until(OpenOrder order, long payByLogMillis) {
@@ -176,37 +176,37 @@ class OpenOrderTest {
 
   @Test
   void shouldExtendATokenThatHoldsNothingByTheUsualRules() {
-    house.refused(new ExtendToken(0, 5000), Rejection.MALFORMED_COMMAND);
-    house.refused(new ExtendToken(1, 5000), Rejection.TOKEN_EXPIRED);
-    house.done(house.hold(1, event, 0));
-    house.done(releaseHeld(1, Selection.of(event, 0)));
-    long deadline = house.now + EngineFixture.HOLD_MILLIS;
+    shard.rejected(new ExtendToken(0, 5000), Rejection.MALFORMED_COMMAND);
+    shard.rejected(new ExtendToken(1, 5000), Rejection.TOKEN_EXPIRED);
+    shard.done(shard.hold(1, event, 0));
+    shard.done(releaseHeld(1, Selection.of(event, 0)));
+    long deadline = shard.now + EngineFixture.HOLD_MILLIS;
     long life = EventSettings.DEFAULT.maxExtendedMillis();
 
-    assertThat(house.done(new ExtendToken(1, deadline))).isEqualTo(new TokenExtended(1, deadline));
-    house.refused(new ExtendToken(1, house.now + LONGEST + 1), Rejection.TOKEN_LEASE_TOO_LONG);
-    house.refused(new ExtendToken(1, deadline + life + 1), Rejection.TOKEN_LIFE_USED_UP);
-    assertThat(house.done(new ExtendToken(1, deadline + life)))
+    assertThat(shard.done(new ExtendToken(1, deadline))).isEqualTo(new TokenExtended(1, deadline));
+    shard.rejected(new ExtendToken(1, shard.now + LONGEST + 1), Rejection.TOKEN_LEASE_TOO_LONG);
+    shard.rejected(new ExtendToken(1, deadline + life + 1), Rejection.TOKEN_LIFE_USED_UP);
+    assertThat(shard.done(new ExtendToken(1, deadline + life)))
         .isEqualTo(new TokenExtended(1, deadline + life));
-    house.refused(new ExtendToken(1, deadline + life + 1), Rejection.TOKEN_LIFE_USED_UP);
+    shard.rejected(new ExtendToken(1, deadline + life + 1), Rejection.TOKEN_LIFE_USED_UP);
   }
 
   @Test
   void shouldExtendATokenByTheRulesOfEveryEventItHolds() {
-    int strict = house.event("strict", new EventSettings(0, 100, EngineFixture.HOLD_MILLIS + 5));
-    house.done(house.hold(1, event, 0));
-    house.done(house.hold(1, strict, 0));
-    long deadline = house.now + EngineFixture.HOLD_MILLIS;
+    int strict = shard.event("strict", new EventSettings(0, 100, EngineFixture.HOLD_MILLIS + 5));
+    shard.done(shard.hold(1, event, 0));
+    shard.done(shard.hold(1, strict, 0));
+    long deadline = shard.now + EngineFixture.HOLD_MILLIS;
 
-    assertThat(house.refused(new ExtendToken(1, deadline + 6), Rejection.TOKEN_LEASE_TOO_LONG))
+    assertThat(shard.rejected(new ExtendToken(1, deadline + 6), Rejection.TOKEN_LEASE_TOO_LONG))
         .isEqualTo("strict");
-    house.done(new ExtendToken(1, deadline + 5));
+    shard.done(new ExtendToken(1, deadline + 5));
   }
 
   @Test
   void shouldAnswerAStepOfTheSaleThatIsTakenAlready() {
-    assertThat(house.done(new SetSaleState(event, SaleState.ON_SALE)))
+    assertThat(shard.done(new SetSaleState(event, SaleState.ON_SALE)))
         .isEqualTo(new SaleStateSet(event, SaleState.ON_SALE));
-    house.refused(new SetSaleState(99, SaleState.PAUSED), Rejection.EVENT_UNKNOWN);
+    shard.rejected(new SetSaleState(99, SaleState.PAUSED), Rejection.EVENT_UNKNOWN);
   }
 }

@@ -35,19 +35,19 @@ final class OrderCorrectionTest {
   private static final int BACK_SEAT = 6;
 
   private final OrderFixture orders = new OrderFixture();
-  private final EngineFixture house = orders.house;
+  private final EngineFixture shard = orders.shard;
   private final int event = orders.priced("season.first");
 
   @BeforeEach
   void sell() {
-    house.done(new SwitchBehaviour(VersionedFeature.CORRECTING.sinceVersion()));
+    shard.done(new SwitchBehaviour(VersionedFeature.CORRECTING.sinceVersion()));
     sell("o1", 1, 0, 1);
   }
 
   private void sell(String order, long token, int... seats) {
     orders.openTwoSeats(event, order, token, seats);
-    house.done(confirm(event, order));
-    house.done(paid(event, order));
+    shard.done(confirm(event, order));
+    shard.done(paid(event, order));
   }
 
   private OrderView order() {
@@ -84,28 +84,28 @@ final class OrderCorrectionTest {
   }
 
   private void assertMoney(long captured, long due, long refunded, long kept, long owed) {
-    house.engine.verify();
-    assertThat(house.engine.view().revenue(event))
+    shard.engine.verify();
+    assertThat(shard.engine.view().revenue(event))
         .isEqualTo(new EventRevenueView(0, 0, captured, due, refunded, kept, owed));
     assertThat(order().refundDue()).isEqualTo(due);
     assertThat(order().owed()).isEqualTo(owed);
     assertThat(order().retained()).isEqualTo(kept);
-    assertThat(house.engine.view().refundsDue(EngineFixture.WORKSPACE)).hasSize(due > 0 ? 1 : 0);
+    assertThat(shard.engine.view().refundsDue(EngineFixture.WORKSPACE)).hasSize(due > 0 ? 1 : 0);
   }
 
   @Test
   void shouldReturnThePriceOfAPlaceLessAFee() {
-    house.done(giveBack(500, 1));
+    shard.done(giveBack(500, 1));
 
-    assertThat(house.statusOf(event, 1)).isEqualTo("free");
-    assertThat(house.statusOf(event, 0)).isEqualTo("booked");
+    assertThat(shard.statusOf(event, 1)).isEqualTo("free");
+    assertThat(shard.statusOf(event, 0)).isEqualTo("booked");
     orders.assertState(event, "o1", OrderState.CAPTURED);
     assertThat(order().total()).isEqualTo(TOTAL - FRONT + 500);
     assertMoney(TOTAL - FRONT, FRONT - 500, 0, 500, 0);
-    house.refused(new DeleteEvent(event, true), Rejection.ORDERS_UNSETTLED);
+    shard.rejected(new DeleteEvent(event, true), Rejection.ORDERS_UNSETTLED);
 
-    house.done(refund("r1"));
-    house.done(refund("r1"));
+    shard.done(refund("r1"));
+    shard.done(refund("r1"));
 
     orders.assertState(event, "o1", OrderState.CAPTURED);
     assertMoney(TOTAL - FRONT, 0, FRONT - 500, 500, 0);
@@ -113,41 +113,41 @@ final class OrderCorrectionTest {
 
   @Test
   void shouldReturnMoneyWithoutAPlace() {
-    house.done(correct(new int[0], List.of(), 0, 1000));
+    shard.done(correct(new int[0], List.of(), 0, 1000));
 
-    assertThat(house.statusOf(event, 0)).isEqualTo("booked");
+    assertThat(shard.statusOf(event, 0)).isEqualTo("booked");
     assertMoney(TOTAL - 1000, 1000, 0, 0, 0);
   }
 
   @Test
   void shouldReturnTheDifferenceToACheaperPlace() {
-    house.done(move(0, BACK_SEAT));
+    shard.done(move(0, BACK_SEAT));
 
-    assertThat(house.statusOf(event, 0)).isEqualTo("free");
-    assertThat(house.view(event).order(BACK_SEAT)).isEqualTo("o1");
+    assertThat(shard.statusOf(event, 0)).isEqualTo("free");
+    assertThat(shard.view(event).order(BACK_SEAT)).isEqualTo("o1");
     assertMoney(TOTAL - FRONT + BACK, FRONT - BACK, 0, 0, 0);
   }
 
   @Test
   void shouldKeepADearerPlaceWhileTheDifferenceIsToBePaid() {
-    house.done(move(0, BACK_SEAT));
-    house.done(refund("r1"));
-    house.done(move(BACK_SEAT, 0));
+    shard.done(move(0, BACK_SEAT));
+    shard.done(refund("r1"));
+    shard.done(move(BACK_SEAT, 0));
 
-    assertThat(house.view(event).order(0)).isEqualTo("o1");
+    assertThat(shard.view(event).order(0)).isEqualTo("o1");
     assertMoney(TOTAL - FRONT + BACK, 0, FRONT - BACK, 0, FRONT - BACK);
 
-    house.done(pays("counter-1", FRONT - BACK));
-    house.done(pays("counter-1", FRONT - BACK));
+    shard.done(pays("counter-1", FRONT - BACK));
+    shard.done(pays("counter-1", FRONT - BACK));
 
     assertMoney(TOTAL, 0, FRONT - BACK, 0, 0);
-    house.refused(pays("counter-1", 1), Rejection.PAYMENT_DIFFERS);
+    shard.rejected(pays("counter-1", 1), Rejection.PAYMENT_DIFFERS);
   }
 
   @Test
   void shouldReturnWhatWasPaidTooMuch() {
-    house.done(correct(new int[0], List.of(current(event, BACK_SEAT)), 0, 0));
-    house.done(pays("counter-1", BACK + 50));
+    shard.done(correct(new int[0], List.of(current(event, BACK_SEAT)), 0, 0));
+    shard.done(pays("counter-1", BACK + 50));
 
     assertMoney(TOTAL + BACK, 50, 0, 0, 0);
   }
@@ -156,7 +156,7 @@ final class OrderCorrectionTest {
   void shouldTakeThePriceThatIsGiven() {
     NewPlace same = new NewPlace(seat(event, BACK_SEAT, "child"), FRONT);
 
-    house.done(correct(new int[] {0}, List.of(same), 0, 0));
+    shard.done(correct(new int[] {0}, List.of(same), 0, 0));
 
     assertMoney(TOTAL, 0, 0, 0, 0);
   }
@@ -165,22 +165,22 @@ final class OrderCorrectionTest {
   void shouldChangeTheTicketTypeOfAPlace() {
     NewPlace child = new NewPlace(seat(event, 0, "child"), NewPlace.CURRENT);
 
-    house.done(correct(new int[] {0}, List.of(child), 0, 0));
+    shard.done(correct(new int[] {0}, List.of(child), 0, 0));
 
-    assertThat(house.view(event).order(0)).isEqualTo("o1");
+    assertThat(shard.view(event).order(0)).isEqualTo("o1");
     assertMoney(TOTAL - 2500, 2500, 0, 0, 0);
   }
 
   @Test
   void shouldEndWithItsLastPlaceAndKeepAFee() {
-    house.done(giveBack(0, 0));
-    house.done(giveBack(500, 1));
+    shard.done(giveBack(0, 0));
+    shard.done(giveBack(500, 1));
 
     orders.assertState(event, "o1", OrderState.REFUND_DUE);
-    assertThat(house.statusOf(event, 1)).isEqualTo("free");
+    assertThat(shard.statusOf(event, 1)).isEqualTo("free");
     assertMoney(0, TOTAL - 500, 0, 500, 0);
 
-    house.done(refund("r1"));
+    shard.done(refund("r1"));
 
     orders.assertState(event, "o1", OrderState.REFUNDED);
     assertMoney(0, 0, TOTAL - 500, 500, 0);
@@ -188,20 +188,20 @@ final class OrderCorrectionTest {
 
   @Test
   void shouldBeSettledWhenNothingOfItsPriceIsReturned() {
-    house.done(correct(new int[0], List.of(), 0, 200));
-    house.done(refund("r1"));
-    house.done(giveBack(2 * FRONT, 0, 1));
+    shard.done(correct(new int[0], List.of(), 0, 200));
+    shard.done(refund("r1"));
+    shard.done(giveBack(2 * FRONT, 0, 1));
 
     orders.assertState(event, "o1", OrderState.REFUNDED);
     assertMoney(0, 0, 200, 2 * FRONT, 0);
-    house.done(new DeleteEvent(event, false));
+    shard.done(new DeleteEvent(event, false));
   }
 
   @Test
   void shouldReturnTheRestOfAChangedOrderThatIsCancelled() {
-    house.done(giveBack(500, 0));
-    house.done(refund("r1"));
-    house.done(cancel(event, "o1"));
+    shard.done(giveBack(500, 0));
+    shard.done(refund("r1"));
+    shard.done(cancel(event, "o1"));
 
     orders.assertState(event, "o1", OrderState.REFUND_DUE);
     assertMoney(0, TOTAL - FRONT, FRONT - 500, 500, 0);
@@ -209,8 +209,8 @@ final class OrderCorrectionTest {
 
   @Test
   void shouldReturnAPaymentByMistakeWhole() {
-    house.done(giveBack(0, 0));
-    house.done(new RecordPayment(event, "o1", "again", true));
+    shard.done(giveBack(0, 0));
+    shard.done(new RecordPayment(event, "o1", "again", true));
 
     assertMoney(TOTAL - FRONT, FRONT + TOTAL, 0, 0, 0);
     assertThat(order().refundDueOf("again")).isEqualTo(TOTAL);
@@ -218,12 +218,12 @@ final class OrderCorrectionTest {
 
   @Test
   void shouldReturnAPaymentThatComesAfterTheEnd() {
-    house.done(cancel(event, "o1"));
-    house.done(refund("r1"));
-    house.done(pays("late", 700));
+    shard.done(cancel(event, "o1"));
+    shard.done(refund("r1"));
+    shard.done(pays("late", 700));
 
     assertMoney(0, 700, TOTAL, 0, 0);
-    house.done(refund("r2"));
+    shard.done(refund("r2"));
     assertMoney(0, 0, TOTAL + 700, 0, 0);
   }
 
@@ -232,43 +232,43 @@ final class OrderCorrectionTest {
     int second = orders.priced("season.second");
     NewPlace other = current(second, BACK_SEAT);
 
-    house.done(correct(new int[] {0, 1}, List.of(other), 1000, 0));
+    shard.done(correct(new int[] {0, 1}, List.of(other), 1000, 0));
 
-    house.engine.verify();
-    assertThat(house.engine.view().revenue(event))
+    shard.engine.verify();
+    assertThat(shard.engine.view().revenue(event))
         .isEqualTo(new EventRevenueView(0, 0, 200, 2 * FRONT - 1000 - BACK, 0, 1000, 0));
-    assertThat(house.engine.view().revenue(second))
+    assertThat(shard.engine.view().revenue(second))
         .isEqualTo(new EventRevenueView(0, 0, BACK, 0, 0));
     assertThat(orders.order(second, "o1").total()).isEqualTo(200 + 1000 + BACK);
   }
 
   @Test
   void shouldCorrectAnOrderThatWasFree() {
-    int free = house.event("free");
-    house.done(house.hold(5, free, 0, 1));
-    house.done(orders.open(free, "f1", 5));
-    house.done(confirmFree(free, "f1"));
+    int free = shard.event("free");
+    shard.done(shard.hold(5, free, 0, 1));
+    shard.done(orders.open(free, "f1", 5));
+    shard.done(confirmFree(free, "f1"));
     List<OrderItem> one = List.of(seat(free, 0, ""));
 
     NewPlace dear = new NewPlace(seat(free, 2, ""), 100);
-    house.refused(
+    shard.rejected(
         new CorrectOrder(free, "f1", 0, one, List.of(dear), 0, 0), Rejection.ORDER_WAS_FREE);
-    house.done(new CorrectOrder(free, "f1", 0, one, List.of(current(free, 2)), 0, 0));
-    house.done(
+    shard.done(new CorrectOrder(free, "f1", 0, one, List.of(current(free, 2)), 0, 0));
+    shard.done(
         new CorrectOrder(
             free, "f1", 1, List.of(seat(free, 1, ""), seat(free, 2, "")), List.of(), 0, 0));
 
     orders.assertState(free, "f1", OrderState.CANCELLED);
-    assertThat(house.statusOf(free, 2)).isEqualTo("free");
-    house.engine.verify();
+    assertThat(shard.statusOf(free, 2)).isEqualTo("free");
+    shard.engine.verify();
   }
 
   @Test
   void shouldRefuseWhoeverHasNotSeenTheLastCorrection() {
     Command first = giveBack(0, 0);
-    house.done(first);
+    shard.done(first);
 
-    house.refused(first, Rejection.ORDER_CORRECTED);
+    shard.rejected(first, Rejection.ORDER_CORRECTED);
   }
 
   @Test
@@ -276,15 +276,15 @@ final class OrderCorrectionTest {
     sell("o2", 2, 2, 3);
     int elsewhere = orders.priced("elsewhere");
 
-    house.refused(giveBack(0, 2), Rejection.NOT_BOOKED_BY_ORDER);
-    house.refused(move(0, 3), Rejection.OBJECT_NOT_FREE);
-    house.refused(giveBack(FRONT + 1, 0), Rejection.CORRECTION_TOO_LARGE);
-    house.refused(correct(new int[0], List.of(), 0, TOTAL + 1), Rejection.CORRECTION_TOO_LARGE);
-    house.refused(
+    shard.rejected(giveBack(0, 2), Rejection.NOT_BOOKED_BY_ORDER);
+    shard.rejected(move(0, 3), Rejection.OBJECT_NOT_FREE);
+    shard.rejected(giveBack(FRONT + 1, 0), Rejection.CORRECTION_TOO_LARGE);
+    shard.rejected(correct(new int[0], List.of(), 0, TOTAL + 1), Rejection.CORRECTION_TOO_LARGE);
+    shard.rejected(
         correct(new int[] {0}, List.of(current(elsewhere, 0)), 0, 0),
         Rejection.EVENTS_IN_DIFFERENT_GROUPS);
-    house.refused(correct(new int[0], List.of(), 0, 0), Rejection.NOTHING_SELECTED);
-    house.refused(giveBack(-1, 0), Rejection.MALFORMED_COMMAND);
+    shard.rejected(correct(new int[0], List.of(), 0, 0), Rejection.NOTHING_SELECTED);
+    shard.rejected(giveBack(-1, 0), Rejection.MALFORMED_COMMAND);
     assertMoney(2 * TOTAL, 0, 0, 0, 0);
   }
 
@@ -293,10 +293,10 @@ final class OrderCorrectionTest {
     orders.openTwoSeats(event, "o3", 3, 2, 3);
     Command back = new CorrectOrder(event, "o3", 0, List.of(seat(event, 2, "")), List.of(), 0, 0);
 
-    house.refused(back, Rejection.ORDER_NOT_CONFIRMED);
-    house.done(confirm(event, "o3"));
-    house.refused(back, Rejection.ORDER_STEP_NOT_POSSIBLE);
-    house.done(cancel(event, "o3"));
-    house.refused(back, Rejection.ORDER_ENDED);
+    shard.rejected(back, Rejection.ORDER_NOT_CONFIRMED);
+    shard.done(confirm(event, "o3"));
+    shard.rejected(back, Rejection.ORDER_STEP_NOT_POSSIBLE);
+    shard.done(cancel(event, "o3"));
+    shard.rejected(back, Rejection.ORDER_ENDED);
   }
 }

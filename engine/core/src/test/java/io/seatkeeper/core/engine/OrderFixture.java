@@ -45,20 +45,20 @@ final class OrderFixture {
               new Price("front", "child", 2500),
               new Price("back", "adult", 3000)));
 
-  final EngineFixture house;
+  final EngineFixture shard;
 
   OrderFixture() {
     this(new EngineFixture());
-    house.done(new SwitchBehaviour(VersionedFeature.SELLING.sinceVersion()));
+    shard.done(new SwitchBehaviour(VersionedFeature.SELLING.sinceVersion()));
   }
 
-  OrderFixture(EngineFixture house) {
-    this.house = house;
+  OrderFixture(EngineFixture fixture) {
+    this.shard = fixture;
   }
 
   int priced(String key) {
-    int event = house.event(key);
-    house.done(new SetPrices(event, PRICES));
+    int event = shard.event(key);
+    shard.done(new SetPrices(event, PRICES));
     return event;
   }
 
@@ -66,7 +66,7 @@ final class OrderFixture {
     CreateEvent create =
         new CreateEvent(
             EngineFixture.WORKSPACE, key, "A show", "hall", 0, EventSettings.DEFAULT, true);
-    return ((EventCreated) house.done(create)).event();
+    return ((EventCreated) shard.done(create)).event();
   }
 
   Command open(int event, String order, long token, OrderItem... items) {
@@ -75,18 +75,18 @@ final class OrderFixture {
         order,
         token,
         List.of(items),
-        house.now + PAY_MILLIS,
+        shard.now + PAY_MILLIS,
         "idem-" + order,
         Caller.ORGANISER);
   }
 
   Command openByBuyer(int event, String order, long token) {
-    return new OpenOrder(event, order, token, List.of(), house.now + PAY_MILLIS, "", BUYER);
+    return new OpenOrder(event, order, token, List.of(), shard.now + PAY_MILLIS, "", BUYER);
   }
 
   Command holdByBuyer(long token, int event, String codeHash, int... objects) {
     return new HoldObjects(
-        house.lease(token),
+        shard.lease(token),
         List.of(Selection.of(event, objects)),
         ChannelAccess.ofBuyer(List.of(), codeHash));
   }
@@ -111,7 +111,7 @@ final class OrderFixture {
     return new CancelOrder(event, order);
   }
 
-  static Command giveUp(int event, String order) {
+  static Command voidPayment(int event, String order) {
     return new VoidOrder(event, order);
   }
 
@@ -124,7 +124,7 @@ final class OrderFixture {
   }
 
   OrderView order(int event, String reference) {
-    return Objects.requireNonNull(house.engine.view().order(event, reference));
+    return Objects.requireNonNull(shard.engine.view().order(event, reference));
   }
 
   void assertState(int event, String reference, OrderState state) {
@@ -133,7 +133,7 @@ final class OrderFixture {
 
   /** An order of two seats at 50.00 each with fees, open on a token. */
   void openTwoSeats(int event, String order, long token, int... seats) {
-    house.done(house.hold(token, event, seats));
-    house.done(open(event, order, token));
+    shard.done(shard.hold(token, event, seats));
+    shard.done(open(event, order, token));
   }
 }

@@ -28,14 +28,14 @@ class OrderHashTest {
     int event = orders.priced("show");
     int draft = orders.draft("later");
     PresaleWindow window = new PresaleWindow("club", OrderFixture.CODE, 5, 9);
-    orders.house.done(
+    orders.shard.done(
         new ScheduleSale(
             draft, new SaleSchedule(9_000_000_000L, "Europe/Zurich", List.of(window))));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
     orders.openTwoSeats(event, "o2", 2, 2, 3);
-    orders.house.done(confirm(event, "o2"));
-    orders.house.done(new ExtendToken(1, orders.house.now + EngineFixture.HOLD_MILLIS + 40_000));
-    ShardStateSnapshot image = orders.house.engine.image();
+    orders.shard.done(confirm(event, "o2"));
+    orders.shard.done(new ExtendToken(1, orders.shard.now + EngineFixture.HOLD_MILLIS + 40_000));
+    ShardStateSnapshot image = orders.shard.engine.image();
     List<String> unseen = new ArrayList<>();
     int looked = 0;
 

@@ -35,15 +35,15 @@ final class OrderLedgerTest {
   private static final HexFormat HEX = HexFormat.of();
 
   private final OrderFixture orders = new OrderFixture();
-  private final EngineFixture house = orders.house;
+  private final EngineFixture shard = orders.shard;
   private final int event = orders.priced("show");
 
   @BeforeEach
   void sell() {
-    house.done(new SwitchBehaviour(VersionedFeature.ORDER_LEDGERS.sinceVersion()));
+    shard.done(new SwitchBehaviour(VersionedFeature.ORDER_LEDGERS.sinceVersion()));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
-    house.done(confirm(event, "o1"));
-    house.done(paid(event, "o1"));
+    shard.done(confirm(event, "o1"));
+    shard.done(paid(event, "o1"));
   }
 
   private Command second(String payment) {
@@ -56,36 +56,36 @@ final class OrderLedgerTest {
 
   private void assertDue(long amount) {
     assertThat(orders.order(event, "o1").refundDue()).isEqualTo(amount);
-    assertThat(house.engine.view().revenue(event).refundDue()).isEqualTo(amount);
-    assertThat(house.engine.view().refundsDue(EngineFixture.WORKSPACE)).hasSize(amount > 0 ? 1 : 0);
-    house.engine.verify();
+    assertThat(shard.engine.view().revenue(event).refundDue()).isEqualTo(amount);
+    assertThat(shard.engine.view().refundsDue(EngineFixture.WORKSPACE)).hasSize(amount > 0 ? 1 : 0);
+    shard.engine.verify();
   }
 
   @Test
   void shouldOweASecondPaymentAndKeepTheTickets() {
-    house.done(second("charge-2"));
-    house.done(second("charge-2"));
+    shard.done(second("charge-2"));
+    shard.done(second("charge-2"));
 
     assertDue(TOTAL);
     assertThat(orders.order(event, "o1").paymentsToRefund()).containsExactly("charge-2");
-    house.refused(new DeleteEvent(event, true), Rejection.ORDERS_UNSETTLED);
-    house.done(refunded(event, "o1"));
+    shard.rejected(new DeleteEvent(event, true), Rejection.ORDERS_UNSETTLED);
+    shard.done(refunded(event, "o1"));
 
     orders.assertState(event, "o1", OrderState.CAPTURED);
-    assertThat(house.statusOf(event, 0)).isEqualTo("booked");
-    assertThat(house.engine.view().revenue(event))
+    assertThat(shard.statusOf(event, 0)).isEqualTo("booked");
+    assertThat(shard.engine.view().revenue(event))
         .isEqualTo(new EventRevenueView(0, 0, TOTAL, 0, TOTAL));
     assertDue(0);
   }
 
   @Test
   void shouldOweBothPaymentsOfACancelledOrder() {
-    house.done(second("charge-2"));
-    house.done(cancel(event, "o1"));
+    shard.done(second("charge-2"));
+    shard.done(cancel(event, "o1"));
 
     assertDue(2 * TOTAL);
-    house.done(back("one", "charge-2", 0));
-    house.done(back("two", "", 0));
+    shard.done(back("one", "charge-2", 0));
+    shard.done(back("two", "", 0));
 
     assertThat(orders.order(event, "o1").refund()).isEqualTo("two");
     assertDue(0);
@@ -93,16 +93,16 @@ final class OrderLedgerTest {
 
   @Test
   void shouldOweTheRestWhenAPartWasReturned() {
-    house.done(cancel(event, "o1"));
+    shard.done(cancel(event, "o1"));
 
-    house.done(back("part", "", 4_000));
-    house.done(back("part", "", 4_000));
+    shard.done(back("part", "", 4_000));
+    shard.done(back("part", "", 4_000));
 
     orders.assertState(event, "o1", OrderState.REFUND_DUE);
     assertDue(TOTAL - 4_000);
-    house.refused(back("part", "", 5_000), Rejection.PAYMENT_DIFFERS);
-    house.refused(back("more", "", TOTAL), Rejection.REFUND_TOO_LARGE);
-    house.done(back("rest", "", TOTAL - 4_000));
+    shard.rejected(back("part", "", 5_000), Rejection.PAYMENT_DIFFERS);
+    shard.rejected(back("more", "", TOTAL), Rejection.REFUND_TOO_LARGE);
+    shard.done(back("rest", "", TOTAL - 4_000));
 
     orders.assertState(event, "o1", OrderState.REFUNDED);
     assertDue(0);
@@ -110,15 +110,15 @@ final class OrderLedgerTest {
 
   @Test
   void shouldTakeNoteOfSecondPaymentsOnlyWhereThatIsAskedFor() {
-    house.refused(new RecordPayment(event, "o1", "charge-2"), Rejection.PAYMENT_DIFFERS);
+    shard.rejected(new RecordPayment(event, "o1", "charge-2"), Rejection.PAYMENT_DIFFERS);
   }
 
   @Test
   void shouldKeepAllThatInSnapshots() throws IOException {
-    house.done(second("charge-2"));
-    house.done(back("part", "charge-2", 4_000));
+    shard.done(second("charge-2"));
+    shard.done(back("part", "charge-2", 4_000));
     List<byte[]> frames = new ArrayList<>();
-    SnapshotCodec.capture(house.engine).writeFrames(frames::add);
+    SnapshotCodec.capture(shard.engine).writeFrames(frames::add);
 
     Iterator<byte[]> stored = frames.iterator();
     SeatEngine restored = SnapshotCodec.restore(() -> stored.hasNext() ? stored.next() : null);
@@ -140,15 +140,15 @@ final class OrderLedgerTest {
             new DeleteEvent(event, true));
     for (Command command : commands) {
       if (command.equals(new DeleteEvent(event, true))) {
-        SnapshotCodec.capture(house.engine).writeFrames(frame -> written.add(HEX.formatHex(frame)));
+        SnapshotCodec.capture(shard.engine).writeFrames(frame -> written.add(HEX.formatHex(frame)));
       }
-      ApplyResult applied = house.apply(command);
+      ApplyResult applied = shard.apply(command);
       written.add(
           "%s %s %016x"
               .formatted(
                   HEX.formatHex(CommandCodec.encode(Request.unkeyed(command))),
                   HEX.formatHex(OutcomeCodec.encode(applied.outcome())),
-                  house.engine.view().stateHash()));
+                  shard.engine.view().stateHash()));
     }
 
     Golden.assertSame("behaviour-5/money.txt", written);
@@ -159,8 +159,8 @@ final class OrderLedgerTest {
     OrderFixture older = new OrderFixture();
     int show = older.priced("show");
 
-    older.house.refused(
+    older.shard.rejected(
         new RecordPayment(show, "o1", "charge-2", true), Rejection.BEHAVIOUR_TOO_OLD);
-    older.house.refused(new RecordRefund(show, "o1", "part", "", 5), Rejection.BEHAVIOUR_TOO_OLD);
+    older.shard.rejected(new RecordRefund(show, "o1", "part", "", 5), Rejection.BEHAVIOUR_TOO_OLD);
   }
 }

@@ -27,13 +27,13 @@ import org.junit.jupiter.api.Test;
 /** Orders of a group that moves from shard to shard. */
 class OrderMoveTest {
   private final MoveFixture move = new MoveFixture();
-  private final OrderFixture here = new OrderFixture(move.here);
-  private final OrderFixture there = new OrderFixture(move.there);
+  private final OrderFixture here = new OrderFixture(move.source);
+  private final OrderFixture there = new OrderFixture(move.target);
 
   @BeforeEach
   void sellWithOrders() {
     for (OrderFixture shard : List.of(here, there)) {
-      shard.house.apply(
+      shard.shard.apply(
           Request.unkeyed(new SwitchBehaviour(VersionedFeature.SELLING.sinceVersion())));
     }
   }
@@ -43,23 +43,23 @@ class OrderMoveTest {
     int event = here.priced("season.gala");
     here.openTwoSeats(event, "open", 1, 0, 1);
     here.openTwoSeats(event, "paid", 2, 2, 3);
-    here.house.done(confirm(event, "paid"));
-    here.house.done(paid(event, "paid"));
-    here.house.pass(10_000);
+    here.shard.done(confirm(event, "paid"));
+    here.shard.done(paid(event, "paid"));
+    here.shard.advance(10_000);
 
     move.move(2);
 
     long left = OrderFixture.PAY_MILLIS - 10_000;
-    assertThat(there.order(event, "open").payByLogMillis()).isEqualTo(there.house.now + left);
-    assertThat(there.house.engine.view().revenue(event))
+    assertThat(there.order(event, "open").payByLogMillis()).isEqualTo(there.shard.now + left);
+    assertThat(there.shard.engine.view().revenue(event))
         .isEqualTo(new EventRevenueView(10_500, 0, 10_500, 0, 0));
-    assertThat(here.house.engine.view().orderCount()).isZero();
-    here.house.refused(cancel(event, "paid"), Rejection.GROUP_MOVED);
-    there.house.pass(left - 1);
+    assertThat(here.shard.engine.view().orderCount()).isZero();
+    here.shard.rejected(cancel(event, "paid"), Rejection.GROUP_MOVED);
+    there.shard.advance(left - 1);
     there.assertState(event, "open", OrderState.OPEN);
-    there.house.pass(1);
+    there.shard.advance(1);
     there.assertState(event, "open", OrderState.EXPIRED);
-    there.house.done(cancel(event, "paid"));
+    there.shard.done(cancel(event, "paid"));
     there.assertState(event, "paid", OrderState.REFUND_DUE);
   }
 
@@ -69,59 +69,60 @@ class OrderMoveTest {
     here.openTwoSeats(event, "open", 1, 0, 1);
     long payBy = here.order(event, "open").payByLogMillis();
     move.freeze(2);
-    here.house.pass(500_000);
-    here.house.refused(confirm(event, "open"), Rejection.GROUP_FROZEN);
-    assertThat(here.house.restored().engine.view().order(event, "open"))
+    here.shard.advance(500_000);
+    here.shard.rejected(confirm(event, "open"), Rejection.GROUP_FROZEN);
+    assertThat(here.shard.restored().engine.view().order(event, "open"))
         .isEqualTo(here.order(event, "open"));
 
-    here.house.done(new UnfreezeGroup("season", 2));
+    here.shard.done(new UnfreezeGroup("season", 2));
 
     assertThat(here.order(event, "open").payByLogMillis()).isEqualTo(payBy + 500_000);
-    here.house.done(confirm(event, "open"));
+    here.shard.done(confirm(event, "open"));
   }
 
   @Test
   void shouldAnswerARetryInTheTimeOfTheShardThatHasTheGroup() {
     int event = here.priced("season.gala");
-    here.house.done(here.house.hold(1, event, 0));
-    here.house.apply(here.open(event, "o1", 1));
-    long key = here.house.keys;
+    here.shard.done(here.shard.hold(1, event, 0));
+    here.shard.apply(here.open(event, "o1", 1));
+    long key = here.shard.keys;
 
     move.move(2);
 
-    there.house.keys = key - 1;
-    assertThat(there.house.apply(here.open(event, "o1", 1)).outcome())
-        .isEqualTo(new OrderOpened("o1", there.house.now + OrderFixture.PAY_MILLIS, "EUR", 5350));
+    there.shard.keys = key - 1;
+    assertThat(there.shard.apply(here.open(event, "o1", 1)).outcome())
+        .isEqualTo(new OrderOpened("o1", there.shard.now + OrderFixture.PAY_MILLIS, "EUR", 5350));
   }
 
   @Test
   void shouldNotShutASaleThatAnotherClockHasOpened() {
     int event = here.draft("season.gala");
-    long opening = 1_000_000 + there.house.now + 3_000_000;
-    here.house.done(new ScheduleSale(event, new SaleSchedule(opening, List.of())));
-    here.house.now = there.house.now + 4_000_000;
-    here.house.apply(Request.unkeyed(new Tick()));
-    long seen = here.house.engine.view().wallMillis();
+    long opening = 1_000_000 + there.shard.now + 3_000_000;
+    here.shard.done(new ScheduleSale(event, new SaleSchedule(opening, List.of())));
+    here.shard.now = there.shard.now + 4_000_000;
+    here.shard.apply(Request.unkeyed(new Tick()));
+    long seen = here.shard.engine.view().wallMillis();
 
     move.move(2);
 
-    EventView moved = Objects.requireNonNull(there.house.engine.view().event(event));
+    EventView moved = Objects.requireNonNull(there.shard.engine.view().event(event));
     assertThat(moved.sale().state()).isEqualTo(SaleState.ON_SALE);
-    assertThat(there.house.engine.view().wallMillis()).isEqualTo(seen);
+    assertThat(there.shard.engine.view().wallMillis()).isEqualTo(seen);
   }
 
   @Test
   void shouldRefuseOrdersOnAShardThatDoesNotKnowThem() {
     MoveFixture old = new MoveFixture();
-    OrderFixture newer = new OrderFixture(old.here);
-    newer.house.apply(
+    OrderFixture newer = new OrderFixture(old.source);
+    newer.shard.apply(
         Request.unkeyed(new SwitchBehaviour(VersionedFeature.SELLING.sinceVersion())));
     int event = newer.priced("season.gala");
     newer.openTwoSeats(event, "open", 1, 0, 1);
     old.freeze(2);
 
-    assertThat(old.there.refused(MoveFixture.whole(2, old.export(2)), Rejection.BEHAVIOUR_TOO_OLD))
+    assertThat(
+            old.target.rejected(MoveFixture.whole(2, old.export(2)), Rejection.BEHAVIOUR_TOO_OLD))
         .isEqualTo("3");
-    old.here.refused(new ForgetGroup("season", 3), Rejection.GROUP_NOT_FROZEN);
+    old.source.rejected(new ForgetGroup("season", 3), Rejection.GROUP_NOT_FROZEN);
   }
 }

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What prices, orders and extensions are refused for. */
 class OrderRefusalTest {
   private final OrderFixture orders = new OrderFixture();
-  private final EngineFixture house = orders.house;
+  private final EngineFixture shard = orders.shard;
   private final int event = orders.priced("show");
 
   static Stream<Prices> impossiblePrices() {
@@ -50,7 +50,7 @@ class OrderRefusalTest {
   @ParameterizedTest
   @MethodSource("impossiblePrices")
   void shouldRefuseImpossiblePrices(Prices prices) {
-    house.refused(new SetPrices(event, prices), Rejection.PRICES_NOT_POSSIBLE);
+    shard.rejected(new SetPrices(event, prices), Rejection.PRICES_NOT_POSSIBLE);
   }
 
   @Test
@@ -64,30 +64,30 @@ class OrderRefusalTest {
             new ExtendToken(1, 5),
             orders.open(show, "o1", 1),
             cancel(show, "o1"))) {
-      assertThat(old.refused(command, Rejection.BEHAVIOUR_TOO_OLD)).isEqualTo("3");
+      assertThat(old.rejected(command, Rejection.BEHAVIOUR_TOO_OLD)).isEqualTo("3");
     }
   }
 
   @Test
   void shouldRefuseWhatTheTokenDoesNotHold() {
-    house.done(house.hold(1, event, 0));
+    shard.done(shard.hold(1, event, 0));
 
-    house.refused(orders.open(event, "o1", 2), Rejection.TOKEN_EXPIRED);
-    house.refused(orders.open(event, "o1", 1, seat(event, 1, "")), Rejection.NOT_HELD_BY_TOKEN);
-    house.refused(
+    shard.rejected(orders.open(event, "o1", 2), Rejection.TOKEN_EXPIRED);
+    shard.rejected(orders.open(event, "o1", 1, seat(event, 1, "")), Rejection.NOT_HELD_BY_TOKEN);
+    shard.rejected(
         orders.open(event, "o1", 1, seat(event, 0, ""), seat(event, 0, "child")),
         Rejection.OBJECT_REPEATED);
-    house.refused(
+    shard.rejected(
         orders.open(event, "o1", 1, seat(event, 0, ""), seat(99, 0, "")), Rejection.EVENT_UNKNOWN);
-    house.refused(orders.open(99, "o1", 1), Rejection.EVENT_UNKNOWN);
+    shard.rejected(orders.open(99, "o1", 1), Rejection.EVENT_UNKNOWN);
   }
 
   @Test
   void shouldRefuseATicketTypeWithoutAPrice() {
-    house.done(house.hold(1, event, 6));
+    shard.done(shard.hold(1, event, 6));
 
     assertThat(
-            house.refused(
+            shard.rejected(
                 orders.open(event, "o1", 1, seat(event, 6, "child")),
                 Rejection.TICKET_TYPE_NOT_OFFERED))
         .isEqualTo("B-1");
@@ -95,24 +95,24 @@ class OrderRefusalTest {
 
   @Test
   void shouldRefuseTwoCurrenciesInOneOrder() {
-    int swiss = house.event("show.swiss");
+    int swiss = shard.event("show.swiss");
     Prices francs =
         new Prices("CHF", 0, 0, OrderFixture.PRICES.ticketTypes(), OrderFixture.PRICES.prices());
-    house.done(new SetPrices(swiss, francs));
-    house.done(house.hold(1, event, 0));
-    house.done(house.hold(1, swiss, 0));
+    shard.done(new SetPrices(swiss, francs));
+    shard.done(shard.hold(1, event, 0));
+    shard.done(shard.hold(1, swiss, 0));
 
-    assertThat(house.refused(orders.open(event, "o1", 1), Rejection.CURRENCIES_DIFFER))
+    assertThat(shard.rejected(orders.open(event, "o1", 1), Rejection.CURRENCIES_DIFFER))
         .isEqualTo("show.swiss");
   }
 
   @Test
   void shouldRefuseADeadlineThatIsPastOrTooFar() {
-    house.done(house.hold(1, event, 0));
+    shard.done(shard.hold(1, event, 0));
 
-    house.refused(openUntil(house.now), Rejection.MALFORMED_COMMAND);
-    house.refused(
-        openUntil(house.now + EventSettings.DEFAULT.maxHoldMillis() + 1),
+    shard.rejected(openUntil(shard.now), Rejection.MALFORMED_COMMAND);
+    shard.rejected(
+        openUntil(shard.now + EventSettings.DEFAULT.maxHoldMillis() + 1),
         Rejection.TOKEN_LEASE_TOO_LONG);
   }
 
@@ -124,58 +124,58 @@ class OrderRefusalTest {
   void shouldRefuseStepsThatDoNotFit() {
     orders.openTwoSeats(event, "o1", 1, 0, 1);
 
-    house.refused(new ConfirmOrder(event, "o1", ""), Rejection.PAYMENT_NEEDED);
-    house.refused(refunded(event, "o1"), Rejection.REFUND_NOT_DUE);
-    house.refused(confirm(event, "unknown"), Rejection.ORDER_UNKNOWN);
-    house.refused(new ConfirmOrder(event, "o1", "x".repeat(129)), Rejection.MALFORMED_COMMAND);
-    house.done(confirm(event, "o1"));
-    house.refused(fail(event, "o1"), Rejection.ORDER_STEP_NOT_POSSIBLE);
+    shard.rejected(new ConfirmOrder(event, "o1", ""), Rejection.PAYMENT_NEEDED);
+    shard.rejected(refunded(event, "o1"), Rejection.REFUND_NOT_DUE);
+    shard.rejected(confirm(event, "unknown"), Rejection.ORDER_UNKNOWN);
+    shard.rejected(new ConfirmOrder(event, "o1", "x".repeat(129)), Rejection.MALFORMED_COMMAND);
+    shard.done(confirm(event, "o1"));
+    shard.rejected(fail(event, "o1"), Rejection.ORDER_STEP_NOT_POSSIBLE);
   }
 
   @Test
   void shouldBoundTheOrdersOfOneToken() {
-    house.done(house.hold(1, event, 0));
+    shard.done(shard.hold(1, event, 0));
     for (int order = 1; order <= Limits.ORDERS_PER_TOKEN; order++) {
-      house.done(orders.open(event, "o" + order, 1));
-      house.done(fail(event, "o" + order));
+      shard.done(orders.open(event, "o" + order, 1));
+      shard.done(fail(event, "o" + order));
     }
 
-    house.refused(orders.open(event, "more", 1), Rejection.TOKEN_ORDERS_USED_UP);
+    shard.rejected(orders.open(event, "more", 1), Rejection.TOKEN_ORDERS_USED_UP);
   }
 
   @Test
   void shouldExtendATokenAsOftenAndAsLongAsItsEventsAllow() {
-    house.done(
+    shard.done(
         new UpdateEvent(
             event,
             null,
             new SettingsChange.Builder().maxExtensions(2).maxExtendedMillis(25_000L).build()));
-    house.done(house.hold(1, event, 0));
-    long deadline = house.now + EngineFixture.HOLD_MILLIS;
+    shard.done(shard.hold(1, event, 0));
+    long deadline = shard.now + EngineFixture.HOLD_MILLIS;
 
-    assertThat(house.done(new ExtendToken(1, deadline - 5)))
+    assertThat(shard.done(new ExtendToken(1, deadline - 5)))
         .isEqualTo(new TokenExtended(1, deadline));
-    house.done(new ExtendToken(1, deadline + 10_000));
-    house.refused(new ExtendToken(1, deadline + 25_001), Rejection.TOKEN_LIFE_USED_UP);
-    house.done(new ExtendToken(1, deadline + 20_000));
-    house.refused(new ExtendToken(1, deadline + 21_000), Rejection.TOKEN_EXTENSIONS_USED_UP);
+    shard.done(new ExtendToken(1, deadline + 10_000));
+    shard.rejected(new ExtendToken(1, deadline + 25_001), Rejection.TOKEN_LIFE_USED_UP);
+    shard.done(new ExtendToken(1, deadline + 20_000));
+    shard.rejected(new ExtendToken(1, deadline + 21_000), Rejection.TOKEN_EXTENSIONS_USED_UP);
 
-    house.pass(EngineFixture.HOLD_MILLIS + 19_999);
-    assertThat(house.statusOf(event, 0)).isEqualTo("held");
-    house.pass(1);
-    assertThat(house.statusOf(event, 0)).isEqualTo("free");
-    house.refused(new ExtendToken(1, deadline + 90_000), Rejection.TOKEN_EXPIRED);
+    shard.advance(EngineFixture.HOLD_MILLIS + 19_999);
+    assertThat(shard.statusOf(event, 0)).isEqualTo("held");
+    shard.advance(1);
+    assertThat(shard.statusOf(event, 0)).isEqualTo("free");
+    shard.rejected(new ExtendToken(1, deadline + 90_000), Rejection.TOKEN_EXPIRED);
   }
 
   @Test
   void shouldCountWhatIsOrderedAgainstABuyersLimit() {
-    house.done(new UpdateEvent(event, null, new SettingsChange.Builder().purchaseLimit(2).build()));
+    shard.done(new UpdateEvent(event, null, new SettingsChange.Builder().purchaseLimit(2).build()));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
 
-    house.refused(house.hold(1, event, 2), Rejection.PURCHASE_LIMIT_EXCEEDED);
-    house.done(confirm(event, "o1"));
-    house.refused(house.hold(1, event, 2), Rejection.PURCHASE_LIMIT_EXCEEDED);
-    house.done(cancel(event, "o1"));
-    house.done(house.hold(1, event, 2));
+    shard.rejected(shard.hold(1, event, 2), Rejection.PURCHASE_LIMIT_EXCEEDED);
+    shard.done(confirm(event, "o1"));
+    shard.rejected(shard.hold(1, event, 2), Rejection.PURCHASE_LIMIT_EXCEEDED);
+    shard.done(cancel(event, "o1"));
+    shard.done(shard.hold(1, event, 2));
   }
 }

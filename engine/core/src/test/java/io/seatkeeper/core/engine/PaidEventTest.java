@@ -16,47 +16,47 @@ import org.junit.jupiter.api.Test;
 /** An event with buyers' money in it is not deleted by mistake. */
 final class PaidEventTest {
   private final OrderFixture orders = new OrderFixture();
-  private final EngineFixture house = orders.house;
+  private final EngineFixture shard = orders.shard;
   private final int friday = orders.priced("pass.friday");
   private final int saturday = orders.priced("pass.saturday");
 
   @BeforeEach
   void sell() {
-    house.done(house.hold(1, friday, 0));
-    house.done(house.hold(1, saturday, 0));
-    house.done(orders.open(friday, "pass", 1));
-    house.done(confirm(friday, "pass"));
-    house.done(paid(friday, "pass"));
+    shard.done(shard.hold(1, friday, 0));
+    shard.done(shard.hold(1, saturday, 0));
+    shard.done(orders.open(friday, "pass", 1));
+    shard.done(confirm(friday, "pass"));
+    shard.done(paid(friday, "pass"));
   }
 
   private void upgrade() {
-    house.done(new SwitchBehaviour(VersionedFeature.ORDER_LEDGERS.sinceVersion()));
+    shard.done(new SwitchBehaviour(VersionedFeature.ORDER_LEDGERS.sinceVersion()));
   }
 
   @Test
   void shouldKeepEveryEveningOfAPassThatIsPaidFor() {
     upgrade();
 
-    assertThat(house.refused(new DeleteEvent(friday), Rejection.ORDERS_PAID))
+    assertThat(shard.rejected(new DeleteEvent(friday), Rejection.ORDERS_PAID))
         .isEqualTo("pass.friday");
-    house.refused(new DeleteEvent(saturday), Rejection.ORDERS_PAID);
+    shard.rejected(new DeleteEvent(saturday), Rejection.ORDERS_PAID);
   }
 
   @Test
   void shouldDeleteAnEventWhoseMoneyWasReturned() {
     upgrade();
-    house.done(cancel(friday, "pass"));
-    house.refused(new DeleteEvent(friday), Rejection.ORDERS_UNSETTLED);
-    house.done(refunded(friday, "pass"));
+    shard.done(cancel(friday, "pass"));
+    shard.rejected(new DeleteEvent(friday), Rejection.ORDERS_UNSETTLED);
+    shard.done(refunded(friday, "pass"));
 
-    house.done(new DeleteEvent(friday));
+    shard.done(new DeleteEvent(friday));
   }
 
   @Test
   void shouldDeleteAPaidEventThatIsOver() {
     upgrade();
 
-    house.done(new DeleteEvent(friday, true));
+    shard.done(new DeleteEvent(friday, true));
 
     assertThat(orders.order(saturday, "pass").isPaid()).isTrue();
   }
@@ -64,14 +64,14 @@ final class PaidEventTest {
   @Test
   void shouldNotForgetMoneyThatIsToBeReturnedBecauseAnEventIsOver() {
     upgrade();
-    house.done(cancel(friday, "pass"));
+    shard.done(cancel(friday, "pass"));
 
-    house.refused(new DeleteEvent(friday, true), Rejection.ORDERS_UNSETTLED);
+    shard.rejected(new DeleteEvent(friday, true), Rejection.ORDERS_UNSETTLED);
   }
 
   @Test
   void shouldDeleteAsBeforeUntilTheWholeClusterIsNewer() {
-    house.refused(new DeleteEvent(friday, true), Rejection.BEHAVIOUR_TOO_OLD);
-    house.done(new DeleteEvent(friday));
+    shard.rejected(new DeleteEvent(friday, true), Rejection.BEHAVIOUR_TOO_OLD);
+    shard.done(new DeleteEvent(friday));
   }
 }

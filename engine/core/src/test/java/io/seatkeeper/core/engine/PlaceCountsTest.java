@@ -19,49 +19,49 @@ import org.junit.jupiter.api.Test;
 
 /** An event's places counted by what can become of them: 13 objects and an area for ten. */
 class PlaceCountsTest {
-  private final EngineFixture house = new EngineFixture();
-  private final int event = house.event("show");
+  private final EngineFixture shard = new EngineFixture();
+  private final int event = shard.event("show");
 
   @Test
   void shouldCountEveryPlaceOnce() {
-    house.done(house.hold(1, event, 0, 1));
-    house.done(house.holdArea(1, event, 4));
-    house.done(bookFree("order", "bea", Selection.of(event, TABLE)));
-    house.done(status("broken", event, BOOTH));
-    house.done(update(event, block(2, "camera"), forSale(3, false)));
+    shard.done(shard.hold(1, event, 0, 1));
+    shard.done(shard.holdArea(1, event, 4));
+    shard.done(bookFree("order", "bea", Selection.of(event, TABLE)));
+    shard.done(status("broken", event, BOOTH));
+    shard.done(update(event, block(2, "camera"), forSale(3, false)));
 
-    assertThat(counts(house)).isEqualTo(new InventoryCounts(7 + 6, 2 + 4, 1, 2, 1));
+    assertThat(counts(shard)).isEqualTo(new InventoryCounts(7 + 6, 2 + 4, 1, 2, 1));
   }
 
   @Test
   void shouldCountWhatIsWithdrawnOnlyWhileItIsFree() {
-    house.done(house.hold(1, event, 2));
-    house.done(update(event, block(2, "camera")));
-    house.done(update(event, forSale(2, false)));
-    assertThat(counts(house)).isEqualTo(new InventoryCounts(12 + 10, 1, 0, 0, 0));
+    shard.done(shard.hold(1, event, 2));
+    shard.done(update(event, block(2, "camera")));
+    shard.done(update(event, forSale(2, false)));
+    assertThat(counts(shard)).isEqualTo(new InventoryCounts(12 + 10, 1, 0, 0, 0));
 
-    house.pass(EngineFixture.HOLD_MILLIS);
+    shard.advance(EngineFixture.HOLD_MILLIS);
 
-    assertThat(counts(house)).isEqualTo(new InventoryCounts(12 + 10, 0, 0, 1, 0));
-    house.done(update(event, block(2, "")));
-    house.done(update(event, forSale(2, true)));
-    assertThat(counts(house)).isEqualTo(new InventoryCounts(13 + 10, 0, 0, 0, 0));
+    assertThat(counts(shard)).isEqualTo(new InventoryCounts(12 + 10, 0, 0, 1, 0));
+    shard.done(update(event, block(2, "")));
+    shard.done(update(event, forSale(2, true)));
+    assertThat(counts(shard)).isEqualTo(new InventoryCounts(13 + 10, 0, 0, 0, 0));
   }
 
   @Test
   void shouldCountTheRestOfAWithdrawnAreaAsBlocked() {
-    house.done(house.holdArea(1, event, 4));
-    house.done(update(event, forSale(AREA, false)));
+    shard.done(shard.holdArea(1, event, 4));
+    shard.done(update(event, forSale(AREA, false)));
 
-    assertThat(counts(house)).isEqualTo(new InventoryCounts(13, 4, 0, 6, 0));
+    assertThat(counts(shard)).isEqualTo(new InventoryCounts(13, 4, 0, 6, 0));
   }
 
   @Test
   void shouldGoOnCountingFromAnImage() {
-    house.done(house.hold(1, event, 0));
-    house.done(update(event, block(2, "camera")));
+    shard.done(shard.hold(1, event, 0));
+    shard.done(update(event, block(2, "camera")));
 
-    EngineFixture restored = house.restored();
+    EngineFixture restored = shard.restored();
 
     assertThat(counts(restored)).isEqualTo(new InventoryCounts(11 + 10, 1, 0, 1, 0));
     restored.done(update(event, block(2, "")));
@@ -70,18 +70,18 @@ class PlaceCountsTest {
 
   @Test
   void shouldCountForAllOnlyWhatNoChannelKeeps() {
-    house.done(house.hold(1, event, 0));
-    house.done(house.holdArea(1, event, 4));
-    house.done(update(event, block(1, "camera"), channel(2, "fans"), channel(3, "fans")));
-    house.done(update(event, channel(TABLE, "fans"), block(3, "camera")));
-    house.done(update(event, allotments(AREA, new ChannelCapacity("fans", 5))));
+    shard.done(shard.hold(1, event, 0));
+    shard.done(shard.holdArea(1, event, 4));
+    shard.done(update(event, block(1, "camera"), channel(2, "fans"), channel(3, "fans")));
+    shard.done(update(event, channel(TABLE, "fans"), block(3, "camera")));
+    shard.done(update(event, allotments(AREA, new ChannelCapacity("fans", 5))));
 
-    assertThat(counts(house).free()).isEqualTo(10 + 6);
-    assertThat(house.view(event).freeToPublic()).isEqualTo(8 + 1);
-    assertThat(house.restored().view(event).freeToPublic()).isEqualTo(8 + 1);
+    assertThat(counts(shard).free()).isEqualTo(10 + 6);
+    assertThat(shard.view(event).freeToPublic()).isEqualTo(8 + 1);
+    assertThat(shard.restored().view(event).freeToPublic()).isEqualTo(8 + 1);
 
-    house.done(update(event, forSale(AREA, false)));
-    assertThat(house.view(event).freeToPublic()).isEqualTo(8);
+    shard.done(update(event, forSale(AREA, false)));
+    assertThat(shard.view(event).freeToPublic()).isEqualTo(8);
   }
 
   private InventoryCounts counts(EngineFixture of) {

@@ -19,8 +19,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class PlaceStepsTest {
-  private final EngineFixture house = new EngineFixture();
-  private final int event = house.event("gala");
+  private final EngineFixture shard = new EngineFixture();
+  private final int event = shard.event("gala");
 
   private ObjectStatusStep step(int object, int quantity, String status, long token, String order) {
     return new ObjectStatusStep(
@@ -37,54 +37,54 @@ final class PlaceStepsTest {
   }
 
   private Command steps(ObjectStatusStep... steps) {
-    house.done(new SwitchBehaviour(VersionedFeature.STATUS_BATCHES.sinceVersion()));
+    shard.done(new SwitchBehaviour(VersionedFeature.STATUS_BATCHES.sinceVersion()));
     return new ChangePlaces(List.of(steps));
   }
 
   @Test
   void shouldBookWhatIsReservedOrHeldByAnybody() {
-    house.done(status("reserved", event, 0));
-    house.done(house.hold(1, event, 1));
+    shard.done(status("reserved", event, 0));
+    shard.done(shard.hold(1, event, 1));
 
-    house.done(steps(step(0, 1, "booked", 0, "a"), step(1, 1, "booked", 0, "b")));
+    shard.done(steps(step(0, 1, "booked", 0, "a"), step(1, 1, "booked", 0, "b")));
 
-    assertThat(house.view(event).order(0)).isEqualTo("a");
-    assertThat(house.view(event).order(1)).isEqualTo("b");
-    assertThat(house.restored().view(event).token(1)).isZero();
+    assertThat(shard.view(event).order(0)).isEqualTo("a");
+    assertThat(shard.view(event).order(1)).isEqualTo("b");
+    assertThat(shard.restored().view(event).token(1)).isZero();
   }
 
   @Test
   void shouldFindASeatAsTheStepBeforeLeftIt() {
-    house.done(bookFree("a", "", Selection.of(event, 0)));
+    shard.done(bookFree("a", "", Selection.of(event, 0)));
 
-    house.done(steps(step(0, 1, "free", 0, ""), step(0, 1, "booked", 0, "b")));
+    shard.done(steps(step(0, 1, "free", 0, ""), step(0, 1, "booked", 0, "b")));
 
-    assertThat(house.view(event).order(0)).isEqualTo("b");
+    assertThat(shard.view(event).order(0)).isEqualTo("b");
   }
 
   @Test
   void shouldTakeNoStepWhenTheLastIsRefused() {
     Command twice = steps(step(0, 1, "booked", 0, "a"), step(0, 1, "booked", 0, "b"));
 
-    house.refused(twice, Rejection.OBJECT_NOT_FREE);
+    shard.rejected(twice, Rejection.OBJECT_NOT_FREE);
 
-    assertThat(house.statusOf(event, 0)).isEqualTo("free");
+    assertThat(shard.statusOf(event, 0)).isEqualTo("free");
   }
 
   @Test
   void shouldCountAllStepsAgainstTheRoomOfAnArea() {
-    int capacity = house.view(event).venue().object(AREA).capacity();
+    int capacity = shard.view(event).venue().object(AREA).capacity();
 
-    house.refused(
+    shard.rejected(
         steps(step(AREA, capacity, "booked", 0, "a"), step(AREA, 1, "booked", 0, "b")),
         Rejection.AREA_FULL);
   }
 
   @Test
   void shouldLeaveWhatAnotherTokenHoldsWhenItNamesOne() {
-    house.done(house.hold(1, event, 0));
+    shard.done(shard.hold(1, event, 0));
 
-    house.refused(steps(step(0, 1, "free", 2, "")), Rejection.NOT_HELD_BY_TOKEN);
+    shard.rejected(steps(step(0, 1, "free", 2, "")), Rejection.NOT_HELD_BY_TOKEN);
   }
 
   private ObjectStatusStep freeing(List<String> allowed, List<String> rejected, String extraData) {
@@ -97,41 +97,41 @@ final class PlaceStepsTest {
     ObjectStatusStep[] many = new ObjectStatusStep[Limits.STEPS_PER_COMMAND + 1];
     Arrays.fill(many, step(0, 1, "free", 0, ""));
 
-    house.refused(steps(), Rejection.NOTHING_SELECTED);
-    house.refused(steps(many), Rejection.TOO_MANY_OBJECTS);
+    shard.rejected(steps(), Rejection.NOTHING_SELECTED);
+    shard.rejected(steps(many), Rejection.TOO_MANY_OBJECTS);
   }
 
   @Test
   void shouldRefuseAStepThatCanNeverBeTaken() {
     String tooLong = "x".repeat(Limits.EXTRA_DATA_BYTES + 1);
 
-    house.refused(steps(step(AREA, 0, "booked", 0, "a")), Rejection.QUANTITY_INVALID);
-    house.refused(steps(step(0, 1, "held", 0, "")), Rejection.STATUS_NOT_SETTABLE);
-    house.refused(steps(step(0, 1, "booked", 0, "")), Rejection.MALFORMED_COMMAND);
-    house.refused(steps(step(0, 1, "booked", 0, tooLong)), Rejection.MALFORMED_COMMAND);
-    house.refused(steps(step(AREA, 1, "press", 0, "")), Rejection.AREA_HAS_NO_STATUS);
-    house.refused(steps(step(AREA, 1, "free", 0, "")), Rejection.AREA_OWNER_NEEDED);
-    house.refused(steps(freeing(List.of(), List.of(), tooLong)), Rejection.EXTRA_DATA_TOO_LONG);
+    shard.rejected(steps(step(AREA, 0, "booked", 0, "a")), Rejection.QUANTITY_INVALID);
+    shard.rejected(steps(step(0, 1, "held", 0, "")), Rejection.STATUS_NOT_SETTABLE);
+    shard.rejected(steps(step(0, 1, "booked", 0, "")), Rejection.MALFORMED_COMMAND);
+    shard.rejected(steps(step(0, 1, "booked", 0, tooLong)), Rejection.MALFORMED_COMMAND);
+    shard.rejected(steps(step(AREA, 1, "press", 0, "")), Rejection.AREA_HAS_NO_STATUS);
+    shard.rejected(steps(step(AREA, 1, "free", 0, "")), Rejection.AREA_OWNER_NEEDED);
+    shard.rejected(steps(freeing(List.of(), List.of(), tooLong)), Rejection.EXTRA_DATA_TOO_LONG);
   }
 
   @Test
   void shouldChangeASeatOnlyFromAStatusThatIsAllowed() {
-    house.done(steps(step(0, 1, "press", 0, "")));
+    shard.done(steps(step(0, 1, "press", 0, "")));
 
-    house.refused(steps(freeing(List.of("booked"), List.of(), "")), Rejection.STATUS_NOT_ALLOWED);
-    house.refused(steps(freeing(List.of(), List.of("press"), "")), Rejection.STATUS_NOT_ALLOWED);
-    house.done(steps(freeing(List.of("press"), List.of("booked"), "")));
+    shard.rejected(steps(freeing(List.of("booked"), List.of(), "")), Rejection.STATUS_NOT_ALLOWED);
+    shard.rejected(steps(freeing(List.of(), List.of("press"), "")), Rejection.STATUS_NOT_ALLOWED);
+    shard.done(steps(freeing(List.of("press"), List.of("booked"), "")));
 
-    assertThat(house.statusOf(event, 0)).isEqualTo("free");
+    assertThat(shard.statusOf(event, 0)).isEqualTo("free");
   }
 
   @Test
   void shouldCountNewExtraDataAsAChangeOnce() {
     Command noting = steps(freeing(List.of(), List.of(), "aisle"));
 
-    assertThat(house.done(noting)).isEqualTo(new Outcome.StatusChanged(1));
-    assertThat(house.done(noting)).isEqualTo(new Outcome.StatusChanged(0));
-    assertThat(house.restored().view(event).extraData(0)).isEqualTo("aisle");
+    assertThat(shard.done(noting)).isEqualTo(new Outcome.StatusChanged(1));
+    assertThat(shard.done(noting)).isEqualTo(new Outcome.StatusChanged(0));
+    assertThat(shard.restored().view(event).extraData(0)).isEqualTo("aisle");
   }
 
   @Test
@@ -139,42 +139,42 @@ final class PlaceStepsTest {
     ObjectStatusStep[] many = new ObjectStatusStep[61];
     Arrays.setAll(many, at -> step(0, 1, "status-" + at, 0, ""));
 
-    house.refused(steps(many), Rejection.EVENT_NAMES_USED_UP);
-    house.done(steps(Arrays.copyOf(many, 60)));
+    shard.rejected(steps(many), Rejection.EVENT_NAMES_USED_UP);
+    shard.done(steps(Arrays.copyOf(many, 60)));
 
-    assertThat(house.statusOf(event, 0)).isEqualTo("status-59");
+    assertThat(shard.statusOf(event, 0)).isEqualTo("status-59");
   }
 
   @Test
   void shouldReleaseNoMoreOfAnAreaThanAnOrderHas() {
-    house.done(steps(step(AREA, 2, "booked", 0, "a"), step(AREA, 1, "booked", 0, "b")));
+    shard.done(steps(step(AREA, 2, "booked", 0, "a"), step(AREA, 1, "booked", 0, "b")));
 
-    house.refused(
+    shard.rejected(
         steps(step(AREA, 2, "free", 0, "a"), step(AREA, 1, "free", 0, "a")),
         Rejection.NOT_BOOKED_BY_ORDER);
-    house.done(steps(step(AREA, 2, "free", 0, "a"), step(AREA, 1, "free", 0, "b")));
+    shard.done(steps(step(AREA, 2, "free", 0, "a"), step(AREA, 1, "free", 0, "b")));
 
-    assertThat(house.view(event).areaShares(AREA)).isEmpty();
+    assertThat(shard.view(event).areaShares(AREA)).isEmpty();
   }
 
   @Test
   void shouldTakeNoMoreOfAnAreaThanATokenHolds() {
-    house.done(house.hold(1, event, AREA));
-    house.done(house.hold(2, event, AREA));
+    shard.done(shard.hold(1, event, AREA));
+    shard.done(shard.hold(2, event, AREA));
 
-    house.refused(
+    shard.rejected(
         steps(step(AREA, 1, "booked", 1, "a"), step(AREA, 1, "free", 1, "")),
         Rejection.NOT_HELD_BY_TOKEN);
-    house.done(steps(step(AREA, 1, "booked", 1, "a"), step(AREA, 1, "free", 2, "")));
+    shard.done(steps(step(AREA, 1, "booked", 1, "a"), step(AREA, 1, "free", 2, "")));
 
-    assertThat(house.view(event).areaShares(AREA))
+    assertThat(shard.view(event).areaShares(AREA))
         .extracting(share -> share.order())
         .containsExactly("a");
   }
 
   @Test
   void shouldTakeNoStepsBeforeItsVersion() {
-    house.refused(
+    shard.rejected(
         new ChangePlaces(List.of(step(0, 1, "free", 0, ""))), Rejection.BEHAVIOUR_TOO_OLD);
   }
 }

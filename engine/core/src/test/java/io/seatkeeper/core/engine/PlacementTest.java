@@ -42,17 +42,17 @@ class PlacementTest {
     assertThat(main.done(new BeginMove("season", "s2"))).isEqualTo(begun);
     assertThat(main.engine.view().placement("season"))
         .isEqualTo(new ShardPlacementView("season", "s1", 1, "s2", 2, 2));
-    main.refused(new BeginMove("season", "s3"), Rejection.MOVE_UNDER_WAY);
-    main.refused(new FinishMove("season", 1), Rejection.EPOCH_STALE);
-    main.refused(new FinishMove("season", 3), Rejection.EPOCH_STALE);
+    main.rejected(new BeginMove("season", "s3"), Rejection.MOVE_UNDER_WAY);
+    main.rejected(new FinishMove("season", 1), Rejection.EPOCH_STALE);
+    main.rejected(new FinishMove("season", 3), Rejection.EPOCH_STALE);
 
     MoveFinished finished = new MoveFinished("season", "s2", 2);
     assertThat(main.done(new FinishMove("season", 2))).isEqualTo(finished);
     assertThat(main.restored().done(new FinishMove("season", 2))).isEqualTo(finished);
     assertThat(main.done(new PlaceGroup("season", "s1")))
         .isEqualTo(new GroupPlaced("season", "s2", 2));
-    main.refused(new AbandonMove("season", 2), Rejection.MOVE_FINISHED);
-    main.refused(new BeginMove("season", "s2"), Rejection.GROUP_THERE_ALREADY);
+    main.rejected(new AbandonMove("season", 2), Rejection.MOVE_FINISHED);
+    main.rejected(new BeginMove("season", "s2"), Rejection.GROUP_THERE_ALREADY);
   }
 
   @Test
@@ -65,24 +65,24 @@ class PlacementTest {
     assertThat(main.done(new AbandonMove("season", 2))).isEqualTo(abandoned);
     assertThat(main.engine.view().placement("season"))
         .isEqualTo(new ShardPlacementView("season", "s1", 1, null, 0, 2));
-    main.refused(new FinishMove("season", 2), Rejection.EPOCH_STALE);
-    main.refused(new AbandonMove("season", 1), Rejection.MOVE_FINISHED);
+    main.rejected(new FinishMove("season", 2), Rejection.EPOCH_STALE);
+    main.rejected(new AbandonMove("season", 1), Rejection.MOVE_FINISHED);
 
     assertThat(main.restored().done(new BeginMove("season", "s3")))
         .isEqualTo(new MoveBegun("season", "s1", "s3", 3));
     main.done(new BeginMove("season", "s3"));
-    main.refused(new AbandonMove("season", 2), Rejection.EPOCH_STALE);
+    main.rejected(new AbandonMove("season", 2), Rejection.EPOCH_STALE);
   }
 
   @Test
   void shouldRefuseWhatIsUnknownOrMalformed() {
-    assertThat(main.refused(new BeginMove("season", "s2"), Rejection.GROUP_UNKNOWN))
+    assertThat(main.rejected(new BeginMove("season", "s2"), Rejection.GROUP_UNKNOWN))
         .isEqualTo("season");
-    main.refused(new FinishMove("season", 2), Rejection.GROUP_UNKNOWN);
-    main.refused(new AbandonMove("season", 2), Rejection.GROUP_UNKNOWN);
-    main.refused(new PlaceGroup("Season", "s1"), Rejection.MALFORMED_COMMAND);
-    main.refused(new PlaceGroup("season.first", "s1"), Rejection.MALFORMED_COMMAND);
-    main.refused(new PlaceGroup("season", ""), Rejection.MALFORMED_COMMAND);
-    main.refused(new BeginMove("season", "S2"), Rejection.MALFORMED_COMMAND);
+    main.rejected(new FinishMove("season", 2), Rejection.GROUP_UNKNOWN);
+    main.rejected(new AbandonMove("season", 2), Rejection.GROUP_UNKNOWN);
+    main.rejected(new PlaceGroup("Season", "s1"), Rejection.MALFORMED_COMMAND);
+    main.rejected(new PlaceGroup("season.first", "s1"), Rejection.MALFORMED_COMMAND);
+    main.rejected(new PlaceGroup("season", ""), Rejection.MALFORMED_COMMAND);
+    main.rejected(new BeginMove("season", "S2"), Rejection.MALFORMED_COMMAND);
   }
 }

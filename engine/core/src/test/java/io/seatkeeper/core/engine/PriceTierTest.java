@@ -33,13 +33,13 @@ final class PriceTierTest {
   private static final Tier AFTER_EARLY = new Tier(0, 0, 0, "early");
 
   private final OrderFixture orders = new OrderFixture();
-  private final EngineFixture house = orders.house;
-  private final int event = house.event("gig");
+  private final EngineFixture shard = orders.shard;
+  private final int event = shard.event("gig");
 
   @BeforeEach
   void switchBehaviour() {
-    house.done(new SwitchBehaviour(VersionedFeature.PRICE_TIERS.sinceVersion()));
-    house.done(tiers(TWO, AFTER_EARLY));
+    shard.done(new SwitchBehaviour(VersionedFeature.PRICE_TIERS.sinceVersion()));
+    shard.done(tiers(TWO, AFTER_EARLY));
   }
 
   private SetPrices tiers(Tier early, Tier late) {
@@ -58,7 +58,7 @@ final class PriceTierTest {
   /** Holds seats with a token of their own, and returns their order. An empty type is left open. */
   private Command order(String reference, String type, int... seats) {
     long token = seats[0] + 1L;
-    house.done(house.hold(token, event, seats));
+    shard.done(shard.hold(token, event, seats));
     OrderItem[] items =
         Arrays.stream(seats)
             .filter(_ -> !type.isEmpty())
@@ -73,19 +73,19 @@ final class PriceTierTest {
 
   @Test
   void shouldNotSellOneTicketTooMany() {
-    house.done(order("o1", "early", 0));
+    shard.done(order("o1", "early", 0));
 
-    house.refused(order("o2", "early", 1, 2), Rejection.TICKET_TYPE_SOLD_OUT);
+    shard.rejected(order("o2", "early", 1, 2), Rejection.TICKET_TYPE_SOLD_OUT);
   }
 
   @Test
   void shouldNotSellATierBeforeItsTurn() {
-    house.refused(order("o1", "late", 0), Rejection.TICKET_TYPE_NOT_ON_SALE);
+    shard.rejected(order("o1", "late", 0), Rejection.TICKET_TYPE_NOT_ON_SALE);
   }
 
   @Test
   void shouldLetAnOrderSpanTwoTiers() {
-    house.done(order("o1", "", 0, 1, 2));
+    shard.done(order("o1", "", 0, 1, 2));
 
     assertThat(types("o1")).containsExactly("early", "early", "late");
     assertThat(orders.order(event, "o1").total()).isEqualTo(2800);
@@ -93,56 +93,56 @@ final class PriceTierTest {
 
   @Test
   void shouldReturnTheTicketsOfAnExpiredOrder() {
-    house.done(order("o1", "early", 0, 1));
-    house.pass(OrderFixture.PAY_MILLIS + 1);
+    shard.done(order("o1", "early", 0, 1));
+    shard.advance(OrderFixture.PAY_MILLIS + 1);
 
-    assertThat(house.view(event).ticketsOrdered("early")).isZero();
+    assertThat(shard.view(event).ticketsOrdered("early")).isZero();
   }
 
   @Test
   void shouldKeepATierOpenWhenTicketsReturnToTheOneBefore() {
-    house.done(order("o1", "early", 0, 1));
-    house.done(order("o2", "late", 2));
-    house.done(OrderFixture.cancel(event, "o1"));
+    shard.done(order("o1", "early", 0, 1));
+    shard.done(order("o2", "late", 2));
+    shard.done(OrderFixture.cancel(event, "o1"));
 
-    house.done(order("o3", "late", 3));
-    house.done(order("o4", "early", 4));
+    shard.done(order("o3", "late", 3));
+    shard.done(order("o4", "early", 4));
 
-    assertThat(house.view(event).ticketsOrdered("late")).isEqualTo(2);
+    assertThat(shard.view(event).ticketsOrdered("late")).isEqualTo(2);
   }
 
   @Test
   void shouldOpenTheNextTierWhenOneEnds() {
-    house.done(tiers(new Tier(0, 0, WALL_MILLIS + 10, ""), AFTER_EARLY));
-    house.pass(10);
+    shard.done(tiers(new Tier(0, 0, WALL_MILLIS + 10, ""), AFTER_EARLY));
+    shard.advance(10);
 
-    house.refused(order("o1", "early", 0), Rejection.TICKET_TYPE_NOT_ON_SALE);
-    house.done(order("o2", "", 1));
+    shard.rejected(order("o1", "early", 0), Rejection.TICKET_TYPE_NOT_ON_SALE);
+    shard.done(order("o2", "", 1));
     assertThat(types("o2")).containsExactly("late");
   }
 
   @Test
   void shouldNotSellATierBeforeItsStart() {
-    house.done(tiers(new Tier(2, WALL_MILLIS + 1000, 0, ""), AFTER_EARLY));
+    shard.done(tiers(new Tier(2, WALL_MILLIS + 1000, 0, ""), AFTER_EARLY));
 
-    house.refused(order("o1", "early", 0), Rejection.TICKET_TYPE_NOT_ON_SALE);
+    shard.rejected(order("o1", "early", 0), Rejection.TICKET_TYPE_NOT_ON_SALE);
   }
 
   @Test
   void shouldKeepTheNameOfARemovedTypeInItsOrders() {
-    house.done(order("o1", "early", 0));
+    shard.done(order("o1", "early", 0));
 
-    house.done(new SetPrices(event, OrderFixture.PRICES));
+    shard.done(new SetPrices(event, OrderFixture.PRICES));
 
     assertThat(orders.order(event, "o1").lines().getFirst().typeName()).isEqualTo("Early bird");
   }
 
   @Test
   void shouldWriteTheSnapshotOfVersion20() throws IOException {
-    house.done(order("o1", "", 0, 1, 2));
+    shard.done(order("o1", "", 0, 1, 2));
     List<String> snapshot = new ArrayList<>();
 
-    SnapshotCodec.capture(house.engine)
+    SnapshotCodec.capture(shard.engine)
         .writeFrames(frame -> snapshot.add(HexFormat.of().formatHex(frame)));
 
     Golden.assertSame("behaviour-20/snapshot.txt", snapshot);
@@ -150,7 +150,7 @@ final class PriceTierTest {
 
   @Test
   void shouldCountTheTiersOfAVersion20Snapshot() throws IOException {
-    house.done(order("o1", "", 0, 1, 2));
+    shard.done(order("o1", "", 0, 1, 2));
     Iterator<String> frames = Golden.lines("behaviour-20/snapshot.txt").iterator();
 
     EngineFixture restored =
@@ -158,7 +158,7 @@ final class PriceTierTest {
             SnapshotCodec.restore(
                 () -> frames.hasNext() ? HexFormat.of().parseHex(frames.next()) : null));
 
-    assertThat(restored.engine.view().contentHash()).isEqualTo(house.engine.view().contentHash());
+    assertThat(restored.engine.view().contentHash()).isEqualTo(shard.engine.view().contentHash());
     assertThat(restored.view(event).ticketsOrdered("early")).isEqualTo(2);
   }
 }

@@ -22,15 +22,15 @@ final class ProlongOrderTest {
   private static final long MORE_MILLIS = 120_000;
 
   private final OrderFixture orders = new OrderFixture();
-  private final EngineFixture house = orders.house;
+  private final EngineFixture shard = orders.shard;
   private final int event = orders.priced("show");
   private long payBy;
 
   @BeforeEach
   void open() {
-    house.done(new SwitchBehaviour(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion()));
+    shard.done(new SwitchBehaviour(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion()));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
-    payBy = house.now + PAY_MILLIS + MORE_MILLIS;
+    payBy = shard.now + PAY_MILLIS + MORE_MILLIS;
   }
 
   private Command until(long payByLogMillis) {
@@ -39,55 +39,55 @@ final class ProlongOrderTest {
 
   @Test
   void shouldKeepTheOrderAndItsTokenForLonger() {
-    assertThat(house.done(until(payBy))).isEqualTo(new OrderOpened("o1", payBy, "EUR", 10_500));
+    assertThat(shard.done(until(payBy))).isEqualTo(new OrderOpened("o1", payBy, "EUR", 10_500));
 
-    assertThat(Objects.requireNonNull(house.engine.view().token(1)).deadlineLogMillis())
+    assertThat(Objects.requireNonNull(shard.engine.view().token(1)).deadlineLogMillis())
         .isEqualTo(payBy + Limits.AFTER_ORDER_MILLIS);
-    house.pass(payBy - house.now - 1);
+    shard.advance(payBy - shard.now - 1);
     orders.assertState(event, "o1", OrderState.OPEN);
-    house.pass(1);
+    shard.advance(1);
     orders.assertState(event, "o1", OrderState.EXPIRED);
-    assertThat(house.statusOf(event, 0)).isEqualTo("free");
+    assertThat(shard.statusOf(event, 0)).isEqualTo("free");
   }
 
   @Test
   void shouldBeConfirmedInTheTimeItGot() {
-    house.done(until(payBy));
-    house.pass(PAY_MILLIS + 1);
+    shard.done(until(payBy));
+    shard.advance(PAY_MILLIS + 1);
 
-    house.done(confirm(event, "o1"));
+    shard.done(confirm(event, "o1"));
 
-    assertThat(house.statusOf(event, 0)).isEqualTo("booked");
+    assertThat(shard.statusOf(event, 0)).isEqualTo("booked");
   }
 
   @Test
   void shouldGetMoreTimeOnce() {
-    house.done(until(payBy));
+    shard.done(until(payBy));
 
-    house.done(until(payBy));
-    house.refused(until(payBy + 1), Rejection.ORDER_PROLONGED);
+    shard.done(until(payBy));
+    shard.rejected(until(payBy + 1), Rejection.ORDER_PROLONGED);
   }
 
   @Test
   void shouldRefuseATimeThatIsNotLater() {
-    house.refused(until(house.now + PAY_MILLIS), Rejection.MALFORMED_COMMAND);
+    shard.rejected(until(shard.now + PAY_MILLIS), Rejection.MALFORMED_COMMAND);
   }
 
   @Test
   void shouldRefuseMoreThanTheLongestHoldOfTheEvent() {
     long longest = EventSettings.DEFAULT.maxHoldMillis();
 
-    house.refused(until(house.now + longest + 1), Rejection.TOKEN_LEASE_TOO_LONG);
-    house.done(until(house.now + longest));
+    shard.rejected(until(shard.now + longest + 1), Rejection.TOKEN_LEASE_TOO_LONG);
+    shard.done(until(shard.now + longest));
   }
 
   @Test
   void shouldRefuseAnOrderThatIsNotOpen() {
     orders.openTwoSeats(event, "o2", 2, 2, 3);
-    house.done(confirm(event, "o1"));
-    house.done(fail(event, "o2"));
+    shard.done(confirm(event, "o1"));
+    shard.done(fail(event, "o2"));
 
-    house.refused(until(payBy), Rejection.ORDER_STEP_NOT_POSSIBLE);
-    house.refused(new ProlongOrder(event, "o2", payBy), Rejection.ORDER_ENDED);
+    shard.rejected(until(payBy), Rejection.ORDER_STEP_NOT_POSSIBLE);
+    shard.rejected(new ProlongOrder(event, "o2", payBy), Rejection.ORDER_ENDED);
   }
 }

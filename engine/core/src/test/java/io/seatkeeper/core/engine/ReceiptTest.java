@@ -17,17 +17,17 @@ import org.junit.jupiter.api.Test;
 /** Receipts have the numbers from 1 on, in the order in which money was taken. */
 final class ReceiptTest {
   private final OrderFixture orders = new OrderFixture();
-  private final EngineFixture house = orders.house;
+  private final EngineFixture fixture = orders.shard;
   private final int event = orders.priced("season.first");
 
   private void switchBehaviour() {
-    house.done(new SwitchBehaviour(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion()));
+    fixture.done(new SwitchBehaviour(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion()));
   }
 
   private void sell(OrderFixture shard, String order, long token, int seat) {
     shard.openTwoSeats(event, order, token, seat);
-    shard.house.done(confirm(event, order));
-    shard.house.done(paid(event, order));
+    shard.shard.done(confirm(event, order));
+    shard.shard.done(paid(event, order));
   }
 
   private int receipt(String order) {
@@ -38,13 +38,13 @@ final class ReceiptTest {
   void shouldCountFromOneWithoutGaps() {
     switchBehaviour();
     orders.openTwoSeats(event, "late", 1, 0);
-    house.done(confirm(event, "late"));
+    fixture.done(confirm(event, "late"));
     orders.openTwoSeats(event, "lost", 2, 1);
-    house.done(cancel(event, "lost"));
+    fixture.done(cancel(event, "lost"));
     sell(orders, "o1", 3, 2);
 
-    house.done(paid(event, "late"));
-    house.done(paid(event, "late"));
+    fixture.done(paid(event, "late"));
+    fixture.done(paid(event, "late"));
 
     assertThat(receipt("o1")).isEqualTo(1);
     assertThat(receipt("late")).isEqualTo(2);
@@ -55,15 +55,15 @@ final class ReceiptTest {
   void shouldGiveNoNumberTwice() {
     switchBehaviour();
     sell(orders, "o1", 1, 0);
-    house.done(cancel(event, "o1"));
-    house.done(refunded(event, "o1"));
+    fixture.done(cancel(event, "o1"));
+    fixture.done(refunded(event, "o1"));
 
     sell(orders, "o2", 2, 0);
 
     assertThat(receipt("o1")).isEqualTo(1);
     assertThat(receipt("o2")).isEqualTo(2);
-    assertThat(house.restored().engine.view().stateHash())
-        .isEqualTo(house.engine.view().stateHash());
+    assertThat(fixture.restored().engine.view().stateHash())
+        .isEqualTo(fixture.engine.view().stateHash());
   }
 
   @Test
@@ -71,11 +71,11 @@ final class ReceiptTest {
     switchBehaviour();
     int second = orders.priced("season.second");
     sell(orders, "o1", 1, 0);
-    house.done(house.hold(2, event, 1));
-    house.done(house.hold(2, second, 1));
-    house.done(orders.open(event, "o2", 2, seat(second, 1, ""), seat(event, 1, "")));
-    house.done(confirm(event, "o2"));
-    house.done(paid(event, "o2"));
+    fixture.done(fixture.hold(2, event, 1));
+    fixture.done(fixture.hold(2, second, 1));
+    fixture.done(orders.open(event, "o2", 2, seat(second, 1, ""), seat(event, 1, "")));
+    fixture.done(confirm(event, "o2"));
+    fixture.done(paid(event, "o2"));
 
     assertThat(receipt("o2")).isEqualTo(1);
     sell(orders, "o3", 3, 2);
@@ -86,10 +86,10 @@ final class ReceiptTest {
   void shouldGiveNoneToWhatIsFreeOrWasPaidBefore() {
     sell(orders, "old", 1, 0);
     switchBehaviour();
-    int free = house.event("free");
-    house.done(house.hold(2, free, 0));
-    house.done(orders.open(free, "f1", 2));
-    house.done(confirmFree(free, "f1"));
+    int free = fixture.event("free");
+    fixture.done(fixture.hold(2, free, 0));
+    fixture.done(orders.open(free, "f1", 2));
+    fixture.done(confirmFree(free, "f1"));
 
     sell(orders, "new", 3, 1);
 
@@ -101,21 +101,21 @@ final class ReceiptTest {
   @Test
   void shouldCountOnWhereTheEventMovesTo() {
     MoveFixture move = new MoveFixture();
-    OrderFixture here = new OrderFixture(move.here);
-    OrderFixture there = new OrderFixture(move.there);
-    here.house.apply(
+    OrderFixture here = new OrderFixture(move.source);
+    OrderFixture there = new OrderFixture(move.target);
+    here.shard.apply(
         Request.unkeyed(new SwitchBehaviour(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion())));
     assertThat(here.priced("season.gala")).isEqualTo(event);
     sell(here, "o1", 1, 0);
-    there.house.apply(
+    there.shard.apply(
         Request.unkeyed(new SwitchBehaviour(VersionedFeature.CORRECTING.sinceVersion())));
     move.freeze(2);
     assertThat(
-            move.there.refused(MoveFixture.whole(2, move.export(2)), Rejection.BEHAVIOUR_TOO_OLD))
+            move.target.rejected(MoveFixture.whole(2, move.export(2)), Rejection.BEHAVIOUR_TOO_OLD))
         .isEqualTo("10");
-    there.house.apply(
+    there.shard.apply(
         Request.unkeyed(new SwitchBehaviour(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion())));
-    there.house.apply(Request.unkeyed(MoveFixture.whole(2, move.export(2))));
+    there.shard.apply(Request.unkeyed(MoveFixture.whole(2, move.export(2))));
 
     sell(there, "o2", 2, 1);
 

@@ -25,15 +25,15 @@ final class RefundFailureTest {
   private static final long TOTAL = 10_500;
 
   private final OrderFixture orders = new OrderFixture();
-  private final EngineFixture house = orders.house;
+  private final EngineFixture shard = orders.shard;
   private final int event = orders.priced("show");
 
   @BeforeEach
   void sell() {
-    house.done(new SwitchBehaviour(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion()));
+    shard.done(new SwitchBehaviour(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion()));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
-    house.done(confirm(event, "o1"));
-    house.done(paid(event, "o1"));
+    shard.done(confirm(event, "o1"));
+    shard.done(paid(event, "o1"));
   }
 
   private Command returned(String refund, String payment, long amount) {
@@ -47,69 +47,69 @@ final class RefundFailureTest {
   private void assertMoney(OrderState state, long due, long refunded) {
     orders.assertState(event, "o1", state);
     assertThat(orders.order(event, "o1").refundDue()).isEqualTo(due);
-    assertThat(house.engine.view().revenue(event).refundDue()).isEqualTo(due);
-    assertThat(house.engine.view().revenue(event).refunded()).isEqualTo(refunded);
-    assertThat(house.engine.view().refundsDue(EngineFixture.WORKSPACE)).hasSize(due > 0 ? 1 : 0);
+    assertThat(shard.engine.view().revenue(event).refundDue()).isEqualTo(due);
+    assertThat(shard.engine.view().revenue(event).refunded()).isEqualTo(refunded);
+    assertThat(shard.engine.view().refundsDue(EngineFixture.WORKSPACE)).hasSize(due > 0 ? 1 : 0);
   }
 
   @Test
   void shouldOweTheMoneyOfACancelledOrderAgain() {
-    house.done(cancel(event, "o1"));
-    house.done(returned("r1", "", 0));
+    shard.done(cancel(event, "o1"));
+    shard.done(returned("r1", "", 0));
 
-    assertThat(house.done(cameBack("r1")))
+    assertThat(shard.done(cameBack("r1")))
         .isEqualTo(new RefundFailureRecorded("o1", OrderState.REFUND_DUE));
 
     assertMoney(OrderState.REFUND_DUE, TOTAL, 0);
-    house.done(returned("r2", "", 0));
+    shard.done(returned("r2", "", 0));
     assertMoney(OrderState.REFUNDED, 0, TOTAL);
   }
 
   @Test
   void shouldTakeNoNoteOfTheSameRefundAnyMore() {
-    house.done(cancel(event, "o1"));
-    house.done(returned("r1", "", 0));
-    house.done(cameBack("r1"));
+    shard.done(cancel(event, "o1"));
+    shard.done(returned("r1", "", 0));
+    shard.done(cameBack("r1"));
 
-    house.done(returned("r1", "", 0));
-    house.done(cameBack("r1"));
+    shard.done(returned("r1", "", 0));
+    shard.done(cameBack("r1"));
 
     assertMoney(OrderState.REFUND_DUE, TOTAL, 0);
   }
 
   @Test
   void shouldOweOnlyThePartThatCameBack() {
-    house.done(cancel(event, "o1"));
-    house.done(returned("part", "", 4000));
-    house.done(returned("rest", "", 0));
+    shard.done(cancel(event, "o1"));
+    shard.done(returned("part", "", 4000));
+    shard.done(returned("rest", "", 0));
 
-    house.done(cameBack("part"));
+    shard.done(cameBack("part"));
 
     assertMoney(OrderState.REFUND_DUE, 4000, TOTAL - 4000);
-    house.done(returned("part-2", "", 4000));
+    shard.done(returned("part-2", "", 4000));
     assertMoney(OrderState.REFUNDED, 0, TOTAL);
   }
 
   @Test
   void shouldOweASecondPaymentAgainAndKeepTheTickets() {
-    house.done(new RecordPayment(event, "o1", "twice", true));
-    house.done(returned("r1", "twice", 0));
+    shard.done(new RecordPayment(event, "o1", "twice", true));
+    shard.done(returned("r1", "twice", 0));
 
-    house.done(cameBack("r1"));
+    shard.done(cameBack("r1"));
 
     assertMoney(OrderState.CAPTURED, TOTAL, 0);
     assertThat(orders.order(event, "o1").paymentsToRefund()).containsExactly("twice");
-    assertThat(house.statusOf(event, 0)).isEqualTo("booked");
+    assertThat(shard.statusOf(event, 0)).isEqualTo("booked");
   }
 
   @Test
   void shouldLeaveTheOrdersOwnRefundWhenThatOfASecondPaymentCameBack() {
-    house.done(new RecordPayment(event, "o1", "twice", true));
-    house.done(cancel(event, "o1"));
-    house.done(returned("own", "pay-o1", 0));
-    house.done(returned("second", "twice", 0));
+    shard.done(new RecordPayment(event, "o1", "twice", true));
+    shard.done(cancel(event, "o1"));
+    shard.done(returned("own", "pay-o1", 0));
+    shard.done(returned("second", "twice", 0));
 
-    house.done(cameBack("second"));
+    shard.done(cameBack("second"));
 
     assertMoney(OrderState.REFUNDED, TOTAL, TOTAL);
     assertThat(orders.order(event, "o1").paymentsToRefund()).containsExactly("twice");
@@ -117,41 +117,41 @@ final class RefundFailureTest {
 
   @Test
   void shouldOweThePriceOfAPlaceThatWasGivenBack() {
-    house.done(new CorrectOrder(event, "o1", 0, List.of(seat(event, 0, "")), List.of(), 0, 0));
-    house.done(returned("r1", "", 0));
+    shard.done(new CorrectOrder(event, "o1", 0, List.of(seat(event, 0, "")), List.of(), 0, 0));
+    shard.done(returned("r1", "", 0));
     assertMoney(OrderState.CAPTURED, 0, 5150);
 
-    house.done(cameBack("r1"));
+    shard.done(cameBack("r1"));
 
     assertMoney(OrderState.CAPTURED, 5150, 0);
   }
 
   @Test
   void shouldOweTheRestOfAChangedOrderAgain() {
-    house.done(new CorrectOrder(event, "o1", 0, List.of(seat(event, 0, "")), List.of(), 500, 0));
-    house.done(returned("r1", "", 0));
-    house.done(cancel(event, "o1"));
-    house.done(returned("r2", "", 0));
+    shard.done(new CorrectOrder(event, "o1", 0, List.of(seat(event, 0, "")), List.of(), 500, 0));
+    shard.done(returned("r1", "", 0));
+    shard.done(cancel(event, "o1"));
+    shard.done(returned("r2", "", 0));
     assertMoney(OrderState.REFUNDED, 0, TOTAL - 500);
 
-    house.done(cameBack("r2"));
+    shard.done(cameBack("r2"));
 
     assertMoney(OrderState.REFUND_DUE, TOTAL - 5150, 4650);
   }
 
   @Test
   void shouldHearOfTheFailureBeforeTheSuccess() {
-    house.done(cancel(event, "o1"));
+    shard.done(cancel(event, "o1"));
 
-    house.done(cameBack("r1"));
-    house.done(returned("r1", "", 0));
+    shard.done(cameBack("r1"));
+    shard.done(returned("r1", "", 0));
 
     assertMoney(OrderState.REFUND_DUE, TOTAL, 0);
   }
 
   @Test
   void shouldRefuseARefundThatTheOrderCannotHaveHad() {
-    house.refused(cameBack("r1"), Rejection.REFUND_NOT_DUE);
-    house.refused(cameBack(""), Rejection.MALFORMED_COMMAND);
+    shard.rejected(cameBack("r1"), Rejection.REFUND_NOT_DUE);
+    shard.rejected(cameBack(""), Rejection.MALFORMED_COMMAND);
   }
 }

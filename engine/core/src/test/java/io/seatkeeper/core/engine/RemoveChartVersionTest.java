@@ -22,77 +22,77 @@ final class RemoveChartVersionTest {
   private static final Command REMOVE_FIRST = new RemoveChartVersion(WORKSPACE, "hall", 1);
 
   private final ArchiveFixture archives = new ArchiveFixture();
-  private final EngineFixture house = archives.house;
+  private final EngineFixture shard = archives.shard;
 
   private void storeNextVersion() {
-    house.storeChart("hall", EngineFixture.house());
+    shard.storeChart("hall", EngineFixture.venue());
   }
 
   @Test
   void shouldRemoveAnUnusedVersion() {
     storeNextVersion();
-    house.event("gala");
+    shard.event("gala");
 
-    assertThat(house.done(REMOVE_FIRST)).isEqualTo(new ChartVersionRemoved("hall", 1));
+    assertThat(shard.done(REMOVE_FIRST)).isEqualTo(new ChartVersionRemoved("hall", 1));
 
-    ShardView view = house.restored().engine.view();
+    ShardView view = shard.restored().engine.view();
     assertThat(view.chartVersions(WORKSPACE, "hall"))
         .extracting(ChartView::version)
         .containsExactly(2);
-    assertThat(house.engine.view().indexes().usage()).isEqualTo(view.indexes().usage());
+    assertThat(shard.engine.view().indexes().usage()).isEqualTo(view.indexes().usage());
   }
 
   @Test
   void shouldNotReuseTheNumberOfARemovedVersion() {
     storeNextVersion();
-    house.done(REMOVE_FIRST);
+    shard.done(REMOVE_FIRST);
 
-    assertThat(house.done(EngineFixture.chart("hall", EngineFixture.house())))
+    assertThat(shard.done(EngineFixture.chart("hall", EngineFixture.venue())))
         .isEqualTo(new ChartStored("hall", 3));
   }
 
   @Test
   void shouldRemoveAVersionWhoseNumberAnotherChartsEventUses() {
-    house.storeChart("club", EngineFixture.house());
-    house.done(new CreateEvent(WORKSPACE, "gig", "A show", "club", 1, EventSettings.DEFAULT));
+    shard.storeChart("club", EngineFixture.venue());
+    shard.done(new CreateEvent(WORKSPACE, "gig", "A show", "club", 1, EventSettings.DEFAULT));
     storeNextVersion();
 
-    assertThat(house.done(REMOVE_FIRST)).isInstanceOf(ChartVersionRemoved.class);
+    assertThat(shard.done(REMOVE_FIRST)).isInstanceOf(ChartVersionRemoved.class);
   }
 
   @Test
   void shouldKeepTheNewestVersion() {
-    house.refused(REMOVE_FIRST, Rejection.CHART_VERSION_IN_USE);
+    shard.rejected(REMOVE_FIRST, Rejection.CHART_VERSION_IN_USE);
   }
 
   @Test
   void shouldKeepTheVersionOfAnEvent() {
-    house.event("gala");
+    shard.event("gala");
     storeNextVersion();
 
-    house.refused(REMOVE_FIRST, Rejection.CHART_VERSION_IN_USE);
+    shard.rejected(REMOVE_FIRST, Rejection.CHART_VERSION_IN_USE);
   }
 
   @Test
   void shouldKeepTheVersionOfADeletedEvent() {
-    house.done(new DeleteEvent(house.event("gala")));
+    shard.done(new DeleteEvent(shard.event("gala")));
     storeNextVersion();
 
-    house.refused(REMOVE_FIRST, Rejection.CHART_VERSION_IN_USE);
+    shard.rejected(REMOVE_FIRST, Rejection.CHART_VERSION_IN_USE);
   }
 
   @Test
   void shouldKeepTheVersionOfAnArchivedEvent() {
-    house.event("gala");
+    shard.event("gala");
     archives.archiveGroup("gala");
     storeNextVersion();
 
-    house.refused(REMOVE_FIRST, Rejection.CHART_VERSION_IN_USE);
+    shard.rejected(REMOVE_FIRST, Rejection.CHART_VERSION_IN_USE);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {-1, 0, 2})
   void shouldRefuseAnUnknownVersion(int version) {
-    house.refused(new RemoveChartVersion(WORKSPACE, "hall", version), Rejection.CHART_UNKNOWN);
+    shard.rejected(new RemoveChartVersion(WORKSPACE, "hall", version), Rejection.CHART_UNKNOWN);
   }
 }

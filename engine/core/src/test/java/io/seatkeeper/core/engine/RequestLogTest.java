@@ -30,73 +30,73 @@ import org.junit.jupiter.api.Test;
 class RequestLogTest {
   private static final long WINDOW = 10_000;
 
-  private final EngineFixture house = new EngineFixture();
-  private final int event = house.event("show");
+  private final EngineFixture shard = new EngineFixture();
+  private final int event = shard.event("show");
 
   @Test
   void shouldAnswerARepeatedRequestWithTheSameOutcome() {
-    Request request = new Request(house.hold(1, event, 0), key(1, 5));
-    Outcome first = house.apply(request).outcome();
-    house.done(EngineFixture.release(event, 0));
-    long content = house.engine.view().contentHash();
+    Request request = new Request(shard.hold(1, event, 0), key(1, 5));
+    Outcome first = shard.apply(request).outcome();
+    shard.done(EngineFixture.release(event, 0));
+    long content = shard.engine.view().contentHash();
 
-    ApplyResult again = house.apply(request);
+    ApplyResult again = shard.apply(request);
 
     assertThat(again.outcome()).isEqualTo(first);
     assertThat(again.repeated()).isTrue();
     assertThat(again.changes()).isEmpty();
-    assertThat(house.statusOf(event, 0)).isEqualTo("free");
-    assertThat(house.engine.view().contentHash()).isEqualTo(content);
+    assertThat(shard.statusOf(event, 0)).isEqualTo("free");
+    assertThat(shard.engine.view().contentHash()).isEqualTo(content);
   }
 
   @Test
   void shouldRefuseAnotherRequestUnderAUsedKey() {
-    house.apply(new Request(house.hold(1, event, 0), key(1, 5)));
+    shard.apply(new Request(shard.hold(1, event, 0), key(1, 5)));
 
-    ApplyResult reused = house.apply(new Request(house.hold(1, event, 1), key(1, 6)));
+    ApplyResult reused = shard.apply(new Request(shard.hold(1, event, 1), key(1, 6)));
 
     assertThat(reused.outcome()).isEqualTo(new Refused(Rejection.REQUEST_KEY_REUSED, ""));
     assertThat(reused.repeated()).isFalse();
-    assertThat(house.statusOf(event, 1)).isEqualTo("free");
+    assertThat(shard.statusOf(event, 1)).isEqualTo("free");
   }
 
   @Test
   void shouldNotRememberARefusal() {
-    house.done(house.hold(2, event, 0));
-    Request request = new Request(house.hold(1, event, 0), key(1, 5));
-    house.apply(request);
-    house.done(EngineFixture.release(event, 0));
+    shard.done(shard.hold(2, event, 0));
+    Request request = new Request(shard.hold(1, event, 0), key(1, 5));
+    shard.apply(request);
+    shard.done(EngineFixture.release(event, 0));
 
-    assertThat(house.apply(request).outcome()).isInstanceOf(Outcome.ObjectsHeld.class);
+    assertThat(shard.apply(request).outcome()).isInstanceOf(Outcome.ObjectsHeld.class);
   }
 
   @Test
   void shouldForgetWhenTheWindowHasPassed() {
-    house.apply(Request.unkeyed(new ConfigureShard(100, WINDOW)));
+    shard.apply(Request.unkeyed(new ConfigureShard(100, WINDOW)));
     Command book = bookFree("order-1", "", Selection.of(event, 0));
-    house.apply(new Request(book, key(1, 5)));
+    shard.apply(new Request(book, key(1, 5)));
 
-    house.pass(WINDOW - 1);
-    assertThat(house.engine.view().outcomeOf(key(1, 5))).isNotNull();
-    house.pass(1);
+    shard.advance(WINDOW - 1);
+    assertThat(shard.engine.view().outcomeOf(key(1, 5))).isNotNull();
+    shard.advance(1);
 
-    assertThat(house.engine.view().outcomeOf(key(1, 5))).isNull();
-    assertThat(house.engine.view().requestCount()).isZero();
+    assertThat(shard.engine.view().outcomeOf(key(1, 5))).isNull();
+    assertThat(shard.engine.view().requestCount()).isZero();
   }
 
   @Test
   void shouldRefuseEveryKindOfChangeWhenFull() {
-    house.done(house.hold(9, event, 5));
+    shard.done(shard.hold(9, event, 5));
     fill();
     String hash = "0".repeat(64);
     Bytes secret = Bytes.copyOf(new byte[] {1});
     List<Command> changing =
         List.of(
-            house.hold(1, event, 0),
+            shard.hold(1, event, 0),
             bookFree("order-1", "", Selection.of(event, 0)),
             EngineFixture.release(event, 5),
             EngineFixture.status("broken", event, 0),
-            EngineFixture.end(house.lease(9)),
+            EngineFixture.end(shard.lease(9)),
             EngineFixture.update(event, EngineFixture.forSale(0, false)),
             new UpdateEvent(event, "Another name", SettingsChange.NONE),
             new DeleteEvent(event),
@@ -106,22 +106,22 @@ class RequestLogTest {
             new ConfigureShard(100, WINDOW));
 
     for (Command command : changing) {
-      house.refused(command, Rejection.REQUEST_LOG_FULL);
+      shard.rejected(command, Rejection.REQUEST_LOG_FULL);
     }
-    assertThat(house.engine.view().requestCount()).isEqualTo(requests());
+    assertThat(shard.engine.view().requestCount()).isEqualTo(requests());
   }
 
   @Test
   void shouldStillAnswerWhatChangesNothingWhenFull() {
     Command book = bookFree("order-1", "", Selection.of(event, 0));
     Request first = new Request(book, key(1, 5));
-    house.apply(first);
+    shard.apply(first);
     fill();
 
-    assertThat(house.apply(first).repeated()).isTrue();
-    assertThat(house.done(book)).isEqualTo(new Outcome.ObjectsBooked("order-1", 0));
-    assertThat(house.done(new Tick())).isEqualTo(new Ticked());
-    assertThat(house.done(EngineFixture.status("free", event, 1)))
+    assertThat(shard.apply(first).repeated()).isTrue();
+    assertThat(shard.done(book)).isEqualTo(new Outcome.ObjectsBooked("order-1", 0));
+    assertThat(shard.done(new Tick())).isEqualTo(new Ticked());
+    assertThat(shard.done(EngineFixture.status("free", event, 1)))
         .isEqualTo(new Outcome.StatusChanged(0));
   }
 
@@ -129,7 +129,7 @@ class RequestLogTest {
   void shouldTakeUnkeyedRequestsWhenFull() {
     fill();
 
-    ApplyResult applied = house.apply(Request.unkeyed(house.hold(1, event, 0)));
+    ApplyResult applied = shard.apply(Request.unkeyed(shard.hold(1, event, 0)));
 
     assertThat(applied.outcome()).isInstanceOf(Outcome.ObjectsHeld.class);
   }
@@ -137,31 +137,31 @@ class RequestLogTest {
   @Test
   void shouldMakeRoomAgainWhenTheWindowPasses() {
     fill();
-    house.refused(house.hold(1, event, 0), Rejection.REQUEST_LOG_FULL);
+    shard.rejected(shard.hold(1, event, 0), Rejection.REQUEST_LOG_FULL);
 
-    house.pass(WINDOW);
+    shard.advance(WINDOW);
 
-    house.done(house.hold(1, event, 0));
+    shard.done(shard.hold(1, event, 0));
   }
 
   @Test
   void shouldFindEveryKeyAmongManyAndForgetThemInTurn() {
     int many = 5000;
-    house.apply(Request.unkeyed(new ConfigureShard(many * 2, WINDOW)));
+    shard.apply(Request.unkeyed(new ConfigureShard(many * 2, WINDOW)));
     for (int at = 0; at < many; at++) {
       boolean hold = at % 2 == 0;
-      house.now++;
-      Command command = hold ? house.hold(at + 1, event, 0) : EngineFixture.release(event, 0);
-      house.engine.apply(at, house.now, 0, new Request(command, key(at, 5)));
+      shard.now++;
+      Command command = hold ? shard.hold(at + 1, event, 0) : EngineFixture.release(event, 0);
+      shard.engine.apply(at, shard.now, 0, new Request(command, key(at, 5)));
     }
 
     for (int at = 0; at < many; at++) {
-      assertThat(house.engine.view().outcomeOf(key(at, 5))).as("key %s", at).isNotNull();
+      assertThat(shard.engine.view().outcomeOf(key(at, 5))).as("key %s", at).isNotNull();
     }
-    house.pass(WINDOW - many / 2);
+    shard.advance(WINDOW - many / 2);
     for (int at = 0; at < many; at++) {
       boolean forgotten = at <= many / 2 - 1;
-      assertThat(house.engine.view().outcomeOf(key(at, 5)) == null)
+      assertThat(shard.engine.view().outcomeOf(key(at, 5)) == null)
           .as("key %s", at)
           .isEqualTo(forgotten);
     }
@@ -169,11 +169,11 @@ class RequestLogTest {
 
   /** Leaves the log no room for another outcome. */
   private void fill() {
-    house.apply(Request.unkeyed(new ConfigureShard(requests(), WINDOW)));
+    shard.apply(Request.unkeyed(new ConfigureShard(requests(), WINDOW)));
   }
 
   private int requests() {
-    return house.engine.view().requestCount();
+    return shard.engine.view().requestCount();
   }
 
   private static RequestKey key(long identity, long digest) {

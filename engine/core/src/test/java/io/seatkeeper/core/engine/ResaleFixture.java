@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 /** An event of {@link OrderFixture} with an open waiting list. */
 final class ResaleFixture {
   final OrderFixture orders = new OrderFixture();
-  final EngineFixture house = orders.house;
+  final EngineFixture shard = orders.shard;
   final int event = orders.priced("show");
   private long tokens;
 
@@ -31,8 +31,8 @@ final class ResaleFixture {
   }
 
   ResaleFixture(int version) {
-    house.done(new SwitchBehaviour(version));
-    house.done(new SetWaitingList(event, Mode.OPEN));
+    shard.done(new SwitchBehaviour(version));
+    shard.done(new SetWaitingList(event, Mode.OPEN));
   }
 
   void open(String order, int... seats) {
@@ -40,13 +40,13 @@ final class ResaleFixture {
   }
 
   void openStanding(String order, int quantity) {
-    house.done(house.holdArea(++tokens, event, quantity));
-    house.done(orders.open(event, order, tokens));
+    shard.done(shard.holdArea(++tokens, event, quantity));
+    shard.done(orders.open(event, order, tokens));
   }
 
   void pay(String order) {
-    house.done(OrderFixture.confirm(event, order));
-    house.done(OrderFixture.paid(event, order));
+    shard.done(OrderFixture.confirm(event, order));
+    shard.done(OrderFixture.paid(event, order));
   }
 
   void sell(String order, int... seats) {
@@ -56,11 +56,11 @@ final class ResaleFixture {
 
   /** Books seats without an order. */
   void book(int... seats) {
-    house.done(EngineFixture.bookFree("sold", "", Selection.of(event, seats)));
+    shard.done(EngineFixture.bookFree("sold", "", Selection.of(event, seats)));
   }
 
   void release(int... seats) {
-    house.done(EngineFixture.releaseBooked("sold", Selection.of(event, seats)));
+    shard.done(EngineFixture.releaseBooked("sold", Selection.of(event, seats)));
   }
 
   JoinWaitingList joining(long id, int quantity, String... categories) {
@@ -68,11 +68,11 @@ final class ResaleFixture {
   }
 
   void join(long id, int quantity) {
-    house.done(joining(id, quantity, "front"));
+    shard.done(joining(id, quantity, "front"));
   }
 
   WaitingListView list() {
-    return house.view(event).waitingList();
+    return shard.view(event).waitingList();
   }
 
   WaitingListEntry entry(long id) {
@@ -85,7 +85,7 @@ final class ResaleFixture {
 
   /** The objects of an entry's offer. */
   List<Integer> offered(long id) {
-    TokenView token = house.engine.view().token(entry(id).token());
+    TokenView token = shard.engine.view().token(entry(id).token());
     return token == null
         ? List.of()
         : token.selections().stream()
@@ -95,7 +95,7 @@ final class ResaleFixture {
   }
 
   StartOffer starting(long id, long millis) {
-    return new StartOffer(event, id, entry(id).token(), house.now + millis);
+    return new StartOffer(event, id, entry(id).token(), shard.now + millis);
   }
 
   OrderView order(String reference) {

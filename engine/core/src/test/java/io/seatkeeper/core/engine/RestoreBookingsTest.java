@@ -39,37 +39,37 @@ final class RestoreBookingsTest {
   @BeforeEach
   void branch() {
     abandoned.priced("gala");
-    abandoned.house.done(new SwitchBehaviour(VersionedFeature.RESTORING.sinceVersion()));
-    restored.house.done(new SwitchBehaviour(VersionedFeature.RESTORING.sinceVersion()));
-    restored.house.done(new StartReceiptSeries(SERIES));
+    abandoned.shard.done(new SwitchBehaviour(VersionedFeature.RESTORING.sinceVersion()));
+    restored.shard.done(new SwitchBehaviour(VersionedFeature.RESTORING.sinceVersion()));
+    restored.shard.done(new StartReceiptSeries(SERIES));
   }
 
   @Test
   void shouldBookTheSeatsOfAnOrderAndKeepItsReceiptNumber() {
     OrderView sold = sell(abandoned, "later", 1, 0);
 
-    restored.house.done(restore(sold, 0));
+    restored.shard.done(restore(sold, 0));
 
     OrderView found = restored.order(event, "later");
     assertThat(found.withDeadline(0)).isEqualTo(sold.withDeadline(0));
     assertThat(
-            requireNonNull(restored.house.engine.view().event(event))
+            requireNonNull(restored.shard.engine.view().event(event))
                 .order(sold.lines().getFirst().object()))
         .isEqualTo("later");
-    restored.house.engine.verify();
+    restored.shard.engine.verify();
   }
 
   @Test
   void shouldChangeNothingWhenRetried() {
     Command restore = restore(sell(abandoned, "later", 1, 0), 0);
-    restored.house.done(restore);
+    restored.shard.done(restore);
 
     assertThat(apply(restore)).isEqualTo(new StatusChanged(0));
   }
 
   @Test
   void shouldNumberNewReceiptsFromOneInTheNewSeries() {
-    restored.house.done(restore(sell(abandoned, "later", 1, 0), 0));
+    restored.shard.done(restore(sell(abandoned, "later", 1, 0), 0));
 
     OrderView sold = sell(restored, "new", 2, 1);
 
@@ -81,7 +81,7 @@ final class RestoreBookingsTest {
   void shouldKeepSeriesInASnapshot() throws IOException {
     sell(restored, "new", 2, 1);
     Deque<byte[]> frames = new ArrayDeque<>();
-    SnapshotCodec.capture(restored.house.engine).writeFrames(frames::add);
+    SnapshotCodec.capture(restored.shard.engine).writeFrames(frames::add);
 
     SeatEngine copy = SnapshotCodec.restore(frames::poll);
 
@@ -96,39 +96,39 @@ final class RestoreBookingsTest {
 
     assertThat(((Refused) apply(restore(sold, 0))).rejection())
         .isEqualTo(Rejection.OBJECT_NOT_FREE);
-    assertThat(restored.house.engine.view().order(event, "later")).isNull();
+    assertThat(restored.shard.engine.view().order(event, "later")).isNull();
   }
 
   @Test
   void shouldTakeSeatsFromABookingThatTheSameCommandReleases() {
     OrderView sold = sell(abandoned, "later", 1, 0);
     int seat = sold.lines().getFirst().object();
-    restored.house.done(
+    restored.shard.done(
         new RestoreBookings(
             event, List.of(), List.of(new RestoredBooking(event, seat, "withheld", 1))));
 
-    restored.house.done(
+    restored.shard.done(
         new RestoreBookings(
             event,
             List.of(new RestoredOrder(OrderCodec.encode(sold), 0)),
             List.of(new RestoredBooking(event, seat, "withheld", 0))));
 
-    assertThat(requireNonNull(restored.house.engine.view().event(event)).order(seat))
+    assertThat(requireNonNull(restored.shard.engine.view().event(event)).order(seat))
         .isEqualTo("later");
   }
 
   @Test
   void shouldRefuseToReplaceAnOrderThatChangedMeanwhile() {
     OrderView sold = sell(abandoned, "later", 1, 0);
-    restored.house.done(restore(sold, 0));
-    restored.house.done(cancel(event, "later"));
+    restored.shard.done(restore(sold, 0));
+    restored.shard.done(cancel(event, "later"));
 
     assertThat(apply(restore(sold, 0))).isEqualTo(new Refused(Rejection.ORDER_CORRECTED, "later"));
   }
 
   @Test
   void shouldRefuseAReceiptNumberThatAnotherOrderHas() {
-    restored.house.done(restore(sell(abandoned, "first", 1, 0), 0));
+    restored.shard.done(restore(sell(abandoned, "first", 1, 0), 0));
     OrderView second = sell(abandoned, "second", 2, 1).withReceipt(0, 1);
 
     assertThat(apply(restore(second, 0)))
@@ -137,8 +137,8 @@ final class RestoreBookingsTest {
 
   private OrderView sell(OrderFixture shard, String order, long token, int seat) {
     shard.openTwoSeats(event, order, token, seat);
-    shard.house.done(confirm(event, order));
-    shard.house.done(paid(event, order));
+    shard.shard.done(confirm(event, order));
+    shard.shard.done(paid(event, order));
     return shard.order(event, order);
   }
 
@@ -148,6 +148,6 @@ final class RestoreBookingsTest {
   }
 
   private Outcome apply(Command command) {
-    return restored.house.engine.apply(1000, 0, 0, Request.unkeyed(command)).outcome();
+    return restored.shard.engine.apply(1000, 0, 0, Request.unkeyed(command)).outcome();
   }
 }

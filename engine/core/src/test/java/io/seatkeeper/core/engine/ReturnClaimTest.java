@@ -26,11 +26,11 @@ final class ReturnClaimTest {
 
   private final ResaleFixture show =
       new ResaleFixture(VersionedFeature.RETURN_CLAIMS.sinceVersion());
-  private final EngineFixture house = show.house;
+  private final EngineFixture shard = show.shard;
   private final int event = show.event;
 
   private void tiers(int adult, int late) {
-    house.done(
+    shard.done(
         new SetPrices(
             event,
             new Prices(
@@ -45,7 +45,7 @@ final class ReturnClaimTest {
 
   private void offerSeat() {
     show.sell("seller", 0);
-    house.done(show.offering("seller", 0));
+    shard.done(show.offering("seller", 0));
   }
 
   private String ticket(String order) {
@@ -59,7 +59,7 @@ final class ReturnClaimTest {
     show.sell("first", 0);
     show.sell("second", 1);
     show.join(1, 1);
-    house.done(OrderFixture.cancel(event, "second"));
+    shard.done(OrderFixture.cancel(event, "second"));
   }
 
   @Test
@@ -81,7 +81,7 @@ final class ReturnClaimTest {
     show.sell("buyer", 0);
 
     assertThat(ticket("buyer")).isEqualTo("adult 800");
-    assertThat(house.view(event).ticketsOrdered("adult")).isEqualTo(1);
+    assertThat(shard.view(event).ticketsOrdered("adult")).isEqualTo(1);
   }
 
   @Test
@@ -93,16 +93,16 @@ final class ReturnClaimTest {
     show.open("other", 1);
     assertThat(ticket("other")).isEqualTo("adult 800");
 
-    house.done(OrderFixture.cancel(event, "buyer"));
-    assertThat(house.view(event).ticketsOrdered("adult")).isEqualTo(2);
+    shard.done(OrderFixture.cancel(event, "buyer"));
+    assertThat(shard.view(event).ticketsOrdered("adult")).isEqualTo(2);
   }
 
   @Test
   void shouldNotSellAReturnedSeatForLessThanItsSellerPaid() {
     offerSeat();
-    house.done(house.hold(9, event, 0));
+    shard.done(shard.hold(9, event, 0));
 
-    house.done(show.orders.open(event, "buyer", 9, OrderFixture.seat(event, 0, "child")));
+    shard.done(show.orders.open(event, "buyer", 9, OrderFixture.seat(event, 0, "child")));
 
     assertThat(ticket("buyer")).isEqualTo("adult 5000");
   }
@@ -111,18 +111,18 @@ final class ReturnClaimTest {
   void shouldRejectABookingThatWouldVoidAnOfferedTicket() {
     offerSeat();
 
-    house.refused(
+    shard.rejected(
         EngineFixture.bookFree("press", "", Selection.of(event, 0)), Rejection.PLACE_OFFERED);
   }
 
   @Test
   void shouldTakeAWithdrawnSeatOutOfABasket() {
     offerSeat();
-    house.done(house.hold(9, event, 0));
+    shard.done(shard.hold(9, event, 0));
 
-    house.done(show.withdrawing("seller", 0));
+    shard.done(show.withdrawing("seller", 0));
 
-    assertThat(house.view(event).order(0)).isEqualTo("seller");
+    assertThat(shard.view(event).order(0)).isEqualTo("seller");
   }
 
   @Test
@@ -138,10 +138,10 @@ final class ReturnClaimTest {
   @Test
   void shouldKeepTheLastTicketOfATierForAnOffer() {
     offerLastTicketOfTier();
-    house.done(house.hold(9, event, 3));
+    shard.done(shard.hold(9, event, 3));
 
-    house.refused(show.orders.open(event, "stranger", 9), Rejection.TICKET_TYPE_SOLD_OUT);
-    house.done(show.orders.open(event, "fan", show.entry(1).token()));
+    shard.rejected(show.orders.open(event, "stranger", 9), Rejection.TICKET_TYPE_SOLD_OUT);
+    shard.done(show.orders.open(event, "fan", show.entry(1).token()));
   }
 
   @Test
@@ -157,23 +157,23 @@ final class ReturnClaimTest {
   @Test
   void shouldKeepAnOfferWhenItsCheckoutExpires() {
     offerLastTicketOfTier();
-    house.done(show.starting(1, 3_600_000));
-    house.done(show.orders.open(event, "fan", show.entry(1).token()));
+    shard.done(show.starting(1, 3_600_000));
+    shard.done(show.orders.open(event, "fan", show.entry(1).token()));
 
-    house.now += OrderFixture.PAY_MILLIS;
+    shard.now += OrderFixture.PAY_MILLIS;
 
-    house.done(show.orders.open(event, "again", show.entry(1).token()));
+    shard.done(show.orders.open(event, "again", show.entry(1).token()));
   }
 
   @Test
   void shouldStopTheTimeOfASuspendedOffer() {
     offerLastTicketOfTier();
-    house.done(show.starting(1, 60_000));
-    house.done(new WaitingListCommand.SuspendOffer(event, show.entry(1).token()));
+    shard.done(show.starting(1, 60_000));
+    shard.done(new WaitingListCommand.SuspendOffer(event, show.entry(1).token()));
 
-    house.now += 120_000;
+    shard.now += 120_000;
 
-    house.done(show.starting(1, 60_000));
+    shard.done(show.starting(1, 60_000));
     assertThat(show.status(1)).isEqualTo(Status.OFFERED);
   }
 
@@ -182,9 +182,9 @@ final class ReturnClaimTest {
     tiers(1, 1);
     show.sell("first", 0);
     show.sell("second", 1);
-    house.done(new SetPrices(event, OrderFixture.PRICES));
+    shard.done(new SetPrices(event, OrderFixture.PRICES));
 
-    house.done(moving("second", 1, 2));
+    shard.done(moving("second", 1, 2));
 
     assertThat(ticket("second")).isEqualTo("late 1200");
   }
@@ -195,10 +195,10 @@ final class ReturnClaimTest {
     offerSeat();
     show.sell("last", 1);
     show.open("buyer", 0);
-    house.done(OrderFixture.confirm(event, "buyer"));
+    shard.done(OrderFixture.confirm(event, "buyer"));
 
-    house.refused(moving("buyer", 0, 2), Rejection.TICKET_TYPE_SOLD_OUT);
-    house.done(moving("buyer", 0, 0));
+    shard.rejected(moving("buyer", 0, 2), Rejection.TICKET_TYPE_SOLD_OUT);
+    shard.done(moving("buyer", 0, 0));
   }
 
   private CorrectOrder moving(String order, int from, int to) {
@@ -213,7 +213,7 @@ final class ReturnClaimTest {
   }
 
   private void offerStandingOfSoldOutTier() {
-    house.done(
+    shard.done(
         new SetPrices(
             event,
             new Prices(
@@ -224,19 +224,19 @@ final class ReturnClaimTest {
                     new TicketType("adult", "Adult", new Tier(2, 0, 0, "")),
                     new TicketType("crew", "Crew")),
                 List.of(new Price("back", "adult", 800), new Price("back", "crew", 0)))));
-    house.done(new WaitingListCommand.HideTicketTypes(event, List.of("crew")));
+    shard.done(new WaitingListCommand.HideTicketTypes(event, List.of("crew")));
     show.openStanding("seller", 2);
     show.pay("seller");
-    house.done(show.joining(1, 1, "back"));
-    house.done(show.offering("seller", EngineFixture.AREA));
+    shard.done(show.joining(1, 1, "back"));
+    shard.done(show.offering("seller", EngineFixture.AREA));
   }
 
   @Test
   void shouldEndASuspendedOfferForWhichNoTierHasATicket() {
     offerStandingOfSoldOutTier();
-    house.done(show.withdrawing("seller", EngineFixture.AREA));
+    shard.done(show.withdrawing("seller", EngineFixture.AREA));
 
-    house.done(new WaitingListCommand.SuspendOffer(event, show.entry(1).token()));
+    shard.done(new WaitingListCommand.SuspendOffer(event, show.entry(1).token()));
 
     assertThat(show.status(1)).isEqualTo(Status.WAITING);
   }
@@ -244,10 +244,10 @@ final class ReturnClaimTest {
   @Test
   void shouldGiveAReturnedPlaceToTheTicketOfItsSellersType() {
     offerStandingOfSoldOutTier();
-    house.done(new WaitingListCommand.LeaveWaitingList(event, 1));
-    house.done(house.holdArea(9, event, 2));
+    shard.done(new WaitingListCommand.LeaveWaitingList(event, 1));
+    shard.done(shard.holdArea(9, event, 2));
 
-    house.done(
+    shard.done(
         show.orders.open(
             event,
             "family",
@@ -264,7 +264,7 @@ final class ReturnClaimTest {
   void shouldResellAStandingTicketBeforeUnsoldPlacesThatHaveNoTier() {
     offerStandingOfSoldOutTier();
 
-    house.done(show.orders.open(event, "fan", show.entry(1).token()));
+    shard.done(show.orders.open(event, "fan", show.entry(1).token()));
     show.pay("fan");
 
     assertThat(show.order("seller").refundDue()).isEqualTo(800);
@@ -273,57 +273,57 @@ final class ReturnClaimTest {
   @Test
   void shouldKeepAReturnedStandingTicketForItsOffer() {
     offerStandingOfSoldOutTier();
-    house.done(house.holdArea(9, event, 1));
+    shard.done(shard.holdArea(9, event, 1));
 
-    house.refused(show.orders.open(event, "stranger", 9), Rejection.TICKET_TYPE_SOLD_OUT);
+    shard.rejected(show.orders.open(event, "stranger", 9), Rejection.TICKET_TYPE_SOLD_OUT);
   }
 
   @Test
   void shouldKeepAReturnedStandingTicketForItsOfferInAFullArea() {
     offerStandingOfSoldOutTier();
-    house.done(EngineFixture.bookFree("press", "", EngineFixture.area(event, 7)));
-    house.done(house.holdArea(9, event, 1));
+    shard.done(EngineFixture.bookFree("press", "", EngineFixture.area(event, 7)));
+    shard.done(shard.holdArea(9, event, 1));
 
-    house.refused(show.orders.open(event, "stranger", 9), Rejection.TICKET_TYPE_SOLD_OUT);
+    shard.rejected(show.orders.open(event, "stranger", 9), Rejection.TICKET_TYPE_SOLD_OUT);
   }
 
   @Test
   void shouldLeaveAPlaceForEachOfferedStandingTicket() {
     show.openStanding("seller", 1);
     show.pay("seller");
-    house.done(show.offering("seller", EngineFixture.AREA));
+    shard.done(show.offering("seller", EngineFixture.AREA));
 
-    house.refused(
+    shard.rejected(
         EngineFixture.bookFree("press", "", EngineFixture.area(event, 10)),
         Rejection.PLACE_OFFERED);
-    house.refused(
+    shard.rejected(
         EngineFixture.update(
             event,
             EngineFixture.allotments(
                 EngineFixture.AREA, new ObjectUpdate.ChannelCapacity("press", 10))),
         Rejection.PLACE_OFFERED);
-    house.done(EngineFixture.bookFree("press", "", EngineFixture.area(event, 9)));
+    shard.done(EngineFixture.bookFree("press", "", EngineFixture.area(event, 9)));
   }
 
   @Test
   void shouldRejectACustomStatusForAnOfferedSeat() {
     offerSeat();
 
-    house.refused(EngineFixture.status("cleaning", event, 0), Rejection.PLACE_OFFERED);
+    shard.rejected(EngineFixture.status("cleaning", event, 0), Rejection.PLACE_OFFERED);
   }
 
   @Test
   void shouldRememberAnExpiredOfferUntilTheNextOne() {
     show.openStanding("seller", 10);
     show.pay("seller");
-    house.done(show.offering("seller", EngineFixture.AREA));
-    house.done(house.holdArea(9, event, 1));
+    shard.done(show.offering("seller", EngineFixture.AREA));
+    shard.done(shard.holdArea(9, event, 1));
 
-    house.done(show.change(TicketAction.EXPIRE_RETURN, "seller", EngineFixture.AREA, 0, 0));
+    shard.done(show.change(TicketAction.EXPIRE_RETURN, "seller", EngineFixture.AREA, 0, 0));
     assertThat(show.order("seller").annotations().tickets().changesOf(TicketAction.EXPIRE_RETURN))
         .hasSize(1);
 
-    house.done(show.offering("seller", EngineFixture.AREA));
+    shard.done(show.offering("seller", EngineFixture.AREA));
     assertThat(show.order("seller").annotations().tickets().changesOf(TicketAction.EXPIRE_RETURN))
         .isEmpty();
   }
@@ -332,9 +332,9 @@ final class ReturnClaimTest {
   void shouldOfferAnotherSeatForOneThatWasBlocked() {
     offerLastTicketOfTier();
     int blocked = show.offered(1).getFirst();
-    house.done(EngineFixture.update(event, EngineFixture.block(blocked, "camera")));
+    shard.done(EngineFixture.update(event, EngineFixture.block(blocked, "camera")));
 
-    house.done(new WaitingListCommand.SuspendOffer(event, show.entry(1).token()));
+    shard.done(new WaitingListCommand.SuspendOffer(event, show.entry(1).token()));
 
     assertThat(show.offered(1)).hasSize(1).doesNotContain(blocked);
   }
@@ -344,7 +344,7 @@ final class ReturnClaimTest {
     show.openStanding("mover", 2);
     show.pay("mover");
 
-    house.done(
+    shard.done(
         new CorrectOrder(
             event,
             "mover",

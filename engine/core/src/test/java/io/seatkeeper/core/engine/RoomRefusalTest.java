@@ -29,8 +29,8 @@ class RoomRefusalTest {
   private static final Bytes PUZZLE = Bytes.copyOf(new byte[16]);
   private static final long MONTH_MILLIS = 30L * 24 * 60 * 60 * 1000;
 
-  private final EngineFixture house = new EngineFixture();
-  private final RoomFixture room = new RoomFixture(house);
+  private final EngineFixture shard = new EngineFixture();
+  private final RoomFixture room = new RoomFixture(shard);
 
   static Stream<WaitingRoomSettings> impossiblePlans() {
     return Stream.of(
@@ -50,23 +50,23 @@ class RoomRefusalTest {
   @ParameterizedTest
   @MethodSource("impossiblePlans")
   void shouldRefuseImpossiblePlans(WaitingRoomSettings settings) {
-    int event = house.event("show");
+    int event = shard.event("show");
 
-    house.refused(new SetRoom(event, settings), Rejection.ROOM_NOT_POSSIBLE);
+    shard.rejected(new SetRoom(event, settings), Rejection.ROOM_NOT_POSSIBLE);
   }
 
   @Test
   void shouldRefuseEverythingWhereThereIsNoRoom() {
-    int event = house.event("show");
+    int event = shard.event("show");
     Joined elsewhere = room.join(room.scheduled("other"), 1);
 
-    house.refused(new SetDoor(event, new AdmissionPolicy(true, 0)), Rejection.ROOM_NOT_OPEN);
-    house.refused(new LogSlips(event, HASH, 1), Rejection.ROOM_NOT_OPEN);
-    house.refused(new MoveDoor(event, 1, 1), Rejection.ROOM_NOT_OPEN);
-    house.refused(room.enter(event, 1, elsewhere, 0), Rejection.ROOM_NOT_OPEN);
-    house.refused(new LetIn(event, house.lease(1)), Rejection.ROOM_NOT_OPEN);
-    assertThat(house.engine.view().activeBuyers(event)).isZero();
-    assertThat(house.engine.view().activeBuyers(99)).isZero();
+    shard.rejected(new SetDoor(event, new AdmissionPolicy(true, 0)), Rejection.ROOM_NOT_OPEN);
+    shard.rejected(new LogSlips(event, HASH, 1), Rejection.ROOM_NOT_OPEN);
+    shard.rejected(new MoveDoor(event, 1, 1), Rejection.ROOM_NOT_OPEN);
+    shard.rejected(room.enter(event, 1, elsewhere, 0), Rejection.ROOM_NOT_OPEN);
+    shard.rejected(new LetIn(event, shard.lease(1)), Rejection.ROOM_NOT_OPEN);
+    assertThat(shard.engine.view().activeBuyers(event)).isZero();
+    assertThat(shard.engine.view().activeBuyers(99)).isZero();
   }
 
   @Test
@@ -74,43 +74,43 @@ class RoomRefusalTest {
     int event = room.scheduled("show");
     Joined joined = room.join(event, 1);
 
-    house.refused(new SetDoor(event, new AdmissionPolicy(false, -1)), Rejection.ROOM_NOT_POSSIBLE);
-    house.refused(new LogSlips(event, PUZZLE, 1), Rejection.MALFORMED_COMMAND);
-    house.refused(new LogSlips(event, HASH, 0), Rejection.MALFORMED_COMMAND);
-    house.refused(new LogSlips(event, HASH, 1_000_001), Rejection.MALFORMED_COMMAND);
-    house.refused(new RecordSeed(event, HASH, HASH), Rejection.MALFORMED_COMMAND);
-    house.refused(
-        new Enter(event, house.lease(1), PUZZLE, joined.proof(0)), Rejection.MALFORMED_COMMAND);
+    shard.rejected(new SetDoor(event, new AdmissionPolicy(false, -1)), Rejection.ROOM_NOT_POSSIBLE);
+    shard.rejected(new LogSlips(event, PUZZLE, 1), Rejection.MALFORMED_COMMAND);
+    shard.rejected(new LogSlips(event, HASH, 0), Rejection.MALFORMED_COMMAND);
+    shard.rejected(new LogSlips(event, HASH, 1_000_001), Rejection.MALFORMED_COMMAND);
+    shard.rejected(new RecordSeed(event, HASH, HASH), Rejection.MALFORMED_COMMAND);
+    shard.rejected(
+        new Enter(event, shard.lease(1), PUZZLE, joined.proof(0)), Rejection.MALFORMED_COMMAND);
   }
 
   @Test
   void shouldLetEachTokenInOnce() {
     int event = room.scheduled("show");
     Joined joined = room.join(event, 2);
-    house.refused(room.enter(event, 1, joined, 0), Rejection.NOT_ON_SALE_YET);
-    house.pass(60_000);
-    house.refused(room.enter(event, 1, joined, 0), Rejection.NOT_YOUR_TURN);
+    shard.rejected(room.enter(event, 1, joined, 0), Rejection.NOT_ON_SALE_YET);
+    shard.advance(60_000);
+    shard.rejected(room.enter(event, 1, joined, 0), Rejection.NOT_YOUR_TURN);
     room.draw(event);
-    house.done(new MoveDoor(event, 2, 2));
-    house.done(room.enter(event, 1, joined, 0));
+    shard.done(new MoveDoor(event, 2, 2));
+    shard.done(room.enter(event, 1, joined, 0));
 
-    house.refused(room.enter(event, 1, joined, 1), Rejection.MALFORMED_COMMAND);
-    Entered guest = (Entered) house.done(new LetIn(event, house.lease(7)));
-    assertThat(house.done(new LetIn(event, house.lease(7)))).isEqualTo(guest);
+    shard.rejected(room.enter(event, 1, joined, 1), Rejection.MALFORMED_COMMAND);
+    Entered guest = (Entered) shard.done(new LetIn(event, shard.lease(7)));
+    assertThat(shard.done(new LetIn(event, shard.lease(7)))).isEqualTo(guest);
   }
 
   @Test
   void shouldShowAllThatIsKnownOfARoom() {
     int event = room.scheduled("show");
-    house.event("without");
+    shard.event("without");
     room.join(event, 3);
     AdmissionPolicy slow = new AdmissionPolicy(false, 30);
-    assertThat(house.done(new SetDoor(event, slow))).isEqualTo(new RoomSet(event));
-    assertThat(house.done(new SetDoor(event, slow))).isEqualTo(new RoomSet(event));
+    assertThat(shard.done(new SetDoor(event, slow))).isEqualTo(new RoomSet(event));
+    assertThat(shard.done(new SetDoor(event, slow))).isEqualTo(new RoomSet(event));
 
     WaitingRoomView shown = room.room(event);
 
-    assertThat(house.engine.view().eventsWithRooms())
+    assertThat(shard.engine.view().eventsWithRooms())
         .extracting(EventView::event)
         .containsExactly(event);
     assertThat(shown.settings()).isEqualTo(RoomFixture.PLAN);

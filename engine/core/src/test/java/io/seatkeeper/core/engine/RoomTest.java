@@ -32,43 +32,44 @@ import org.junit.jupiter.api.Test;
 
 /** Who waits, who is called, and who may buy. */
 class RoomTest {
-  private final EngineFixture house = new EngineFixture();
-  private final RoomFixture room = new RoomFixture(house);
+  private final EngineFixture shard = new EngineFixture();
+  private final RoomFixture room = new RoomFixture(shard);
 
   @Test
   void shouldDrawWhoJoinedInTimeAndPutOthersBehindThemInOrder() {
     int event = room.scheduled("show");
     Joined early = room.join(event, 7);
     Joined alsoEarly = room.join(event, 3);
-    List<EventChanged> closed = house.pass(55_000).stream().map(EventChanged.class::cast).toList();
+    List<EventChanged> closed =
+        shard.advance(55_000).stream().map(EventChanged.class::cast).toList();
     Joined late = room.join(event, 2);
-    house.pass(5000);
+    shard.advance(5000);
 
     room.draw(event);
-    house.done(new MoveDoor(event, 11, 100));
+    shard.done(new MoveDoor(event, 11, 100));
 
     assertThat(closed).extracting(EventChanged::fact).containsExactly(EventFact.DRAW_CLOSED);
     assertThat(early.answer().late()).isFalse();
     assertThat(late.answer().late()).isTrue();
     for (int leaf = 0; leaf < 7; leaf++) {
-      house.done(room.enter(event, 1 + leaf, early, leaf));
+      shard.done(room.enter(event, 1 + leaf, early, leaf));
       assertThat(room.room(event).admission(leaf).position()).isBetween(0L, 9L);
     }
-    house.done(room.enter(event, 8, alsoEarly, 2));
-    house.done(room.enter(event, 9, late, 0));
+    shard.done(room.enter(event, 8, alsoEarly, 2));
+    shard.done(room.enter(event, 9, late, 0));
     assertThat(room.room(event).admission(8).position()).isEqualTo(10);
-    assertThat(house.refused(room.enter(event, 10, late, 1), Rejection.NOT_YOUR_TURN))
+    assertThat(shard.rejected(room.enter(event, 10, late, 1), Rejection.NOT_YOUR_TURN))
         .isEqualTo("11");
   }
 
   @Test
   void shouldCloseAnOverdueDrawBeforeItsGroupMoves() {
     MoveFixture shards = new MoveFixture();
-    RoomFixture source = new RoomFixture(shards.here);
-    RoomFixture target = new RoomFixture(shards.there);
+    RoomFixture source = new RoomFixture(shards.source);
+    RoomFixture target = new RoomFixture(shards.target);
     int event = source.scheduled(MoveFixture.GROUP + ".show");
     source.join(event, 7);
-    shards.here.done(new ScheduleSale(event, new SaleSchedule(source.wall() + 1000, List.of())));
+    shards.source.done(new ScheduleSale(event, new SaleSchedule(source.wall() + 1000, List.of())));
     assertThat(source.room(event).latestDraw().closed()).isFalse();
 
     shards.move(2);
@@ -81,19 +82,19 @@ class RoomTest {
   void shouldSellToNobodyWhoHasNotComeIn() {
     int event = room.scheduled("show");
     Joined joined = room.join(event, 2);
-    house.pass(60_000);
+    shard.advance(60_000);
     room.draw(event);
-    house.done(new MoveDoor(event, 2, 2));
-    house.done(room.enter(event, 1, joined, 0));
+    shard.done(new MoveDoor(event, 2, 2));
+    shard.done(room.enter(event, 1, joined, 0));
 
-    house.done(room.holdByBuyer(1, event, 0));
-    assertThat(house.refused(room.holdByBuyer(2, event, 1), Rejection.ROOM_FIRST))
+    shard.done(room.holdByBuyer(1, event, 0));
+    assertThat(shard.rejected(room.holdByBuyer(2, event, 1), Rejection.ROOM_FIRST))
         .isEqualTo("show");
-    house.refused(
+    shard.rejected(
         new BookObjects(
             0, "o1", "", List.of(Selection.of(event, 1)), ChannelAccess.ofBuyer(List.of(), "")),
         Rejection.ROOM_FIRST);
-    house.done(house.hold(3, event, 2));
+    shard.done(shard.hold(3, event, 2));
   }
 
   @Test
@@ -101,18 +102,18 @@ class RoomTest {
     int event = room.scheduled("show");
     SaleSchedule.PresaleWindow presale =
         new SaleSchedule.PresaleWindow("", OrderFixture.CODE, room.wall(), room.wall() + 90_000);
-    house.done(new ScheduleSale(event, new SaleSchedule(room.wall() + 60_000, List.of(presale))));
+    shard.done(new ScheduleSale(event, new SaleSchedule(room.wall() + 60_000, List.of(presale))));
     HoldObjects byCode =
         new HoldObjects(
-            house.lease(1),
+            shard.lease(1),
             List.of(Selection.of(event, 0)),
             ChannelAccess.ofBuyer(List.of(), OrderFixture.CODE));
 
-    house.done(byCode);
-    house.pass(60_000);
-    house.refused(room.holdByBuyer(2, event, 1), Rejection.ROOM_FIRST);
-    house.done(new LetIn(event, house.lease(2)));
-    house.done(room.holdByBuyer(2, event, 1));
+    shard.done(byCode);
+    shard.advance(60_000);
+    shard.rejected(room.holdByBuyer(2, event, 1), Rejection.ROOM_FIRST);
+    shard.done(new LetIn(event, shard.lease(2)));
+    shard.done(room.holdByBuyer(2, event, 1));
 
     assertThat(room.room(event).guestCount()).isEqualTo(1);
   }
@@ -120,52 +121,52 @@ class RoomTest {
   @Test
   void shouldRestoreARoomThatWasTakenAwayAfterAGuestCameIn() {
     int event = room.scheduled("show");
-    house.done(new LetIn(event, house.lease(1)));
-    house.done(new SetRoom(event, WaitingRoomSettings.NONE));
+    shard.done(new LetIn(event, shard.lease(1)));
+    shard.done(new SetRoom(event, WaitingRoomSettings.NONE));
 
-    SeatEngine restored = SeatEngine.fromSnapshot(house.engine.image());
+    SeatEngine restored = SeatEngine.fromSnapshot(shard.engine.image());
 
-    assertThat(restored.view().stateHash()).isEqualTo(house.engine.view().stateHash());
+    assertThat(restored.view().stateHash()).isEqualTo(shard.engine.view().stateHash());
   }
 
   @Test
   void shouldGiveWhoAsksAgainTheSameTokenUntilItsTimeIsOver() {
     int event = room.scheduled("show");
     Joined joined = room.join(event, 1);
-    house.pass(60_000);
+    shard.advance(60_000);
     room.draw(event);
-    house.done(new MoveDoor(event, 1, 1));
-    Entered first = (Entered) house.done(room.enter(event, 1, joined, 0));
+    shard.done(new MoveDoor(event, 1, 1));
+    Entered first = (Entered) shard.done(room.enter(event, 1, joined, 0));
 
-    house.pass(10_000);
+    shard.advance(10_000);
 
-    assertThat(first.deadlineLogMillis()).isEqualTo(house.now + 20_000);
-    assertThat(house.done(room.enter(event, 2, joined, 0))).isEqualTo(first);
-    house.pass(20_000);
-    house.refused(room.enter(event, 3, joined, 0), Rejection.SLIP_USED);
+    assertThat(first.deadlineLogMillis()).isEqualTo(shard.now + 20_000);
+    assertThat(shard.done(room.enter(event, 2, joined, 0))).isEqualTo(first);
+    shard.advance(20_000);
+    shard.rejected(room.enter(event, 3, joined, 0), Rejection.SLIP_USED);
   }
 
   @Test
   void shouldCountWhoIsInsideAndHasNotBought() {
     int event = room.scheduled("show");
     Joined joined = room.join(event, 4);
-    house.pass(60_000);
+    shard.advance(60_000);
     room.draw(event);
-    house.done(new MoveDoor(event, 4, 4));
+    shard.done(new MoveDoor(event, 4, 4));
     for (int person = 0; person < 4; person++) {
-      house.done(room.enter(event, 1 + person, joined, person));
+      shard.done(room.enter(event, 1 + person, joined, person));
     }
     for (int person = 0; person < 3; person++) {
-      house.done(room.holdByBuyer(1 + person, event, person));
+      shard.done(room.holdByBuyer(1 + person, event, person));
     }
-    assertThat(house.engine.view().activeBuyers(event)).isEqualTo(4);
+    assertThat(shard.engine.view().activeBuyers(event)).isEqualTo(4);
 
-    house.done(EngineFixture.bookHeld(1, "o1", Selection.of(event, 0)));
-    house.done(EngineFixture.end(house.lease(2)));
+    shard.done(EngineFixture.bookHeld(1, "o1", Selection.of(event, 0)));
+    shard.done(EngineFixture.end(shard.lease(2)));
 
-    assertThat(house.engine.view().activeBuyers(event)).isEqualTo(2);
-    house.pass(30_000);
-    assertThat(house.engine.view().activeBuyers(event)).isEqualTo(1);
+    assertThat(shard.engine.view().activeBuyers(event)).isEqualTo(2);
+    shard.advance(30_000);
+    assertThat(shard.engine.view().activeBuyers(event)).isEqualTo(1);
   }
 
   @Test
@@ -173,16 +174,16 @@ class RoomTest {
     int event = room.scheduled("show");
     Joined joined = room.join(event, 1);
     Joined twice = room.joinAgain(joined);
-    house.pass(60_000);
+    shard.advance(60_000);
     room.draw(event);
-    house.done(new MoveDoor(event, 9, 9));
-    house.done(room.enter(event, 1, joined, 0));
-    house.pass(30_000);
-    house.refused(room.enter(event, 2, twice, 0), Rejection.SLIP_USED);
+    shard.done(new MoveDoor(event, 9, 9));
+    shard.done(room.enter(event, 1, joined, 0));
+    shard.advance(30_000);
+    shard.rejected(room.enter(event, 2, twice, 0), Rejection.SLIP_USED);
 
     Joined behind = room.joinAgain(joined);
 
-    house.done(room.enter(event, 3, behind, 0));
+    shard.done(room.enter(event, 3, behind, 0));
     assertThat(room.room(event).admission(1).position()).isEqualTo(2);
   }
 
@@ -190,14 +191,14 @@ class RoomTest {
   void shouldLetInNoMoreThanTheSaleServes() {
     int event = room.scheduled("show");
     Joined joined = room.join(event, 3);
-    house.pass(60_000);
+    shard.advance(60_000);
     room.draw(event);
-    house.done(new MoveDoor(event, 3, 1));
-    house.done(room.enter(event, 1, joined, 0));
+    shard.done(new MoveDoor(event, 3, 1));
+    shard.done(room.enter(event, 1, joined, 0));
 
-    house.refused(room.enter(event, 2, joined, 1), Rejection.ROOM_FULL);
-    assertThat(house.done(new MoveDoor(event, 1, 2))).isEqualTo(new DoorMoved(event, 3, 2));
-    house.done(room.enter(event, 2, joined, 1));
+    shard.rejected(room.enter(event, 2, joined, 1), Rejection.ROOM_FULL);
+    assertThat(shard.done(new MoveDoor(event, 1, 2))).isEqualTo(new DoorMoved(event, 3, 2));
+    shard.done(room.enter(event, 2, joined, 1));
   }
 
   @Test
@@ -205,19 +206,19 @@ class RoomTest {
     int event = room.scheduled("show");
     room.join(event, 3);
     DoorMoved shut = new DoorMoved(event, 0, 0);
-    assertThat(house.done(new MoveDoor(event, 3, 3))).isEqualTo(shut);
-    house.pass(60_000);
-    assertThat(house.done(new MoveDoor(event, 3, 3))).isEqualTo(shut);
+    assertThat(shard.done(new MoveDoor(event, 3, 3))).isEqualTo(shut);
+    shard.advance(60_000);
+    assertThat(shard.done(new MoveDoor(event, 3, 3))).isEqualTo(shut);
     room.draw(event);
-    house.done(new SetDoor(event, new AdmissionPolicy(true, 0)));
-    assertThat(house.done(new MoveDoor(event, 3, 3))).isEqualTo(shut);
-    house.done(new SetDoor(event, AdmissionPolicy.ADAPTIVE));
-    house.done(new SetSaleState(event, SaleState.PAUSED));
-    assertThat(house.done(new MoveDoor(event, 3, 3))).isEqualTo(shut);
+    shard.done(new SetDoor(event, new AdmissionPolicy(true, 0)));
+    assertThat(shard.done(new MoveDoor(event, 3, 3))).isEqualTo(shut);
+    shard.done(new SetDoor(event, AdmissionPolicy.ADAPTIVE));
+    shard.done(new SetSaleState(event, SaleState.PAUSED));
+    assertThat(shard.done(new MoveDoor(event, 3, 3))).isEqualTo(shut);
 
-    house.done(new SetSaleState(event, SaleState.ON_SALE));
+    shard.done(new SetSaleState(event, SaleState.ON_SALE));
 
-    assertThat(house.done(new MoveDoor(event, 3, 3))).isEqualTo(new DoorMoved(event, 3, 3));
+    assertThat(shard.done(new MoveDoor(event, 3, 3))).isEqualTo(new DoorMoved(event, 3, 3));
   }
 
   @Test
@@ -226,55 +227,55 @@ class RoomTest {
     int other = room.scheduled("other");
     Joined joined = room.join(event, 5);
     Joined elsewhere = room.join(other, 5);
-    house.pass(60_000);
+    shard.advance(60_000);
     room.draw(event);
-    house.done(new MoveDoor(event, 5, 5));
+    shard.done(new MoveDoor(event, 5, 5));
 
-    house.refused(room.enter(event, 1, elsewhere, 0), Rejection.SLIP_UNKNOWN);
+    shard.rejected(room.enter(event, 1, elsewhere, 0), Rejection.SLIP_UNKNOWN);
     MerkleProof othersPlace = new MerkleProof(0, 1, joined.proof(0).path());
-    house.refused(
-        new Enter(event, house.lease(1), joined.slip(0), othersPlace), Rejection.SLIP_UNKNOWN);
+    shard.rejected(
+        new Enter(event, shard.lease(1), joined.slip(0), othersPlace), Rejection.SLIP_UNKNOWN);
     MerkleProof noBatch = new MerkleProof(1, 0, joined.proof(0).path());
-    house.refused(
-        new Enter(event, house.lease(1), joined.slip(0), noBatch), Rejection.SLIP_UNKNOWN);
-    house.done(room.enter(event, 1, joined, 0));
+    shard.rejected(
+        new Enter(event, shard.lease(1), joined.slip(0), noBatch), Rejection.SLIP_UNKNOWN);
+    shard.done(room.enter(event, 1, joined, 0));
   }
 
   @Test
   void shouldLetPeopleJoinFromTheAnnouncedTimeUntilTheSaleCloses() {
     int event = room.scheduled("show");
-    house.done(new ScheduleSale(event, new SaleSchedule(room.wall() + 60_001, List.of())));
+    shard.done(new ScheduleSale(event, new SaleSchedule(room.wall() + 60_001, List.of())));
     LogSlips slips = new LogSlips(event, Bytes.copyOf(new byte[32]), 1);
 
-    assertThat(house.refused(slips, Rejection.ROOM_NOT_OPEN)).isEqualTo("show");
-    house.pass(1);
-    house.done(slips);
-    house.done(new SetSaleState(event, SaleState.CLOSED));
-    house.refused(slips, Rejection.ROOM_NOT_OPEN);
+    assertThat(shard.rejected(slips, Rejection.ROOM_NOT_OPEN)).isEqualTo("show");
+    shard.advance(1);
+    shard.done(slips);
+    shard.done(new SetSaleState(event, SaleState.CLOSED));
+    shard.rejected(slips, Rejection.ROOM_NOT_OPEN);
   }
 
   @Test
   void shouldCloseTheDrawWhenTheOrganiserOpensTheSaleByHand() {
     int event = room.scheduled("show");
     Joined early = room.join(event, 1);
-    house.done(new SetSaleState(event, SaleState.ON_SALE));
+    shard.done(new SetSaleState(event, SaleState.ON_SALE));
     Joined late = room.join(event, 1);
     room.draw(event);
-    house.done(new MoveDoor(event, 1, 5));
+    shard.done(new MoveDoor(event, 1, 5));
 
-    house.done(room.enter(event, 1, early, 0));
-    house.refused(room.enter(event, 2, late, 0), Rejection.NOT_YOUR_TURN);
+    shard.done(room.enter(event, 1, early, 0));
+    shard.rejected(room.enter(event, 2, late, 0), Rejection.NOT_YOUR_TURN);
   }
 
   @Test
   void shouldServePeopleInOrderWhereTheRoomCameAfterTheOpening() {
-    int event = house.event("show");
-    house.done(new SetRoom(event, RoomFixture.PLAN));
+    int event = shard.event("show");
+    shard.done(new SetRoom(event, RoomFixture.PLAN));
     Joined joined = room.join(event, 3);
-    house.done(new MoveDoor(event, 2, 5));
+    shard.done(new MoveDoor(event, 2, 5));
 
-    house.done(room.enter(event, 1, joined, 1));
-    house.refused(room.enter(event, 2, joined, 2), Rejection.NOT_YOUR_TURN);
+    shard.done(room.enter(event, 1, joined, 1));
+    shard.rejected(room.enter(event, 2, joined, 2), Rejection.NOT_YOUR_TURN);
   }
 
   @Test
@@ -282,15 +283,15 @@ class RoomTest {
     int event = room.scheduled("show");
     room.join(event, 3);
     Bytes milestones = Bytes.copyOf(new byte[64 * 32]);
-    house.refused(new RecordSeed(event, Bytes.EMPTY, milestones), Rejection.SEED_DIFFERS);
-    house.pass(55_000);
+    shard.rejected(new RecordSeed(event, Bytes.EMPTY, milestones), Rejection.SEED_DIFFERS);
+    shard.advance(55_000);
     RecordSeed seed = room.seed(event);
 
-    house.refused(
+    shard.rejected(
         new RecordSeed(event, Bytes.copyOf(new byte[32]), milestones), Rejection.SEED_DIFFERS);
-    house.done(seed);
-    house.done(seed);
-    house.refused(new RecordSeed(event, seed.line(), milestones), Rejection.SEED_DIFFERS);
+    shard.done(seed);
+    shard.done(seed);
+    shard.rejected(new RecordSeed(event, seed.line(), milestones), Rejection.SEED_DIFFERS);
   }
 
   @Test
@@ -306,11 +307,11 @@ class RoomTest {
             settings.puzzle(),
             settings.puzzleBits(),
             1);
-    house.done(new SetRoom(event, quicker));
-    house.done(new SetRoom(event, settings));
+    shard.done(new SetRoom(event, quicker));
+    shard.done(new SetRoom(event, settings));
     room.join(event, 1);
 
-    house.refused(new SetRoom(event, quicker), Rejection.ROOM_NOT_POSSIBLE);
-    house.refused(new SetRoom(event, WaitingRoomSettings.NONE), Rejection.ROOM_NOT_POSSIBLE);
+    shard.rejected(new SetRoom(event, quicker), Rejection.ROOM_NOT_POSSIBLE);
+    shard.rejected(new SetRoom(event, WaitingRoomSettings.NONE), Rejection.ROOM_NOT_POSSIBLE);
   }
 }

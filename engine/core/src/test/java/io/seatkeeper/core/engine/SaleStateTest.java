@@ -30,11 +30,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Who may buy when. */
 class SaleStateTest {
   private final OrderFixture orders = new OrderFixture();
-  private final EngineFixture house = orders.house;
+  private final EngineFixture shard = orders.shard;
 
   /** The wall time of a fixture's command. */
   private long wall() {
-    return 1_000_000 + house.now;
+    return 1_000_000 + shard.now;
   }
 
   private Command schedule(int event, long onSale, PresaleWindow... windows) {
@@ -46,7 +46,7 @@ class SaleStateTest {
   }
 
   private void turn(int event, SaleState state) {
-    assertThat(house.done(new SetSaleState(event, state)))
+    assertThat(shard.done(new SetSaleState(event, state)))
         .isEqualTo(new SaleStateSet(event, state));
   }
 
@@ -54,68 +54,68 @@ class SaleStateTest {
   void shouldSellADraftToNobodyButTheOrganiser() {
     int event = orders.draft("show");
 
-    assertThat(house.refused(orders.holdByBuyer(1, event, "", 0), Rejection.NOT_ON_SALE_YET))
+    assertThat(shard.rejected(orders.holdByBuyer(1, event, "", 0), Rejection.NOT_ON_SALE_YET))
         .isEqualTo("show");
-    house.done(house.hold(2, event, 0));
+    shard.done(shard.hold(2, event, 0));
     turn(event, SaleState.ON_SALE);
-    house.done(orders.holdByBuyer(1, event, "", 1));
+    shard.done(orders.holdByBuyer(1, event, "", 1));
   }
 
   @Test
   void shouldOpenAtTheAnnouncedTimeAndNeverShutAgain() {
     int event = orders.draft("show");
     long opening = wall() + 5000;
-    assertThat(house.done(schedule(event, opening)))
+    assertThat(shard.done(schedule(event, opening)))
         .isEqualTo(new SaleScheduled(event, SaleState.SCHEDULED));
-    assertThat(house.engine.view().nextOpeningWallMillis()).isEqualTo(opening);
-    house.now += 4999;
-    house.refused(orders.holdByBuyer(1, event, "", 0), Rejection.NOT_ON_SALE_YET);
-    house.now += 1;
+    assertThat(shard.engine.view().nextOpeningWallMillis()).isEqualTo(opening);
+    shard.now += 4999;
+    shard.rejected(orders.holdByBuyer(1, event, "", 0), Rejection.NOT_ON_SALE_YET);
+    shard.now += 1;
 
-    ApplyResult opened = house.apply(Request.unkeyed(new Tick()));
-    SeatEngine engine = house.engine;
-    engine.apply(engine.view().index() + 1, house.now, 5, Request.unkeyed(new Tick()));
+    ApplyResult opened = shard.apply(Request.unkeyed(new Tick()));
+    SeatEngine engine = shard.engine;
+    engine.apply(engine.view().index() + 1, shard.now, 5, Request.unkeyed(new Tick()));
 
     assertThat(opened.changes())
         .containsExactly(new EventChanged(event, 3, EventFact.SALE_OPENED, "show"));
     assertThat(engine.view().wallMillis()).as("a clock that is behind").isEqualTo(opening);
-    assertThat(house.view(event).sale().state()).isEqualTo(SaleState.ON_SALE);
+    assertThat(shard.view(event).sale().state()).isEqualTo(SaleState.ON_SALE);
     assertThat(engine.view().nextOpeningWallMillis()).isEqualTo(Long.MAX_VALUE);
-    house.done(orders.holdByBuyer(1, event, "", 0));
+    shard.done(orders.holdByBuyer(1, event, "", 0));
   }
 
   @Test
   void shouldOpenOnlyItsChannelToACodeInItsPresale() {
     int event = orders.draft("show");
-    house.done(EngineFixture.update(event, EngineFixture.channel(0, "club")));
-    house.done(
+    shard.done(EngineFixture.update(event, EngineFixture.channel(0, "club")));
+    shard.done(
         EngineFixture.update(
             event, EngineFixture.allotments(EngineFixture.AREA, new ChannelCapacity("club", 3))));
-    house.done(schedule(event, wall() + 60_000, window("club", 1000, 9000)));
-    house.refused(orders.holdByBuyer(1, event, CODE, 0), Rejection.NOT_ON_SALE_YET);
-    house.pass(1000);
+    shard.done(schedule(event, wall() + 60_000, window("club", 1000, 9000)));
+    shard.rejected(orders.holdByBuyer(1, event, CODE, 0), Rejection.NOT_ON_SALE_YET);
+    shard.advance(1000);
 
-    house.refused(orders.holdByBuyer(1, event, "", 0), Rejection.PRESALE_CODE_NEEDED);
-    house.refused(orders.holdByBuyer(1, event, CODE, 1), Rejection.CHANNEL_NOT_ALLOWED);
-    assertThat(house.refused(areaOf(event, 4), Rejection.AREA_FULL)).isEqualTo("GA");
-    house.done(areaOf(event, 3));
-    house.done(bestOf(event, 1));
-    assertThat(house.statusOf(event, 0)).isEqualTo("held");
-    house.refused(bestOf(event, 1), Rejection.NO_BEST_AVAILABLE);
-    house.pass(8000);
-    house.refused(orders.holdByBuyer(3, event, CODE, 0), Rejection.NOT_ON_SALE_YET);
+    shard.rejected(orders.holdByBuyer(1, event, "", 0), Rejection.PRESALE_CODE_NEEDED);
+    shard.rejected(orders.holdByBuyer(1, event, CODE, 1), Rejection.CHANNEL_NOT_ALLOWED);
+    assertThat(shard.rejected(areaOf(event, 4), Rejection.AREA_FULL)).isEqualTo("GA");
+    shard.done(areaOf(event, 3));
+    shard.done(bestOf(event, 1));
+    assertThat(shard.statusOf(event, 0)).isEqualTo("held");
+    shard.rejected(bestOf(event, 1), Rejection.NO_BEST_AVAILABLE);
+    shard.advance(8000);
+    shard.rejected(orders.holdByBuyer(3, event, CODE, 0), Rejection.NOT_ON_SALE_YET);
   }
 
   private Command areaOf(int event, int people) {
     return new Command.HoldObjects(
-        house.lease(1),
+        shard.lease(1),
         List.of(EngineFixture.area(event, people)),
         ChannelAccess.ofBuyer(List.of(), CODE));
   }
 
   private Command bestOf(int event, int count) {
     return new HoldBestAvailable(
-        house.lease(1),
+        shard.lease(1),
         event,
         count,
         List.of(),
@@ -130,70 +130,70 @@ class SaleStateTest {
 
   @Test
   void shouldOpenAChannelBesidesTheRestOnceEverybodyMayBuy() {
-    int event = house.event("show");
-    house.done(EngineFixture.update(event, EngineFixture.channel(0, "club")));
-    house.done(schedule(event, 0, window("club", 0, 9000)));
+    int event = shard.event("show");
+    shard.done(EngineFixture.update(event, EngineFixture.channel(0, "club")));
+    shard.done(schedule(event, 0, window("club", 0, 9000)));
 
-    house.refused(orders.holdByBuyer(1, event, "", 0), Rejection.CHANNEL_NOT_ALLOWED);
-    house.done(orders.holdByBuyer(1, event, CODE, 0, 1));
+    shard.rejected(orders.holdByBuyer(1, event, "", 0), Rejection.CHANNEL_NOT_ALLOWED);
+    shard.done(orders.holdByBuyer(1, event, CODE, 0, 1));
   }
 
   @Test
   void shouldStopBuyersInAPauseButNotThePaymentThatIsUnderWay() {
-    int event = house.event("show");
-    house.done(house.hold(1, event, 0));
-    house.done(orders.openByBuyer(event, "o1", 1));
-    house.done(house.hold(2, event, 1));
+    int event = shard.event("show");
+    shard.done(shard.hold(1, event, 0));
+    shard.done(orders.openByBuyer(event, "o1", 1));
+    shard.done(shard.hold(2, event, 1));
     turn(event, SaleState.PAUSED);
 
-    house.refused(orders.holdByBuyer(3, event, "", 2), Rejection.SALE_PAUSED);
-    house.refused(orders.openByBuyer(event, "o2", 2), Rejection.SALE_PAUSED);
-    house.done(confirmFree(event, "o1"));
-    house.done(orders.open(event, "o3", 2));
+    shard.rejected(orders.holdByBuyer(3, event, "", 2), Rejection.SALE_PAUSED);
+    shard.rejected(orders.openByBuyer(event, "o2", 2), Rejection.SALE_PAUSED);
+    shard.done(confirmFree(event, "o1"));
+    shard.done(orders.open(event, "o3", 2));
     turn(event, SaleState.ON_SALE);
-    house.done(orders.holdByBuyer(3, event, "", 2));
+    shard.done(orders.holdByBuyer(3, event, "", 2));
   }
 
   @Test
   void shouldResumeAPresaleThatWasPaused() {
     int event = orders.draft("show");
-    house.done(schedule(event, wall() + 5000, window("", 0, 5000)));
+    shard.done(schedule(event, wall() + 5000, window("", 0, 5000)));
     turn(event, SaleState.PAUSED);
-    house.pass(6000);
-    house.refused(orders.holdByBuyer(1, event, CODE, 0), Rejection.SALE_PAUSED);
+    shard.advance(6000);
+    shard.rejected(orders.holdByBuyer(1, event, CODE, 0), Rejection.SALE_PAUSED);
 
     turn(event, SaleState.SCHEDULED);
 
-    house.done(orders.holdByBuyer(1, event, "", 0));
-    assertThat(house.view(event).sale().state()).isEqualTo(SaleState.ON_SALE);
+    shard.done(orders.holdByBuyer(1, event, "", 0));
+    assertThat(shard.view(event).sale().state()).isEqualTo(SaleState.ON_SALE);
   }
 
   @Test
   void shouldCloseForGood() {
-    int event = house.event("show");
+    int event = shard.event("show");
     turn(event, SaleState.CLOSED);
 
-    house.refused(orders.holdByBuyer(1, event, "", 0), Rejection.SALE_CLOSED);
-    house.refused(new SetSaleState(event, SaleState.ON_SALE), Rejection.SALE_STEP_NOT_POSSIBLE);
-    house.refused(schedule(event, wall() + 5), Rejection.SALE_STEP_NOT_POSSIBLE);
-    house.done(house.hold(1, event, 0));
+    shard.rejected(orders.holdByBuyer(1, event, "", 0), Rejection.SALE_CLOSED);
+    shard.rejected(new SetSaleState(event, SaleState.ON_SALE), Rejection.SALE_STEP_NOT_POSSIBLE);
+    shard.rejected(schedule(event, wall() + 5), Rejection.SALE_STEP_NOT_POSSIBLE);
+    shard.done(shard.hold(1, event, 0));
   }
 
   @Test
   void shouldNotAnnounceWhatIsOpenAlready() {
-    int event = house.event("show");
+    int event = shard.event("show");
 
-    house.refused(schedule(event, wall() + 5000), Rejection.SALE_STEP_NOT_POSSIBLE);
-    house.refused(new SetSaleState(event, SaleState.DRAFT), Rejection.SALE_STEP_NOT_POSSIBLE);
+    shard.rejected(schedule(event, wall() + 5000), Rejection.SALE_STEP_NOT_POSSIBLE);
+    shard.rejected(new SetSaleState(event, SaleState.DRAFT), Rejection.SALE_STEP_NOT_POSSIBLE);
     turn(event, SaleState.PAUSED);
-    house.refused(new SetSaleState(event, SaleState.SCHEDULED), Rejection.SALE_STEP_NOT_POSSIBLE);
+    shard.rejected(new SetSaleState(event, SaleState.SCHEDULED), Rejection.SALE_STEP_NOT_POSSIBLE);
   }
 
   @Test
   void shouldOpenNothingAtTheEndOfTimeWhereNothingIsAnnounced() {
-    SeatEngine engine = house.engine;
+    SeatEngine engine = shard.engine;
 
-    engine.apply(engine.view().index() + 1, house.now, Long.MAX_VALUE, Request.unkeyed(new Tick()));
+    engine.apply(engine.view().index() + 1, shard.now, Long.MAX_VALUE, Request.unkeyed(new Tick()));
 
     assertThat(engine.view().wallMillis()).isEqualTo(Long.MAX_VALUE);
   }
@@ -214,6 +214,6 @@ class SaleStateTest {
   void shouldRefuseImpossibleSchedules(SaleSchedule schedule) {
     int event = orders.draft("show");
 
-    house.refused(new ScheduleSale(event, schedule), Rejection.SCHEDULE_NOT_POSSIBLE);
+    shard.rejected(new ScheduleSale(event, schedule), Rejection.SCHEDULE_NOT_POSSIBLE);
   }
 }

@@ -18,62 +18,62 @@ import org.junit.jupiter.api.Test;
 /** Registering, shortening and lengthening hold tokens. */
 final class SetTokenDeadlineTest {
   private final OrderFixture orders = new OrderFixture();
-  private final EngineFixture house = orders.house;
+  private final EngineFixture shard = orders.shard;
   private final int event = orders.priced("show");
 
   @BeforeEach
   void upgrade() {
-    house.done(new SwitchBehaviour(VersionedFeature.TOKEN_DEADLINES.sinceVersion()));
+    shard.done(new SwitchBehaviour(VersionedFeature.TOKEN_DEADLINES.sinceVersion()));
   }
 
   private SetTokenDeadline endIn(long token, long millis) {
     return new SetTokenDeadline(
-        new TokenLease(token, EngineFixture.WORKSPACE, house.now + millis, "buyer"));
+        new TokenLease(token, EngineFixture.WORKSPACE, shard.now + millis, "buyer"));
   }
 
   @Test
   void shouldKeepTheRegisteredDeadlineWhateverALaterLeaseSays() {
-    house.done(endIn(1, 5000));
-    long deadline = house.now + 5000;
+    shard.done(endIn(1, 5000));
+    long deadline = shard.now + 5000;
 
-    assertThat(((ObjectsHeld) house.done(house.hold(1, event, 0))).deadlineLogMillis())
+    assertThat(((ObjectsHeld) shard.done(shard.hold(1, event, 0))).deadlineLogMillis())
         .isEqualTo(deadline);
   }
 
   @Test
   void shouldReleaseTheSeatsOfAShortenedTokenBeforeThoseOfOlderOnes() {
-    house.done(house.hold(1, event, 0));
-    house.done(house.hold(2, event, 1));
-    house.done(endIn(2, 1000));
+    shard.done(shard.hold(1, event, 0));
+    shard.done(shard.hold(2, event, 1));
+    shard.done(endIn(2, 1000));
 
-    house.now += 1000;
-    house.done(new Tick());
+    shard.now += 1000;
+    shard.done(new Tick());
 
-    assertThat(List.of(house.statusOf(event, 0), house.statusOf(event, 1)))
+    assertThat(List.of(shard.statusOf(event, 0), shard.statusOf(event, 1)))
         .containsExactly("held", "free");
   }
 
   @Test
   void shouldLimitALaterDeadlineOnlyWhileTheTokenHoldsSomething() {
     long twoHours = Duration.ofHours(2).toMillis();
-    house.done(endIn(1, 5000));
-    house.done(endIn(1, twoHours));
-    house.done(house.hold(2, event, 0));
+    shard.done(endIn(1, 5000));
+    shard.done(endIn(1, twoHours));
+    shard.done(shard.hold(2, event, 0));
 
-    house.refused(endIn(2, twoHours), Rejection.TOKEN_LIFE_USED_UP);
+    shard.rejected(endIn(2, twoHours), Rejection.TOKEN_LIFE_USED_UP);
   }
 
   @Test
   void shouldNotShortenATokenWithAnOpenOrder() {
     orders.openTwoSeats(event, "o1", 1, 0, 1);
 
-    house.refused(endIn(1, 1000), Rejection.ORDER_STILL_OPEN);
+    shard.rejected(endIn(1, 1000), Rejection.ORDER_STILL_OPEN);
   }
 
   @Test
   void shouldNotReviveAnEndedToken() {
-    house.done(new EndToken(endIn(1, 5000).lease()));
+    shard.done(new EndToken(endIn(1, 5000).lease()));
 
-    house.refused(endIn(1, 9000), Rejection.TOKEN_EXPIRED);
+    shard.rejected(endIn(1, 9000), Rejection.TOKEN_EXPIRED);
   }
 }

@@ -34,7 +34,7 @@ class ShardSetupTest {
     assertThat(shard.event("gala")).isEqualTo(2_000_000);
     assertThat(shard.restored().event("opera")).isEqualTo(2_000_001);
     assertThat(shard.done(new NumberEvents(2_000_000, 2_999_999))).isEqualTo(numbered);
-    assertThat(shard.refused(new NumberEvents(5, 6), Rejection.EVENT_NUMBERS_GIVEN))
+    assertThat(shard.rejected(new NumberEvents(5, 6), Rejection.EVENT_NUMBERS_GIVEN))
         .isEqualTo("2000000");
   }
 
@@ -42,14 +42,14 @@ class ShardSetupTest {
   void shouldGiveUpOnlyUnusedNumbersAfterItsFirstEvent() {
     shard.event("gala");
     shard.event("opera");
-    shard.refused(new NumberEvents(1, 3), Rejection.EVENT_NUMBERS_GIVEN);
+    shard.rejected(new NumberEvents(1, 3), Rejection.EVENT_NUMBERS_GIVEN);
     shard.done(new SwitchBehaviour(VersionedFeature.ADDING_SHARDS.sinceVersion()));
 
     shard.done(new NumberEvents(1, 3));
 
     for (NumberEvents range :
         List.of(new NumberEvents(1, 1), new NumberEvents(2, 2), new NumberEvents(1, 4))) {
-      shard.refused(range, Rejection.EVENT_NUMBERS_GIVEN);
+      shard.rejected(range, Rejection.EVENT_NUMBERS_GIVEN);
     }
     assertThat(shard.restored().event("ballet")).isEqualTo(3);
   }
@@ -60,14 +60,14 @@ class ShardSetupTest {
     shard.event("gala");
 
     CreateEvent another = new CreateEvent(WORKSPACE, "opera", "", "hall", 0, EventSettings.DEFAULT);
-    shard.refused(another, Rejection.TOO_MUCH_STATE);
+    shard.rejected(another, Rejection.TOO_MUCH_STATE);
   }
 
   @Test
   void shouldRefuseRangesThatAreNone() {
-    shard.refused(new NumberEvents(0, 5), Rejection.MALFORMED_COMMAND);
-    shard.refused(new NumberEvents(6, 5), Rejection.MALFORMED_COMMAND);
-    shard.refused(new NumberEvents(1, Integer.MAX_VALUE), Rejection.MALFORMED_COMMAND);
+    shard.rejected(new NumberEvents(0, 5), Rejection.MALFORMED_COMMAND);
+    shard.rejected(new NumberEvents(6, 5), Rejection.MALFORMED_COMMAND);
+    shard.rejected(new NumberEvents(1, Integer.MAX_VALUE), Rejection.MALFORMED_COMMAND);
   }
 
   @Test
@@ -83,7 +83,7 @@ class ShardSetupTest {
     int event = shard.event("gala");
     assertThat(shard.view(event).chartVersion()).isEqualTo(7);
     CreateEvent between = new CreateEvent(WORKSPACE, "opera", "", "hall", 5, EventSettings.DEFAULT);
-    shard.refused(between, Rejection.CHART_UNKNOWN);
+    shard.rejected(between, Rejection.CHART_UNKNOWN);
     assertThat(shard.restored().engine.view().chartVersions(WORKSPACE, "hall")).hasSize(3);
   }
 
@@ -96,7 +96,7 @@ class ShardSetupTest {
     long content = shard.engine.view().contentHash();
     assertThat(shard.done(copy(3, 0, 2, first))).isEqualTo(new ChartChunkStored(0));
     assertThat(shard.engine.view().contentHash()).isEqualTo(content);
-    shard.refused(copy(4, 1, 2, rest), Rejection.CHART_CHUNK_UNEXPECTED);
+    shard.rejected(copy(4, 1, 2, rest), Rejection.CHART_CHUNK_UNEXPECTED);
     assertThat(shard.restored().done(copy(3, 1, 2, rest))).isEqualTo(new ChartStored("hall", 3));
   }
 
@@ -106,8 +106,8 @@ class ShardSetupTest {
     long content = shard.engine.view().contentHash();
 
     assertThat(shard.done(copy(3, 0, 1, hall))).isEqualTo(new ChartStored("hall", 3));
-    byte[] house = VenueCodec.encode(EngineFixture.house());
-    assertThat(shard.refused(copy(3, 0, 1, house), Rejection.CHART_DIFFERS))
+    byte[] house = VenueCodec.encode(EngineFixture.venue());
+    assertThat(shard.rejected(copy(3, 0, 1, house), Rejection.CHART_DIFFERS))
         .isEqualTo("hall in version 3");
     assertThat(shard.done(copy(1, 0, 1, house))).isEqualTo(new ChartStored("hall", 1));
     assertThat(shard.engine.view().contentHash()).isEqualTo(content);
@@ -115,11 +115,11 @@ class ShardSetupTest {
 
   @Test
   void shouldRefuseWhatCannotBeCopied() {
-    shard.refused(copy(0, 0, 1, hall), Rejection.MALFORMED_COMMAND);
-    shard.refused(copy(2, 1, 1, hall), Rejection.MALFORMED_COMMAND);
-    shard.refused(copy(2, 0, 1, new byte[] {9, 9}), Rejection.CHART_UNREADABLE);
+    shard.rejected(copy(0, 0, 1, hall), Rejection.MALFORMED_COMMAND);
+    shard.rejected(copy(2, 1, 1, hall), Rejection.MALFORMED_COMMAND);
+    shard.rejected(copy(2, 0, 1, new byte[] {9, 9}), Rejection.CHART_UNREADABLE);
     CopyChartChunk elsewhere = new CopyChartChunk("nobody", "hall", 2, 1, 0, 1, Bytes.copyOf(hall));
-    shard.refused(elsewhere, Rejection.WORKSPACE_UNKNOWN);
+    shard.rejected(elsewhere, Rejection.WORKSPACE_UNKNOWN);
     assertThat(shard.engine.view().chartVersions("nobody", "hall")).isEqualTo(List.of());
   }
 

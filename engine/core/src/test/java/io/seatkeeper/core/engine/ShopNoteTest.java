@@ -19,40 +19,40 @@ final class ShopNoteTest {
   private static final ShopNote BASKET = new ShopNote("cart-17", "customer=4711", "b1");
 
   private final OrderFixture orders = new OrderFixture();
-  private final EngineFixture house = orders.house;
+  private final EngineFixture shard = orders.shard;
   private final int first = orders.priced("first");
   private final int second = orders.priced("second");
 
   @BeforeEach
   void hold() {
-    house.done(new SwitchBehaviour(VersionedFeature.SHOP_NOTES.sinceVersion()));
-    house.done(house.hold(1, first, 0));
-    house.done(house.hold(1, second, 0));
+    shard.done(new SwitchBehaviour(VersionedFeature.SHOP_NOTES.sinceVersion()));
+    shard.done(shard.hold(1, first, 0));
+    shard.done(shard.hold(1, second, 0));
   }
 
   private Command open(int event, String order, ShopNote note) {
-    long payBy = house.now + OrderFixture.PAY_MILLIS;
+    long payBy = shard.now + OrderFixture.PAY_MILLIS;
     return new OpenOrder(
         event, order, 1, List.of(), payBy, order, Caller.ORGANISER, OrderCode.NONE, false, note);
   }
 
   @Test
   void shouldOpenAnOrderOfABasketInEachGroup() {
-    house.done(open(first, "o1", BASKET));
-    house.done(open(second, "o2", BASKET));
+    shard.done(open(first, "o1", BASKET));
+    shard.done(open(second, "o2", BASKET));
 
     assertThat(orders.order(first, "o1").annotations().note()).isEqualTo(BASKET);
     assertThat(orders.order(second, "o2").annotations().note()).isEqualTo(BASKET);
-    assertThat(house.restored().view(second).token(0)).isEqualTo(1);
+    assertThat(shard.restored().view(second).token(0)).isEqualTo(1);
   }
 
   @Test
   void shouldOpenNoOtherOrderBesideABasket() {
-    house.done(open(first, "o1", BASKET));
+    shard.done(open(first, "o1", BASKET));
 
-    house.refused(open(first, "o2", BASKET), Rejection.ORDER_STILL_OPEN);
-    house.refused(open(second, "o2", new ShopNote("", "", "b2")), Rejection.ORDER_STILL_OPEN);
-    house.refused(open(second, "o2", ShopNote.NONE), Rejection.ORDER_STILL_OPEN);
+    shard.rejected(open(first, "o2", BASKET), Rejection.ORDER_STILL_OPEN);
+    shard.rejected(open(second, "o2", new ShopNote("", "", "b2")), Rejection.ORDER_STILL_OPEN);
+    shard.rejected(open(second, "o2", ShopNote.NONE), Rejection.ORDER_STILL_OPEN);
   }
 
   @Test
@@ -62,7 +62,7 @@ final class ShopNoteTest {
     for (ShopNote note :
         List.of(
             new ShopNote(text, "", ""), new ShopNote("", text, ""), new ShopNote("", "", text))) {
-      house.refused(open(first, "o1", note), Rejection.MALFORMED_COMMAND);
+      shard.rejected(open(first, "o1", note), Rejection.MALFORMED_COMMAND);
     }
   }
 }

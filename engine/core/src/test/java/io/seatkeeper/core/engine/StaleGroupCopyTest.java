@@ -17,30 +17,30 @@ import org.junit.jupiter.api.Test;
 /** A move back is aborted while its target still has the frozen copy from the move before. */
 class StaleGroupCopyTest {
   private final MoveFixture shards = new MoveFixture();
-  private final EngineFixture here = shards.here;
-  private final EngineFixture there = shards.there;
+  private final EngineFixture here = shards.source;
+  private final EngineFixture there = shards.target;
   private final int event = here.event("season.first");
 
   @Test
   void shouldNotSellFromTheStaleCopy() {
     moveAwayAndBeginToMoveBack(15);
 
-    here.refused(new UnfreezeGroup(GROUP, 3), Rejection.MOVE_UNDER_WAY);
+    here.rejected(new UnfreezeGroup(GROUP, 3), Rejection.MOVE_UNDER_WAY);
 
     assertThat(here.engine.view().group(GROUP))
         .isEqualTo(new PlacementGroupView(GROUP, 2, GroupState.FROZEN, "there"));
-    here.refused(bookFree("order-2", "", Selection.of(event, 0)), Rejection.GROUP_FROZEN);
+    here.rejected(bookFree("order-2", "", Selection.of(event, 0)), Rejection.GROUP_FROZEN);
   }
 
   @Test
   void shouldAbortOnceTheStaleCopyIsForgotten() {
     moveAwayAndBeginToMoveBack(15);
-    here.refused(new UnfreezeGroup(GROUP, 3), Rejection.MOVE_UNDER_WAY);
+    here.rejected(new UnfreezeGroup(GROUP, 3), Rejection.MOVE_UNDER_WAY);
 
     here.done(new ForgetGroup(GROUP, 2));
     here.done(new UnfreezeGroup(GROUP, 3));
 
-    here.refused(MoveFixture.whole(3, MoveFixture.export(there, 3)), Rejection.EPOCH_STALE);
+    here.rejected(MoveFixture.whole(3, MoveFixture.export(there, 3)), Rejection.EPOCH_STALE);
     there.done(new UnfreezeGroup(GROUP, 3));
     there.done(bookFree("order-2", "", Selection.of(event, 1)));
   }

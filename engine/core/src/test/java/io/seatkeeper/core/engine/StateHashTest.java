@@ -136,14 +136,14 @@ class StateHashTest {
   }
 
   static Stream<Pair> pairs() {
-    EngineFixture house = new EngineFixture();
-    int event = house.event("show");
+    EngineFixture shard = new EngineFixture();
+    int event = shard.event("show");
     String hash = "0".repeat(64);
     Bytes secret = Bytes.copyOf(new byte[] {1});
-    Bytes chart = Bytes.copyOf(VenueCodec.encode(EngineFixture.house()));
+    Bytes chart = Bytes.copyOf(VenueCodec.encode(EngineFixture.venue()));
     return Stream.of(
-        new Pair("tokens", true, house.hold(1, event, 0), house.hold(2, event, 1)),
-        new Pair("area holds", true, house.holdArea(1, event, 2), house.holdArea(2, event, 3)),
+        new Pair("tokens", true, shard.hold(1, event, 0), shard.hold(2, event, 1)),
+        new Pair("area holds", true, shard.holdArea(1, event, 2), shard.holdArea(2, event, 3)),
         new Pair(
             "orders and buyers",
             true,
@@ -164,7 +164,7 @@ class StateHashTest {
             true,
             new Command.StoreChartChunk(EngineFixture.WORKSPACE, "one", 1, 0, 1, chart),
             new Command.StoreChartChunk(EngineFixture.WORKSPACE, "two", 2, 0, 1, chart)),
-        new Pair("one token", false, house.hold(1, event, 0), house.hold(1, event, 1)),
+        new Pair("one token", false, shard.hold(1, event, 0), shard.hold(1, event, 1)),
         new Pair(
             "statuses",
             false,
@@ -191,7 +191,7 @@ class StateHashTest {
     one.done(one.hold(1, event, 0, 1));
     one.done(bookFree("order-1", "bea", Selection.of(event, 2)));
     one.done(EngineFixture.release(event, 2));
-    one.pass(EngineFixture.HOLD_MILLIS);
+    one.advance(EngineFixture.HOLD_MILLIS);
     EngineFixture restored = one.restored();
 
     for (EngineFixture each : List.of(one, restored)) {
@@ -203,12 +203,12 @@ class StateHashTest {
   }
 
   private static long hashAfter(Request... requests) {
-    EngineFixture house = new EngineFixture();
-    house.event("show");
+    EngineFixture shard = new EngineFixture();
+    shard.event("show");
     for (Request request : requests) {
-      assertThat(house.apply(request).outcome()).isInstanceOf(Done.class);
+      assertThat(shard.apply(request).outcome()).isInstanceOf(Done.class);
     }
-    return house.engine.view().stateHash();
+    return shard.engine.view().stateHash();
   }
 
   private static Request request(long key, Command command) {

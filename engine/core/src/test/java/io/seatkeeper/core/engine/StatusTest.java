@@ -18,89 +18,89 @@ import org.junit.jupiter.api.Test;
 
 /** Statuses that organisers set. */
 class StatusTest {
-  private final EngineFixture house = new EngineFixture();
-  private final int event = house.event("show");
+  private final EngineFixture shard = new EngineFixture();
+  private final int event = shard.event("show");
 
   @Test
   void shouldTakeTheObjectFromWhoeverHasIt() {
-    house.done(house.hold(1, event, 0));
-    house.done(bookFree("order-1", "bea", Selection.of(event, 1)));
+    shard.done(shard.hold(1, event, 0));
+    shard.done(bookFree("order-1", "bea", Selection.of(event, 1)));
 
-    ApplyResult applied = house.apply(status("broken", event, 0, 1, 2));
+    ApplyResult applied = shard.apply(status("broken", event, 0, 1, 2));
 
     assertThat(applied.outcome()).isEqualTo(new StatusChanged(3));
     assertThat(applied.changes())
         .contains(
             new ObjectChanged(
                 event, 4, 0, Reason.STATUS_CHANGED, "held", "broken", true, false, 1, 0, 0, 1, ""));
-    assertThat(house.view(event).statusCode(0)).isEqualTo(3);
-    assertThat(house.view(event).quantityOf("bea")).isZero();
-    assertThat(Objects.requireNonNull(house.engine.view().token(1)).selections()).isEmpty();
+    assertThat(shard.view(event).statusCode(0)).isEqualTo(3);
+    assertThat(shard.view(event).quantityOf("bea")).isZero();
+    assertThat(Objects.requireNonNull(shard.engine.view().token(1)).selections()).isEmpty();
   }
 
   @Test
   void shouldFreeObjects() {
-    house.done(status("broken", event, 0));
-    house.done(house.hold(1, event, 1));
+    shard.done(status("broken", event, 0));
+    shard.done(shard.hold(1, event, 1));
 
-    house.done(status("free", event, 0, 1));
+    shard.done(status("free", event, 0, 1));
 
-    house.done(house.hold(2, event, 0, 1));
+    shard.done(shard.hold(2, event, 0, 1));
   }
 
   @Test
   void shouldNotCountWhatHasTheStatusAlready() {
-    house.done(status("broken", event, 0));
+    shard.done(status("broken", event, 0));
 
-    assertThat(house.done(status("broken", event, 0, 1))).isEqualTo(new StatusChanged(1));
-    assertThat(house.done(status("broken", event, 0, 1))).isEqualTo(new StatusChanged(0));
+    assertThat(shard.done(status("broken", event, 0, 1))).isEqualTo(new StatusChanged(1));
+    assertThat(shard.done(status("broken", event, 0, 1))).isEqualTo(new StatusChanged(0));
   }
 
   @Test
   void shouldLookAtPreviousStatuses() {
-    house.done(status("broken", event, 0));
+    shard.done(status("broken", event, 0));
 
     assertThat(
-            house.refused(
+            shard.rejected(
                 change("free", List.of("free"), List.of(), 1, 0), Rejection.STATUS_NOT_ALLOWED))
         .isEqualTo("A-1");
-    house.refused(change("free", List.of(), List.of("broken"), 0), Rejection.STATUS_NOT_ALLOWED);
-    house.done(change("free", List.of("broken", "held"), List.of("booked"), 0));
+    shard.rejected(change("free", List.of(), List.of("broken"), 0), Rejection.STATUS_NOT_ALLOWED);
+    shard.done(change("free", List.of("broken", "held"), List.of("booked"), 0));
   }
 
   @Test
   void shouldRefuseStatusesThatHaveTheirOwnCommands() {
     for (String status : List.of("held", "booked", "", "no spaces", "x".repeat(33))) {
-      assertThat(house.refused(status(status, event, 0), Rejection.STATUS_NOT_SETTABLE))
+      assertThat(shard.rejected(status(status, event, 0), Rejection.STATUS_NOT_SETTABLE))
           .isEqualTo(status);
     }
   }
 
   @Test
   void shouldRefuseAreas() {
-    assertThat(house.refused(status("broken", event, AREA), Rejection.AREA_HAS_NO_STATUS))
+    assertThat(shard.rejected(status("broken", event, AREA), Rejection.AREA_HAS_NO_STATUS))
         .isEqualTo("GA");
   }
 
   @Test
   void shouldChangeWhatIsNotForSale() {
-    house.done(EngineFixture.update(event, EngineFixture.forSale(0, false)));
+    shard.done(EngineFixture.update(event, EngineFixture.forSale(0, false)));
 
-    house.done(status("broken", event, 0));
+    shard.done(status("broken", event, 0));
 
-    assertThat(house.statusOf(event, 0)).isEqualTo("broken");
+    assertThat(shard.statusOf(event, 0)).isEqualTo("broken");
   }
 
   @Test
   void shouldKnowSixtyCustomStatusesAnEvent() {
     for (int number = 0; number < 60; number++) {
-      house.done(status("custom-" + number, event, 0));
+      shard.done(status("custom-" + number, event, 0));
     }
 
-    assertThat(house.refused(status("one-more", event, 0), Rejection.EVENT_NAMES_USED_UP))
+    assertThat(shard.rejected(status("one-more", event, 0), Rejection.EVENT_NAMES_USED_UP))
         .isEqualTo("custom statuses");
-    house.done(status("custom-0", event, 0));
-    assertThat(house.view(event).statusCodeCount()).isEqualTo(63);
+    shard.done(status("custom-0", event, 0));
+    assertThat(shard.view(event).statusCodeCount()).isEqualTo(63);
   }
 
   private ChangeObjectStatus change(

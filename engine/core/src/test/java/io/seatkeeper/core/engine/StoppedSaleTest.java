@@ -25,97 +25,97 @@ import org.junit.jupiter.api.Test;
 /** Something is wrong with a sale: nobody takes anything until somebody has looked. */
 final class StoppedSaleTest {
   private final OrderFixture orders = new OrderFixture();
-  private final EngineFixture house = orders.house;
+  private final EngineFixture shard = orders.shard;
 
   @BeforeEach
   void switchBehaviour() {
-    house.done(new SwitchBehaviour(VersionedFeature.STOPPING.sinceVersion()));
+    shard.done(new SwitchBehaviour(VersionedFeature.STOPPING.sinceVersion()));
   }
 
   private void stop(int event, SaleState then) {
-    assertThat(house.done(new StopSale(event))).isEqualTo(new SaleStateSet(event, then));
+    assertThat(shard.done(new StopSale(event))).isEqualTo(new SaleStateSet(event, then));
   }
 
   @Test
   void shouldStopTheShopsServersToo() {
-    int event = house.event("show");
+    int event = shard.event("show");
     stop(event, SaleState.PAUSED);
 
-    house.refused(house.hold(1, event, 0), Rejection.SALE_STOPPED);
-    house.refused(
+    shard.rejected(shard.hold(1, event, 0), Rejection.SALE_STOPPED);
+    shard.rejected(
         EngineFixture.bookFree("o", "anna", Selection.of(event, 0)), Rejection.SALE_STOPPED);
-    house.refused(orders.holdByBuyer(1, event, "", 0), Rejection.SALE_PAUSED);
+    shard.rejected(orders.holdByBuyer(1, event, "", 0), Rejection.SALE_PAUSED);
   }
 
   @Test
   void shouldBringPaymentsThatAreUnderWayToTheirEnd() {
-    int event = house.event("show");
-    house.done(house.hold(1, event, 0));
-    house.done(orders.open(event, "o", 1));
-    house.done(house.hold(2, event, 1));
-    house.done(house.hold(3, event, 2));
+    int event = shard.event("show");
+    shard.done(shard.hold(1, event, 0));
+    shard.done(orders.open(event, "o", 1));
+    shard.done(shard.hold(2, event, 1));
+    shard.done(shard.hold(3, event, 2));
     stop(event, SaleState.PAUSED);
 
-    house.done(confirmFree(event, "o"));
-    house.done(EngineFixture.bookHeld(2, "paid-at-the-shop", Selection.of(event, 1)));
-    house.refused(orders.open(event, "late", 3), Rejection.SALE_STOPPED);
-    assertThat(house.statusOf(event, 2)).isEqualTo("held");
+    shard.done(confirmFree(event, "o"));
+    shard.done(EngineFixture.bookHeld(2, "paid-at-the-shop", Selection.of(event, 1)));
+    shard.rejected(orders.open(event, "late", 3), Rejection.SALE_STOPPED);
+    assertThat(shard.statusOf(event, 2)).isEqualTo("held");
   }
 
   @Test
   void shouldGoOnWithTheStateThatIsSetNext() {
-    int event = house.event("show");
+    int event = shard.event("show");
     stop(event, SaleState.PAUSED);
 
-    house.done(new SetSaleState(event, SaleState.PAUSED));
-    house.done(house.hold(1, event, 0));
-    house.refused(orders.holdByBuyer(2, event, "", 1), Rejection.SALE_PAUSED);
+    shard.done(new SetSaleState(event, SaleState.PAUSED));
+    shard.done(shard.hold(1, event, 0));
+    shard.rejected(orders.holdByBuyer(2, event, "", 1), Rejection.SALE_PAUSED);
   }
 
   @Test
   void shouldStopTheBoxOfficeOfAClosedSaleWithoutOpeningItAfterwards() {
-    int event = house.event("show");
-    house.done(new SetSaleState(event, SaleState.CLOSED));
+    int event = shard.event("show");
+    shard.done(new SetSaleState(event, SaleState.CLOSED));
     stop(event, SaleState.CLOSED);
-    house.refused(house.hold(1, event, 0), Rejection.SALE_STOPPED);
-    house.refused(new SetSaleState(event, SaleState.ON_SALE), Rejection.SALE_STEP_NOT_POSSIBLE);
+    shard.rejected(shard.hold(1, event, 0), Rejection.SALE_STOPPED);
+    shard.rejected(new SetSaleState(event, SaleState.ON_SALE), Rejection.SALE_STEP_NOT_POSSIBLE);
 
-    house.done(new SetSaleState(event, SaleState.CLOSED));
+    shard.done(new SetSaleState(event, SaleState.CLOSED));
 
-    house.done(house.hold(1, event, 0));
+    shard.done(shard.hold(1, event, 0));
   }
 
   @Test
   void shouldNotOpenByItselfWhatIsStopped() {
     int event = orders.draft("show");
     stop(event, SaleState.DRAFT);
-    house.done(new ScheduleSale(event, new SaleSchedule(1_000_000 + house.now + 50, List.of())));
+    shard.done(new ScheduleSale(event, new SaleSchedule(1_000_000 + shard.now + 50, List.of())));
 
-    house.pass(100);
+    shard.advance(100);
 
-    house.refused(house.hold(1, event, 0), Rejection.SALE_STOPPED);
-    assertThat(house.view(event).sale().state()).isEqualTo(SaleState.PAUSED);
+    shard.rejected(shard.hold(1, event, 0), Rejection.SALE_STOPPED);
+    assertThat(shard.view(event).sale().state()).isEqualTo(SaleState.PAUSED);
   }
 
   @Test
   void shouldStayStoppedInAnEngineThatGoesOnFromACopy() {
-    int event = house.event("show");
+    int event = shard.event("show");
     stop(event, SaleState.PAUSED);
 
-    EngineFixture copy = house.restored();
+    EngineFixture copy = shard.restored();
 
-    copy.refused(copy.hold(1, event, 0), Rejection.SALE_STOPPED);
+    copy.rejected(copy.hold(1, event, 0), Rejection.SALE_STOPPED);
   }
 
   /** The file says what the first build with behaviour version 5 wrote. */
   @Test
   void shouldWriteTheSameBytesAndHashes() throws IOException {
-    int event = house.event("show");
+    int event = shard.event("show");
     stop(event, SaleState.PAUSED);
     List<String> written = new ArrayList<>();
-    written.add("%016x".formatted(house.engine.view().stateHash()));
+    written.add("%016x".formatted(shard.engine.view().stateHash()));
 
-    SnapshotCodec.capture(house.engine)
+    SnapshotCodec.capture(shard.engine)
         .writeFrames(frame -> written.add(HexFormat.of().formatHex(frame)));
 
     Golden.assertSame("behaviour-5/stop.txt", written);

@@ -17,72 +17,72 @@ import org.junit.jupiter.api.Test;
 
 /** What can be said of a request without the log, once what it asks for is taken. */
 class TakenTest {
-  private final EngineFixture house = new EngineFixture();
-  private final int event = house.event("show");
+  private final EngineFixture shard = new EngineFixture();
+  private final int event = shard.event("show");
 
   @Test
   void shouldForetellThatASeatIsTaken() {
-    house.done(house.hold(1, event, 2));
+    shard.done(shard.hold(1, event, 2));
 
-    assertThat(foretold(house.hold(2, event, 1, 2)))
+    assertThat(foretold(shard.hold(2, event, 1, 2)))
         .isEqualTo(new Refused(Rejection.OBJECT_NOT_FREE, "A-3"));
-    assertThat(foretold(house.hold(2, event, 1))).isNull();
+    assertThat(foretold(shard.hold(2, event, 1))).isNull();
   }
 
   @Test
   void shouldForetellThatAnAreaIsFull() {
-    house.done(house.holdArea(1, event, 9));
+    shard.done(shard.holdArea(1, event, 9));
 
-    assertThat(foretold(house.holdArea(2, event, 2)))
+    assertThat(foretold(shard.holdArea(2, event, 2)))
         .isEqualTo(new Refused(Rejection.AREA_FULL, "GA"));
   }
 
   @Test
   void shouldForetellNothingOnceADeadlineMayHaveGivenSeatsBack() {
-    house.done(house.hold(1, event, 2));
-    Request request = Request.unkeyed(house.hold(2, event, 2));
+    shard.done(shard.hold(1, event, 2));
+    Request request = Request.unkeyed(shard.hold(2, event, 2));
 
-    assertThat(house.engine.precheckTaken(EngineFixture.HOLD_MILLIS - 1, request)).isNotNull();
-    assertThat(house.engine.precheckTaken(EngineFixture.HOLD_MILLIS, request)).isNull();
+    assertThat(shard.engine.precheckTaken(EngineFixture.HOLD_MILLIS - 1, request)).isNotNull();
+    assertThat(shard.engine.precheckTaken(EngineFixture.HOLD_MILLIS, request)).isNull();
   }
 
   @Test
   void shouldLeaveARepeatedRequestToTheLog() {
-    Request won = new Request(house.hold(1, event, 2), new RequestKey(7, 7, 7, 7));
-    house.apply(won);
+    Request won = new Request(shard.hold(1, event, 2), new RequestKey(7, 7, 7, 7));
+    shard.apply(won);
 
-    assertThat(house.engine.precheckTaken(house.now, won)).isNull();
+    assertThat(shard.engine.precheckTaken(shard.now, won)).isNull();
   }
 
   @Test
   void shouldLeaveBuyersWithAPresaleCodeToTheLog() {
-    house.done(house.hold(1, event, 2));
+    shard.done(shard.hold(1, event, 2));
     List<Selection> taken = List.of(Selection.of(event, 2));
 
     assertThat(
-            foretold(new HoldObjects(house.lease(2), taken, ChannelAccess.ofBuyer(List.of(), ""))))
+            foretold(new HoldObjects(shard.lease(2), taken, ChannelAccess.ofBuyer(List.of(), ""))))
         .isNotNull();
     assertThat(
             foretold(
                 new HoldObjects(
-                    house.lease(2), taken, ChannelAccess.ofBuyer(List.of(), OrderFixture.CODE))))
+                    shard.lease(2), taken, ChannelAccess.ofBuyer(List.of(), OrderFixture.CODE))))
         .isNull();
   }
 
   @Test
   void shouldLeaveATokenThatHasEndedToTheLog() {
-    house.done(house.hold(1, event, 2));
-    TokenLease ended = new TokenLease(2, EngineFixture.WORKSPACE, house.now, "");
+    shard.done(shard.hold(1, event, 2));
+    TokenLease ended = new TokenLease(2, EngineFixture.WORKSPACE, shard.now, "");
 
     assertThat(foretold(EngineFixture.hold(ended, Selection.of(event, 2)))).isNull();
   }
 
   @Test
   void shouldLeaveOtherRefusalsToTheLog() {
-    assertThat(foretold(house.hold(1, 99, 0))).isNull();
+    assertThat(foretold(shard.hold(1, 99, 0))).isNull();
   }
 
   private @Nullable Refused foretold(Command command) {
-    return house.engine.precheckTaken(house.now, Request.unkeyed(command));
+    return shard.engine.precheckTaken(shard.now, Request.unkeyed(command));
   }
 }

@@ -27,7 +27,7 @@ final class TicketChangeTest {
   private static final String FILE = "behaviour-22/snapshot.txt";
 
   private final ResaleFixture resale = new ResaleFixture();
-  private final EngineFixture house = resale.house;
+  private final EngineFixture shard = resale.shard;
   private final int event = resale.event;
 
   @BeforeEach
@@ -45,31 +45,31 @@ final class TicketChangeTest {
 
   @Test
   void shouldKeepAnOfferedTicketWhileItsBuyerHasNotPaid() {
-    house.done(resale.offering("seller", 0));
-    house.done(resale.offering("seller", 0));
+    shard.done(resale.offering("seller", 0));
+    shard.done(resale.offering("seller", 0));
     resale.open("buyer", 0);
-    house.done(OrderFixture.confirm(event, "buyer"));
+    shard.done(OrderFixture.confirm(event, "buyer"));
 
     assertThat(seats("seller")).containsExactly(0, 1);
     assertThat(resale.order("seller").refundDue()).isZero();
-    assertThat(house.view(event).returnOffers()).hasSize(1);
+    assertThat(shard.view(event).returnOffers()).hasSize(1);
   }
 
   @Test
   void shouldVoidTheTicketAndOweItsPriceWithTheBuyersPayment() {
-    house.done(resale.offering("seller", 0));
+    shard.done(resale.offering("seller", 0));
 
     resale.sell("buyer", 0);
 
     assertThat(seats("seller")).containsExactly(1);
     assertThat(resale.order("seller").refundDue()).isEqualTo(5150);
-    assertThat(house.view(event).returnOffers()).isEmpty();
+    assertThat(shard.view(event).returnOffers()).isEmpty();
   }
 
   @Test
   void shouldOweEverythingOnceTheLastTicketIsResold() {
-    house.done(resale.offering("seller", 0));
-    house.done(resale.offering("seller", 1));
+    shard.done(resale.offering("seller", 0));
+    shard.done(resale.offering("seller", 1));
 
     resale.sell("buyer", 0, 1);
 
@@ -80,7 +80,7 @@ final class TicketChangeTest {
   void shouldSellUnsoldStandingPlacesBeforeReturnedOnes() {
     resale.openStanding("standing", 2);
     resale.pay("standing");
-    house.done(resale.offering("standing", AREA));
+    shard.done(resale.offering("standing", AREA));
     resale.openStanding("eight", 8);
     resale.pay("eight");
     assertThat(resale.order("standing").refundDue()).isZero();
@@ -93,26 +93,26 @@ final class TicketChangeTest {
 
   @Test
   void shouldAllowAWithdrawalAgainOnceTheBuyerHasGivenUp() {
-    house.done(resale.offering("seller", 0));
+    shard.done(resale.offering("seller", 0));
     resale.open("buyer", 0);
-    house.done(OrderFixture.confirm(event, "buyer"));
-    house.refused(resale.withdrawing("seller", 0), Rejection.RETURN_RESERVED);
-    house.done(OrderFixture.giveUp(event, "buyer"));
+    shard.done(OrderFixture.confirm(event, "buyer"));
+    shard.rejected(resale.withdrawing("seller", 0), Rejection.RETURN_RESERVED);
+    shard.done(OrderFixture.voidPayment(event, "buyer"));
 
-    house.done(resale.withdrawing("seller", 0));
-    house.done(resale.withdrawing("seller", 0));
+    shard.done(resale.withdrawing("seller", 0));
+    shard.done(resale.withdrawing("seller", 0));
 
-    assertThat(house.view(event).order(0)).isEqualTo("seller");
+    assertThat(shard.view(event).order(0)).isEqualTo("seller");
   }
 
   @Test
   void shouldKeepTheFansPositionWhenTheSellerWithdraws() {
     resale.book(2, 3, 4, 5);
     resale.join(1, 1);
-    house.done(resale.offering("seller", 0));
+    shard.done(resale.offering("seller", 0));
     assertThat(resale.offered(1)).containsExactly(0);
 
-    house.done(resale.withdrawing("seller", 0));
+    shard.done(resale.withdrawing("seller", 0));
 
     assertThat(resale.status(1)).isEqualTo(Status.WAITING);
   }
@@ -121,30 +121,30 @@ final class TicketChangeTest {
   void shouldTakeAWithdrawnSeatFromThoseSetAside() {
     resale.book(2, 3, 4, 5);
     resale.join(1, 2);
-    house.done(resale.offering("seller", 0));
+    shard.done(resale.offering("seller", 0));
 
-    house.done(resale.withdrawing("seller", 0));
+    shard.done(resale.withdrawing("seller", 0));
 
-    assertThat(house.view(event).order(0)).isEqualTo("seller");
+    assertThat(shard.view(event).order(0)).isEqualTo("seller");
   }
 
   @Test
   void shouldLeaveTheBuyerASeatWhoseSellerIsCancelled() {
-    house.done(resale.offering("seller", 0));
+    shard.done(resale.offering("seller", 0));
     resale.open("buyer", 0);
 
-    house.done(OrderFixture.cancel(event, "seller"));
+    shard.done(OrderFixture.cancel(event, "seller"));
     resale.pay("buyer");
 
     assertThat(resale.order("seller").refundDue()).isEqualTo(10_500);
-    assertThat(house.view(event).order(0)).isEqualTo("buyer");
+    assertThat(shard.view(event).order(0)).isEqualTo("buyer");
   }
 
   @Test
   void shouldGiveEachTransferANewOrdinalOnce() {
-    house.done(transfer(0, 7));
-    house.done(transfer(0, 7));
-    house.done(transfer(65_535, 8));
+    shard.done(transfer(0, 7));
+    shard.done(transfer(0, 7));
+    shard.done(transfer(65_535, 8));
 
     assertThat(resale.order("seller").annotations().tickets().transfers()).hasSize(2);
     assertThat(resale.order("seller").annotations().tickets().ordinalAfter(8)).isEqualTo(65_534);
@@ -152,38 +152,38 @@ final class TicketChangeTest {
 
   @Test
   void shouldRejectChangesToATransferredTicket() {
-    house.done(transfer(0, 7));
+    shard.done(transfer(0, 7));
 
-    house.refused(transfer(0, 8), Rejection.TICKET_TRANSFERRED);
-    house.refused(
+    shard.rejected(transfer(0, 8), Rejection.TICKET_TRANSFERRED);
+    shard.rejected(
         resale.change(TicketAction.OFFER_RETURN, "seller", 0, 65_535, 0),
         Rejection.TICKET_TRANSFERRED);
   }
 
   @Test
   void shouldRejectTheTransferOfAnOfferedTicket() {
-    house.done(resale.offering("seller", 0));
+    shard.done(resale.offering("seller", 0));
 
-    house.refused(transfer(0, 7), Rejection.RETURN_PENDING);
+    shard.rejected(transfer(0, 7), Rejection.RETURN_PENDING);
   }
 
   @Test
   void shouldRejectTicketsThatTheOrderDoesNotHave() {
     resale.open("unpaid", 2);
 
-    house.refused(resale.offering("unpaid", 2), Rejection.ORDER_STEP_NOT_POSSIBLE);
-    house.refused(resale.offering("seller", 3), Rejection.NOT_BOOKED_BY_ORDER);
-    house.refused(
+    shard.rejected(resale.offering("unpaid", 2), Rejection.ORDER_STEP_NOT_POSSIBLE);
+    shard.rejected(resale.offering("seller", 3), Rejection.NOT_BOOKED_BY_ORDER);
+    shard.rejected(
         new ChangeTicket(event, "seller", TicketAction.OFFER_RETURN, 0, 0, "adult", 1, 0),
         Rejection.ORDER_CORRECTED);
   }
 
   @Test
   void shouldRejectMalformedChanges() {
-    house.refused(
+    shard.rejected(
         resale.change(TicketAction.RESELL, "seller", 0, 0, 0), Rejection.MALFORMED_COMMAND);
-    house.refused(transfer(-1, 7), Rejection.MALFORMED_COMMAND);
-    house.refused(transfer(0, 0), Rejection.MALFORMED_COMMAND);
+    shard.rejected(transfer(-1, 7), Rejection.MALFORMED_COMMAND);
+    shard.rejected(transfer(0, 0), Rejection.MALFORMED_COMMAND);
   }
 
   private void doSomeOfEverything() {
@@ -191,16 +191,16 @@ final class TicketChangeTest {
     resale.book(4, 5);
     resale.join(1, 1);
     resale.join(2, 3);
-    house.done(transfer(0, 7));
-    house.done(resale.offering("seller", 1));
-    house.done(resale.starting(1, 5000));
-    house.done(resale.offering("other", 3));
+    shard.done(transfer(0, 7));
+    shard.done(resale.offering("seller", 1));
+    shard.done(resale.starting(1, 5000));
+    shard.done(resale.offering("other", 3));
   }
 
   @Test
   void shouldHashEveryValueOfListsAndTickets() {
     doSomeOfEverything();
-    ShardStateSnapshot image = house.engine.image();
+    ShardStateSnapshot image = shard.engine.image();
 
     assertThat(ImageVariants.of(image))
         .filteredOn(variant -> variant.place().matches(".*\\.(waitingList|tickets)\\..*"))
@@ -216,14 +216,14 @@ final class TicketChangeTest {
   void shouldWriteAndRestoreTheSnapshotOfItsVersion() throws IOException {
     doSomeOfEverything();
     List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(house.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
+    SnapshotCodec.capture(shard.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
 
     Golden.assertSame(FILE, snapshot);
     Iterator<String> frames = Golden.lines(FILE).iterator();
     SeatEngine restored =
         SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
-    assertThat(restored.view().stateHash()).isEqualTo(house.engine.view().stateHash());
-    assertThat(restored.view().orders(event)).isEqualTo(house.engine.view().orders(event));
+    assertThat(restored.view().stateHash()).isEqualTo(shard.engine.view().stateHash());
+    assertThat(restored.view().orders(event)).isEqualTo(shard.engine.view().orders(event));
     assertThat(Objects.requireNonNull(restored.view().event(event)).waitingList().snapshot())
         .isEqualTo(resale.list().snapshot());
   }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 final class TierExchangeTest {
   private final TierFixture fixture = new TierFixture();
   private final ResaleFixture show = fixture.show;
-  private final EngineFixture house = show.house;
+  private final EngineFixture shard = show.shard;
   private final int event = show.event;
 
   private CorrectOrder exchange(String order, int from, NewPlace... to) {
@@ -35,14 +35,14 @@ final class TierExchangeTest {
     show.sell("first", 0);
     show.sell("second", 1);
 
-    house.refused(exchange("second", 1, place(2, "adult")), Rejection.TICKET_TYPE_SOLD_OUT);
+    shard.rejected(exchange("second", 1, place(2, "adult")), Rejection.TICKET_TYPE_SOLD_OUT);
   }
 
   @Test
   void shouldNotExchangeIntoAnUnknownType() {
     show.sell("first", 0);
 
-    house.refused(
+    shard.rejected(
         exchange("first", 0, place(2, ""), place(3, "unknown")), Rejection.TICKET_TYPE_NOT_OFFERED);
   }
 
@@ -51,14 +51,14 @@ final class TierExchangeTest {
     fixture.offerReturn();
     show.sell("other", 1);
 
-    house.refused(exchange("other", 1, place(0, "")), Rejection.PLACE_OFFERED);
+    shard.rejected(exchange("other", 1, place(0, "")), Rejection.PLACE_OFFERED);
   }
 
   @Test
   void shouldNotExchangeAtANegativePrice() {
     show.sell("first", 0);
 
-    house.refused(
+    shard.rejected(
         exchange("first", 0, new NewPlace(fixture.item(2, ""), -5)), Rejection.MALFORMED_COMMAND);
   }
 
@@ -67,7 +67,7 @@ final class TierExchangeTest {
     fixture.setTiers(1, following(1, 0));
     show.sell("pair", 0, 1);
 
-    house.done(
+    shard.done(
         new CorrectOrder(
             event,
             "pair",
@@ -85,7 +85,7 @@ final class TierExchangeTest {
     fixture.setTiers(2, following(1, 0));
     show.sell("first", 0);
 
-    house.done(exchange("first", 0, place(1, ""), place(2, ""), place(3, "")));
+    shard.done(exchange("first", 0, place(1, ""), place(2, ""), place(3, "")));
 
     assertThat(fixture.tickets("first")).containsExactly("1 adult", "2 adult", "3 late");
   }
@@ -95,7 +95,7 @@ final class TierExchangeTest {
     fixture.setTiers(1, following(1, 0));
     show.sell("pair", 0, 1);
 
-    house.done(exchange("pair", 1, new NewPlace(fixture.item(2, ""), 100)));
+    shard.done(exchange("pair", 1, new NewPlace(fixture.item(2, ""), 100)));
 
     assertThat(fixture.tickets("pair")).containsExactly("0 adult", "2 late");
     assertThat(show.order("pair").total()).isEqualTo(900);
@@ -106,7 +106,7 @@ final class TierExchangeTest {
     fixture.setTiers(1, following(1, 0));
     show.sell("first", 0);
 
-    house.done(exchange("first", 0, place(1, ""), place(0, "")));
+    shard.done(exchange("first", 0, place(1, ""), place(0, "")));
 
     assertThat(fixture.tickets("first")).containsExactly("1 late", "0 adult");
   }
@@ -114,7 +114,7 @@ final class TierExchangeTest {
   @Test
   void shouldAskForATypeOnceTheDefaultTierHasEnded() {
     show.sell("first", 0);
-    house.done(
+    shard.done(
         new SetPrices(
             event,
             new Prices(
@@ -130,7 +130,7 @@ final class TierExchangeTest {
                     new Price("back", "floor", 500),
                     new Price("front", "late", 1200)))));
 
-    house.refused(
+    shard.rejected(
         exchange("first", 0, place(1, ""), place(2, "")), Rejection.TICKET_TYPE_NOT_ON_SALE);
   }
 
@@ -139,6 +139,7 @@ final class TierExchangeTest {
     fixture.offerTwoSeats();
     show.sell("other", 3);
 
-    house.refused(exchange("other", 3, place(3, ""), place(2, "")), Rejection.TICKET_TYPE_SOLD_OUT);
+    shard.rejected(
+        exchange("other", 3, place(3, ""), place(2, "")), Rejection.TICKET_TYPE_SOLD_OUT);
   }
 }

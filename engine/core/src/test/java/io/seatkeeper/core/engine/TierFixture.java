@@ -14,12 +14,12 @@ final class TierFixture {
   static final long FAR_FUTURE = 4_000_000_000_000L;
 
   final ResaleFixture show = new ResaleFixture(VersionedFeature.RETURN_CLAIMS.sinceVersion());
-  private final EngineFixture house = show.house;
+  private final EngineFixture shard = show.shard;
   private final int event = show.event;
 
   /** Seats have two tiers, and standing places a type of their own. */
   void setTiers(int adult, Tier late) {
-    house.done(
+    shard.done(
         new SetPrices(
             event,
             new Prices(
@@ -48,7 +48,7 @@ final class TierFixture {
 
   void offerReturn() {
     show.sell("seller", 0);
-    house.done(show.offering("seller", 0));
+    shard.done(show.offering("seller", 0));
   }
 
   OrderItem item(int object, String type) {

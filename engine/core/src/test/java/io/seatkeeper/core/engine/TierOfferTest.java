@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 final class TierOfferTest {
   private final TierFixture fixture = new TierFixture();
   private final ResaleFixture show = fixture.show;
-  private final EngineFixture house = show.house;
+  private final EngineFixture shard = show.shard;
   private final int event = show.event;
 
   @Test
@@ -46,10 +46,10 @@ final class TierOfferTest {
   @Test
   void shouldSellTheTicketsThatNoOfferNeeds() {
     fixture.offerTwoSeats();
-    house.done(house.hold(9, event, 3));
-    house.done(house.holdArea(9, event, 1));
+    shard.done(shard.hold(9, event, 3));
+    shard.done(shard.holdArea(9, event, 1));
 
-    house.done(
+    shard.done(
         show.orders.open(event, "other", 9, fixture.item(3, "adult"), fixture.item(AREA, "floor")));
 
     assertThat(show.order("other").total()).isEqualTo(1300);
@@ -58,7 +58,7 @@ final class TierOfferTest {
   @Test
   void shouldNotCountAnOfferTwiceWhileItsOrderIsOpen() {
     fixture.offerTwoSeats();
-    house.done(show.orders.open(event, "fan", show.entry(1).token()));
+    shard.done(show.orders.open(event, "fan", show.entry(1).token()));
 
     show.open("other", 3);
 
@@ -70,7 +70,7 @@ final class TierOfferTest {
     fixture.offerTwoSeats();
     fixture.setTiers(1, following(2, FAR_FUTURE));
 
-    house.done(new WaitingListCommand.SuspendOffer(event, show.entry(1).token()));
+    shard.done(new WaitingListCommand.SuspendOffer(event, show.entry(1).token()));
 
     assertThat(show.status(1)).isEqualTo(Status.WAITING);
   }
@@ -79,9 +79,9 @@ final class TierOfferTest {
   void shouldSellAReturnedSeatBeforeTheNextTierStarts() {
     fixture.setTiers(1, following(1, FAR_FUTURE));
     fixture.offerReturn();
-    house.done(house.hold(9, event, 0));
+    shard.done(shard.hold(9, event, 0));
 
-    house.done(show.orders.open(event, "buyer", 9, fixture.item(0, "late")));
+    shard.done(show.orders.open(event, "buyer", 9, fixture.item(0, "late")));
 
     assertThat(show.order("buyer").total()).isEqualTo(800);
   }
@@ -89,9 +89,9 @@ final class TierOfferTest {
   @Test
   void shouldRejectAnUnknownTypeForAReturnedSeat() {
     fixture.offerReturn();
-    house.done(house.hold(9, event, 0));
+    shard.done(shard.hold(9, event, 0));
 
-    house.refused(
+    shard.rejected(
         show.orders.open(event, "buyer", 9, fixture.item(0, "unknown")),
         Rejection.TICKET_TYPE_NOT_OFFERED);
   }
@@ -99,10 +99,10 @@ final class TierOfferTest {
   @Test
   void shouldKeepTheTypeOfAnUnsoldSeatBesideAReturnedOne() {
     fixture.offerReturn();
-    house.done(house.hold(9, event, 0));
-    house.done(house.hold(9, event, 1));
+    shard.done(shard.hold(9, event, 0));
+    shard.done(shard.hold(9, event, 1));
 
-    house.done(
+    shard.done(
         show.orders.open(event, "buyer", 9, fixture.item(1, "child"), fixture.item(0, "child")));
 
     assertThat(show.order("buyer").lines())
@@ -113,7 +113,7 @@ final class TierOfferTest {
   @Test
   void shouldNotResellInAnotherCurrency() {
     fixture.offerReturn();
-    house.done(
+    shard.done(
         new SetPrices(
             event,
             new Prices(
@@ -122,22 +122,22 @@ final class TierOfferTest {
                 0,
                 List.of(new TicketType("adult", "Adult")),
                 List.of(new Price("front", "adult", 1)))));
-    house.done(house.hold(9, event, 0));
+    shard.done(shard.hold(9, event, 0));
 
-    house.refused(show.orders.open(event, "buyer", 9), Rejection.CURRENCIES_DIFFER);
+    shard.rejected(show.orders.open(event, "buyer", 9), Rejection.CURRENCIES_DIFFER);
   }
 
   @Test
   void shouldChangeTheTypeOfOnlyTheReturnedSeatThatNeedsIt() {
     fixture.offerReturn();
-    house.done(house.hold(8, event, 1));
-    house.done(show.orders.open(event, "parent", 8, fixture.item(1, "child")));
+    shard.done(shard.hold(8, event, 1));
+    shard.done(show.orders.open(event, "parent", 8, fixture.item(1, "child")));
     show.pay("parent");
-    house.done(new ChangeTicket(event, "parent", TicketAction.OFFER_RETURN, 1, 0, "child", 0, 0));
-    house.done(house.hold(9, event, 0));
-    house.done(house.hold(9, event, 1));
+    shard.done(new ChangeTicket(event, "parent", TicketAction.OFFER_RETURN, 1, 0, "child", 0, 0));
+    shard.done(shard.hold(9, event, 0));
+    shard.done(shard.hold(9, event, 1));
 
-    house.done(
+    shard.done(
         show.orders.open(event, "buyer", 9, fixture.item(0, "child"), fixture.item(1, "adult")));
 
     assertThat(fixture.tickets("buyer")).containsExactly("1 adult", "0 adult");
@@ -146,17 +146,17 @@ final class TierOfferTest {
   @Test
   void shouldSellUnsoldStandingPlacesWhileTheirTierHasTickets() {
     fixture.setTiers(1, following(1, 0));
-    house.done(house.holdArea(8, event, 4));
-    house.done(show.orders.open(event, "seller", 8, new OrderItem(event, AREA, 4, "floor")));
+    shard.done(shard.holdArea(8, event, 4));
+    shard.done(show.orders.open(event, "seller", 8, new OrderItem(event, AREA, 4, "floor")));
     show.pay("seller");
     for (int ordinal = 0; ordinal < 2; ordinal++) {
-      house.done(
+      shard.done(
           new ChangeTicket(
               event, "seller", TicketAction.OFFER_RETURN, AREA, ordinal, "floor", 0, 0));
     }
-    house.done(house.holdArea(9, event, 2));
+    shard.done(shard.holdArea(9, event, 2));
 
-    house.done(show.orders.open(event, "buyer", 9, new OrderItem(event, AREA, 2, "floor")));
+    shard.done(show.orders.open(event, "buyer", 9, new OrderItem(event, AREA, 2, "floor")));
     show.pay("buyer");
 
     assertThat(show.order("seller").refundDue()).isEqualTo(500);
@@ -165,7 +165,7 @@ final class TierOfferTest {
   @Test
   void shouldChargeTheSellersFeeAfterItWasLowered() {
     fixture.offerReturn();
-    house.done(
+    shard.done(
         new SetPrices(
             event,
             new Prices(
@@ -184,16 +184,16 @@ final class TierOfferTest {
     fixture.setTiers(1, following(1, 0));
     show.join(2, 1);
     fixture.setTiers(1, following(2, 0));
-    house.done(show.starting(2, 60_000));
+    shard.done(show.starting(2, 60_000));
     long token = show.entry(2).token();
-    house.done(house.hold(token, event, 3));
+    shard.done(shard.hold(token, event, 3));
 
-    house.refused(show.orders.open(event, "greedy", token), Rejection.TICKET_TYPE_SOLD_OUT);
+    shard.rejected(show.orders.open(event, "greedy", token), Rejection.TICKET_TYPE_SOLD_OUT);
   }
 
   @Test
   void shouldKeepASharedTierForAnOfferInAnotherCategory() {
-    house.done(
+    shard.done(
         new SetPrices(
             event,
             new Prices(
@@ -209,18 +209,18 @@ final class TierOfferTest {
                     new Price("back", "floor", 500)))));
     show.sell("first", 0);
     show.join(1, 1);
-    house.done(OrderFixture.cancel(event, "first"));
-    house.done(house.holdArea(9, event, 1));
+    shard.done(OrderFixture.cancel(event, "first"));
+    shard.done(shard.holdArea(9, event, 1));
 
-    house.refused(
+    shard.rejected(
         show.orders.open(event, "other", 9, fixture.item(AREA, "adult")),
         Rejection.TICKET_TYPE_SOLD_OUT);
-    house.done(show.orders.open(event, "other", 9, fixture.item(AREA, "floor")));
+    shard.done(show.orders.open(event, "other", 9, fixture.item(AREA, "floor")));
   }
 
   @Test
   void shouldGiveTheSellersTypeToTheCheapestTicket() {
-    house.done(
+    shard.done(
         new SetPrices(
             event,
             new Prices(
@@ -237,11 +237,11 @@ final class TierOfferTest {
                     new Price("back", "vip", 900)))));
     show.openStanding("seller", 10);
     show.pay("seller");
-    house.done(show.offering("seller", AREA));
-    house.done(show.change(TicketAction.OFFER_RETURN, "seller", AREA, 1, 0));
-    house.done(house.holdArea(9, event, 2));
+    shard.done(show.offering("seller", AREA));
+    shard.done(show.change(TicketAction.OFFER_RETURN, "seller", AREA, 1, 0));
+    shard.done(shard.holdArea(9, event, 2));
 
-    house.done(
+    shard.done(
         show.orders.open(
             event, "buyer", 9, fixture.item(AREA, "child"), fixture.item(AREA, "vip")));
 

@@ -29,8 +29,8 @@ class TokenRetryMoveTest {
   private static final RequestKey KEY = new RequestKey(9, 8, 7, 6);
 
   private final MoveFixture shards = new MoveFixture();
-  private final EngineFixture here = shards.here;
-  private final EngineFixture there = shards.there;
+  private final EngineFixture here = shards.source;
+  private final EngineFixture there = shards.target;
   private final int moving = here.event("season.first");
 
   @ParameterizedTest
@@ -40,7 +40,7 @@ class TokenRetryMoveTest {
     there.done(there.hold(TOKEN, there.event("gala"), 0, 1));
     Request end = keyed(EngineFixture.end(there.lease(TOKEN)));
     assertThat(there.apply(end).outcome()).isEqualTo(new TokenEnded(2));
-    there.pass(100);
+    there.advance(100);
     here.apply(keyed(EngineFixture.end(here.lease(TOKEN))));
 
     shards.move(2);
@@ -55,15 +55,15 @@ class TokenRetryMoveTest {
     here.done(here.hold(TOKEN, moving, 0));
     there.done(there.hold(TOKEN, there.event("gala"), 0));
     TokenExtended onTarget = (TokenExtended) extend(there).outcome();
-    there.pass(100);
+    there.advance(100);
     TokenExtended onSource = (TokenExtended) extend(here).outcome();
 
     shards.move(2);
 
     assertThat(here.engine.view().outcomeOf(KEY)).isEqualTo(onSource);
-    there.pass(9899);
+    there.advance(9899);
     assertThat(there.engine.view().outcomeOf(KEY)).isEqualTo(onTarget);
-    there.pass(1);
+    there.advance(1);
     assertThat(there.engine.view().outcomeOf(KEY)).isNull();
   }
 

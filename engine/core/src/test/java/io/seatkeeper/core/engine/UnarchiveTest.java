@@ -29,7 +29,7 @@ final class UnarchiveTest {
   private static final OrderCode TWICE = new OrderCode("friends", 2, 10, 0, List.of());
 
   private final ArchiveFixture archives = new ArchiveFixture();
-  private final EngineFixture house = archives.house;
+  private final EngineFixture fixture = archives.shard;
   private final int event = archives.orders.priced("gala");
 
   private void roundTrip() {
@@ -40,14 +40,15 @@ final class UnarchiveTest {
   void shouldRestoreTheContentHash() {
     archives.sell(event, "o1", 0, TWICE, "basket");
     archives.sellAndRefund(event, "o2", 1);
-    house.done(EngineFixture.bookFree("guests", "bea", EngineFixture.area(event, 3)));
-    house.done(EngineFixture.status("reserved", event, 2));
-    long hash = house.engine.view().contentHash();
+    fixture.done(EngineFixture.bookFree("guests", "bea", EngineFixture.area(event, 3)));
+    fixture.done(EngineFixture.status("reserved", event, 2));
+    long hash = fixture.engine.view().contentHash();
 
     roundTrip();
 
-    assertThat(house.engine.view().contentHash()).isEqualTo(hash);
-    assertThat(house.engine.view().archiveTotals()).isEqualTo(new ShardView.ArchiveTotals(0, 0, 0));
+    assertThat(fixture.engine.view().contentHash()).isEqualTo(hash);
+    assertThat(fixture.engine.view().archiveTotals())
+        .isEqualTo(new ShardView.ArchiveTotals(0, 0, 0));
   }
 
   @Test
@@ -68,7 +69,7 @@ final class UnarchiveTest {
 
     archives.sell(event, "o2", 1, TWICE, "");
 
-    house.refused(archives.open(event, "o3", 2, TWICE, ""), Rejection.CODE_USED_UP);
+    fixture.rejected(archives.open(event, "o3", 2, TWICE, ""), Rejection.CODE_USED_UP);
   }
 
   @Test
@@ -84,7 +85,7 @@ final class UnarchiveTest {
     never.sell(event, "o3", 2);
     archives.sell(event, "o3", 2);
 
-    assertThat(house.engine.view().revenue(event))
+    assertThat(fixture.engine.view().revenue(event))
         .isEqualTo(never.view().revenue(event))
         .isNotEqualTo(EventRevenueView.NONE);
   }
@@ -92,7 +93,7 @@ final class UnarchiveTest {
   @Test
   void shouldKeepEventsAndOrdersOutOfTheJournals() {
     archives.sell(event, "o1", 0);
-    Indexes indexes = house.engine.view().indexes();
+    Indexes indexes = fixture.engine.view().indexes();
     Cursor events = indexes.changedEvents(null).next();
     Cursor orders = indexes.changedOrders(null).next();
 
@@ -108,17 +109,17 @@ final class UnarchiveTest {
     Archive archive = archives.archiveDocuments("gala");
     Bytes longest = Bytes.copyOf(new byte[Limits.DOCUMENT_BYTES]);
     for (int paper = 0; paper < Limits.ALL_DOCUMENT_BYTES / Limits.DOCUMENT_BYTES; paper++) {
-      house.applyUnchecked(new StorePaper(WORKSPACE, "picture/" + paper, 0, longest));
+      fixture.applyUnchecked(new StorePaper(WORKSPACE, "picture/" + paper, 0, longest));
     }
 
     Outcome outcome =
-        house
+        fixture
             .applyUnchecked(
                 ArchiveCodec.toUnarchiveChunks(archive, archives.file(archive)).getFirst())
             .outcome();
 
     assertThat(outcome).isEqualTo(new Unarchived(archive.name()));
-    assertThat(house.engine.view().indexes().usage().documentBytes())
+    assertThat(fixture.engine.view().indexes().usage().documentBytes())
         .isGreaterThan(Limits.ALL_DOCUMENT_BYTES);
   }
 
@@ -129,13 +130,13 @@ final class UnarchiveTest {
       // Without keys: so many of the fixture's would collide in the idempotency cache.
       Command create =
           new CreateEvent(WORKSPACE, "e" + other, "A show", "hall", 0, EventSettings.DEFAULT);
-      house.engine.apply(0, house.now, 0, Request.unkeyed(create));
+      fixture.engine.apply(0, fixture.now, 0, Request.unkeyed(create));
     }
 
-    house.applyUnchecked(
+    fixture.applyUnchecked(
         ArchiveCodec.toUnarchiveChunks(archive, archives.file(archive)).getFirst());
 
-    assertThat(house.engine.view().eventCount()).isEqualTo(Limits.EVENTS + 1);
+    assertThat(fixture.engine.view().eventCount()).isEqualTo(Limits.EVENTS + 1);
   }
 
   @Test
@@ -143,11 +144,11 @@ final class UnarchiveTest {
     Archive archive = archives.archiveGroup("gala");
     archives.unarchive(archive);
     archives.sell(event, "o1", 0);
-    long hash = house.engine.view().contentHash();
+    long hash = fixture.engine.view().contentHash();
 
     archives.unarchive(archive);
 
-    assertThat(house.engine.view().contentHash()).isEqualTo(hash);
+    assertThat(fixture.engine.view().contentHash()).isEqualTo(hash);
   }
 
   @Test
@@ -158,8 +159,8 @@ final class UnarchiveTest {
     archives.sell(event, "o1", 0);
     Archive current = archives.archiveGroup("gala");
 
-    house.refused(ArchiveCodec.toUnarchiveChunks(earlier, file).getFirst(), Rejection.ARCHIVED);
-    house.refused(
+    fixture.rejected(ArchiveCodec.toUnarchiveChunks(earlier, file).getFirst(), Rejection.ARCHIVED);
+    fixture.rejected(
         ArchiveCodec.toUnarchiveChunks(current, file).getFirst(), Rejection.ARCHIVE_UNREADABLE);
   }
 
@@ -167,40 +168,40 @@ final class UnarchiveTest {
   void shouldLoadNothingBeforeTheLastChunk() {
     Archive archive = archives.archiveGroup("gala");
 
-    assertThat(house.done(archives.third(archive, 0)))
+    assertThat(fixture.done(archives.third(archive, 0)))
         .isEqualTo(new GroupChunkStored(archive.name(), 0));
-    house.done(archives.third(archive, 1));
-    assertThat(house.engine.view().eventCount()).isZero();
+    fixture.done(archives.third(archive, 1));
+    assertThat(fixture.engine.view().eventCount()).isZero();
 
-    assertThat(house.done(archives.third(archive, 2))).isEqualTo(new Unarchived(archive.name()));
+    assertThat(fixture.done(archives.third(archive, 2))).isEqualTo(new Unarchived(archive.name()));
   }
 
   @Test
   void shouldContinueAnUploadAfterARepeatedChunk() {
     Archive archive = archives.archiveGroup("gala");
-    house.done(archives.third(archive, 0));
-    house.done(archives.third(archive, 1));
+    fixture.done(archives.third(archive, 0));
+    fixture.done(archives.third(archive, 1));
 
-    house.done(archives.third(archive, 0));
+    fixture.done(archives.third(archive, 0));
 
-    assertThat(house.done(archives.third(archive, 2))).isInstanceOf(Unarchived.class);
+    assertThat(fixture.done(archives.third(archive, 2))).isInstanceOf(Unarchived.class);
   }
 
   @Test
   void shouldContinueAnUploadAfterASnapshot() {
     Archive archive = archives.archiveGroup("gala");
-    house.done(archives.third(archive, 0));
-    house.done(archives.third(archive, 1));
+    fixture.done(archives.third(archive, 0));
+    fixture.done(archives.third(archive, 1));
 
-    assertThat(house.restored().done(archives.third(archive, 2))).isInstanceOf(Unarchived.class);
+    assertThat(fixture.restored().done(archives.third(archive, 2))).isInstanceOf(Unarchived.class);
   }
 
   @Test
   void shouldRefuseAChunkOutOfOrder() {
     Archive archive = archives.archiveGroup("gala");
-    house.done(archives.third(archive, 0));
+    fixture.done(archives.third(archive, 0));
 
-    house.refused(archives.third(archive, 2), Rejection.GROUP_CHUNK_UNEXPECTED);
+    fixture.rejected(archives.third(archive, 2), Rejection.GROUP_CHUNK_UNEXPECTED);
   }
 
   @Test
@@ -208,7 +209,7 @@ final class UnarchiveTest {
     Archive archive = archives.archiveGroup("gala");
     Bytes none = Bytes.copyOf(new byte[0]);
 
-    house.refused(
+    fixture.rejected(
         new UnarchiveChunk(archive.name(), archive.contentHash(), 7, 0, 1, none),
         Rejection.MALFORMED_COMMAND);
   }
@@ -216,12 +217,12 @@ final class UnarchiveTest {
   @Test
   void shouldRestartAnUploadThatExpired() {
     Archive archive = archives.archiveGroup("gala");
-    house.done(archives.third(archive, 0));
-    house.pass(Limits.UPLOAD_MILLIS + 1);
+    fixture.done(archives.third(archive, 0));
+    fixture.advance(Limits.UPLOAD_MILLIS + 1);
 
-    house.done(archives.third(archive, 0));
-    house.done(archives.third(archive, 1));
+    fixture.done(archives.third(archive, 0));
+    fixture.done(archives.third(archive, 1));
 
-    assertThat(house.done(archives.third(archive, 2))).isInstanceOf(Unarchived.class);
+    assertThat(fixture.done(archives.third(archive, 2))).isInstanceOf(Unarchived.class);
   }
 }

@@ -28,14 +28,14 @@ final class UnpaidCorrectionTest {
   private static final long SEAT = 5150;
 
   private final OrderFixture orders = new OrderFixture();
-  private final EngineFixture house = orders.house;
+  private final EngineFixture shard = orders.shard;
   private final int event = orders.priced("season.first");
 
   @BeforeEach
   void reserve() {
-    house.done(new SwitchBehaviour(VersionedFeature.UNPAID_CORRECTIONS.sinceVersion()));
+    shard.done(new SwitchBehaviour(VersionedFeature.UNPAID_CORRECTIONS.sinceVersion()));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
-    house.done(confirm(event, "o1"));
+    shard.done(confirm(event, "o1"));
   }
 
   private OrderView order() {
@@ -49,66 +49,66 @@ final class UnpaidCorrectionTest {
   }
 
   private void assertMoney(long authorised, long captured, long due, long owed) {
-    house.engine.verify();
-    assertThat(house.engine.view().revenue(event))
+    shard.engine.verify();
+    assertThat(shard.engine.view().revenue(event))
         .isEqualTo(new EventRevenueView(0, authorised, captured, due, 0, 0, owed));
     assertThat(List.of(order().refundDue(), order().owed())).containsExactly(due, owed);
-    assertThat(house.restored().engine.view().stateHash())
-        .isEqualTo(house.engine.view().stateHash());
+    assertThat(shard.restored().engine.view().stateHash())
+        .isEqualTo(shard.engine.view().stateHash());
   }
 
   @Test
   void shouldLowerWhatIsToBePaidAndRefundNothing() {
-    house.done(giveBack(1, 0, 0));
+    shard.done(giveBack(1, 0, 0));
 
-    assertThat(house.statusOf(event, 1)).isEqualTo("free");
+    assertThat(shard.statusOf(event, 1)).isEqualTo("free");
     orders.assertState(event, "o1", OrderState.CONFIRMED);
     assertMoney(TOTAL - SEAT, 0, 0, 0);
   }
 
   @Test
   void shouldBePaidByTheNewTotal() {
-    house.done(giveBack(1, 0, 0));
+    shard.done(giveBack(1, 0, 0));
 
-    house.done(paid(event, "o1"));
+    shard.done(paid(event, "o1"));
 
     assertMoney(0, TOTAL - SEAT, 0, 0);
   }
 
   @Test
   void shouldRefundTheSurplusOfAPaymentOfTheEarlierTotal() {
-    house.done(giveBack(1, 0, 0));
+    shard.done(giveBack(1, 0, 0));
 
-    house.done(new RecordPayment(event, "o1", "bank", true, TOTAL));
+    shard.done(new RecordPayment(event, "o1", "bank", true, TOTAL));
 
     assertMoney(0, TOTAL - SEAT, SEAT, 0);
   }
 
   @Test
   void shouldOweWhatAPaymentLacks() {
-    house.done(giveBack(1, 0, 0));
+    shard.done(giveBack(1, 0, 0));
 
-    house.done(new RecordPayment(event, "o1", "bank", true, 5000));
+    shard.done(new RecordPayment(event, "o1", "bank", true, 5000));
 
     assertMoney(0, 5000, 0, TOTAL - SEAT - 5000);
   }
 
   @Test
   void shouldRefundAllOfALatePayment() {
-    house.done(giveBack(1, 0, 0));
-    house.done(cancel(event, "o1"));
+    shard.done(giveBack(1, 0, 0));
+    shard.done(cancel(event, "o1"));
     assertMoney(0, 0, 0, 0);
 
-    house.done(new RecordPayment(event, "o1", "bank", true, TOTAL));
+    shard.done(new RecordPayment(event, "o1", "bank", true, TOTAL));
 
     assertMoney(0, 0, TOTAL, 0);
   }
 
   @Test
   void shouldBeCancelledWithItsLastPlace() {
-    house.done(giveBack(1, 0, 0));
+    shard.done(giveBack(1, 0, 0));
 
-    house.done(giveBack(0, 0, 0));
+    shard.done(giveBack(0, 0, 0));
 
     orders.assertState(event, "o1", OrderState.CANCELLED);
     assertMoney(0, 0, 0, 0);
@@ -118,14 +118,14 @@ final class UnpaidCorrectionTest {
   void shouldChargeAPlaceThatItTakes() {
     NewPlace more = new NewPlace(seat(event, 2, ""), 700);
 
-    house.done(new CorrectOrder(event, "o1", 0, List.of(), List.of(more), 0, 0));
+    shard.done(new CorrectOrder(event, "o1", 0, List.of(), List.of(more), 0, 0));
 
     assertMoney(TOTAL + 700, 0, 0, 0);
   }
 
   @Test
   void shouldNeitherKeepNorRefundMoneyThatNeverCame() {
-    house.refused(giveBack(1, 500, 0), Rejection.ORDER_STEP_NOT_POSSIBLE);
-    house.refused(giveBack(1, 0, 500), Rejection.ORDER_STEP_NOT_POSSIBLE);
+    shard.rejected(giveBack(1, 500, 0), Rejection.ORDER_STEP_NOT_POSSIBLE);
+    shard.rejected(giveBack(1, 0, 500), Rejection.ORDER_STEP_NOT_POSSIBLE);
   }
 }

@@ -27,13 +27,13 @@ import org.junit.jupiter.api.Test;
 
 /** What organisers decide about objects, and areas cut into allotments. */
 class UpdateTest {
-  private final EngineFixture house = new EngineFixture();
-  private final int event = house.event("show");
+  private final EngineFixture shard = new EngineFixture();
+  private final int event = shard.event("show");
 
   @Test
   void shouldTellOnlyWhatReallyChanged() {
     ApplyResult applied =
-        house.apply(update(event, forSale(0, true), block(1, "camera"), extraData(2, "aisle")));
+        shard.apply(update(event, forSale(0, true), block(1, "camera"), extraData(2, "aisle")));
 
     assertThat(applied.outcome()).isEqualTo(new ObjectsUpdated(event, 2));
     assertThat(applied.changes())
@@ -42,35 +42,35 @@ class UpdateTest {
                 event, 2, 1, Reason.UPDATED, "free", "free", true, true, 1, 0, 0, 0, ""),
             new ObjectChanged(
                 event, 3, 2, Reason.UPDATED, "free", "free", true, false, 1, 0, 0, 0, ""));
-    assertThat(house.view(event).blockReason(1)).isEqualTo("camera");
-    assertThat(house.view(event).extraData(2)).isEqualTo("aisle");
+    assertThat(shard.view(event).blockReason(1)).isEqualTo("camera");
+    assertThat(shard.view(event).extraData(2)).isEqualTo("aisle");
   }
 
   @Test
   void shouldTakePropertiesBack() {
-    house.done(update(event, block(1, "camera"), forSale(2, false), channel(3, "press")));
-    house.done(update(event, block(1, ""), forSale(2, true), channel(3, "")));
+    shard.done(update(event, block(1, "camera"), forSale(2, false), channel(3, "press")));
+    shard.done(update(event, block(1, ""), forSale(2, true), channel(3, "")));
 
-    house.done(house.hold(1, event, 1, 2, 3));
+    shard.done(shard.hold(1, event, 1, 2, 3));
   }
 
   @Test
   void shouldShowStateAsOneByte() {
-    house.done(update(event, forSale(0, false), block(1, "camera")));
-    house.done(house.hold(1, event, 2));
+    shard.done(update(event, forSale(0, false), block(1, "camera")));
+    shard.done(shard.hold(1, event, 2));
 
-    assertThat(house.view(event).stateByte(0)).isEqualTo((byte) 0x40);
-    assertThat(house.view(event).stateByte(1)).isEqualTo((byte) 0x80);
-    assertThat(house.view(event).stateByte(2)).isEqualTo((byte) 1);
+    assertThat(shard.view(event).stateByte(0)).isEqualTo((byte) 0x40);
+    assertThat(shard.view(event).stateByte(1)).isEqualTo((byte) 0x80);
+    assertThat(shard.view(event).stateByte(2)).isEqualTo((byte) 1);
   }
 
   @Test
   void shouldUseUpAllotmentsInTheOrderOfTheChannelsNamed() {
-    house.done(update(event, allotments(AREA, capacity("fans", 3), capacity("press", 2))));
+    shard.done(update(event, allotments(AREA, capacity("fans", 3), capacity("press", 2))));
 
-    house.done(house.holdArea(1, event, 7, "press", "nobody", "fans", "press"));
+    shard.done(shard.holdArea(1, event, 7, "press", "nobody", "fans", "press"));
 
-    assertThat(house.view(event).allotments(AREA))
+    assertThat(shard.view(event).allotments(AREA))
         .containsExactly(
             new AllotmentView("", 5, 2, 0),
             new AllotmentView("fans", 3, 3, 0),
@@ -79,47 +79,47 @@ class UpdateTest {
 
   @Test
   void shouldKeepAllotmentsForTheirChannels() {
-    house.done(update(event, allotments(AREA, capacity("fans", 3), capacity("press", 2))));
+    shard.done(update(event, allotments(AREA, capacity("fans", 3), capacity("press", 2))));
 
-    house.refused(house.holdArea(1, event, 6), Rejection.AREA_FULL);
-    house.refused(house.holdArea(1, event, 9, "fans"), Rejection.AREA_FULL);
-    house.done(house.holdArea(1, event, 8, "fans"));
+    shard.rejected(shard.holdArea(1, event, 6), Rejection.AREA_FULL);
+    shard.rejected(shard.holdArea(1, event, 9, "fans"), Rejection.AREA_FULL);
+    shard.done(shard.holdArea(1, event, 8, "fans"));
   }
 
   @Test
   void shouldTakeTheGeneralAllotmentFirstWithEveryChannel() {
-    house.done(update(event, allotments(AREA, capacity("fans", 3), capacity("press", 2))));
+    shard.done(update(event, allotments(AREA, capacity("fans", 3), capacity("press", 2))));
 
-    house.done(
+    shard.done(
         new HoldObjects(
-            house.lease(1), List.of(EngineFixture.area(event, 6)), ChannelAccess.EVERY));
+            shard.lease(1), List.of(EngineFixture.area(event, 6)), ChannelAccess.EVERY));
 
-    assertThat(house.view(event).allotments(AREA))
+    assertThat(shard.view(event).allotments(AREA))
         .extracting(AllotmentView::held)
         .containsExactly(5, 1, 0);
   }
 
   @Test
   void shouldBookAndGiveBackFromTheGeneralAllotmentFirst() {
-    house.done(update(event, allotments(AREA, capacity("fans", 3))));
-    house.done(house.holdArea(1, event, 5, "fans"));
+    shard.done(update(event, allotments(AREA, capacity("fans", 3))));
+    shard.done(shard.holdArea(1, event, 5, "fans"));
 
-    house.done(bookHeld(1, "order-1", EngineFixture.area(event, 3)));
-    house.done(EngineFixture.releaseBooked("order-1", EngineFixture.area(event, 2)));
+    shard.done(bookHeld(1, "order-1", EngineFixture.area(event, 3)));
+    shard.done(EngineFixture.releaseBooked("order-1", EngineFixture.area(event, 2)));
 
-    assertThat(house.view(event).areaShares(AREA))
+    assertThat(shard.view(event).areaShares(AREA))
         .containsExactly(
             new AreaShareView("fans", 1, "", 2), new AreaShareView("fans", 0, "order-1", 1));
   }
 
   @Test
   void shouldReorderAllotmentsWithWhatIsTakenInThem() {
-    house.done(update(event, allotments(AREA, capacity("fans", 3), capacity("press", 2))));
-    house.done(house.holdArea(1, event, 2, "press"));
+    shard.done(update(event, allotments(AREA, capacity("fans", 3), capacity("press", 2))));
+    shard.done(shard.holdArea(1, event, 2, "press"));
 
-    house.done(update(event, allotments(AREA, capacity("press", 4), capacity("crew", 6))));
+    shard.done(update(event, allotments(AREA, capacity("press", 4), capacity("crew", 6))));
 
-    assertThat(house.view(event).allotments(AREA))
+    assertThat(shard.view(event).allotments(AREA))
         .containsExactly(
             new AllotmentView("", 0, 0, 0),
             new AllotmentView("press", 4, 2, 0),
@@ -128,15 +128,15 @@ class UpdateTest {
 
   @Test
   void shouldRefuseAllotmentsSmallerThanWhatIsTaken() {
-    house.done(update(event, allotments(AREA, capacity("fans", 3))));
-    house.done(house.holdArea(1, event, 5, "fans"));
+    shard.done(update(event, allotments(AREA, capacity("fans", 3))));
+    shard.done(shard.holdArea(1, event, 5, "fans"));
 
     for (ObjectUpdate tooSmall :
         List.of(
             allotments(AREA, capacity("fans", 2)),
             allotments(AREA),
             allotments(AREA, capacity("fans", 9)))) {
-      assertThat(house.refused(update(event, tooSmall), Rejection.CHANNEL_CAPACITY_TAKEN))
+      assertThat(shard.rejected(update(event, tooSmall), Rejection.CHANNEL_CAPACITY_TAKEN))
           .isEqualTo("GA");
     }
   }
@@ -153,28 +153,28 @@ class UpdateTest {
             allotments(AREA, capacity("press", 1), capacity("press", 1)),
             allotments(AREA, capacity("press", 6), capacity("fans", 5)),
             block(0, "b".repeat(257)))) {
-      house.refused(update(event, impossible), Rejection.UPDATE_NOT_POSSIBLE);
+      shard.rejected(update(event, impossible), Rejection.UPDATE_NOT_POSSIBLE);
     }
-    assertThat(house.view(event).version()).isEqualTo(1);
+    assertThat(shard.view(event).version()).isEqualTo(1);
   }
 
   @Test
   void shouldRefuseTooMuchExtraData() {
-    house.refused(update(event, extraData(0, "ö".repeat(513))), Rejection.EXTRA_DATA_TOO_LONG);
-    house.done(update(event, extraData(0, "ö".repeat(512))));
+    shard.rejected(update(event, extraData(0, "ö".repeat(513))), Rejection.EXTRA_DATA_TOO_LONG);
+    shard.done(update(event, extraData(0, "ö".repeat(512))));
   }
 
   @Test
   void shouldRefuseSelectionsThatMakeNoSense() {
-    house.refused(update(event), Rejection.NOTHING_SELECTED);
-    house.refused(update(99, forSale(0, false)), Rejection.EVENT_UNKNOWN);
-    house.refused(update(event, forSale(99, false)), Rejection.OBJECT_UNKNOWN);
-    house.refused(update(event, forSale(0, false), block(0, "x")), Rejection.OBJECT_REPEATED);
+    shard.rejected(update(event), Rejection.NOTHING_SELECTED);
+    shard.rejected(update(99, forSale(0, false)), Rejection.EVENT_UNKNOWN);
+    shard.rejected(update(event, forSale(99, false)), Rejection.OBJECT_UNKNOWN);
+    shard.rejected(update(event, forSale(0, false), block(0, "x")), Rejection.OBJECT_REPEATED);
     ObjectUpdate[] many =
         IntStream.range(0, 101)
             .mapToObj(object -> forSale(object, false))
             .toArray(ObjectUpdate[]::new);
-    house.refused(update(event, many), Rejection.TOO_MANY_OBJECTS);
+    shard.rejected(update(event, many), Rejection.TOO_MANY_OBJECTS);
   }
 
   @Test
@@ -184,12 +184,12 @@ class UpdateTest {
       for (int at = 0; at < fresh.length; at++) {
         fresh[at] = capacity("channel-" + (10 * round + at), 1);
       }
-      house.done(update(event, allotments(AREA, fresh)));
+      shard.done(update(event, allotments(AREA, fresh)));
     }
 
-    assertThat(house.refused(update(event, channel(0, "one-more")), Rejection.EVENT_NAMES_USED_UP))
+    assertThat(shard.rejected(update(event, channel(0, "one-more")), Rejection.EVENT_NAMES_USED_UP))
         .isEqualTo("channels");
-    house.done(update(event, channel(0, "channel-7")));
+    shard.done(update(event, channel(0, "channel-7")));
   }
 
   private static ChannelCapacity capacity(String channel, int capacity) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Row A, objects 0 to 5, is the category "front". */
 final class WaitingListOfferTest {
   private final ResaleFixture resale = new ResaleFixture();
-  private final EngineFixture house = resale.house;
+  private final EngineFixture shard = resale.shard;
   private final int event = resale.event;
 
   @BeforeEach
@@ -51,16 +51,16 @@ final class WaitingListOfferTest {
 
     resale.release(0, 2);
     assertThat(resale.status(1)).isEqualTo(Status.WAITING);
-    assertThat(house.statusOf(event, 0)).isEqualTo(house.statusOf(event, 2)).isNotEqualTo("free");
+    assertThat(shard.statusOf(event, 0)).isEqualTo(shard.statusOf(event, 2)).isNotEqualTo("free");
 
     resale.release(3);
     assertThat(resale.offered(1)).containsExactly(2, 3);
-    assertThat(house.statusOf(event, 0)).isEqualTo("free");
+    assertThat(shard.statusOf(event, 0)).isEqualTo("free");
   }
 
   @Test
   void shouldOfferSeparateSeatsToAPartyThatAcceptsThem() {
-    house.done(new JoinWaitingList(event, 1, new Demand(2, List.of("front"), true)));
+    shard.done(new JoinWaitingList(event, 1, new Demand(2, List.of("front"), true)));
 
     resale.release(0, 4);
 
@@ -75,7 +75,7 @@ final class WaitingListOfferTest {
 
     for (int id = 1; id <= 5; id++) {
       assertThat(resale.offered(id)).containsExactly(0);
-      house.done(new LeaveWaitingList(event, id));
+      shard.done(new LeaveWaitingList(event, id));
     }
     resale.release(1);
     assertThat(resale.status(6)).isEqualTo(Status.WAITING);
@@ -87,9 +87,9 @@ final class WaitingListOfferTest {
   @Test
   void shouldOfferToTheEarliestEntryOfAnyCategory() {
     resale.book(6, 7, 8, 9);
-    house.done(EngineFixture.bookFree("sold", "", EngineFixture.area(event, 10)));
-    house.done(resale.joining(1, 1, "back"));
-    house.done(resale.joining(2, 1));
+    shard.done(EngineFixture.bookFree("sold", "", EngineFixture.area(event, 10)));
+    shard.done(resale.joining(1, 1, "back"));
+    shard.done(resale.joining(2, 1));
     resale.join(3, 1);
 
     resale.release(0, 6);
@@ -101,24 +101,24 @@ final class WaitingListOfferTest {
   @Test
   void shouldOfferStandingPlaces() {
     resale.book(6, 7, 8, 9);
-    house.done(EngineFixture.bookFree("sold", "", EngineFixture.area(event, 10)));
-    house.done(resale.joining(1, 3, "back"));
+    shard.done(EngineFixture.bookFree("sold", "", EngineFixture.area(event, 10)));
+    shard.done(resale.joining(1, 3, "back"));
 
-    house.done(EngineFixture.releaseBooked("sold", EngineFixture.area(event, 2)));
-    house.done(EngineFixture.releaseBooked("sold", EngineFixture.area(event, 2)));
+    shard.done(EngineFixture.releaseBooked("sold", EngineFixture.area(event, 2)));
+    shard.done(EngineFixture.releaseBooked("sold", EngineFixture.area(event, 2)));
 
     assertThat(resale.offered(1)).containsExactly(AREA);
-    house.done(house.holdArea(9, event, 1));
+    shard.done(shard.holdArea(9, event, 1));
   }
 
   @Test
   void shouldOfferAnUnblockedSeat() {
-    house.done(EngineFixture.update(event, EngineFixture.block(0, "stage")));
+    shard.done(EngineFixture.update(event, EngineFixture.block(0, "stage")));
     resale.join(1, 1);
     resale.release(0);
     assertThat(resale.status(1)).isEqualTo(Status.WAITING);
 
-    house.done(EngineFixture.update(event, EngineFixture.block(0, "")));
+    shard.done(EngineFixture.update(event, EngineFixture.block(0, "")));
 
     assertThat(resale.offered(1)).containsExactly(0);
   }
@@ -128,11 +128,11 @@ final class WaitingListOfferTest {
     resale.join(1, 1);
     resale.join(2, 1);
     resale.release(0);
-    house.pass(86_400_000);
-    house.done(resale.starting(1, 1000));
-    house.done(resale.starting(1, 5000));
+    shard.advance(86_400_000);
+    shard.done(resale.starting(1, 1000));
+    shard.done(resale.starting(1, 5000));
 
-    house.pass(1000);
+    shard.advance(1000);
 
     assertThat(resale.status(1)).isEqualTo(Status.EXPIRED);
     assertThat(resale.offered(2)).containsExactly(0);
@@ -142,8 +142,8 @@ final class WaitingListOfferTest {
   void shouldSellAnOfferLikeAnyHold() {
     resale.join(1, 1);
     resale.release(0);
-    house.done(resale.orders.open(event, "fan", resale.entry(1).token()));
-    house.refused(new LeaveWaitingList(event, 1), Rejection.ORDER_STILL_OPEN);
+    shard.done(resale.orders.open(event, "fan", resale.entry(1).token()));
+    shard.rejected(new LeaveWaitingList(event, 1), Rejection.ORDER_STILL_OPEN);
 
     resale.pay("fan");
 
@@ -153,12 +153,12 @@ final class WaitingListOfferTest {
   @Test
   void shouldMakeNoOffersWhilePaused() {
     resale.join(1, 1);
-    house.done(new SetWaitingList(event, Mode.PAUSED));
+    shard.done(new SetWaitingList(event, Mode.PAUSED));
     resale.release(0);
     assertThat(resale.status(1)).isEqualTo(Status.WAITING);
-    assertThat(house.statusOf(event, 0)).isNotEqualTo("free");
+    assertThat(shard.statusOf(event, 0)).isNotEqualTo("free");
 
-    house.done(new SetWaitingList(event, Mode.OPEN));
+    shard.done(new SetWaitingList(event, Mode.OPEN));
 
     assertThat(resale.offered(1)).containsExactly(0);
   }
@@ -169,11 +169,11 @@ final class WaitingListOfferTest {
     resale.join(2, 2);
     resale.release(0, 2);
 
-    house.done(new SetWaitingList(event, Mode.CLOSED));
+    shard.done(new SetWaitingList(event, Mode.CLOSED));
 
-    assertThat(List.of(house.statusOf(event, 0), house.statusOf(event, 2))).containsOnly("free");
+    assertThat(List.of(shard.statusOf(event, 0), shard.statusOf(event, 2))).containsOnly("free");
     assertThat(resale.list().position(resale.entry(1))).isEqualTo(1);
-    house.refused(resale.joining(3, 4, "front"), Rejection.WAITING_LIST_CLOSED);
+    shard.rejected(resale.joining(3, 4, "front"), Rejection.WAITING_LIST_CLOSED);
   }
 
   @Test
@@ -183,8 +183,8 @@ final class WaitingListOfferTest {
     resale.join(1, 1);
     assertThat(resale.list().position(resale.entry(1))).isEqualTo(1);
 
-    house.done(new LeaveWaitingList(event, 1));
-    house.done(new LeaveWaitingList(event, 1));
+    shard.done(new LeaveWaitingList(event, 1));
+    shard.done(new LeaveWaitingList(event, 1));
     resale.join(1, 1);
 
     assertThat(resale.list().position(resale.entry(1))).isEqualTo(2);
@@ -192,22 +192,22 @@ final class WaitingListOfferTest {
 
   @Test
   void shouldKeepTheOrderOfTheDraw() {
-    RoomFixture rooms = new RoomFixture(house, VersionedFeature.RESALE);
+    RoomFixture rooms = new RoomFixture(shard, VersionedFeature.RESALE);
     int tour = rooms.scheduled("tour");
     RoomFixture.Joined crowd = rooms.join(tour, 8);
-    house.pass(60_000);
+    shard.advance(60_000);
     rooms.draw(tour);
-    house.done(EngineFixture.bookFree("sold", "", Selection.of(tour, 0, 1, 2, 3, 4, 5)));
-    house.done(new SetWaitingList(tour, Mode.OPEN));
+    shard.done(EngineFixture.bookFree("sold", "", Selection.of(tour, 0, 1, 2, 3, 4, 5)));
+    shard.done(new SetWaitingList(tour, Mode.OPEN));
     Demand one = new Demand(1, List.of("front"), false);
-    house.done(new JoinWaitingList(tour, 100, one));
+    shard.done(new JoinWaitingList(tour, 100, one));
 
     for (int leaf = 0; leaf < 8; leaf++) {
-      house.done(new JoinWaitingList(tour, leaf, one, crowd.slip(leaf), crowd.proof(leaf)));
+      shard.done(new JoinWaitingList(tour, leaf, one, crowd.slip(leaf), crowd.proof(leaf)));
     }
-    house.done(new JoinWaitingList(tour, 101, one, crowd.slip(0), crowd.proof(0)));
+    shard.done(new JoinWaitingList(tour, 101, one, crowd.slip(0), crowd.proof(0)));
 
-    WaitingListView list = house.view(tour).waitingList();
+    WaitingListView list = shard.view(tour).waitingList();
     assertThat(
             IntStream.of(0, 1, 2, 3, 4, 5, 6, 7, 100, 101)
                 .boxed()
@@ -226,15 +226,15 @@ final class WaitingListOfferTest {
 
   @Test
   void shouldRejectAPartyThatCanBuyNow() {
-    house.refused(resale.joining(1, 4), Rejection.PLACES_AVAILABLE);
+    shard.rejected(resale.joining(1, 4), Rejection.PLACES_AVAILABLE);
   }
 
   @Test
   void shouldRejectMalformedDemands() {
-    house.refused(resale.joining(1, 0), Rejection.MALFORMED_COMMAND);
-    house.refused(resale.joining(1, Limits.PARTY_SIZE + 1), Rejection.MALFORMED_COMMAND);
-    house.refused(resale.joining(1, 1, "front", "front"), Rejection.MALFORMED_COMMAND);
-    house.refused(resale.joining(1, 1, "roof"), Rejection.CATEGORY_UNKNOWN);
+    shard.rejected(resale.joining(1, 0), Rejection.MALFORMED_COMMAND);
+    shard.rejected(resale.joining(1, Limits.PARTY_SIZE + 1), Rejection.MALFORMED_COMMAND);
+    shard.rejected(resale.joining(1, 1, "front", "front"), Rejection.MALFORMED_COMMAND);
+    shard.rejected(resale.joining(1, 1, "roof"), Rejection.CATEGORY_UNKNOWN);
   }
 
   @Test
@@ -242,10 +242,10 @@ final class WaitingListOfferTest {
     resale.join(1, 1);
     resale.release(0);
     StartOffer start = resale.starting(1, 1000);
-    house.refused(resale.starting(1, 0), Rejection.MALFORMED_COMMAND);
+    shard.rejected(resale.starting(1, 0), Rejection.MALFORMED_COMMAND);
 
-    house.done(new LeaveWaitingList(event, 1));
+    shard.done(new LeaveWaitingList(event, 1));
 
-    house.refused(start, Rejection.OFFER_ENDED);
+    shard.rejected(start, Rejection.OFFER_ENDED);
   }
 }

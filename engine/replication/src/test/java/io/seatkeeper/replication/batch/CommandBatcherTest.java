@@ -204,7 +204,7 @@ class CommandBatcherTest {
 
   private static void assertRefused(CompletableFuture<Reply> reply, Class<?> refusal) {
     assertThat(reply)
-        .failsWithin(Duration.ofSeconds(Nodes.SECONDS))
+        .failsWithin(Duration.ofSeconds(Nodes.TIMEOUT_SECONDS))
         .withThrowableOfType(ExecutionException.class)
         .havingCause()
         .isInstanceOf(refusal);

@@ -45,7 +45,7 @@ class LeaderForwarderTest {
           forwarder.submit(new byte[100], true, false, CommandTrace.NONE, () -> false);
 
       assertThat(reply)
-          .failsWithin(Duration.ofSeconds(Nodes.SECONDS))
+          .failsWithin(Duration.ofSeconds(Nodes.TIMEOUT_SECONDS))
           .withThrowableOfType(ExecutionException.class)
           .withCauseInstanceOf(LapsedException.class);
       assertThat(sent).isEmpty();
@@ -82,7 +82,7 @@ class LeaderForwarderTest {
       forwarder.start();
 
       assertThat(reply)
-          .failsWithin(Duration.ofSeconds(Nodes.SECONDS))
+          .failsWithin(Duration.ofSeconds(Nodes.TIMEOUT_SECONDS))
           .withThrowableOfType(ExecutionException.class)
           .withCauseInstanceOf(expected);
     }
@@ -121,13 +121,13 @@ class LeaderForwarderTest {
           forwarder.submit(new byte[100], true, false, CommandTrace.NONE, CancellationCheck.ALWAYS);
       Nodes.await("it has looked for a leader", () -> looks.get() > 0);
       nanos.addAndGet(Duration.ofSeconds(5).toNanos());
-      assertThat(waits).failsWithin(Duration.ofSeconds(Nodes.SECONDS));
+      assertThat(waits).failsWithin(Duration.ofSeconds(Nodes.TIMEOUT_SECONDS));
 
       CompletableFuture<Reply> next =
           forwarder.submit(new byte[100], true, false, CommandTrace.NONE, CancellationCheck.ALWAYS);
 
       assertThat(next)
-          .failsWithin(Duration.ofSeconds(Nodes.SECONDS))
+          .failsWithin(Duration.ofSeconds(Nodes.TIMEOUT_SECONDS))
           .withThrowableOfType(ExecutionException.class)
           .withCauseInstanceOf(ShardUnavailableException.class);
     }

@@ -92,7 +92,7 @@ final class ReplicationStatusReaderTest {
                       && timing.count() > 0);
       assertThat(node.raftMetrics()).extracting(RaftMetric::name).doesNotHaveDuplicates();
     }
-    Nodes.assertNothingBroke();
+    Nodes.assertNoFatalErrors();
   }
 
   @Test

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** A server on a port of its own that says it is ready and treats requests as a test wants. */
 final class FakeDataNode implements AutoCloseable {
-  private final List<String> asked = new CopyOnWriteArrayList<>();
+  private final List<String> requests = new CopyOnWriteArrayList<>();
   private final AtomicInteger ignoredChecks = new AtomicInteger();
   private final HttpServer server;
   private volatile Handler<HttpServerRequest> treatment = request -> request.response().end("well");
@@ -43,7 +43,7 @@ final class FakeDataNode implements AutoCloseable {
         .body()
         .onSuccess(
             body -> {
-              asked.add(request.method() + " " + request.uri() + " " + body);
+              requests.add(request.method() + " " + request.uri() + " " + body);
               treatment.handle(request);
             });
   }
@@ -74,8 +74,8 @@ final class FakeDataNode implements AutoCloseable {
     return ignoredChecks.get();
   }
 
-  List<String> asked() {
-    return asked;
+  List<String> requests() {
+    return requests;
   }
 
   String address() {

@@ -87,7 +87,7 @@ abstract class GatewayCase {
   }
 
   List<String> asked() {
-    return Stream.concat(first.asked().stream(), second.asked().stream()).toList();
+    return Stream.concat(first.requests().stream(), second.requests().stream()).toList();
   }
 
   void awaitReadyNodes(int count) {

@@ -33,7 +33,7 @@ class GatewayFailoverTest extends GatewayCase {
     first.silence();
 
     assertThat(response.get().statusCode()).isEqualTo(200);
-    assertThat(second.asked()).containsExactly("POST /v1/events/e/bookings b");
+    assertThat(second.requests()).containsExactly("POST /v1/events/e/bookings b");
   }
 
   @Test
@@ -44,7 +44,7 @@ class GatewayFailoverTest extends GatewayCase {
     silenceFirstThenRespond("late");
 
     assertThat(response.get().body()).isEqualTo("late");
-    assertThat(second.asked()).isEmpty();
+    assertThat(second.requests()).isEmpty();
   }
 
   @Test

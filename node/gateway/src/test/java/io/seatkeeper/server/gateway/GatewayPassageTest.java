@@ -234,8 +234,8 @@ class GatewayPassageTest extends GatewayCase {
         assertThat(post("/v1/events/e/bookings", "b", "k" + turn).statusCode()).isEqualTo(200);
       }
 
-      assertThat(first.asked()).contains("POST /v1/events/e/bookings b");
-      assertThat(second.asked()).contains("POST /v1/events/e/bookings b");
+      assertThat(first.requests()).contains("POST /v1/events/e/bookings b");
+      assertThat(second.requests()).contains("POST /v1/events/e/bookings b");
       assertThat(feed).isNotNull();
     }
   }

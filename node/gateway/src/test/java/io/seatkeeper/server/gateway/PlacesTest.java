@@ -58,7 +58,7 @@ class PlacesTest {
       connected.complete();
 
       Until.holds("nobody watches", () -> meter("watchers") == 0);
-      assertThat(node.asked()).isEmpty();
+      assertThat(node.requests()).isEmpty();
     }
   }
 

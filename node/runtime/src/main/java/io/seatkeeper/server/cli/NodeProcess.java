@@ -112,11 +112,11 @@ public final class NodeProcess implements ProcessSupervisor.Child {
     } catch (ExecutionException e) {
       process.waitFor(EXIT_MILLIS, TimeUnit.MILLISECONDS);
       node.kill();
-      throw new IOException("The node did not start. " + node.lastWords(), e);
+      throw new IOException("The node did not start. " + node.lastOutput(), e);
     } catch (TimeoutException e) {
       node.kill();
       throw new IOException(
-          "The node did not respond within " + READY_MILLIS / 1000 + " s. " + node.lastWords(), e);
+          "The node did not respond within " + READY_MILLIS / 1000 + " s. " + node.lastOutput(), e);
     } catch (InterruptedException e) {
       node.kill();
       throw e;
@@ -186,7 +186,7 @@ public final class NodeProcess implements ProcessSupervisor.Child {
 
   /** The fatal error, or else the log's tail, on one line; includes any exit code. */
   @Override
-  public String lastWords() {
+  public String lastOutput() {
     String words;
     try (InputStream said = Files.newInputStream(log)) {
       said.skipNBytes(logStartBytes);

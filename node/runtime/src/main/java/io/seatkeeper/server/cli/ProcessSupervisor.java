@@ -44,7 +44,7 @@ public final class ProcessSupervisor implements AutoCloseable {
     /** Completes when the process has ended. */
     CompletableFuture<?> onExit();
 
-    String lastWords();
+    String lastOutput();
 
     /** Sends SIGKILL and waits for the process to exit. */
     public void kill();
@@ -190,7 +190,7 @@ public final class ProcessSupervisor implements AutoCloseable {
       }
       // Not join: whoever closes this may find it here, before the process was theirs to end.
       started.onExit().get();
-      recordExit(started.lastWords());
+      recordExit(started.lastOutput());
     } catch (IOException | ExecutionException e) {
       recordExit(String.valueOf(e.getMessage()));
     } finally {

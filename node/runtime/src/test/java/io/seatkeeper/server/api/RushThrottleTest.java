@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,13 +23,13 @@ class RushThrottleTest {
     try (TestServer server = TestServer.start(directory)) {
       TestShop shop = TestShop.open(server, "gala");
       shop.order("Stalls-A-1");
-      sound(server.get(shop.path("/orders")));
+      succeeded(server.get(shop.path("/orders")));
       assertThat(spentSeconds(server, "report")).isZero();
 
       for (String report : List.of("/report", "/settlement", "/orders.csv", "/receipts.csv")) {
         double before = spentSeconds(server, "report");
 
-        sound(server.get(shop.path(report)));
+        succeeded(server.get(shop.path(report)));
 
         assertThat(spentSeconds(server, "report")).as(report).isGreaterThan(before);
       }
@@ -39,7 +39,7 @@ class RushThrottleTest {
   @Test
   void shouldChargeIndexingAndTheSqlSnapshot(@TempDir Path directory) {
     try (TestServer server = TestServer.start(directory)) {
-      sound(server.get("/v1/sales.sqlite"));
+      succeeded(server.get("/v1/sales.sqlite"));
 
       assertThat(spentSeconds(server, "snapshot")).isPositive();
       Until.holds("indexing is charged", () -> spentSeconds(server, "index") > 0);
@@ -50,7 +50,7 @@ class RushThrottleTest {
   void shouldThrottleWhileManySeatsChange(@TempDir Path directory) {
     try (TestServer server = TestServer.start(directory)) {
       byte[] drawing = BenchmarkVenue.drawing("House", 1_000);
-      sound(server.post("/v1/charts/house", new String(drawing, UTF_8)));
+      succeeded(server.post("/v1/charts/house", new String(drawing, UTF_8)));
       server.createEvent("gala");
       assertThat(metric(server, THROTTLED)).isZero();
       JsonObject seats = JsonObject.of("holdToken", server.token());
@@ -61,7 +61,7 @@ class RushThrottleTest {
                   "bestAvailable",
                   JsonObject.of("count", 50, "fallbacks", List.of("scattered", "acrossSections")));
       JsonArray held =
-          new JsonObject(sound(server.post("/v1/events/gala/holds", best.encode())).body())
+          new JsonObject(succeeded(server.post("/v1/events/gala/holds", best.encode())).body())
               .getJsonArray("objects");
       seats.put(
           "objects", held.stream().map(each -> ((JsonObject) each).getString("label")).toList());
@@ -70,8 +70,8 @@ class RushThrottleTest {
           "the node throttles",
           () -> {
             for (int round = 0; round < 3; round++) {
-              sound(server.post("/v1/events/gala/releases", seats.encode()));
-              sound(server.post("/v1/events/gala/holds", seats.encode()));
+              succeeded(server.post("/v1/events/gala/releases", seats.encode()));
+              succeeded(server.post("/v1/events/gala/holds", seats.encode()));
             }
             return metric(server, THROTTLED) == 1;
           });

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.auth;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,11 +40,11 @@ class LoggedInBuyerTest {
     server = TestServer.start(directory);
     shop = TestShop.open(server, "show");
     order = shop.order("Stalls-A-1");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     owner = loggedIn(server.secretKey());
     door =
         loggedIn(
-            sound(server.post("/v1/keys", "{\"name\":\"gate\",\"role\":\"door\"}"))
+            succeeded(server.post("/v1/keys", "{\"name\":\"gate\",\"role\":\"door\"}"))
                 .json("key")
                 .toString());
     stranger = loggedIn(anotherWorkspace());
@@ -71,7 +71,7 @@ class LoggedInBuyerTest {
   /** What a browser sends with each request once somebody has logged in. */
   private static Map<String, String> loggedIn(String key) {
     String body = "{\"secretKey\":\"" + key + "\"}";
-    Response begun = sound(server.send("POST", "/admin/session", null, body, Map.of()));
+    Response begun = succeeded(server.send("POST", "/admin/session", null, body, Map.of()));
     String cookie = begun.header("set-cookie");
     return Map.of("Cookie", cookie.substring(0, cookie.indexOf(';')));
   }
@@ -88,7 +88,8 @@ class LoggedInBuyerTest {
   void shouldJoinTheLineOfTheOwnEvent() {
     server.createEvent("queue");
     String room = "{\"on\":true,\"puzzleBits\":0}";
-    sound(server.send("PUT", "/v1/events/queue/waiting-room", server.secretKey(), room, Map.of()));
+    succeeded(
+        server.send("PUT", "/v1/events/queue/waiting-room", server.secretKey(), room, Map.of()));
     String slip = "{\"slip\":\"" + "A".repeat(43) + "\"}";
 
     Response joined = server.send("POST", "/v1/events/queue/line", null, slip, owner);
@@ -99,7 +100,7 @@ class LoggedInBuyerTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "/tickets", "/receipt", "/buyer"})
   void shouldSeeByAnOrdersKeyWhatItsBuyerSees(String what) {
-    Response buyer = sound(ask(Map.of(), "GET", ofOrder(what)));
+    Response buyer = succeeded(ask(Map.of(), "GET", ofOrder(what)));
 
     assertThat(ask(owner, "GET", ofOrder(what)).body()).isEqualTo(buyer.body());
     assertThat(ask(door, "GET", ofOrder(what)).body()).isEqualTo(buyer.body());
@@ -119,7 +120,7 @@ class LoggedInBuyerTest {
   @ParameterizedTest
   @ValueSource(strings = {"/prices", "/objects/Stalls-A-2", "/payment-ways"})
   void shouldSeeWhatEverybodySeesThoughTheOwnKeyIsForOtherThings(String what) {
-    Response everybody = sound(ask(Map.of(), "GET", shop.path(what)));
+    Response everybody = succeeded(ask(Map.of(), "GET", shop.path(what)));
 
     assertThat(ask(door, "GET", shop.path(what)).body()).isEqualTo(everybody.body());
     assertThat(ask(stranger, "GET", shop.path(what)).body()).isEqualTo(everybody.body());

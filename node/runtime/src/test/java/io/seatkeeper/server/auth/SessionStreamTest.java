@@ -1,6 +1,6 @@
 package io.seatkeeper.server.auth;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
@@ -39,7 +39,7 @@ class SessionStreamTest {
     server = TestServer.start(directory);
     server.createEvent("gala");
     String key = "{\"secretKey\":\"%s\"}".formatted(server.secretKey());
-    session = sound(server.send("POST", "/admin/session", null, key, Map.of()));
+    session = succeeded(server.send("POST", "/admin/session", null, key, Map.of()));
   }
 
   @Test
@@ -72,11 +72,11 @@ class SessionStreamTest {
   private void logOut() {
     Map<String, String> headers =
         Map.of("Cookie", cookie(), "Seatkeeper-Csrf", session.json("csrf").toString());
-    sound(server.send("DELETE", "/admin/session", null, null, headers));
+    succeeded(server.send("DELETE", "/admin/session", null, null, headers));
   }
 
   private void book(String seat) {
-    sound(server.post("/v1/events/gala/bookings", "{\"objects\":[\"" + seat + "\"]}"));
+    succeeded(server.post("/v1/events/gala/bookings", "{\"objects\":[\"" + seat + "\"]}"));
   }
 
   /** Returns once the response's head is there. */

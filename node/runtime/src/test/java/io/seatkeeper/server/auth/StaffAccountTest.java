@@ -1,9 +1,9 @@
 package io.seatkeeper.server.auth;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestStaff;
@@ -25,16 +25,16 @@ class StaffAccountTest {
   private static final String OTHER_PASSWORD = "another long password";
 
   @TempDir static Path directory;
-  @AutoClose private static TestPost post;
+  @AutoClose private static TestMailServer smtp;
   @AutoClose private static TestServer server;
 
   @BeforeAll
   static void start() {
-    post = TestPost.open();
+    smtp = TestMailServer.open();
     server =
         TestServer.start(
             TestServer.adjustableConfig(directory)
-                .withMail(post.settings("https://tickets.example")));
+                .withMail(smtp.settings("https://tickets.example")));
   }
 
   @BeforeEach
@@ -47,15 +47,10 @@ class StaffAccountTest {
   }
 
   private static String mailedToken(TestStaff member, String subject) {
-    Predicate<TestPost.Received> wanted = letter -> letter.subject().contains(subject);
-    Until.holds(
-        "the email has come", () -> post.lettersTo(member.mail()).stream().anyMatch(wanted));
+    Predicate<TestMailServer.Received> wanted = letter -> letter.subject().contains(subject);
+    Until.holds("the email has come", () -> smtp.emailsTo(member.mail()).stream().anyMatch(wanted));
     return TestStaff.tokenIn(
-        post.lettersTo(member.mail()).stream()
-            .filter(wanted)
-            .toList()
-            .getLast()
-            .text("text/plain"));
+        smtp.emailsTo(member.mail()).stream().filter(wanted).toList().getLast().text("text/plain"));
   }
 
   private static int status(Map<String, String> session) {
@@ -64,7 +59,7 @@ class StaffAccountTest {
 
   private static JsonObject change(Map<String, String> session, JsonObject body) {
     return new JsonObject(
-        sound(
+        succeeded(
                 server.send(
                     "POST",
                     "/admin/account",
@@ -94,7 +89,7 @@ class StaffAccountTest {
   void shouldAcceptAnEmailedInvitationOnce() {
     String token = mailedToken(TestStaff.invite(server, "once@example.org", "door"), "invitation");
 
-    sound(setPassword(JsonObject.of("token", token)));
+    succeeded(setPassword(JsonObject.of("token", token)));
 
     assertThat(setPassword(JsonObject.of("token", token)).code()).isEqualTo("LINK_INVALID");
   }
@@ -114,8 +109,8 @@ class StaffAccountTest {
     Map<String, String> session = member.join();
     assertThat(status(session)).isEqualTo(200);
 
-    sound(server.post("/admin/password-resets", "{\"mail\":\"Reset@example.org\"}", null));
-    sound(setPassword(JsonObject.of("token", mailedToken(member, "Reset"))));
+    succeeded(server.post("/admin/password-resets", "{\"mail\":\"Reset@example.org\"}", null));
+    succeeded(setPassword(JsonObject.of("token", mailedToken(member, "Reset"))));
 
     assertThat(status(session)).isEqualTo(401);
     assertThat(member.logIn(TestStaff.PASSWORD, null).code()).isEqualTo("LOGIN_FAILED");
@@ -156,10 +151,10 @@ class StaffAccountTest {
   @Test
   void shouldLetAnOwnerUseEachRecoveryCodeOnce() {
     TestStaff owner = TestStaff.invite(server, "owner@example.org", "owner");
-    Object code = sound(setPassword(owner.newPassword())).list("recoveryCodes").getFirst();
+    Object code = succeeded(setPassword(owner.newPassword())).list("recoveryCodes").getFirst();
     JsonObject proof = JsonObject.of("mail", owner.mail(), "recoveryCode", code);
 
-    sound(setPassword(proof));
+    succeeded(setPassword(proof));
 
     assertThat(setPassword(proof).code()).isEqualTo("LOGIN_FAILED");
   }
@@ -169,7 +164,7 @@ class StaffAccountTest {
     TestStaff member = TestStaff.invite(server, "both@example.org", "door");
     member.join();
 
-    sound(server.post("/v1/people/removal", "{\"mail\":\"both@example.org\"}"));
+    succeeded(server.post("/v1/people/removal", "{\"mail\":\"both@example.org\"}"));
 
     assertThat(member.logIn(TestStaff.PASSWORD, null).status()).isEqualTo(200);
   }

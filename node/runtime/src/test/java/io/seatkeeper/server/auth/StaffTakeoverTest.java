@@ -1,6 +1,6 @@
 package io.seatkeeper.server.auth;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
@@ -31,7 +31,7 @@ class StaffTakeoverTest {
   @BeforeEach
   void start(@TempDir Path directory) {
     server = TestServer.start(TestServer.adjustableConfig(directory));
-    server.awaitPeople();
+    server.awaitPersonalData();
     iris = TestStaff.invite(server, "iris@example.org", "owner");
     session = iris.join();
   }
@@ -45,7 +45,7 @@ class StaffTakeoverTest {
   void shouldEndALinkWithThePersonWhoIssuedIt() {
     Response invited = post("/v1/staff", JsonObject.of("name", "Max", "mail", "max@example.org"));
 
-    sound(server.delete("/v1/staff/" + iris.id()));
+    succeeded(server.delete("/v1/staff/" + iris.id()));
 
     assertThat(setPassword(JsonObject.of("token", TestStaff.tokenIn(invited.body()))).code())
         .isEqualTo("LINK_INVALID");
@@ -66,7 +66,7 @@ class StaffTakeoverTest {
     List<Object> codes = enableTotp(secret);
     server.advance(Duration.ofMinutes(1));
 
-    sound(setPassword(JsonObject.of("mail", iris.mail(), "recoveryCode", codes.getFirst())));
+    succeeded(setPassword(JsonObject.of("mail", iris.mail(), "recoveryCode", codes.getFirst())));
 
     assertThat(iris.logIn(TestStaff.PASSWORD, (String) codes.getLast()).code())
         .isEqualTo("AUTHENTICATOR_NEEDED");
@@ -97,7 +97,7 @@ class StaffTakeoverTest {
 
     server.close();
     server = server.restarted(PaymentSettings.builtIn(server.time()));
-    server.awaitPeople();
+    server.awaitPersonalData();
 
     assertThat(iris.on(server).logIn(TestStaff.PASSWORD, null).code())
         .isEqualTo("TOO_MANY_REQUESTS");
@@ -105,12 +105,12 @@ class StaffTakeoverTest {
 
   @Test
   void shouldEraseTheTestWorkspacesAccountsAfterGoingLive() {
-    sound(server.post("/v1/real-workspace", "{\"endTrial\":true}"));
+    succeeded(server.post("/v1/real-workspace", "{\"endTrial\":true}"));
 
     server.advanceUntil(
         "the test session has ended", Duration.ofSeconds(5), () -> status(session) == 401);
 
-    assertThat(server.people().read(PersonalDataView::all))
+    assertThat(server.personalData().read(PersonalDataView::all))
         .filteredOn(record -> record.key().equals(iris.id()))
         .extracting(PersonalDataRecord::workspace)
         .containsOnly("real");
@@ -140,7 +140,7 @@ class StaffTakeoverTest {
   private Response post(String path, JsonObject body) {
     Map<String, String> headers = new HashMap<>(session);
     headers.putAll(TestServer.freshKey());
-    return sound(server.send("POST", path, null, body.encode(), headers));
+    return succeeded(server.send("POST", path, null, body.encode(), headers));
   }
 
   private Response setPassword(JsonObject proof) {

@@ -229,7 +229,7 @@ class ProcessSupervisorTest {
     }
 
     @Override
-    public String lastWords() {
+    public String lastOutput() {
       return "child " + number + " has ended";
     }
 

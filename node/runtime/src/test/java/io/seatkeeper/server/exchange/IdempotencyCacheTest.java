@@ -1,6 +1,6 @@
 package io.seatkeeper.server.exchange;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.state.StoredDocument;
@@ -34,7 +34,7 @@ class IdempotencyCacheTest {
   }
 
   private static Response name(String name, Map<String, String> headers) {
-    return sound(
+    return succeeded(
         server.send("PUT", SELLER, server.secretKey(), "{\"name\":\"" + name + "\"}", headers));
   }
 
@@ -91,10 +91,10 @@ class IdempotencyCacheTest {
     TestShop shop = TestShop.open(server, "erased");
     String path = shop.path("/orders/" + shop.order("Stalls-A-1").order() + "/buyer");
     String buyer = "{\"name\":\"Ada\",\"mail\":\"ada@example.org\"}";
-    sound(server.send("PUT", path, server.secretKey(), buyer, once));
-    sound(server.post("/v1/people/removal", "{\"mail\":\"ada@example.org\"}"));
+    succeeded(server.send("PUT", path, server.secretKey(), buyer, once));
+    succeeded(server.post("/v1/people/removal", "{\"mail\":\"ada@example.org\"}"));
 
-    Response again = sound(server.send("PUT", path, server.secretKey(), buyer, once));
+    Response again = succeeded(server.send("PUT", path, server.secretKey(), buyer, once));
 
     assertThat(again.body()).doesNotContain("Ada");
     assertThat(server.get(path).body()).doesNotContain("Ada");
@@ -104,17 +104,18 @@ class IdempotencyCacheTest {
   void shouldRecordABasketsRefundOnceUnderItsReference() {
     TestShop one = TestShop.open(server, "one");
     TestShop other = TestShop.open(server, "other");
-    String token = one.holding("Stalls-A-1");
-    sound(other.hold(token, "Stalls-A-1"));
+    String token = one.holdToken("Stalls-A-1");
+    succeeded(other.hold(token, "Stalls-A-1"));
     String basket =
         "/v1/baskets/"
-            + sound(server.post("/v1/baskets", "{\"holdToken\":\"" + token + "\"}")).json("basket");
-    sound(server.post(basket + "/payments", "{\"payment\":\"p\"}"));
+            + succeeded(server.post("/v1/baskets", "{\"holdToken\":\"" + token + "\"}"))
+                .json("basket");
+    succeeded(server.post(basket + "/payments", "{\"payment\":\"p\"}"));
 
     for (TestShop shop : List.of(one, other)) {
-      sound(
+      succeeded(
           server.post(shop.path("/orders/" + shop.orderOf("Stalls-A-1") + "/cancellation"), "{}"));
-      sound(server.post(basket + "/refunds", "{\"refund\":\"back\"}"));
+      succeeded(server.post(basket + "/refunds", "{\"refund\":\"back\"}"));
     }
 
     assertThat(server.get(basket).number("refundDue")).isEqualTo(6750);
@@ -145,16 +146,16 @@ class IdempotencyCacheTest {
         "{\"key\":\"%s\",\"card\":{\"number\":\"%s\"}}"
             .formatted(order.key(), TestCard.SUCCEEDS.number());
     Map<String, String> difference = TestServer.freshKey();
-    sound(server.send("POST", path, server.publicKey(), card, once));
-    sound(shop.step(order, "corrections", "{\"taken\":[{\"label\":\"Stalls-A-2\"}]}"));
-    sound(server.send("POST", path, server.publicKey(), card, difference));
-    sound(shop.step(order, "corrections", "{\"taken\":[{\"label\":\"Stalls-A-3\"}]}"));
-    Object owing = shop.known(order).json("corrected");
+    succeeded(server.send("POST", path, server.publicKey(), card, once));
+    succeeded(shop.step(order, "corrections", "{\"taken\":[{\"label\":\"Stalls-A-2\"}]}"));
+    succeeded(server.send("POST", path, server.publicKey(), card, difference));
+    succeeded(shop.step(order, "corrections", "{\"taken\":[{\"label\":\"Stalls-A-3\"}]}"));
+    Object owing = shop.getAsShop(order).json("corrected");
 
-    sound(server.send("POST", path, server.publicKey(), card, once));
-    sound(server.send("POST", path, server.publicKey(), card, difference));
+    succeeded(server.send("POST", path, server.publicKey(), card, once));
+    succeeded(server.send("POST", path, server.publicKey(), card, difference));
 
-    assertThat(shop.known(order).json("corrected")).isEqualTo(owing);
+    assertThat(shop.getAsShop(order).json("corrected")).isEqualTo(owing);
     assertThat(server.get(shop.path("/figures")).body()).contains("\"owed\":6650");
   }
 
@@ -163,8 +164,8 @@ class IdempotencyCacheTest {
     TestShop shop = TestShop.open(server, "deleted");
     String seat = "{\"objects\":[\"Stalls-A-1\"]}";
     Response first =
-        sound(server.send("POST", shop.path("/bookings"), server.secretKey(), seat, once));
-    sound(server.delete(shop.path("?over=true")));
+        succeeded(server.send("POST", shop.path("/bookings"), server.secretKey(), seat, once));
+    succeeded(server.delete(shop.path("?over=true")));
 
     assertThat(server.send("POST", shop.path("/bookings"), server.secretKey(), seat, once).body())
         .isEqualTo(first.body());

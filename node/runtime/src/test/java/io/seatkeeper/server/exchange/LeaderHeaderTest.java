@@ -27,7 +27,7 @@ class LeaderHeaderTest {
         TestServer second = first.join(directory.resolve("second"))) {
       TestShop shop = TestShop.open(first.server(), "show");
       Until.holds("the second has the event", () -> second.get("/v1/events/show").status() == 200);
-      String token = shop.holding("Stalls-A-1");
+      String token = shop.holdToken("Stalls-A-1");
 
       // The lead may pass from one to the other between the two questions.
       Until.holds(
@@ -43,9 +43,9 @@ class LeaderHeaderTest {
   void shouldSayItAtEachStepOfAnOrder() {
     try (TestServer server = TestServer.start(directory)) {
       TestShop shop = TestShop.open(server, "show");
-      String token = shop.holding("Stalls-A-1");
+      String token = shop.holdToken("Stalls-A-1");
 
-      var opened = shop.ask(token);
+      var opened = shop.requestOrder(token);
       TestShop.Opened order = TestShop.opened(token, opened);
       var buyer =
           server.put(shop.path("/orders/" + order.order() + "/buyer"), "{\"name\":\"Ada\"}");

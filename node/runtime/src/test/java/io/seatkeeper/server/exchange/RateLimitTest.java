@@ -272,7 +272,7 @@ class RateLimitTest {
     RateLimits limits =
         new RateLimits(
             Rate.UNLIMITED, Rate.UNLIMITED, Rate.UNLIMITED, new Rate(1, 2), TrustedProxies.NONE);
-    try (TestServer server = start(Mode.TEST, limits).impatient()) {
+    try (TestServer server = start(Mode.TEST, limits).withoutRetries()) {
       server.createEvent("show");
       String token = (String) server.post("/v1/hold-tokens", "{}").json("holdToken");
       List<Response> holds = new ArrayList<>();

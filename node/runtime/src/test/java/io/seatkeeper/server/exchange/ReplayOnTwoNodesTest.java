@@ -1,6 +1,6 @@
 package io.seatkeeper.server.exchange;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.ClusterConfig;
@@ -52,7 +52,7 @@ class ReplayOnTwoNodesTest {
         Until.holds(
             "the other node serves",
             () -> second.get(path + "?consistency=linearizable").status() == 200);
-        sound(first.send("DELETE", path, first.secretKey(), null, once));
+        succeeded(first.send("DELETE", path, first.secretKey(), null, once));
         first.createEvent("gala");
 
         Response again = second.send("DELETE", path, first.secretKey(), null, once);

@@ -73,7 +73,7 @@ final class SharedGatewayTest {
       var _ = request.end("\"gala\"}");
 
       assertThat(SharedConnection.done(request.response()).statusCode()).isEqualTo(200);
-      assertThat(node.asked()).containsExactly("POST /v1/events {\"key\":\"gala\"}");
+      assertThat(node.requests()).containsExactly("POST /v1/events {\"key\":\"gala\"}");
     }
   }
 
@@ -84,7 +84,7 @@ final class SharedGatewayTest {
       var _ = request.end();
 
       assertThat(SharedConnection.done(request.response()).statusCode()).isEqualTo(404);
-      assertThat(node.asked()).isEmpty();
+      assertThat(node.requests()).isEmpty();
     }
   }
 

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.http;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.ClusterConfig;
@@ -93,10 +93,10 @@ class LeaderlessShardTest {
   @ValueSource(strings = {"main", "s2"})
   void shouldCompleteAPurchaseWithoutAnotherLog(String leaderless) throws IOException {
     TestShop shop = new TestShop(first, Objects.requireNonNull(events.get("s1")), 600_000);
-    sound(first.put(shop.path("/prices"), TestShop.PRICES));
+    succeeded(first.put(shop.path("/prices"), TestShop.PRICES));
     loseTheLeaderOf(leaderless);
     Until.holds("s1 sells", PATIENCE, () -> hold(first, "s1").status() == 201);
-    String token = shop.path("/hold-tokens/" + shop.holding("Stalls-A-3"));
+    String token = shop.path("/hold-tokens/" + shop.holdToken("Stalls-A-3"));
     TestShop.Opened order = shop.order("Stalls-A-4");
     String buyer = shop.path("/orders/" + order.order() + "/buyer");
     Map<String, String> once = TestServer.freshKey();
@@ -106,7 +106,7 @@ class LeaderlessShardTest {
     assertThat(second.get(token + "?consistency=linearizable").list("objects")).hasSize(1);
     assertThat(first.delete(token).status()).isEqualTo(204);
     assertThat(shop.status("Stalls-A-3")).isEqualTo("free");
-    sound(details.get());
+    succeeded(details.get());
     assertThat(details.get().header("seatkeeper-repeated")).isEqualTo("true");
     assertThat(shop.pay(order, TestCard.SUCCEEDS).json("state")).isEqualTo("captured");
   }

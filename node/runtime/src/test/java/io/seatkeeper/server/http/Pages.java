@@ -20,7 +20,7 @@ public final class Pages {
       String after = next == null ? "" : "&after=" + URLEncoder.encode(next, UTF_8);
       JsonObject page =
           new JsonObject(
-              TestShop.sound(server.send("GET", path + after, key, null, Map.of())).body());
+              TestShop.succeeded(server.send("GET", path + after, key, null, Map.of())).body());
       page.getJsonArray("items").forEach(item -> items.add((JsonObject) item));
       next = page.getString("next");
     } while (next != null);

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.http;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.waitingroom.QueueDrawHasher;
@@ -27,12 +27,12 @@ public record TestLine(TestServer server, String event) {
    * @param more fields of the room, each after a comma, with ' for "
    */
   public static TestLine draft(TestServer server, String event, String more) {
-    sound(
+    succeeded(
         server.post(
             "/v1/events",
             "{\"key\":\"" + event + "\",\"name\":\"Gala\",\"chart\":\"house\",\"draft\":true}"));
     TestLine line = new TestLine(server, event);
-    sound(line.put("/waiting-room", "{'on':true,'puzzleBits':0" + more + "}"));
+    succeeded(line.put("/waiting-room", "{'on':true,'puzzleBits':0" + more + "}"));
     return line;
   }
 
@@ -62,16 +62,16 @@ public record TestLine(TestServer server, String event) {
   }
 
   public Response turn(String state) {
-    return sound(put("/sale/state", "{'state':'" + state + "'}"));
+    return succeeded(put("/sale/state", "{'state':'" + state + "'}"));
   }
 
   public Response opensIn(long millis) {
-    return sound(
+    return succeeded(
         put("/sale/schedule", "{'onSaleAt':'" + server.time().instant().plusMillis(millis) + "'}"));
   }
 
   public JsonObject read(String rest) {
-    return new JsonObject(sound(server.get("/v1/events/" + event + rest)).body());
+    return new JsonObject(succeeded(server.get("/v1/events/" + event + rest)).body());
   }
 
   /** The line's document, once it says so. */
@@ -99,7 +99,7 @@ public record TestLine(TestServer server, String event) {
   }
 
   public Response tryEntry(Kept kept) {
-    Response place = sound(kept.place());
+    Response place = succeeded(kept.place());
     return send(
         "POST",
         "/line/entries",

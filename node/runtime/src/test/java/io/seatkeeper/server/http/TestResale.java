@@ -1,6 +1,6 @@
 package io.seatkeeper.server.http;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop.Opened;
@@ -75,19 +75,19 @@ public record TestResale(TestShop shop) {
                     JsonObject.of("key", 2, "label", "Circle"))),
             "subChart",
             subChart);
-    sound(server.post("/v1/charts/" + event, chart.encode()));
-    sound(
+    succeeded(server.post("/v1/charts/" + event, chart.encode()));
+    succeeded(
         server.post(
             "/v1/events", JsonObject.of("key", event, "chart", event, "name", "Gala").encode()));
     TestShop shop = new TestShop(server, event, 600_000);
-    sound(server.put(shop.path("/prices"), TestShop.PRICES));
+    succeeded(server.put(shop.path("/prices"), TestShop.PRICES));
     TestResale resale = new TestResale(shop);
     resale.set(ALL_ON);
     return resale;
   }
 
   public void set(String settings) {
-    sound(shop.server().put(shop.path("/resale"), settings));
+    succeeded(shop.server().put(shop.path("/resale"), settings));
   }
 
   /** A paid order. */
@@ -96,10 +96,10 @@ public record TestResale(TestShop shop) {
   }
 
   public Opened pay(Opened order, String mail) {
-    sound(
+    succeeded(
         shop.server()
             .put(path(order, "/buyer"), JsonObject.of("name", "Buyer", "mail", mail).encode()));
-    sound(
+    succeeded(
         shop.step(order, "payments", JsonObject.of("payment", "charge-" + order.order()).encode()));
     return order;
   }
@@ -108,7 +108,8 @@ public record TestResale(TestShop shop) {
   public Link join(String mail, int quantity) {
     String body = JsonObject.of("mail", mail, "quantity", quantity).encode();
     return entryIn(
-        (String) sound(shop.server().post(shop.path("/waiting-list/entries"), body)).json("url"));
+        (String)
+            succeeded(shop.server().post(shop.path("/waiting-list/entries"), body)).json("url"));
   }
 
   /** The entry whose link a text has. */
@@ -134,19 +135,19 @@ public record TestResale(TestShop shop) {
   }
 
   public JsonObject entry(Link entry) {
-    return new JsonObject(sound(anonymous("GET", entry.withKey(), null)).body());
+    return new JsonObject(succeeded(anonymous("GET", entry.withKey(), null)).body());
   }
 
   /** Claims an offer, and opens its order. */
   public Opened claim(Link entry) {
-    Response claimed = sound(anonymous("PUT", entry.path + "/claim", entry.body()));
+    Response claimed = succeeded(anonymous("PUT", entry.path + "/claim", entry.body()));
     String token = new JsonObject(claimed.body()).getJsonObject("offer").getString("holdToken");
-    return TestShop.opened(token, sound(shop.ask(token)));
+    return TestShop.opened(token, succeeded(shop.requestOrder(token)));
   }
 
   /** The tickets that the buyer sees. */
   public List<JsonObject> tickets(Opened order) {
-    Response list = sound(anonymous("GET", path(order, "/tickets?key=" + order.key()), null));
+    Response list = succeeded(anonymous("GET", path(order, "/tickets?key=" + order.key()), null));
     return new JsonObject(list.body())
         .getJsonArray("tickets").stream().map(JsonObject.class::cast).toList();
   }
@@ -172,7 +173,7 @@ public record TestResale(TestShop shop) {
   }
 
   public JsonObject demand() {
-    return new JsonObject(sound(shop.server().get(shop.path("/waiting-list/demand"))).body());
+    return new JsonObject(succeeded(shop.server().get(shop.path("/waiting-list/demand"))).body());
   }
 
   public Response anonymous(String method, String path, @Nullable String body) {

@@ -270,14 +270,14 @@ public final class TestServer implements AutoCloseable {
    * What its shard holds, apart from times. Waits for the log of personal data first: the node
    * notes its members there by itself, some time after its start.
    */
-  public long content() {
-    awaitPeople();
+  public long contentHash() {
+    awaitPersonalData();
     return shard().read(ShardView::contentHash);
   }
 
   /** The log of personal data, once it is open. */
-  public PersonalDataLog people() {
-    awaitPeople();
+  public PersonalDataLog personalData() {
+    awaitPersonalData();
     return server.node().personalData();
   }
 
@@ -319,7 +319,7 @@ public final class TestServer implements AutoCloseable {
   }
 
   /** Waits for the log of personal data, which opens later than the API. */
-  public void awaitPeople() {
+  public void awaitPersonalData() {
     Until.holds("the log of personal data is open", () -> server.node().personalData().isOpen());
   }
 
@@ -416,7 +416,7 @@ public final class TestServer implements AutoCloseable {
   }
 
   /** From now on nobody asks again who was not let in. */
-  public TestServer impatient() {
+  public TestServer withoutRetries() {
     client.stopRetrying();
     return this;
   }

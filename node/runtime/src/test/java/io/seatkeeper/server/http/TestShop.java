@@ -25,7 +25,7 @@ public record TestShop(TestServer server, String event, long holdMillis) {
   public static TestShop open(TestServer server, String event) {
     server.createEvent(event);
     String path = "/v1/events/" + event + "/prices";
-    sound(server.send("PUT", path, server.secretKey(), PRICES, Map.of()));
+    succeeded(server.send("PUT", path, server.secretKey(), PRICES, Map.of()));
     return new TestShop(server, event, 600_000);
   }
 
@@ -33,7 +33,7 @@ public record TestShop(TestServer server, String event, long holdMillis) {
   public static TestShop open(TestServer server, String event, long payMillis) {
     open(server, event);
     String settings = "{\"settings\":{\"maxHoldMillis\":" + payMillis + "}}";
-    sound(server.patch("/v1/events/" + event, settings));
+    succeeded(server.patch("/v1/events/" + event, settings));
     return new TestShop(server, event, payMillis);
   }
 
@@ -41,11 +41,11 @@ public record TestShop(TestServer server, String event, long holdMillis) {
   public record Opened(String token, String order, String key) {}
 
   /** A token that holds seats. */
-  public String holding(String... seats) {
+  public String holdToken(String... seats) {
     String lease = "{\"holdMillis\":" + holdMillis + "}";
-    Response made = sound(server.post("/v1/hold-tokens", lease, server.publicKey()));
+    Response made = succeeded(server.post("/v1/hold-tokens", lease, server.publicKey()));
     String token = String.valueOf(made.json("holdToken"));
-    sound(hold(token, seats));
+    succeeded(hold(token, seats));
     return token;
   }
 
@@ -56,14 +56,14 @@ public record TestShop(TestServer server, String event, long holdMillis) {
   }
 
   /** Asks, with the public key, for an order of all that a token holds. */
-  public Response ask(String token) {
+  public Response requestOrder(String token) {
     return server.post(path("/orders"), "{\"holdToken\":\"" + token + "\"}", server.publicKey());
   }
 
   /** An open order of seats, as adults. */
   public Opened order(String... seats) {
-    String token = holding(seats);
-    return opened(token, sound(ask(token)));
+    String token = holdToken(seats);
+    return opened(token, succeeded(requestOrder(token)));
   }
 
   public static Opened opened(String token, Response response) {
@@ -72,18 +72,18 @@ public record TestShop(TestServer server, String event, long holdMillis) {
   }
 
   /** The order as its buyer sees it. */
-  public Response seen(Opened order) {
+  public Response getAsBuyer(Opened order) {
     String path = path("/orders/" + order.order + "?key=" + order.key);
-    return sound(server.send("GET", path, null, null, Map.of()));
+    return succeeded(server.send("GET", path, null, null, Map.of()));
   }
 
   /** The order as the shop sees it. */
-  public Response known(Opened order) {
-    return sound(server.get(path("/orders/" + order.order)));
+  public Response getAsShop(Opened order) {
+    return succeeded(server.get(path("/orders/" + order.order)));
   }
 
   public String state(Opened order) {
-    return String.valueOf(seen(order).json("state"));
+    return String.valueOf(getAsBuyer(order).json("state"));
   }
 
   /** A step by the shop. */
@@ -113,7 +113,7 @@ public record TestShop(TestServer server, String event, long holdMillis) {
   }
 
   /** How often an order came into a state, by the event's trail. */
-  public long times(String state) {
+  public long countTransitions(String state) {
     return server.get(path("/audit?limit=1000")).list("items").stream()
         .filter(item -> item.toString().contains("what=order-" + state))
         .count();
@@ -133,13 +133,13 @@ public record TestShop(TestServer server, String event, long holdMillis) {
   /** Ends the sale for now. */
   public void pause() {
     String path = path("/sale/state");
-    sound(server.send("PUT", path, server.secretKey(), "{\"state\":\"paused\"}", Map.of()));
+    succeeded(server.send("PUT", path, server.secretKey(), "{\"state\":\"paused\"}", Map.of()));
   }
 
   /** Deletes the event, whose show is over. */
   public void delete() {
     pause();
-    sound(server.delete(path("?over=true")));
+    succeeded(server.delete(path("?over=true")));
   }
 
   public String path(String rest) {
@@ -147,7 +147,7 @@ public record TestShop(TestServer server, String event, long holdMillis) {
   }
 
   /** The response, which must not be a refusal. */
-  public static Response sound(Response response) {
+  public static Response succeeded(Response response) {
     if (response.status() >= 300) {
       throw new AssertionError("it was refused: " + response);
     }

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.http;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -33,16 +33,16 @@ class TimeAdvanceTest {
   }
 
   private static void put(TestServer server, String path, String body) {
-    sound(server.send("PUT", path, server.secretKey(), body.replace('\'', '"'), Map.of()));
+    succeeded(server.send("PUT", path, server.secretKey(), body.replace('\'', '"'), Map.of()));
   }
 
   @Test
   void shouldRemindCloseTheSaleAndEraseTheBuyerOverSixWeeks() {
-    try (TestPost post = TestPost.open();
+    try (TestMailServer smtp = TestMailServer.open();
         TestServer server =
             TestServer.start(
                 TestServer.adjustableConfig(directory)
-                    .withMail(post.settings("https://tickets.example")))) {
+                    .withMail(smtp.settings("https://tickets.example")))) {
       TestShop shop = TestShop.open(server, "gala");
       Instant starts = server.time().instant().plus(Duration.ofDays(7));
       put(
@@ -51,7 +51,7 @@ class TimeAdvanceTest {
           "{'startsAt':'%s','saleEndsAt':'%s'}".formatted(starts, starts));
       put(server, "/v1/mails/reminder", "{'hours':24}");
       Opened order = shop.order(SEAT);
-      sound(shop.pay(order, TestCard.SUCCEEDS));
+      succeeded(shop.pay(order, TestCard.SUCCEEDS));
       String buyer = shop.path("/orders/" + order.order() + "/buyer");
       put(server, buyer, "{'name':'Ada','mail':'ada@example.org'}");
       Until.holds("the tickets are sent", () -> server.get(buyer).body().contains("\"sent\""));
@@ -60,8 +60,8 @@ class TimeAdvanceTest {
       assertThat(server.get(buyer).body()).doesNotContain("reminder");
 
       server.advance(Duration.ofHours(25));
-      Until.holds("the reminder arrives", () -> post.letters().size() == 2);
-      assertThat(post.letters().getLast().subject()).startsWith("Reminder");
+      Until.holds("the reminder arrives", () -> smtp.emails().size() == 2);
+      assertThat(smtp.emails().getLast().subject()).startsWith("Reminder");
       assertThat(server.get(shop.path("/sale")).json("state")).isEqualTo("on-sale");
 
       server.advance(Duration.ofDays(1));
@@ -81,7 +81,7 @@ class TimeAdvanceTest {
   void shouldExpireHoldsAndOpenOrders() {
     try (TestServer server = start()) {
       TestShop shop = TestShop.open(server, "gala");
-      shop.holding(SEAT);
+      shop.holdToken(SEAT);
       Opened order = shop.order("Stalls-A-2");
 
       server.advance(Duration.ofMinutes(5));
@@ -100,7 +100,8 @@ class TimeAdvanceTest {
     try (TestServer server = start()) {
       String login = "{\"secretKey\":\"" + server.secretKey() + "\"}";
       String set =
-          sound(server.send("POST", "/admin/session", null, login, Map.of())).header("set-cookie");
+          succeeded(server.send("POST", "/admin/session", null, login, Map.of()))
+              .header("set-cookie");
       Map<String, String> cookie = Map.of("Cookie", set.substring(0, set.indexOf(';')));
 
       server.advance(Duration.ofHours(11));
@@ -163,7 +164,7 @@ class TimeAdvanceTest {
           "/v1/webhooks/shop",
           "{'url':'http://127.0.0.1:%d/','types':['place.booked']}"
               .formatted(receiver.getAddress().getPort()));
-      sound(server.post("/v1/events/gala/bookings", "{\"objects\":[\"" + SEAT + "\"]}"));
+      succeeded(server.post("/v1/events/gala/bookings", "{\"objects\":[\"" + SEAT + "\"]}"));
 
       // Time stands still from the last attempt on. A jump could expire the write that records the
       // delivery, and the webhook would rightly be sent again.

@@ -2,7 +2,7 @@ package io.seatkeeper.server.model;
 
 import static io.seatkeeper.server.model.Run.objects;
 
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.model.Ledger.Order;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
@@ -28,7 +28,7 @@ final class MailChecks {
   /** Mails arrive at least once. A second copy has the same Message-ID, and replaces the first. */
   static List<Mail> received(Run run, Order order) {
     Map<String, Mail> byId = new LinkedHashMap<>();
-    for (TestPost.Received letter : run.node.post.lettersTo(order.mail)) {
+    for (TestMailServer.Received letter : run.node.post.emailsTo(order.mail)) {
       byId.put(letter.header("Message-ID"), new Mail(letter.subject(), letter.text("text/plain")));
     }
     return byId.values().stream()

@@ -19,7 +19,7 @@ import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.api.admin.restore.ClusterRestore;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.http.ServerConfig;
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.payment.PaymentSettings;
@@ -52,7 +52,7 @@ final class ModelNode implements AutoCloseable {
   private static final int MAX_RUNS = 40;
 
   final List<Workspace> workspaces = new ArrayList<>();
-  final TestPost post = TestPost.open();
+  final TestMailServer post = TestMailServer.open();
 
   /** The changes that the shop has accepted, by the path that they were sent to. */
   final Map<String, Queue<JsonObject>> delivered = new ConcurrentHashMap<>();
@@ -252,7 +252,7 @@ final class ModelNode implements AutoCloseable {
 
   /** A member of a cluster sends no mail in its first seconds as the leader. */
   void passMailHandover() {
-    server.awaitPeople();
+    server.awaitPersonalData();
     // The handover begins once the read model answers.
     server.send("GET", "/v1/orders?limit=1", workspaces.getFirst().owner(), null, Map.of());
     server.advance(Duration.ofSeconds(5));

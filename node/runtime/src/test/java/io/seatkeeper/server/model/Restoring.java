@@ -98,11 +98,11 @@ final class Restoring {
   private static void checkQuarantine(Run run) {
     run.node.toldToResynchronise.clear();
     run.node.delivered.clear();
-    int mails = run.node.post.letters().size();
+    int mails = run.node.post.emails().size();
     run.node.passMailHandover();
     Fault.requireEqual(
         "a quarantined node tells nobody anything",
-        List.of(run.node.post.letters().size(), run.node.delivered, run.node.toldToResynchronise),
+        List.of(run.node.post.emails().size(), run.node.delivered, run.node.toldToResynchronise),
         List.of(mails, Map.of(), Set.of()));
     Response token =
         run.send("POST", "/v1/hold-tokens", run.node.workspaces.getFirst().owner(), "{}", Map.of());

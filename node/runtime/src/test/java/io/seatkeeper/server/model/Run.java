@@ -133,7 +133,7 @@ final class Run {
   void beginStep(long seed) {
     random = new Random(seed);
     Consumer<String> count =
-        address -> earlierMails.put(address, node.post.lettersTo(address).size());
+        address -> earlierMails.put(address, node.post.emailsTo(address).size());
     ledger.orders.forEach(order -> count.accept(order.mail));
     ledger.friends.forEach(friend -> count.accept(friend.mail()));
     ledger.fans.forEach(fan -> count.accept(fan.mail));
@@ -148,7 +148,7 @@ final class Run {
    * subjects.
    */
   Stream<String> newMails(String address, String subject) {
-    return node.post.lettersTo(address).stream()
+    return node.post.emailsTo(address).stream()
         .skip(earlierMails.getOrDefault(address, 0))
         .filter(mail -> mail.subject().matches(subject))
         .map(mail -> mail.text("text/plain"));

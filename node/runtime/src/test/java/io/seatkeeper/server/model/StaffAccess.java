@@ -183,7 +183,7 @@ final class StaffAccess {
         role = 0;
       }
     }
-    run.node.server().awaitPeople();
+    run.node.server().awaitPersonalData();
     check();
   }
 

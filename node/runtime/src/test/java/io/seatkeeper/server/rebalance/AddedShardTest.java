@@ -139,11 +139,11 @@ class AddedShardTest {
 
   @Test
   void shouldNotMoveAGroupThatGoesOnSaleSoon() {
-    TestShop.sound(
+    TestShop.succeeded(
         server.post(
             "/v1/events", JsonObject.of("key", "opera", "chart", "house", "draft", true).encode()));
     String opens = server.time().instant().plus(Duration.ofMinutes(30)).toString();
-    TestShop.sound(
+    TestShop.succeeded(
         server.put(
             "/v1/events/opera/sale/schedule",
             JsonObject.of("onSaleAt", opens, "timeZone", "UTC").encode()));
@@ -178,7 +178,7 @@ class AddedShardTest {
 
   private String receiptOfNewOrder(TestShop shop) {
     TestShop.Opened order = shop.order("Stalls-A-1");
-    TestShop.sound(shop.step(order, "payments", "{\"payment\":\"charge\"}"));
+    TestShop.succeeded(shop.step(order, "payments", "{\"payment\":\"charge\"}"));
     return server.get(shop.path("/orders/" + order.order() + "/receipt")).body();
   }
 

@@ -147,8 +147,8 @@ class MoveTest {
   void shouldReportNothingFromTheCopyThatAMoveLeavesBehind() {
     TestShop shop = TestShop.open(server, "reported");
     TestShop.Opened order = shop.order("Stalls-A-1");
-    TestShop.sound(shop.step(order, "payments", "{\"payment\":\"charge\"}"));
-    TestShop.sound(shop.step(order, "cancellation", "{}"));
+    TestShop.succeeded(shop.step(order, "payments", "{\"payment\":\"charge\"}"));
+    TestShop.succeeded(shop.step(order, "cancellation", "{}"));
     node.holdAfter(PlacementGroupMoveStep.ACTIVATED);
     CompletableFuture<Void> moving =
         CompletableFuture.runAsync(() -> move("reported"), Thread::startVirtualThread);
@@ -156,7 +156,7 @@ class MoveTest {
 
     try {
       assertThat(server.get("/v1/refunds-due").body()).contains(order.order());
-      TestShop.sound(shop.step(order, "refunds", "{\"refund\":\"back\"}"));
+      TestShop.succeeded(shop.step(order, "refunds", "{\"refund\":\"back\"}"));
 
       assertThat(server.get("/v1/refunds-due").list("items")).isEmpty();
     } finally {

@@ -62,7 +62,7 @@ class LogSecrecyTest {
     server.createEvent("house-is-there");
     TestShop shop = new TestShop(server, "show", 600_000);
     String draft = "{\"key\":\"show\",\"chart\":\"house\",\"draft\":true}";
-    TestShop.sound(server.post("/v1/events", draft));
+    TestShop.succeeded(server.post("/v1/events", draft));
     String presale =
         """
         {"presales":[{"channel":"","code":"%s","from":"2020-01-01T00:00:00Z",
@@ -71,12 +71,13 @@ class LogSecrecyTest {
             .formatted(CODE);
     for (String[] put :
         new String[][] {{"/prices", TestShop.PRICES}, {"/sale/schedule", presale}}) {
-      TestShop.sound(server.send("PUT", shop.path(put[0]), server.secretKey(), put[1], Map.of()));
+      TestShop.succeeded(
+          server.send("PUT", shop.path(put[0]), server.secretKey(), put[1], Map.of()));
     }
     String signature = new BuyerSignatures(WorkspaceKeys.hash(server.secretKey())).sign(BUYER);
     secrets.add(signature);
     Response made =
-        TestShop.sound(
+        TestShop.succeeded(
             server.post(
                 "/v1/hold-tokens",
                 "{\"buyer\":\"" + BUYER + "\",\"buyerSignature\":\"" + signature + "\"}",
@@ -86,11 +87,12 @@ class LogSecrecyTest {
     String hold =
         "{\"holdToken\":\"%s\",\"objects\":[\"Stalls-A-1\"],\"presaleCode\":\"%s\"}"
             .formatted(token, CODE);
-    TestShop.sound(server.post(shop.path("/holds"), hold, server.publicKey()));
+    TestShop.succeeded(server.post(shop.path("/holds"), hold, server.publicKey()));
     String order = "{\"holdToken\":\"%s\",\"presaleCode\":\"%s\"}".formatted(token, CODE);
     Opened opened =
         TestShop.opened(
-            token, TestShop.sound(server.post(shop.path("/orders"), order, server.publicKey())));
+            token,
+            TestShop.succeeded(server.post(shop.path("/orders"), order, server.publicKey())));
     secrets.add(opened.key());
     secrets.add(TestCard.SUCCEEDS.number());
     assertThat(shop.pay(opened, TestCard.SUCCEEDS).json("state")).isEqualTo("captured");

@@ -2,7 +2,7 @@ package io.seatkeeper.server.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.wire.ApiDescription.Operation;
 import io.seatkeeper.testsupport.GeneratedFiles;
@@ -31,18 +31,18 @@ class AccessTest {
 
   @TempDir static Path directory;
 
-  private static TestPost post;
+  private static TestMailServer smtp;
   private static TestServer server;
   private static ApiDescription description;
   private static final Map<String, List<String>> CALLERS = new HashMap<>();
 
   @BeforeAll
   static void ask() {
-    post = TestPost.open();
-    server = post.connectedServerIn(directory);
+    smtp = TestMailServer.open();
+    server = smtp.connectedServerIn(directory);
     description = ApiDescription.of(server);
     Map<String, List<SampleRequest>> requests = new LinkedHashMap<>();
-    for (SampleRequest sound : SampleRequests.in(server, post)) {
+    for (SampleRequest sound : SampleRequests.in(server, smtp)) {
       requests.computeIfAbsent(sound.toString(), _ -> new ArrayList<>()).add(sound);
     }
     Callers callers = new Callers(server);
@@ -52,7 +52,7 @@ class AccessTest {
   @AfterAll
   static void stop() {
     server.close();
-    post.close();
+    smtp.close();
   }
 
   @Test

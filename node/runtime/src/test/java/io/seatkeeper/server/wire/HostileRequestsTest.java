@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.fail;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.http.TestArchives;
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.wire.Connection.Reply;
@@ -62,10 +62,10 @@ class HostileRequestsTest {
 
   @Test
   void shouldAcceptTheRequestsThatAreSpoilt() throws IOException {
-    try (TestPost post = TestPost.open();
-        TestServer server = post.connectedServerIn(directory)) {
+    try (TestMailServer smtp = TestMailServer.open();
+        TestServer server = smtp.connectedServerIn(directory)) {
       int number = 0;
-      for (SampleRequest sample : SampleRequests.in(server, post)) {
+      for (SampleRequest sample : SampleRequests.in(server, smtp)) {
         Draft draft = new Draft(sample, "sound-" + number++);
         try (Connection connection = new Connection(server.port())) {
           connection.send(draft.bytes());
@@ -78,15 +78,15 @@ class HostileRequestsTest {
 
   @Test
   void shouldRefuseEveryWrongRequestInWordsAndChangeNothing() throws IOException {
-    try (TestPost post = TestPost.open();
-        TestServer server = post.connectedServerIn(directory)) {
-      List<SampleRequest> samples = SampleRequests.in(server, post);
+    try (TestMailServer smtp = TestMailServer.open();
+        TestServer server = smtp.connectedServerIn(directory)) {
+      List<SampleRequest> samples = SampleRequests.in(server, smtp);
       Map<Mutation, Integer> uses = new HashMap<>();
       Set<Route> routes = new HashSet<>();
       ApiDescription description = ApiDescription.of(server);
       // The archive task would otherwise change the state after a minute.
       TestArchives.pictures(server);
-      long content = server.content();
+      long content = server.contentHash();
 
       for (int number = 0; number < REQUESTS; number++) {
         SplittableRandom random = new SplittableRandom(SEED * 1_000_003 + number);
@@ -101,7 +101,7 @@ class HostileRequestsTest {
         Reply reply = exchange(server, draft);
 
         String fault = fault(description, draft, reply);
-        if (fault.isEmpty() && server.content() != content) {
+        if (fault.isEmpty() && server.contentHash() != content) {
           fault = "it changed the state";
         }
         if (!fault.isEmpty()) {

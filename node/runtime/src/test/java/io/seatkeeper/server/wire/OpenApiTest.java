@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.server.api.admin.openapi.OpenApiDocument;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.problem.Problem;
@@ -41,23 +41,23 @@ class OpenApiTest {
 
   @TempDir static Path directory;
 
-  private static TestPost post;
+  private static TestMailServer smtp;
   private static TestServer server;
   private static ApiDescription description;
   private static List<SampleRequest> sound;
 
   @BeforeAll
   static void start() {
-    post = TestPost.open();
-    server = post.connectedServerIn(directory);
+    smtp = TestMailServer.open();
+    server = smtp.connectedServerIn(directory);
     description = ApiDescription.of(server);
-    sound = SampleRequests.in(server, post);
+    sound = SampleRequests.in(server, smtp);
   }
 
   @AfterAll
   static void stop() {
     server.close();
-    post.close();
+    smtp.close();
   }
 
   static List<Operation> operations() {

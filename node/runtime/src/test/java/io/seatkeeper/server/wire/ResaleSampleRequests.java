@@ -1,8 +1,8 @@
 package io.seatkeeper.server.wire;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestResale.Link;
 import io.seatkeeper.server.http.TestServer;
@@ -18,10 +18,10 @@ final class ResaleSampleRequests {
     Opened seller = resale.sell("seller@example.org", "A-1");
     Link offered = resale.join("first@example.org", 1);
     Link waiting = resale.join("second@example.org", 1);
-    sound(resale.offerReturn(seller));
+    succeeded(resale.offerReturn(seller));
     // Once the offer has started, nothing changes in the background.
-    sound(server.put(offered.path() + "/claim", "{}"));
-    sound(server.patch(resale.shop().path(""), "{\"settings\":{\"purchaseLimit\":10}}"));
+    succeeded(server.put(offered.path() + "/claim", "{}"));
+    succeeded(server.patch(resale.shop().path(""), "{\"settings\":{\"purchaseLimit\":10}}"));
     String list = resale.shop().path("/waiting-list");
     String fan =
         "{\"mail\":\"%s@example.org\",\"quantity\":1,\"categories\":[\"1\"],\"split\":true,\"language\":\"de\"}";
@@ -37,13 +37,13 @@ final class ResaleSampleRequests {
     change.add("DELETE", waiting.withKey(), null);
   }
 
-  static void tickets(TestServer server, TestPost post, RoomSampleRequests.Change change) {
+  static void tickets(TestServer server, TestMailServer smtp, RoomSampleRequests.Change change) {
     TestResale resale = TestResale.open(server, "passed-on", 3);
     Opened sender = resale.sell("sender@example.org", "A-1");
-    sound(resale.transfer(sender, "friend@example.org"));
-    Until.holds("the invitation arrives", () -> !post.lettersTo("friend@example.org").isEmpty());
+    succeeded(resale.transfer(sender, "friend@example.org"));
+    Until.holds("the invitation arrives", () -> !smtp.emailsTo("friend@example.org").isEmpty());
     Link transfer =
-        resale.transferIn(post.lettersTo("friend@example.org").getFirst().text("text/plain"));
+        resale.transferIn(smtp.emailsTo("friend@example.org").getFirst().text("text/plain"));
     change.add("GET", transfer.withKey(), null);
     change.add("PUT", transfer.path() + "/acceptance", transfer.body());
     Opened other = resale.sell("other@example.org", "A-2");

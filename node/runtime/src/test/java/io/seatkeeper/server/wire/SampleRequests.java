@@ -3,7 +3,7 @@ package io.seatkeeper.server.wire;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestStaff;
 import io.seatkeeper.server.http.TestVenue;
@@ -53,7 +53,7 @@ final class SampleRequests {
         """);
   }
 
-  static List<SampleRequest> in(TestServer server, TestPost post) {
+  static List<SampleRequest> in(TestServer server, TestMailServer smtp) {
     SampleRequests samples = new SampleRequests(server);
     samples.reads();
     samples.catalogue();
@@ -68,7 +68,7 @@ final class SampleRequests {
     AudienceSampleRequests.buyers(server, samples::change);
     AudienceSampleRequests.staff(server, samples::change);
     ResaleSampleRequests.waitingList(server, samples::change);
-    ResaleSampleRequests.tickets(server, post, samples::change);
+    ResaleSampleRequests.tickets(server, smtp, samples::change);
     int beforeEnds = samples.all.size();
     samples.ends();
     SetupSampleRequests.each(samples::change);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *     epoch seconds, otherwise the till
  * @param order the order's reference
  */
-public record OfflinePayment(Way way, String deadlineOrTill, String order) {
+public record OfflinePayment(Way method, String deadlineOrTill, String order) {
   private static final Pattern FORM = Pattern.compile("([a-z]+)/([a-z0-9]{8,12})/(.+)");
   private static final Pattern SECONDS = Pattern.compile("\\d{9,12}");
 
@@ -65,7 +65,7 @@ public record OfflinePayment(Way way, String deadlineOrTill, String order) {
   /** An order's payment, if it is or was to be paid later; otherwise null. */
   public static @Nullable OfflinePayment deferredOf(OrderView order) {
     OfflinePayment payment = of(order);
-    return payment != null && payment.way().isDeferred() ? payment : null;
+    return payment != null && payment.method().isDeferred() ? payment : null;
   }
 
   /** Parses the reference of any of an order's payments; null unless it is an offline payment. */
@@ -88,7 +88,7 @@ public record OfflinePayment(Way way, String deadlineOrTill, String order) {
 
   /** The payment deadline when the order was reserved, in wall-clock time. */
   public long originalDeadlineMillis() {
-    if (!way.isDeferred()) {
+    if (!method.isDeferred()) {
       throw new IllegalStateException(this + " has been paid");
     }
     return Long.parseLong(deadlineOrTill) * 1000;
@@ -96,6 +96,6 @@ public record OfflinePayment(Way way, String deadlineOrTill, String order) {
 
   /** The reference stored in the order. */
   public String reference() {
-    return way.apiName() + "/" + deadlineOrTill + "/" + order;
+    return method.apiName() + "/" + deadlineOrTill + "/" + order;
   }
 }

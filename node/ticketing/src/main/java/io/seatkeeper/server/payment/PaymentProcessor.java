@@ -182,7 +182,7 @@ public final class PaymentProcessor implements AutoCloseable {
     if (ordered == null || own == null) {
       return reconcileWithProvider(name);
     }
-    if (!own.way().isDeferred() && AWAITS_RECORD.contains(ordered.order().state())) {
+    if (!own.method().isDeferred() && AWAITS_RECORD.contains(ordered.order().state())) {
       submitWithRetry(name, (event, order) -> new RecordPayment(event, order, own.reference()));
     }
     return ReconcileResult.NO_PAYMENT;

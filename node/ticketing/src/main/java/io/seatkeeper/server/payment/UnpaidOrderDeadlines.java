@@ -90,7 +90,7 @@ final class UnpaidOrderDeadlines extends LeaderOrderTracker {
   private static void addIfUnpaid(List<UnpaidOrder> found, EventView event, OrderView order) {
     OfflinePayment payment =
         order.state() == OrderState.CONFIRMED ? OfflinePayment.of(order) : null;
-    if (payment != null && payment.way().isDeferred()) {
+    if (payment != null && payment.method().isDeferred()) {
       found.add(
           new UnpaidOrder(
               new OrderName(event.key(), order.reference()), payment.deadlineMillis(order)));

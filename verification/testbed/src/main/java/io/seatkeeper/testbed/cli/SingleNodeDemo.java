@@ -135,7 +135,7 @@ final class SingleNodeDemo extends Demo {
   @Override
   void checkNodes(MultiEventLoadRun sale) throws OnSaleException {
     if (!node.alive()) {
-      throw new OnSaleException("The node has ended by itself. " + node.lastWords());
+      throw new OnSaleException("The node has ended by itself. " + node.lastOutput());
     }
   }
 

@@ -62,7 +62,7 @@ public final class AttachedProcess implements ProcessSupervisor.Child, ShutdownC
   }
 
   @Override
-  public String lastWords() {
+  public String lastOutput() {
     try {
       List<String> lines = Files.readAllLines(log, UTF_8);
       return lines.isEmpty() ? "" : lines.getLast();

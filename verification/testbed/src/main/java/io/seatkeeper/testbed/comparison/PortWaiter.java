@@ -29,7 +29,7 @@ public final class PortWaiter {
         return;
       } catch (IOException e) {
         if (server.onExit().isDone() || System.nanoTime() - startNanos > TIMEOUT_NANOS) {
-          String words = server.lastWords();
+          String words = server.lastOutput();
           server.close();
           throw new IOException(name + " did not start. " + e.getMessage() + ". " + words, e);
         }

@@ -33,7 +33,7 @@ public final class LinearizabilityChecker {
    * @throws HistoryException when one cannot be read, or is incomplete
    */
   public static LinearizabilityResult check(List<Path> files) throws HistoryException {
-    return check(files, LinearizationSearch.Bounds.USUAL);
+    return check(files, LinearizationSearch.Bounds.DEFAULT);
   }
 
   static LinearizabilityResult check(List<Path> files, LinearizationSearch.Bounds bounds)

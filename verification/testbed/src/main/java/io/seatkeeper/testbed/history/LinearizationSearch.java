@@ -45,7 +45,7 @@ final class LinearizationSearch {
    * @param words memory for visited states, in units of eight bytes
    */
   record Bounds(long tries, long words) {
-    static final Bounds USUAL = new Bounds(2_000_000, 16_000_000);
+    static final Bounds DEFAULT = new Bounds(2_000_000, 16_000_000);
   }
 
   sealed interface Result permits Success, Conflict, LimitExceeded {}

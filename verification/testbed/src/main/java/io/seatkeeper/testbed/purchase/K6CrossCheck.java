@@ -110,7 +110,7 @@ final class K6CrossCheck {
               : JsonObject.of();
       JsonObject made = metrics.getJsonObject("purchases", JsonObject.of());
       if (made.getInteger("count", 0) != purchases) {
-        throw new IOException("k6 did not complete its purchases: " + process.lastWords());
+        throw new IOException("k6 did not complete its purchases: " + process.lastOutput());
       }
       List<Double> figures = new ArrayList<>(List.of(made.getDouble("rate")));
       for (PurchaseStep step : STEPS) {

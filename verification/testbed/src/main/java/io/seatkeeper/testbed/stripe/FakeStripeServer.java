@@ -118,9 +118,9 @@ public final class FakeStripeServer implements AutoCloseable {
   }
 
   /** Sends future events to a node's webhook, signed with the secret. */
-  public void tell(URI node, String secret) {
+  public void setWebhook(URI node, String secret) {
     HttpClient client = HttpClient.newHttpClient();
-    tell(
+    setWebhook(
         (signature, body) ->
             client
                 .send(
@@ -135,7 +135,7 @@ public final class FakeStripeServer implements AutoCloseable {
   }
 
   /** Sends future events to an in-process receiver. */
-  public void tell(Webhook webhook, String secret) {
+  public void setWebhook(Webhook webhook, String secret) {
     account.events().setWebhook(webhook, secret);
   }
 
@@ -144,7 +144,7 @@ public final class FakeStripeServer implements AutoCloseable {
   }
 
   /** The refunds of an order come back from the buyer's bank, perhaps weeks later. */
-  public void sendBack(String order) {
+  public void failRefunds(String order) {
     account.failRefunds(order);
   }
 
@@ -160,7 +160,7 @@ public final class FakeStripeServer implements AutoCloseable {
   }
 
   /** The bank has decided about the disputed payments of an order. */
-  public void decide(String order, boolean won) {
+  public void closeDispute(String order, boolean won) {
     account.closeDisputes(order, won);
   }
 

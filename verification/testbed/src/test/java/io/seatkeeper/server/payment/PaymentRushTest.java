@@ -67,8 +67,8 @@ class PaymentRushTest {
     fakeStripeServer.limit(CALLS_PER_SECOND, CLOCK::nanos);
     StripeSettings settings =
         StripeSettings.of(KEYS)
-            .at(fakeStripeServer.url(), fakeStripeServer.url())
-            .asking(CALLS_PER_SECOND, Duration.ofMinutes(1));
+            .withUrls(fakeStripeServer.url(), fakeStripeServer.url())
+            .withRateLimit(CALLS_PER_SECOND, Duration.ofMinutes(1));
     for (int node = 0; node < NODES; node++) {
       Providers providers =
           new Providers(

@@ -46,7 +46,7 @@ class StripeEventsTest {
   void start() throws IOException {
     fakeStripeServer = new FakeStripeServer(KEYS.secret());
     node = new Node(NEVER);
-    fakeStripeServer.tell((signature, body) -> node.hear(signature, body), SECRET);
+    fakeStripeServer.setWebhook((signature, body) -> node.hear(signature, body), SECRET);
   }
 
   @AfterEach
@@ -65,8 +65,8 @@ class StripeEventsTest {
       PaymentSettings settings =
           StripeProvider.settings(
               StripeSettings.of(KEYS)
-                  .at(fakeStripeServer.url(), fakeStripeServer.url())
-                  .asking(100_000, NEVER)
+                  .withUrls(fakeStripeServer.url(), fakeStripeServer.url())
+                  .withRateLimit(100_000, NEVER)
                   .withEventPollInterval(eventsEvery),
               new Scheduler(TimeSource.SYSTEM));
       provider = Objects.requireNonNull(settings.providers().test());
@@ -163,7 +163,7 @@ class StripeEventsTest {
     refund(order);
     String first = house.order(order).refund();
 
-    fakeStripeServer.sendBack(order.reference());
+    fakeStripeServer.failRefunds(order.reference());
 
     Until.holds("the money is due", () -> state(order) == OrderState.REFUND_DUE);
     assertThat(house.order(order).annotations().failedRefunds()).containsExactly(first);
@@ -175,7 +175,7 @@ class StripeEventsTest {
     OrderName order = house.open(1);
     paid(order, FakeStripeCard.GOOD);
     refund(order);
-    fakeStripeServer.sendBack(order.reference());
+    fakeStripeServer.failRefunds(order.reference());
     Until.holds("the money is due", () -> state(order) == OrderState.REFUND_DUE);
 
     node.payments.refund(order);
@@ -190,7 +190,7 @@ class StripeEventsTest {
     paid(order, FakeStripeCard.GOOD);
     refund(order);
     fakeStripeServer.setDeliveryMode(Delivery.NEVER);
-    fakeStripeServer.sendBack(order.reference());
+    fakeStripeServer.failRefunds(order.reference());
     OrderName approved = house.open(2);
     AwaitsBuyer asked = (AwaitsBuyer) node.pay(approved, FakeStripeCard.APPROVED);
     fakeStripeServer.approve(asked.secret(), true);
@@ -242,7 +242,7 @@ class StripeEventsTest {
     assertThat(open.amount()).isEqualTo(5000);
     assertThat(open.answerByMillis()).isNotNull();
 
-    fakeStripeServer.decide(order.reference(), false);
+    fakeStripeServer.closeDispute(order.reference(), false);
 
     Until.holds(
         "it is lost",

@@ -62,7 +62,7 @@ class StripeWalkTest {
   void start() throws IOException {
     fakeStripeServer = new FakeStripeServer(KEYS.secret());
     begin();
-    fakeStripeServer.tell(
+    fakeStripeServer.setWebhook(
         (signature, body) -> provider.hear(_ -> signature, body) == null ? 200 : 400, SECRET);
   }
 
@@ -76,8 +76,8 @@ class StripeWalkTest {
   private void begin() {
     StripeSettings settings =
         StripeSettings.of(KEYS)
-            .at(fakeStripeServer.url(), fakeStripeServer.url())
-            .asking(100_000, Duration.ofMillis(20))
+            .withUrls(fakeStripeServer.url(), fakeStripeServer.url())
+            .withRateLimit(100_000, Duration.ofMillis(20))
             .withEventPollInterval(Duration.ofMillis(50));
     PaymentSettings payments = StripeProvider.settings(settings, new Scheduler(TimeSource.SYSTEM));
     provider = Objects.requireNonNull(payments.providers().test());
@@ -132,7 +132,7 @@ class StripeWalkTest {
       node.refund(order);
     } catch (ProblemException e) {
       assertThat(e.problem().code()).isIn("REFUND_UNDER_WAY", "PAYMENT_DISPUTED");
-      fakeStripeServer.decide(order.reference(), true);
+      fakeStripeServer.closeDispute(order.reference(), true);
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }

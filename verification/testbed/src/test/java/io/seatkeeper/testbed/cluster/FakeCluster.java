@@ -179,7 +179,7 @@ public final class FakeCluster implements ClusterProcessFactory, AutoCloseable {
     }
 
     @Override
-    public String lastWords() {
+    public String lastOutput() {
       return name + " has ended";
     }
 

@@ -69,7 +69,7 @@ class SearchAgainstNaiveTest {
             place ->
                 new ObjectHistoryCheck(
                         place,
-                        LinearizationSearch.Bounds.USUAL,
+                        LinearizationSearch.Bounds.DEFAULT,
                         new ViolationFormatter(file, false))
                     .findViolation())
         .map(ObjectHistoryCheck.Finding::kind)

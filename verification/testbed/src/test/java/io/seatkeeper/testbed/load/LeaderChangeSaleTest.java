@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.PeerStatus;
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LeaderChangeSaleTest {
   private static final String EVENT = "night";
   private static final String SHARD = "main";
-  private static final TestHouse HOUSE = new TestHouse(60, 50, 4, 2, 20);
+  private static final GeneratedVenue VENUE = new GeneratedVenue(60, 50, 4, 2, 20);
   private static final int FANS = 8;
   private static final int BOOKINGS_PER_LEADER = 30;
 
@@ -28,7 +28,7 @@ class LeaderChangeSaleTest {
   void shouldSellOnAndLoseNoBookingWhenTheLeaderChanges() throws Exception {
     try (ThreeNodes nodes = ThreeNodes.start(directory, 1);
         ClusterSetup operator = nodes.operator()) {
-      nodes.putOnSale(EVENT, HOUSE.drawing());
+      nodes.putOnSale(EVENT, VENUE.drawing());
       OnSaleOptions options =
           new OnSaleOptions(nodes.urls(), EVENT, nodes.secretKey(), FANS, 240, 0, FANS, 1, null);
 

@@ -63,7 +63,7 @@ class StripeProviderTest {
   }
 
   private StripeSettings settings() {
-    return StripeSettings.of(KEYS).at(fakeStripeServer.url(), fakeStripeServer.url());
+    return StripeSettings.of(KEYS).withUrls(fakeStripeServer.url(), fakeStripeServer.url());
   }
 
   private static Charge charge(String payment) {
@@ -99,7 +99,8 @@ class StripeProviderTest {
     List<OrderName> found = new CopyOnWriteArrayList<>();
     StripeProvider other =
         new StripeProvider(
-            settings().asking(100_000, Duration.ofMillis(5)), new Scheduler(TimeSource.SYSTEM));
+            settings().withRateLimit(100_000, Duration.ofMillis(5)),
+            new Scheduler(TimeSource.SYSTEM));
 
     try (var _ = other.listen((OrderName name) -> found.add(name))) {
       Until.holds("it is found", () -> !found.isEmpty());

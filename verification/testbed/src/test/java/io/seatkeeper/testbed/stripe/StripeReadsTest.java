@@ -46,8 +46,8 @@ class StripeReadsTest {
       StripeProvider provider =
           new StripeProvider(
               StripeSettings.of(KEYS)
-                  .at(stripe.url(), stripe.url())
-                  .asking(100_000, EVERY)
+                  .withUrls(stripe.url(), stripe.url())
+                  .withRateLimit(100_000, EVERY)
                   .withEventPollInterval(EVERY),
               new Scheduler(TimeSource.SYSTEM));
       provider.follow(duty);

@@ -73,8 +73,8 @@ class StripeRushTest {
   private static StripeProvider node(FakeStripeServer fakeStripeServer) {
     return new StripeProvider(
         StripeSettings.of(KEYS)
-            .at(fakeStripeServer.url(), fakeStripeServer.url())
-            .asking(CALLS_PER_SECOND, Duration.ofMinutes(1)),
+            .withUrls(fakeStripeServer.url(), fakeStripeServer.url())
+            .withRateLimit(CALLS_PER_SECOND, Duration.ofMinutes(1)),
         new Scheduler(TimeSource.SYSTEM));
   }
 

@@ -66,8 +66,8 @@ class StripeStatementTest {
 
   private static StripeSettings settings(FakeStripeServer stripe) {
     return StripeSettings.of(KEYS)
-        .at(stripe.url(), stripe.url())
-        .asking(100_000, Duration.ofHours(1));
+        .withUrls(stripe.url(), stripe.url())
+        .withRateLimit(100_000, Duration.ofHours(1));
   }
 
   private static Charge authorise(StripeProvider provider, FakeStripeServer stripe, String order)

@@ -41,7 +41,7 @@ public record StripeSettings(
   }
 
   /** A copy with a different rate limit and sweep interval. */
-  public StripeSettings asking(int otherCallsPerSecond, Duration otherSweepEvery) {
+  public StripeSettings withRateLimit(int otherCallsPerSecond, Duration otherSweepEvery) {
     return new StripeSettings(keys, api, script, otherCallsPerSecond, otherSweepEvery, eventsEvery);
   }
 
@@ -68,11 +68,11 @@ public record StripeSettings(
   public StripeSettings withFake(String standIn) {
     return standIn.isEmpty()
         ? this
-        : at(standIn, standIn + "/stripe.js").withEventPollInterval(STAND_IN_EVENTS_EVERY);
+        : withUrls(standIn, standIn + "/stripe.js").withEventPollInterval(STAND_IN_EVENTS_EVERY);
   }
 
   /** A copy with other URLs, such as those of a fake in tests. */
-  public StripeSettings at(String otherApi, String otherScript) {
+  public StripeSettings withUrls(String otherApi, String otherScript) {
     return new StripeSettings(keys, otherApi, otherScript, callsPerSecond, sweepEvery, eventsEvery);
   }
 }

@@ -8,7 +8,7 @@ import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipt;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptLine;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptSeller;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipts;
-import io.seatkeeper.server.ticketing.ticket.ReadPaper;
+import io.seatkeeper.server.ticketing.ticket.ParsedPdf;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -23,7 +23,7 @@ class ReceiptPdfTest {
         "ticket", "gala", "Gala", null, "UTC", place, null, "", 1, 100, 100, null);
   }
 
-  private static ReadPaper print(ReceiptLine... lines) throws IOException {
+  private static ParsedPdf print(ReceiptLine... lines) throws IOException {
     long total = 100L * lines.length;
     Receipt receipt =
         new Receipt("GALA-000001", null, "2027-01-16", List.of(lines), null, total, 0, total);
@@ -45,7 +45,7 @@ class ReceiptPdfTest {
             "/o/gala",
             "http://localhost/o/gala");
     ReceiptTexts texts = new ReceiptTexts(new PageTexts(), "en");
-    return ReadPaper.of(new ReceiptPdf(texts).print(order, receipt));
+    return ParsedPdf.of(new ReceiptPdf(texts).print(order, receipt));
   }
 
   @Test
@@ -53,16 +53,16 @@ class ReceiptPdfTest {
     ReceiptLine[] lines =
         IntStream.range(0, 100).mapToObj(seat -> line("A-" + seat)).toArray(ReceiptLine[]::new);
 
-    ReadPaper paper = print(lines);
+    ParsedPdf pdf = print(lines);
 
-    assertThat(paper.sheets()).hasSize(3);
-    assertThat(paper.text()).contains("1 × A-0", "1 × A-50", "1 × A-99", "10,000 JPY");
+    assertThat(pdf.pages()).hasSize(3);
+    assertThat(pdf.text()).contains("1 × A-0", "1 × A-50", "1 × A-99", "10,000 JPY");
   }
 
   @Test
   void shouldNameNoTaxWhereNoneIsTold() throws IOException {
-    ReadPaper paper = print(line("A-1"));
+    ParsedPdf pdf = print(line("A-1"));
 
-    assertThat(paper.text()).contains("Total", "Paid in cash.").doesNotContain("VAT", "Net");
+    assertThat(pdf.text()).contains("Total", "Paid in cash.").doesNotContain("VAT", "Net");
   }
 }

@@ -70,17 +70,17 @@ class TicketPdfTest {
         null);
   }
 
-  private static ReadPaper print(String language, Ticket... tickets) throws IOException {
+  private static ParsedPdf print(String language, Ticket... tickets) throws IOException {
     TicketTexts texts = new TicketTexts(new PageTexts(), language);
-    return ReadPaper.of(
+    return ParsedPdf.of(
         new TicketPdf(texts, Letterhead.NONE).print(List.of(tickets), "Ada Lovelace"));
   }
 
   @Test
   void shouldSayWhereAndWhen() throws IOException {
-    ReadPaper paper = print("de", ticket(1, "Hamlet", "Parkett", "C", "14"));
+    ParsedPdf pdf = print("de", ticket(1, "Hamlet", "Parkett", "C", "14"));
 
-    assertThat(paper.text().lines())
+    assertThat(pdf.text().lines())
         .contains("Hamlet", "A tragedy", "Samstag, 16. Januar 2027, 19:30", "Einlass ab 18:45")
         .contains("Theatre, Main Street 1, Riverton", "Parkett", "C", "14")
         .contains("Adult · 26,50\u00a0£ · Ab 18 Jahren · Ada Lovelace")
@@ -94,10 +94,10 @@ class TicketPdfTest {
             .mapToObj(object -> ticket(object, "Hamlet", "", "C", "" + object))
             .toArray(Ticket[]::new);
 
-    ReadPaper paper = print("en", tickets);
+    ParsedPdf pdf = print("en", tickets);
 
-    assertThat(paper.sheets()).hasSize(3);
-    assertThat(paper.codes())
+    assertThat(pdf.pages()).hasSize(3);
+    assertThat(pdf.codes())
         .containsExactlyElementsOf(IntStream.range(0, 7).mapToObj(TicketPdfTest::code).toList());
   }
 
@@ -113,27 +113,27 @@ class TicketPdfTest {
         "🎭"
       })
   void shouldPrintWhateverAnEventIsCalled(String name) throws IOException {
-    ReadPaper paper = print("en", ticket(5, name, "Stalls", "A", "1"));
+    ParsedPdf pdf = print("en", ticket(5, name, "Stalls", "A", "1"));
 
-    assertThat(paper.text()).contains("Stalls").doesNotContain("\ufffd");
-    assertThat(paper.codes()).containsExactly(code(5));
+    assertThat(pdf.text()).contains("Stalls").doesNotContain("\ufffd");
+    assertThat(pdf.codes()).containsExactly(code(5));
   }
 
   @Test
   void shouldLeaveOutPicturesInWords() throws IOException {
-    ReadPaper paper = print("en", ticket(5, "🎭 Gala 🎉 night", "", "A", "1"));
+    ParsedPdf pdf = print("en", ticket(5, "🎭 Gala 🎉 night", "", "A", "1"));
 
-    assertThat(paper.text().lines()).contains("Gala night");
+    assertThat(pdf.text().lines()).contains("Gala night");
   }
 
   @Test
   void shouldKeepLongNamesOffTheCode() throws IOException {
     String name = "Donaudampfschifffahrtsgesellschaftskapitänsmütze ".repeat(5);
 
-    ReadPaper paper = print("en", ticket(5, name, name, "Row " + name, name));
+    ParsedPdf pdf = print("en", ticket(5, name, name, "Row " + name, name));
 
-    assertThat(paper.text()).contains("Donaudampfschifffahrtsgesellschaft").contains("…");
-    assertThat(paper.codes()).containsExactly(code(5));
+    assertThat(pdf.text()).contains("Donaudampfschifffahrtsgesellschaft").contains("…");
+    assertThat(pdf.codes()).containsExactly(code(5));
   }
 
   @Test
@@ -159,7 +159,7 @@ class TicketPdfTest {
     Letterhead house = new Letterhead("Theatre", "red." + format, Bytes.copyOf(file.toByteArray()));
 
     for (int document = 0; document < 2; document++) {
-      assertThat(printFour(house).sheets())
+      assertThat(printFour(house).pages())
           .hasSize(2)
           .extracting(sheet -> new Color(sheet.getRGB(70, 46)))
           .allMatch(pixel -> pixel.getRed() > 200 && pixel.getGreen() < 50);
@@ -171,16 +171,16 @@ class TicketPdfTest {
     Letterhead house =
         new Letterhead("Playhouse", "broken.png", Bytes.copyOf(new byte[] {1, 2, 3}));
 
-    ReadPaper paper = printFour(house);
+    ParsedPdf pdf = printFour(house);
 
-    assertThat(paper.text()).contains("Playhouse");
-    assertThat(paper.codes()).hasSize(4);
+    assertThat(pdf.text()).contains("Playhouse");
+    assertThat(pdf.codes()).hasSize(4);
   }
 
-  private static ReadPaper printFour(Letterhead house) throws IOException {
+  private static ParsedPdf printFour(Letterhead house) throws IOException {
     List<Ticket> tickets =
         IntStream.range(0, 4).mapToObj(object -> ticket(object, "Hamlet", "", "C", "1")).toList();
-    return ReadPaper.of(
+    return ParsedPdf.of(
         new TicketPdf(new TicketTexts(new PageTexts(), "en"), house).print(tickets, ""));
   }
 
@@ -192,8 +192,8 @@ class TicketPdfTest {
   }
 
   /** How much is printed on the place's part of the first ticket. */
-  private static int ink(ReadPaper paper) {
-    BufferedImage sheet = paper.sheets().getFirst();
+  private static int ink(ParsedPdf pdf) {
+    BufferedImage sheet = pdf.pages().getFirst();
     int dark = 0;
     for (int y = sheet.getHeight() / 6; y < sheet.getHeight() / 3 - 10; y++) {
       for (int x = 0; x < sheet.getWidth() / 2; x++) {

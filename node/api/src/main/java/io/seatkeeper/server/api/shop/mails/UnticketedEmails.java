@@ -169,7 +169,7 @@ final class UnticketedEmails {
   /** The refund method for a bank transfer; empty for other payment methods. */
   static String refundMethodText(OrderView order, EmailTexts texts) {
     OfflinePayment paid = OfflinePayment.of(order);
-    return paid != null && paid.way() == OfflinePayment.Way.TRANSFER
+    return paid != null && paid.method() == OfflinePayment.Way.TRANSFER
         ? texts.refundByTransfer()
         : "";
   }

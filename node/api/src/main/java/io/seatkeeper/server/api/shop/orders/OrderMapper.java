@@ -180,9 +180,9 @@ public final class OrderMapper {
   private static @Nullable AwaitedPayment awaitedPayment(OrderView order) {
     OfflinePayment payment =
         order.state() == OrderState.CONFIRMED ? OfflinePayment.of(order) : null;
-    return payment == null || !payment.way().isDeferred()
+    return payment == null || !payment.method().isDeferred()
         ? null
-        : new AwaitedPayment(payment.way().apiName(), formatTime(payment.deadlineMillis(order)));
+        : new AwaitedPayment(payment.method().apiName(), formatTime(payment.deadlineMillis(order)));
   }
 
   public List<Line> mapLines(OrderView order) {

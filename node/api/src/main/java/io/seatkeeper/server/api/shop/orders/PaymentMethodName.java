@@ -11,7 +11,7 @@ public final class PaymentMethodName {
   public static String of(OrderView order) {
     OfflinePayment payment = OfflinePayment.of(order);
     if (payment != null) {
-      return payment.way().apiName();
+      return payment.method().apiName();
     }
     return ofOnlinePayment(order.payment());
   }

@@ -163,10 +163,10 @@ public final class PaymentMethods {
       EventMetadata metadata, OrderView order, OfflinePayment payment) {
     Ways settings = settingsOf(metadata);
     // The organiser may have disabled the method since the buyer chose it.
-    BankTransfer to = payment.way() == Way.TRANSFER ? settings.transfer() : null;
+    BankTransfer to = payment.method() == Way.TRANSFER ? settings.transfer() : null;
     String counter = settings.counter() == null ? null : settings.counter().text();
     return new Instructions(
-        payment.way().apiName(),
+        payment.method().apiName(),
         OrderMapper.formatTime(payment.deadlineMillis(order)),
         timeZone(metadata),
         order.total(),
@@ -177,7 +177,7 @@ public final class PaymentMethods {
         to == null || to.iban() == null ? null : Iban.formatInGroups(to.iban()),
         to == null ? null : to.bic(),
         to == null ? null : to.account(),
-        to != null ? to.text() : payment.way() == Way.COUNTER ? counter : null,
+        to != null ? to.text() : payment.method() == Way.COUNTER ? counter : null,
         to == null
             ? null
             : SepaQrCodes.forTransfer(to, order.currency(), order.total(), order.reference()));

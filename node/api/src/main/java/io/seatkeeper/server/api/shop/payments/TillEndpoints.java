@@ -161,7 +161,7 @@ public final class TillEndpoints {
       operations.capture(confirmed, wanted.reference(), 0, key);
     } else if (order.state() == OrderState.CONFIRMED && OfflinePayment.deferredOf(order) != null) {
       tills.claimOrder(
-          order.workspace(), TillTotals.claimName(order), wanted.deadlineOrTill(), wanted.way());
+          order.workspace(), TillTotals.claimName(order), wanted.deadlineOrTill(), wanted.method());
       operations.capture(found, order.payment(), 0, key);
     } else if (order.owed() > 0) {
       String payment = wanted.reference() + "/" + (order.corrections().payments().size() + 1);

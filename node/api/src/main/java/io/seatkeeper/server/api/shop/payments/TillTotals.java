@@ -131,8 +131,8 @@ final class TillTotals implements OrderProjection {
   private static void addOrder(
       OrderView order, @Nullable Collected claim, Map<String, TillSums> sums) {
     OfflinePayment payment = OfflinePayment.of(order);
-    if (payment != null && !payment.way().isDeferred() && TAKEN.contains(order.state())) {
-      add(sums, payment.deadlineOrTill(), paymentSums(payment.way(), order.charged()));
+    if (payment != null && !payment.method().isDeferred() && TAKEN.contains(order.state())) {
+      add(sums, payment.deadlineOrTill(), paymentSums(payment.method(), order.charged()));
     } else if (claim != null && payment != null && isPaid(order.state())) {
       Way way = Objects.requireNonNull(Way.fromApiName(claim.way()));
       add(sums, claim.till(), paymentSums(way, order.charged()));

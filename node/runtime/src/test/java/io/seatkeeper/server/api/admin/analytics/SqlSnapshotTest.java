@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.admin.analytics;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -35,14 +35,14 @@ class SqlSnapshotTest {
     file = directory.resolve("sales.sqlite");
     try (TestServer server = TestServer.start(directory.resolve("data"))) {
       TestShop purged = TestShop.open(server, "purged");
-      sound(purged.pay(purged.order("Stalls-A-1"), TestCard.SUCCEEDS));
+      succeeded(purged.pay(purged.order("Stalls-A-1"), TestCard.SUCCEEDS));
       purged.delete();
-      sound(server.delete("/v1/deleted-events/purged"));
+      succeeded(server.delete("/v1/deleted-events/purged"));
       TestShop gala = TestShop.open(server, "gala");
-      sound(server.put(gala.path("/show"), "{\"startsAt\":\"2099-03-05T20:30:00+01:00\"}"));
+      succeeded(server.put(gala.path("/show"), "{\"startsAt\":\"2099-03-05T20:30:00+01:00\"}"));
       paid = gala.order("Stalls-A-1", "Stalls-A-2");
-      sound(gala.pay(paid, TestCard.SUCCEEDS));
-      sound(
+      succeeded(gala.pay(paid, TestCard.SUCCEEDS));
+      succeeded(
           server.put(
               gala.path("/orders/" + paid.order() + "/buyer"),
               "{\"name\":\"Lovelace\",\"mail\":\"ada@example.org\"}"));
@@ -74,7 +74,7 @@ class SqlSnapshotTest {
             List.of(scan),
             "heard",
             List.of());
-    sound(server.send("POST", "/v1/door/scans", null, body.encode(), Map.of()));
+    succeeded(server.send("POST", "/v1/door/scans", null, body.encode(), Map.of()));
   }
 
   private static List<String> rows(String columns, String rest) throws SQLException {

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.admin.archive;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.Shard;
@@ -49,7 +49,7 @@ class ArchiveTaskTest {
 
   private TestShop show(String event, JsonObject details) {
     TestShop shop = TestShop.open(server, event);
-    sound(server.put(shop.path("/show"), details.encode()));
+    succeeded(server.put(shop.path("/show"), details.encode()));
     return shop;
   }
 
@@ -88,7 +88,7 @@ class ArchiveTaskTest {
   void shouldArchiveAnEventWithoutADateOnlyAfterItsSaleWasClosed() {
     server.createEvent("open");
     server.createEvent("closed");
-    sound(server.put("/v1/events/closed/sale/state", "{\"state\":\"closed\"}"));
+    succeeded(server.put("/v1/events/closed/sale/state", "{\"state\":\"closed\"}"));
 
     assertThat(archivedAfter(29, "open", "closed")).isEmpty();
     assertThat(archivedAfter(2, "open", "closed")).containsExactly("closed");
@@ -110,7 +110,7 @@ class ArchiveTaskTest {
   void shouldWaitADayAfterTheLastChange() {
     TestShop shop = show("gala", 0);
     server.advance(Duration.ofDays(40));
-    sound(server.patch(shop.path(""), "{\"name\":\"Renamed\"}"));
+    succeeded(server.patch(shop.path(""), "{\"name\":\"Renamed\"}"));
 
     server.advance(Duration.ofHours(23));
 
@@ -122,11 +122,11 @@ class ArchiveTaskTest {
   void shouldWaitUntilARefundIsPaid() {
     TestShop shop = show("gala", 0);
     Opened order = shop.order("Stalls-A-1");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
-    sound(shop.step(order, "cancellation", "{}"));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.step(order, "cancellation", "{}"));
 
     assertThat(archivedAfter(40, "gala")).isEmpty();
-    sound(shop.step(order, "refund", "{}"));
+    succeeded(shop.step(order, "refund", "{}"));
     assertThat(archivedAfter(2, "gala")).hasSize(1);
   }
 
@@ -135,7 +135,7 @@ class ArchiveTaskTest {
     try (MovingNode node = new MovingNode(other)) {
       TestShop shop = TestShop.open(node.server(), "gala");
       Opened order = shop.order("Stalls-A-1");
-      sound(shop.pay(order, TestCard.SUCCEEDS));
+      succeeded(shop.pay(order, TestCard.SUCCEEDS));
       TestArchives.all(node.server(), "gala");
       String from = node.placement("gala").shard();
       String to =

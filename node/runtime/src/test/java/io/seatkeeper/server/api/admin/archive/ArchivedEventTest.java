@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.admin.archive;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
@@ -58,18 +58,19 @@ class ArchivedEventTest {
   @BeforeEach
   void sell() {
     server = TestServer.start(TestServer.adjustableConfig(directory));
-    server.awaitPeople();
+    server.awaitPersonalData();
     shop = TestShop.open(server, "gala");
     picture = server.sendPicture("RIFF    WEBPVP8 poster".getBytes(UTF_8));
     String starts = server.time().instant().truncatedTo(ChronoUnit.HOURS).toString();
-    sound(
+    succeeded(
         server.put(
             shop.path("/show"), JsonObject.of("startsAt", starts, "picture", picture).encode()));
-    sound(server.put(shop.path("/taxes"), "{\"included\":true,\"tickets\":{\"percent\":\"7\"}}"));
+    succeeded(
+        server.put(shop.path("/taxes"), "{\"included\":true,\"tickets\":{\"percent\":\"7\"}}"));
     order = shop.order("Stalls-A-1", "Stalls-A-2");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
-    sound(server.put(orderPath("/buyer"), "{\"name\":\"Ada\",\"mail\":\"ada@example.org\"}"));
-    sound(server.patch(shop.path(""), "{\"name\":\"Renamed\"}"));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(server.put(orderPath("/buyer"), "{\"name\":\"Ada\",\"mail\":\"ada@example.org\"}"));
+    succeeded(server.patch(shop.path(""), "{\"name\":\"Renamed\"}"));
     scan();
   }
 
@@ -92,7 +93,7 @@ class ArchivedEventTest {
         JsonObject.of("pass", pass, "event", "gala", "phone", "4f1c09ab37de", "from", 0)
             .put("scans", List.of(scan))
             .put("heard", List.of());
-    sound(server.send("POST", "/v1/door/scans", null, body.encode(), Map.of()));
+    succeeded(server.send("POST", "/v1/door/scans", null, body.encode(), Map.of()));
   }
 
   /** The response of every route that reads something of this event, by path. */
@@ -137,7 +138,7 @@ class ArchivedEventTest {
 
   private void restart() {
     server = server.restarted(PaymentSettings.builtIn(server.time()));
-    server.awaitPeople();
+    server.awaitPersonalData();
     shop = shop.on(server);
   }
 
@@ -165,8 +166,8 @@ class ArchivedEventTest {
     server.advance(PAST);
     assertThat(TestArchives.isArchived(server, "gala")).isTrue();
 
-    sound(shop.step(order, "cancellation", "{}"));
-    sound(shop.step(order, "refund", "{}"));
+    succeeded(shop.step(order, "cancellation", "{}"));
+    succeeded(shop.step(order, "refund", "{}"));
     server.advance(Duration.ofDays(2));
 
     assertThat(TestArchives.isArchived(server, "gala")).isTrue();
@@ -178,7 +179,7 @@ class ArchivedEventTest {
   void shouldEraseABuyerWithoutTouchingTheArchive() throws IOException {
     TestArchives.all(server, "gala");
 
-    sound(server.delete(orderPath("/buyer")));
+    succeeded(server.delete(orderPath("/buyer")));
 
     assertThat(server.post("/v1/people/search", "{\"text\":\"ada\"}").list("items")).isEmpty();
     assertThat(TestArchives.isArchived(server, "gala")).isTrue();
@@ -186,10 +187,10 @@ class ArchivedEventTest {
 
   @Test
   void shouldCancelTheOrdersOfAnArchivedEventThatIsCalledOff() {
-    sound(server.put(shop.path("/sale/state"), "{\"state\":\"closed\"}"));
+    succeeded(server.put(shop.path("/sale/state"), "{\"state\":\"closed\"}"));
     TestArchives.all(server, "gala");
 
-    sound(server.put(shop.path("/calling-off"), "{\"note\":\"Storm.\",\"returnMoney\":true}"));
+    succeeded(server.put(shop.path("/calling-off"), "{\"note\":\"Storm.\",\"returnMoney\":true}"));
 
     server.advanceUntil(
         "it is refunded", Duration.ofSeconds(1), () -> shop.state(order).equals("refunded"));
@@ -229,7 +230,7 @@ class ArchivedEventTest {
     Path aside = Files.move(archives, directory.resolve("audit/aside"));
     restart();
     TestShop next = TestShop.open(server, "next");
-    sound(next.pay(next.order("Stalls-A-1"), TestCard.SUCCEEDS));
+    succeeded(next.pay(next.order("Stalls-A-1"), TestCard.SUCCEEDS));
     String today = LocalDate.ofInstant(server.time().instant(), ZoneOffset.UTC).toString();
     String ofTheSale = "/v1/settlement?from=2020-01-01&until=" + sold;
 
@@ -243,7 +244,7 @@ class ArchivedEventTest {
 
     Files.move(aside, archives);
     assertThat(server.get("/v1/orders").list("items")).hasSize(2);
-    assertThat(sound(server.get(ofTheSale)).body()).contains("gala");
+    assertThat(succeeded(server.get(ofTheSale)).body()).contains("gala");
     assertThat(server.get("/v1/past-events").body()).contains("gala");
   }
 }

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.admin.cluster;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -116,19 +116,20 @@ class LaterSalesTest {
       Opened refunded = buy(gala, "Bob", "Stalls-A-2");
       Opened moved = buy(gala, "Cleo", "Stalls-A-3");
       Opened paid = gala.order("Stalls-A-4");
-      sound(gala.step(paid, "confirmation", "{\"payment\":\"transfer\"}"));
+      succeeded(gala.step(paid, "confirmation", "{\"payment\":\"transfer\"}"));
       moment = server.restorePoint();
 
-      sound(gala.step(refunded, "cancellation", "{}"));
-      sound(gala.step(refunded, "refund", "{}"));
-      sound(
+      succeeded(gala.step(refunded, "cancellation", "{}"));
+      succeeded(gala.step(refunded, "refund", "{}"));
+      succeeded(
           gala.step(
               moved,
               "corrections",
               "{\"returned\":[{\"label\":\"Stalls-A-3\"}],\"taken\":[{\"label\":\"Stalls-A-5\"}]}"));
-      sound(gala.step(paid, "payments", "{\"payment\":\"transfer\"}"));
+      succeeded(gala.step(paid, "payments", "{\"payment\":\"transfer\"}"));
       Opened open = gala.order("Stalls-A-6");
-      stripe.add(payment(unchanged.order(), (String) gala.known(unchanged).json("payment"), 1000));
+      stripe.add(
+          payment(unchanged.order(), (String) gala.getAsShop(unchanged).json("payment"), 1000));
       stripe.add(payment(paid.order(), "transfer", 0));
       stripe.add(payment(open.order(), "pi_1", 0));
       stripe.add(payment("UNKNOWN", "pi_2", 0));
@@ -173,8 +174,8 @@ class LaterSalesTest {
     Opened order = shop.order(seats);
     String buyer = "{\"name\":\"%s\",\"mail\":\"buyer@example.org\"}".formatted(name);
     String path = shop.path("/orders/" + order.order() + "/buyer");
-    sound(shop.server().send("PUT", path, shop.server().secretKey(), buyer, Map.of()));
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.server().send("PUT", path, shop.server().secretKey(), buyer, Map.of()));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     return order;
   }
 }

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.admin.events;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.Mode;
@@ -41,7 +41,7 @@ class BroughtBackTest {
 
   private static Opened paid(TestShop shop, String... seats) {
     Opened order = shop.order(seats);
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     return order;
   }
 
@@ -50,7 +50,7 @@ class BroughtBackTest {
   }
 
   private static void show(TestShop shop, Instant begins) {
-    sound(put(shop.path("/show"), "{\"startsAt\":\"%s\",\"text\":\"Own\"}".formatted(begins)));
+    succeeded(put(shop.path("/show"), "{\"startsAt\":\"%s\",\"text\":\"Own\"}".formatted(begins)));
   }
 
   /** The events that can come back and had a key, the last deleted one first. */
@@ -78,7 +78,7 @@ class BroughtBackTest {
 
     assertThat(server.delete(shop.path("?over=true")).status()).isEqualTo(204);
 
-    sound(bringBack("unclosed"));
+    succeeded(bringBack("unclosed"));
     assertThat(server.get(shop.path("")).json("saleState")).isEqualTo("paused");
     assertThat(shop.status("Stalls-A-1")).isEqualTo("booked");
   }
@@ -101,7 +101,7 @@ class BroughtBackTest {
       String hold =
           "{'holdToken':'%s','objects':['Stalls-A-1',{'label':'Floor','quantity':3}]}"
               .formatted(live.token());
-      sound(live.post("/v1/events/gala/holds", hold.replace('\'', '"')));
+      succeeded(live.post("/v1/events/gala/holds", hold.replace('\'', '"')));
       assertThat(deleteStrictly(live, "/v1/events/gala").code()).isEqualTo("PLACES_HELD");
 
       assertThat(live.delete("/v1/events/gala?over=true").status()).isEqualTo(204);
@@ -135,7 +135,7 @@ class BroughtBackTest {
     paid(shop, "Stalls-A-1");
     show(shop, Instant.now().minus(Duration.ofDays(1)));
 
-    sound(deleteStrictly(server, shop.path("")));
+    succeeded(deleteStrictly(server, shop.path("")));
 
     assertThat(server.get(shop.path("")).code()).isEqualTo("EVENT_UNKNOWN");
   }
@@ -145,14 +145,14 @@ class BroughtBackTest {
     TestShop shop = TestShop.open(server, "mistaken");
     Opened order = paid(shop, "Stalls-A-1");
     show(shop, Instant.now().minus(Duration.ofDays(1)));
-    String document = shop.seen(order).body();
+    String document = shop.getAsBuyer(order).body();
     shop.delete();
     assertThat(server.get(shop.path("/show")).code()).isEqualTo("EVENT_UNKNOWN");
 
     assertThat(deleted("mistaken").getFirst().get("booked")).isEqualTo(1L);
-    sound(bringBack("mistaken"));
+    succeeded(bringBack("mistaken"));
 
-    assertThat(shop.seen(order).body()).isEqualTo(document);
+    assertThat(shop.getAsBuyer(order).body()).isEqualTo(document);
     assertThat(shop.status("Stalls-A-1")).isEqualTo("booked");
     assertThat(server.get(shop.path("/show")).body()).contains("\"text\":\"Own\"");
     assertThat(server.get(shop.path("/sale")).json("state")).isEqualTo("paused");
@@ -163,12 +163,12 @@ class BroughtBackTest {
   void shouldListADeletedShowNowhereUntilItIsBack() {
     TestShop shop = TestShop.open(server, "listed");
     String begins = Instant.now().plus(Duration.ofDays(3)).toString();
-    sound(put(shop.path("/show"), "{\"startsAt\":\"%s\",\"listed\":true}".formatted(begins)));
+    succeeded(put(shop.path("/show"), "{\"startsAt\":\"%s\",\"listed\":true}".formatted(begins)));
     Until.holds("it is listed", BroughtBackTest::isListed);
 
-    sound(server.delete(shop.path("")));
+    succeeded(server.delete(shop.path("")));
     Until.holds("it is not listed", () -> !isListed());
-    sound(bringBack("listed"));
+    succeeded(bringBack("listed"));
 
     Until.holds("it is listed again", BroughtBackTest::isListed);
   }
@@ -193,9 +193,9 @@ class BroughtBackTest {
     assertThat(deleted("taken").getFirst().get("keyTaken")).isEqualTo(true);
     assertThat(bringBack(name).code()).isEqualTo("EVENT_KEY_TAKEN");
     assertThat(first.state(order)).isEqualTo("captured");
-    sound(server.delete(second.path("")));
-    sound(bringBack(name));
-    sound(bringBack(name));
+    succeeded(server.delete(second.path("")));
+    succeeded(bringBack(name));
+    succeeded(bringBack(name));
 
     assertThat(server.get(first.path("/show")).body()).contains("\"text\":\"Own\"");
     assertThat(first.state(order)).isEqualTo("captured");
@@ -207,8 +207,8 @@ class BroughtBackTest {
     Opened order = paid(shop, "Stalls-A-1");
     shop.delete();
 
-    sound(shop.step(order, "cancellation", "{}"));
-    sound(shop.step(order, "refund", "{}"));
+    succeeded(shop.step(order, "cancellation", "{}"));
+    succeeded(shop.step(order, "refund", "{}"));
 
     assertThat(shop.state(order)).isEqualTo("refunded");
   }
@@ -219,7 +219,7 @@ class BroughtBackTest {
     Opened order = paid(shop, "Stalls-A-1");
     shop.delete();
 
-    sound(shop.step(order, "payments", "{\"payment\":\"second\"}"));
+    succeeded(shop.step(order, "payments", "{\"payment\":\"second\"}"));
 
     assertThat(server.get("/v1/refunds-due?limit=1000").body()).contains(order.order());
   }
@@ -257,7 +257,7 @@ class BroughtBackTest {
     Opened order = paid(shop, "Stalls-A-1");
     shop.delete();
 
-    sound(server.delete("/v1/deleted-events/forgotten"));
+    succeeded(server.delete("/v1/deleted-events/forgotten"));
 
     assertThat(deleted("forgotten")).isEmpty();
     assertThat(bringBack("forgotten").code()).isEqualTo("EVENT_UNKNOWN");

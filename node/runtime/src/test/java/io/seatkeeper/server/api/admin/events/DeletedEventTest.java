@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.admin.events;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
@@ -33,7 +33,7 @@ class DeletedEventTest {
 
   private static Opened paid(TestShop shop, String... seats) {
     Opened order = shop.order(seats);
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     return order;
   }
 
@@ -56,14 +56,14 @@ class DeletedEventTest {
   void shouldShowOrdersAndTablesOfAnEventThatIsOver() {
     TestShop shop = TestShop.open(server, "over");
     Opened order = paid(shop, "Stalls-A-1", "Stalls-B-1");
-    String document = shop.seen(order).body();
+    String document = shop.getAsBuyer(order).body();
     String list = server.get(shop.path("/orders")).body();
     String table = server.get(shop.path("/orders.csv")).body();
     String report = server.get(shop.path("/report.csv")).body();
 
     shop.delete();
 
-    assertThat(shop.seen(order).body()).isEqualTo(document);
+    assertThat(shop.getAsBuyer(order).body()).isEqualTo(document);
     assertThat(server.get(shop.path("/orders")).body()).isEqualTo(list);
     assertThat(server.get(shop.path("/orders.csv")).body()).isEqualTo(table);
     assertThat(server.get(shop.path("/report.csv")).body()).isEqualTo(report);
@@ -86,17 +86,18 @@ class DeletedEventTest {
   void shouldNameBothEveningsOfAPassWhenOneIsOver() {
     TestShop friday = TestShop.open(server, "pass.friday");
     TestShop saturday = TestShop.open(server, "pass.saturday");
-    String token = friday.holding("Stalls-A-1");
-    sound(saturday.hold(token, "Stalls-A-2"));
-    Opened order = TestShop.opened(token, sound(friday.ask(token)));
-    sound(friday.pay(order, TestCard.SUCCEEDS));
+    String token = friday.holdToken("Stalls-A-1");
+    succeeded(saturday.hold(token, "Stalls-A-2"));
+    Opened order = TestShop.opened(token, succeeded(friday.requestOrder(token)));
+    succeeded(friday.pay(order, TestCard.SUCCEEDS));
 
     friday.delete();
-    assertThat(TestShop.labels(friday.seen(order))).containsExactly("Stalls-A-1", "Stalls-A-2");
-    sound(saturday.step(order, "cancellation", "{}"));
+    assertThat(TestShop.labels(friday.getAsBuyer(order)))
+        .containsExactly("Stalls-A-1", "Stalls-A-2");
+    succeeded(saturday.step(order, "cancellation", "{}"));
 
     assertThat(friday.state(order)).isEqualTo("refund-due");
-    assertThat(TestShop.labels(saturday.seen(order)))
+    assertThat(TestShop.labels(saturday.getAsBuyer(order)))
         .containsExactlyInAnyOrder("Stalls-A-1", "Stalls-A-2");
   }
 
@@ -104,7 +105,7 @@ class DeletedEventTest {
   void shouldDeleteAnEventWithoutMoneyAsBefore() {
     TestShop shop = TestShop.open(server, "unsold");
 
-    sound(server.delete(shop.path("")));
+    succeeded(server.delete(shop.path("")));
 
     assertThat(server.get(shop.path("")).code()).isEqualTo("EVENT_UNKNOWN");
   }

@@ -3,8 +3,8 @@ package io.seatkeeper.server.api.admin.events;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.server.http.MovingNode;
-import io.seatkeeper.server.http.TestHouse;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.Watching;
@@ -45,7 +45,7 @@ class EventChartTest {
   }
 
   private static void draw(TestServer node, String chart, int rows, int seats) {
-    String drawing = new String(new TestHouse(rows, seats, 1, 0, 20).drawing(), UTF_8);
+    String drawing = new String(new GeneratedVenue(rows, seats, 1, 0, 20).drawing(), UTF_8);
     Response stored = node.post("/v1/charts/" + chart, drawing);
     assertThat(stored.status()).as(stored.body()).isEqualTo(201);
   }

@@ -89,10 +89,10 @@ class FiguresTest {
   @Test
   void shouldNotAddUpMoneyOfTwoCurrencies() {
     TestShop shop = TestShop.open(server, "tour");
-    shop.ask(shop.holding("Stalls-A-1"));
+    shop.requestOrder(shop.holdToken("Stalls-A-1"));
     String forints = TestShop.PRICES.replace("EUR", "HUF");
     server.send("PUT", shop.path("/prices"), server.secretKey(), forints, Map.of());
-    shop.ask(shop.holding("Stalls-A-2"));
+    shop.requestOrder(shop.holdToken("Stalls-A-2"));
 
     Response figures = server.get(shop.path("/figures"));
     assertThat(figures.json("money")).isEqualTo(toBePaid("HUF"));

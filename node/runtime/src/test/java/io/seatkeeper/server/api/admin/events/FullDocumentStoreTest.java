@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.admin.events;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -69,7 +69,7 @@ class FullDocumentStoreTest {
   private Response scan(int from) {
     String pass =
         (String)
-            sound(server.post("/v1/door-passes", "{\"events\":[\"gala\"],\"entrance\":\"N\"}"))
+            succeeded(server.post("/v1/door-passes", "{\"events\":[\"gala\"],\"entrance\":\"N\"}"))
                 .json("pass");
     String scan = new Scan(0, 0, 7, 1_800_000_000L, Scan.Step.IN, false, false).toBase64();
     JsonObject body =
@@ -101,8 +101,8 @@ class FullDocumentStoreTest {
   @Test
   void shouldArchiveEarlyWhenFull() {
     String start = server.time().instant().truncatedTo(ChronoUnit.MINUTES).toString();
-    sound(server.put(shop.path("/show"), JsonObject.of("startsAt", start).encode()));
-    sound(scan(0));
+    succeeded(server.put(shop.path("/show"), JsonObject.of("startsAt", start).encode()));
+    succeeded(scan(0));
     server.advance(Duration.ofDays(3));
     assertThat(TestArchives.isArchived(server, "gala")).isFalse();
     fillTo(Limits.ALL_DOCUMENT_BYTES);
@@ -128,25 +128,25 @@ class FullDocumentStoreTest {
     receiver.start();
     try {
       String url = "http://127.0.0.1:" + receiver.getAddress().getPort();
-      sound(
+      succeeded(
           server.put(
               "/v1/webhooks/shop",
               JsonObject.of("url", url, "types", List.of("order.paid")).encode()));
       fillTo(Limits.LEGACY_ALL_DOCUMENT_BYTES);
       assertThat(uploadPicture().body()).contains("TOO_MUCH_STATE", "pictures");
-      sound(scan(0));
-      sound(server.post("/v1/tills", "{\"name\":\"Foyer\",\"currency\":\"EUR\",\"change\":0}"));
+      succeeded(scan(0));
+      succeeded(server.post("/v1/tills", "{\"name\":\"Foyer\",\"currency\":\"EUR\",\"change\":0}"));
 
       fillTo(Limits.ALL_DOCUMENT_BYTES - (8 << 20));
       assertThat(scan(100).code()).isEqualTo("TOO_MUCH_STATE");
-      sound(shop.pay(shop.order("Stalls-A-1"), TestCard.SUCCEEDS));
+      succeeded(shop.pay(shop.order("Stalls-A-1"), TestCard.SUCCEEDS));
       server.advanceUntil("the webhook is called", Duration.ofMillis(250), () -> calls.get() > 0);
       Until.holds(
           "its delivery is stored",
           () -> server.get("/v1/webhooks").body().contains("\"delivered\""));
       shop.delete();
       long before = usedBytes();
-      sound(server.delete("/v1/deleted-events/gala"));
+      succeeded(server.delete("/v1/deleted-events/gala"));
 
       assertThat(before - usedBytes()).isGreaterThan(100L * Scan.BYTES);
       assertThat(calls).hasValue(1);

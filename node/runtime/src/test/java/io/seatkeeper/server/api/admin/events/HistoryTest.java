@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.admin.events;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
@@ -27,7 +27,7 @@ class HistoryTest {
   static void start() {
     server = TestServer.start(directory);
     String wanted = "{\"name\":\"till-2\",\"role\":\"box-office\"}";
-    till = String.valueOf(sound(server.post("/v1/keys", wanted)).json("key"));
+    till = String.valueOf(succeeded(server.post("/v1/keys", wanted)).json("key"));
   }
 
   @AfterAll
@@ -36,7 +36,7 @@ class HistoryTest {
   }
 
   private static List<String> history(TestShop shop, String query) {
-    return sound(server.get(shop.path("/audit?limit=1000&" + query))).list("items").stream()
+    return succeeded(server.get(shop.path("/audit?limit=1000&" + query))).list("items").stream()
         .map(item -> (Map<?, ?>) item)
         .map(item -> item.get("what") + " " + item.get("key"))
         .toList();
@@ -46,9 +46,9 @@ class HistoryTest {
   void shouldNameTheKeyOfAClerkButNoBuyer() {
     TestShop shop = TestShop.open(server, "named");
     Opened order = shop.order("Stalls-A-1");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
 
-    sound(server.post(shop.path("/orders/" + order.order() + "/cancellation"), "{}", till));
+    succeeded(server.post(shop.path("/orders/" + order.order() + "/cancellation"), "{}", till));
 
     assertThat(history(shop, "order=" + order.order()))
         .contains("booked null", "order-captured null")
@@ -61,11 +61,11 @@ class HistoryTest {
   void shouldKeepTheNameOfAKeyThatWasRevoked() {
     TestShop shop = TestShop.open(server, "kept");
     String wanted = "{\"name\":\"summer-till\"}";
-    String key = String.valueOf(sound(server.post("/v1/keys", wanted)).json("key"));
+    String key = String.valueOf(succeeded(server.post("/v1/keys", wanted)).json("key"));
     String book = "{\"order\":\"own-1\",\"objects\":[\"Stalls-A-1\"]}";
-    sound(server.post(shop.path("/bookings"), book, key));
+    succeeded(server.post(shop.path("/bookings"), book, key));
 
-    sound(server.delete("/v1/keys/summer-till"));
+    succeeded(server.delete("/v1/keys/summer-till"));
 
     assertThat(history(shop, "object=Stalls-A-1")).containsExactly("booked summer-till");
   }
@@ -74,10 +74,10 @@ class HistoryTest {
   void shouldHaveTheKeyInTables() {
     TestShop shop = TestShop.open(server, "tables");
     String book = "{\"order\":\"=1+1\",\"objects\":[\"Stalls-A-1\"]}";
-    sound(server.post(shop.path("/bookings"), book, till));
+    succeeded(server.post(shop.path("/bookings"), book, till));
 
-    Response csv = sound(server.get(shop.path("/audit.csv?object=Stalls-A-1")));
-    Response sheet = sound(server.get(shop.path("/audit.xlsx?direction=newest")));
+    Response csv = succeeded(server.get(shop.path("/audit.csv?object=Stalls-A-1")));
+    Response sheet = succeeded(server.get(shop.path("/audit.xlsx?direction=newest")));
 
     assertThat(csv.body().lines().toList())
         .hasSize(2)

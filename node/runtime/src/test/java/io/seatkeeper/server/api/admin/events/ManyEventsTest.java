@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.admin.events;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.Pages;
@@ -52,12 +52,12 @@ class ManyEventsTest {
     Instant now = server.time().instant();
     for (int day = -PAST; day < UPCOMING; day++) {
       String name = day % 20 == 0 ? "Der Rosenkavalier für Kinder" : "Tosca";
-      sound(
+      succeeded(
           server.post(
               "/v1/events",
               JsonObject.of("key", key(day), "chart", "house", "name", name).encode()));
       String starts = now.plus(Duration.ofDays(day)).toString();
-      sound(
+      succeeded(
           server.put(
               "/v1/events/" + key(day) + "/show",
               JsonObject.of("startsAt", starts, "listed", true).encode()));
@@ -109,7 +109,7 @@ class ManyEventsTest {
     JsonObject page = null;
     do {
       String after = page == null ? "" : "&after=" + page.getString("cursor");
-      page = new JsonObject(sound(server.get("/v1/changes?limit=" + limit + after)).body());
+      page = new JsonObject(succeeded(server.get("/v1/changes?limit=" + limit + after)).body());
       for (Object item : page.getJsonArray("items")) {
         JsonObject change = (JsonObject) item;
         events
@@ -136,7 +136,7 @@ class ManyEventsTest {
   }
 
   private static String page(String path) {
-    return sound(server.send("GET", path, null, null, Map.of())).body();
+    return succeeded(server.send("GET", path, null, null, Map.of())).body();
   }
 
   @Test

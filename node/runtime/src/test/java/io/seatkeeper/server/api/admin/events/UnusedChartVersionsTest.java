@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.admin.events;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.state.ChartView;
@@ -39,7 +39,7 @@ class UnusedChartVersionsTest {
   }
 
   private void storeVersion() {
-    sound(server.post("/v1/charts/house", TestVenue.DRAWING));
+    succeeded(server.post("/v1/charts/house", TestVenue.DRAWING));
   }
 
   private List<Integer> versions(Shard shard) {
@@ -51,7 +51,7 @@ class UnusedChartVersionsTest {
   @Test
   void shouldKeepTheNewestVersionAndThoseOfEventsAndReceipts() {
     TestShop sold = TestShop.open(server, "sold");
-    sound(sold.pay(sold.order("Stalls-A-1"), TestCard.SUCCEEDS));
+    succeeded(sold.pay(sold.order("Stalls-A-1"), TestCard.SUCCEEDS));
     storeVersion();
     server.createEvent("archived");
     storeVersion();
@@ -59,12 +59,12 @@ class UnusedChartVersionsTest {
     storeVersion();
     storeVersion();
     storeVersion();
-    sound(server.patch(sold.path(""), "{\"chartVersion\":5}"));
-    sound(server.delete("/v1/events/deleted"));
+    succeeded(server.patch(sold.path(""), "{\"chartVersion\":5}"));
+    succeeded(server.delete("/v1/events/deleted"));
     TestArchives.all(server, "sold");
     TestArchives.all(server, "archived");
 
-    sound(server.delete(UNUSED));
+    succeeded(server.delete(UNUSED));
 
     assertThat(versions(server.shard())).containsExactly(1, 2, 3, 5, 6);
   }
@@ -73,9 +73,9 @@ class UnusedChartVersionsTest {
   void shouldRemoveTheCopiesOfAShardToo() {
     server.createEvent("gala");
     storeVersion();
-    sound(server.patch("/v1/events/gala", "{\"chartVersion\":0}"));
+    succeeded(server.patch("/v1/events/gala", "{\"chartVersion\":0}"));
 
-    sound(server.delete(UNUSED));
+    succeeded(server.delete(UNUSED));
 
     assertThat(versions(Objects.requireNonNull(server.router().shardWithEvent("gala"))))
         .containsExactly(2);

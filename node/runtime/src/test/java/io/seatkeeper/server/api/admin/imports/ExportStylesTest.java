@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.admin.imports;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -259,7 +259,7 @@ class ExportStylesTest {
   /** The name, place and number of tickets of each row of the attendee list. */
   private static List<List<String>> attendees(TestShop shop) {
     List<List<String>> rows =
-        sound(server.get(shop.path("/attendees.csv")))
+        succeeded(server.get(shop.path("/attendees.csv")))
             .body()
             .replace("\"", "")
             .replace("\uFEFF", "")

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.admin.imports;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -55,7 +55,7 @@ class GuestImportTest {
   @ParameterizedTest
   @ValueSource(strings = {"# of Seats", "No. of seats", "Number of tickets", "Anzahl Plätze"})
   void shouldReadACountAsAQuantity(String header) {
-    sound(upload("", "Name,Section," + header + "|A guest,Floor,3"));
+    succeeded(upload("", "Name,Section," + header + "|A guest,Floor,3"));
 
     assertThat(standing()).isEqualTo(3);
   }
@@ -81,7 +81,7 @@ class GuestImportTest {
 
   @Test
   void shouldReadTheColumnsAsTheCallerSays() {
-    sound(upload("?columns=name,,seat", "Who,Seat,Where|A guest,B2,A1"));
+    succeeded(upload("?columns=name,,seat", "Who,Seat,Where|A guest,B2,A1"));
 
     assertThat(List.of(shop.status("Stalls-A-1"), shop.status("Stalls-B-2")))
         .containsExactly("booked", "free");
@@ -97,7 +97,8 @@ class GuestImportTest {
   })
   void shouldListACancelledRowAsLeftOut(String header, String valid, String cancelled) {
     Response imported =
-        sound(upload("", "Name,Seat,%s|One,A1,%s|Two,A2,%s".formatted(header, valid, cancelled)));
+        succeeded(
+            upload("", "Name,Seat,%s|One,A1,%s|Two,A2,%s".formatted(header, valid, cancelled)));
 
     assertThat(List.of(shop.status("Stalls-A-1"), shop.status("Stalls-A-2")))
         .containsExactly("booked", "free");
@@ -109,7 +110,7 @@ class GuestImportTest {
   @ParameterizedTest
   @ValueSource(strings = {"Suma", "Total", "Summe"})
   void shouldBookAGuestWhoseNameMeansTotal(String name) {
-    sound(upload("", "Name,Section,Quantity|One,Floor,2|" + name + ",Floor,1|Total,,3"));
+    succeeded(upload("", "Name,Section,Quantity|One,Floor,2|" + name + ",Floor,1|Total,,3"));
 
     assertThat(standing()).isEqualTo(3);
   }
@@ -117,12 +118,13 @@ class GuestImportTest {
   @ParameterizedTest
   @ValueSource(strings = {"/orders.csv", "/attendees.csv"})
   void shouldImportItsOwnExport(String export) {
-    sound(upload("", "Name,Seat,Quantity|One,A1,|Two,A2,|Three,Floor,4"));
-    sound(server.post(shop.path("/orders/" + shop.orderOf("Stalls-A-2") + "/cancellation"), "{}"));
-    String table = sound(server.get(shop.path(export))).body();
+    succeeded(upload("", "Name,Seat,Quantity|One,A1,|Two,A2,|Three,Floor,4"));
+    succeeded(
+        server.post(shop.path("/orders/" + shop.orderOf("Stalls-A-2") + "/cancellation"), "{}"));
+    String table = succeeded(server.get(shop.path(export))).body();
     createEvent();
 
-    sound(upload("", table));
+    succeeded(upload("", table));
 
     assertThat(List.of(shop.status("Stalls-A-1"), shop.status("Stalls-A-2")))
         .containsExactly("booked", "free");
@@ -131,10 +133,10 @@ class GuestImportTest {
 
   @Test
   void shouldAddAnAddressWithoutBookingAgain() {
-    sound(upload("", "Name,Section,Quantity|A guest,Floor,4"));
+    succeeded(upload("", "Name,Section,Quantity|A guest,Floor,4"));
 
     Response again =
-        sound(upload("", "Name,Mail,Section,Quantity|A guest,guest@example.org,Floor,4"));
+        succeeded(upload("", "Name,Mail,Section,Quantity|A guest,guest@example.org,Floor,4"));
 
     assertThat(List.of(again.number("orders"), again.number("changed"), standing()))
         .containsExactly(0L, 1L, 4L);
@@ -142,28 +144,28 @@ class GuestImportTest {
 
   @Test
   void shouldApplyTheDifferenceOnlyWithUpdateAndOnce() {
-    sound(upload("", "Order,Name,Seat,Quantity|1,One,A1,|2,Two,A2,|3,Three,Floor,4"));
+    succeeded(upload("", "Order,Name,Seat,Quantity|1,One,A1,|2,Two,A2,|3,Three,Floor,4"));
     String later =
         "Order,Name,Seat,Quantity,Status|1,One,A1,,paid|2,Two,A2,,refunded|3,Three,Floor,2,paid";
 
-    assertThat(sound(upload("", later)).number("outdated")).isEqualTo(2);
-    assertThat(sound(upload("?update=true&check=true", later)).number("changed")).isEqualTo(2);
+    assertThat(succeeded(upload("", later)).number("outdated")).isEqualTo(2);
+    assertThat(succeeded(upload("?update=true&check=true", later)).number("changed")).isEqualTo(2);
     assertThat(standing()).isEqualTo(4);
-    sound(upload("?update=true", later));
+    succeeded(upload("?update=true", later));
 
     assertThat(List.of(shop.status("Stalls-A-1"), shop.status("Stalls-A-2")))
         .containsExactly("booked", "free");
     assertThat(standing()).isEqualTo(2);
-    Response again = sound(upload("?update=true", later));
+    Response again = succeeded(upload("?update=true", later));
     assertThat(List.of(again.number("orders"), again.number("changed"), standing()))
         .containsExactly(0L, 0L, 2L);
   }
 
   @Test
   void shouldGiveTheSeatOfARefundedOrderToItsNextBuyer() {
-    sound(upload("", "Order,Name,Seat|1,One,A1"));
+    succeeded(upload("", "Order,Name,Seat|1,One,A1"));
 
-    sound(upload("?update=true", "Order,Name,Seat,Status|1,One,A1,refunded|2,Two,A1,paid"));
+    succeeded(upload("?update=true", "Order,Name,Seat,Status|1,One,A1,refunded|2,Two,A1,paid"));
 
     assertThat(
             server.get(shop.path("/orders/" + shop.orderOf("Stalls-A-1") + "/buyer")).json("name"))
@@ -172,11 +174,11 @@ class GuestImportTest {
 
   @Test
   void shouldAskWhetherANamesakeIsTheSameGuest() {
-    sound(upload("", "Name,Mail,Section,Quantity|A guest,one@example.org,Floor,2"));
+    succeeded(upload("", "Name,Mail,Section,Quantity|A guest,one@example.org,Floor,2"));
     String namesake = "Name,Mail,Section,Quantity|A guest,two@example.org,Floor,2";
 
     assertThat(question(upload("", namesake)).getString("option")).isEqualTo("similar");
-    sound(upload("?similar=new", namesake));
+    succeeded(upload("?similar=new", namesake));
 
     assertThat(standing()).isEqualTo(4);
   }
@@ -202,6 +204,6 @@ class GuestImportTest {
     Response refused = upload("", "Name,Row,Seat" + "|A,A,1-999".repeat(5000));
 
     assertThat(refused.status()).isEqualTo(413);
-    sound(upload("", "Name,Row,Seat|A guest,A,1"));
+    succeeded(upload("", "Name,Row,Seat|A guest,A,1"));
   }
 }

@@ -1,11 +1,11 @@
 package io.seatkeeper.server.api.admin.imports;
 
 import static io.seatkeeper.server.api.admin.imports.BroughtLists.faults;
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
@@ -31,7 +31,7 @@ class GuestListTest {
   private static final AtomicInteger EVENTS = new AtomicInteger();
 
   @TempDir static Path directory;
-  private static TestPost post;
+  private static TestMailServer smtp;
   private static TestServer server;
 
   private final String event = "show" + EVENTS.incrementAndGet();
@@ -39,10 +39,10 @@ class GuestListTest {
 
   @BeforeAll
   static void start() {
-    post = TestPost.open();
+    smtp = TestMailServer.open();
     server =
         TestServer.start(
-            TestServer.config(directory).withMail(post.settings("https://tickets.example")));
+            TestServer.config(directory).withMail(smtp.settings("https://tickets.example")));
   }
 
   @BeforeEach
@@ -53,7 +53,7 @@ class GuestListTest {
   @AfterAll
   static void stop() {
     server.close();
-    post.close();
+    smtp.close();
   }
 
   private Response bring(String query, String list) {
@@ -69,7 +69,7 @@ class GuestListTest {
   }
 
   private List<String> mailed() {
-    return post.letters().stream()
+    return smtp.emails().stream()
         .map(letter -> letter.header("To"))
         .filter(to -> to.startsWith(event + "-"))
         .sorted()
@@ -78,7 +78,7 @@ class GuestListTest {
 
   @Test
   void shouldBookAnOrderWithTicketsForEachParty() {
-    Response brought = sound(bring("", TWO));
+    Response brought = succeeded(bring("", TWO));
 
     assertThat(brought.body())
         .startsWith("{\"orders\":2,\"people\":3,\"known\":0,\"mails\":0,\"failed\":0");
@@ -86,7 +86,7 @@ class GuestListTest {
     assertThat(TestShop.labels(order)).containsExactly("Stalls-A-1", "Stalls-A-2");
     assertThat(order.json("reference")).isEqualTo("71");
     assertThat(server.get(pathOf("Stalls-A-1") + "/buyer").json("name")).isEqualTo("First buyer");
-    assertThat(sound(server.get(pathOf("Stalls-A-1") + "/tickets")).body())
+    assertThat(succeeded(server.get(pathOf("Stalls-A-1") + "/tickets")).body())
         .contains("Stalls-A-1", "Stalls-A-2");
     assertThat(shop.status("Stalls-B-5")).isEqualTo("booked");
   }
@@ -101,7 +101,7 @@ class GuestListTest {
 
   @Test
   void shouldCountNeitherMoneyNorADiscount() {
-    sound(bring("", TWO));
+    succeeded(bring("", TWO));
 
     Response order = server.get(pathOf("Stalls-A-1"));
     assertThat(order.number("total")).isZero();
@@ -113,13 +113,13 @@ class GuestListTest {
 
   @Test
   void shouldSendTicketsOnlyWhenAskedAndOnce() {
-    sound(bring("", TWO));
-    sound(bring("?mails=true", "Name,Mail,Seat|A guest,%s-3@example.org,Stalls-A-8"));
+    succeeded(bring("", TWO));
+    succeeded(bring("?mails=true", "Name,Mail,Seat|A guest,%s-3@example.org,Stalls-A-8"));
     Until.holds("the guest has tickets", () -> !mailed().isEmpty());
     assertThat(mailed()).containsExactly(event + "-3@example.org");
 
-    assertThat(sound(bring("?mails=true", TWO)).number("mails")).isEqualTo(2);
-    assertThat(sound(bring("?mails=true", TWO)).number("mails")).isZero();
+    assertThat(succeeded(bring("?mails=true", TWO)).number("mails")).isEqualTo(2);
+    assertThat(succeeded(bring("?mails=true", TWO)).number("mails")).isZero();
 
     Until.holds("all have tickets", () -> mailed().size() >= 3);
     assertThat(mailed()).doesNotHaveDuplicates();
@@ -127,7 +127,7 @@ class GuestListTest {
 
   @Test
   void shouldKeepTheLanguageOfALineOrElseThatOfTheList() {
-    sound(bring("?language=de", "Name,Seat,Language|One,A1,Français|Two,A2,"));
+    succeeded(bring("?language=de", "Name,Seat,Language|One,A1,Français|Two,A2,"));
 
     assertThat(server.get(pathOf("Stalls-A-1") + "/buyer").json("language")).isEqualTo("fr");
     assertThat(server.get(pathOf("Stalls-A-2") + "/buyer").json("language")).isEqualTo("de");
@@ -135,33 +135,33 @@ class GuestListTest {
 
   @Test
   void shouldTellOfACancellationThoughNoTicketsWereSent() {
-    sound(bring("", TWO));
+    succeeded(bring("", TWO));
 
-    sound(server.post(pathOf("Stalls-B-5") + "/cancellation", "{}"));
+    succeeded(server.post(pathOf("Stalls-B-5") + "/cancellation", "{}"));
 
     Until.holds("the buyer hears of it", () -> mailed().contains(event + "-2@example.org"));
   }
 
   @Test
   void shouldGiveAPartyAnotherSeatAtThePriceOfBefore() {
-    sound(bring("", TWO));
+    succeeded(bring("", TWO));
     String order = shop.orderOf("Stalls-B-5");
 
-    sound(
+    succeeded(
         server.post(
             pathOf("Stalls-B-5") + "/corrections",
             "{\"returned\":[{\"label\":\"Stalls-B-5\"}],\"taken\":[{\"label\":\"Stalls-B-6\",\"price\":0}]}"));
 
     assertThat(shop.orderOf("Stalls-B-6")).isEqualTo(order);
-    assertThat(sound(bring("", TWO)).number("orders")).isZero();
+    assertThat(succeeded(bring("", TWO)).number("orders")).isZero();
   }
 
   @Test
   void shouldBookOnlyWhatIsNewWhenAListComesAgain() {
-    sound(bring("", TWO));
-    sound(server.post(pathOf("Stalls-B-5") + "/cancellation", "{}"));
+    succeeded(bring("", TWO));
+    succeeded(server.post(pathOf("Stalls-B-5") + "/cancellation", "{}"));
 
-    Response again = sound(bring("", TWO + "|73,Third buyer,,Stalls,B,1"));
+    Response again = succeeded(bring("", TWO + "|73,Third buyer,,Stalls,B,1"));
 
     assertThat(again.body()).startsWith("{\"orders\":1,\"people\":1,\"known\":2");
     assertThat(again.list("notes"))
@@ -171,9 +171,9 @@ class GuestListTest {
 
   @Test
   void shouldNotBookStandingPlacesTwiceWhenTheirNumberChanges() {
-    sound(bring("", "Name,Section,Quantity|A class,Floor,4"));
+    succeeded(bring("", "Name,Section,Quantity|A class,Floor,4"));
 
-    Response again = sound(bring("", "Name,Section,Quantity|A class,Floor,5"));
+    Response again = succeeded(bring("", "Name,Section,Quantity|A class,Floor,5"));
 
     assertThat(again.number("orders")).isZero();
     assertThat(again.list("notes"))
@@ -184,14 +184,14 @@ class GuestListTest {
 
   @Test
   void shouldNotTakeTheNumberOfACustomerForTheName() {
-    sound(bring("", "Customer no.,Customer,Seat|4711,A buyer,A1"));
+    succeeded(bring("", "Customer no.,Customer,Seat|4711,A buyer,A1"));
 
     assertThat(server.get(pathOf("Stalls-A-1") + "/buyer").json("name")).isEqualTo("A buyer");
   }
 
   @Test
   void shouldOnlyCheckWhenAsked() {
-    assertThat(sound(bring("?check=true", TWO)).number("people")).isEqualTo(3);
+    assertThat(succeeded(bring("?check=true", TWO)).number("people")).isEqualTo(3);
     assertThat(shop.status("Stalls-A-1")).isEqualTo("free");
   }
 
@@ -211,7 +211,7 @@ class GuestListTest {
           Name;Table;Row;Seat|A guest;;;Stalls A1|A guest;T1;; : Stalls-A-1 T1
           """)
   void shouldFindPlacesHoweverTheyAreWritten(String list, String labels) {
-    sound(bring("", list));
+    succeeded(bring("", list));
 
     assertThat(TestShop.labels(server.get(pathOf("Stalls-A-1"))))
         .containsExactlyInAnyOrder((Object[]) labels.split(" ", -1));
@@ -232,7 +232,7 @@ class GuestListTest {
           Other,,01-Feb, ; The spreadsheet has turned this line's seat into a date
           """)
   void shouldBookNothingOfAListWithAFault(String line, String fault) {
-    shop.holding("Stalls-B-1");
+    shop.holdToken("Stalls-B-1");
 
     Response refused = bring("", "Name,Mail,Seat,Quantity|A guest,,Stalls-A-1,|" + line);
 
@@ -243,7 +243,7 @@ class GuestListTest {
   @Test
   void shouldSayWhatItLeavesOutOrGuesses() {
     Response brought =
-        sound(
+        succeeded(
             bring(
                 "",
                 "Name,Seat,Status,Ticket"
@@ -266,16 +266,16 @@ class GuestListTest {
     String season = "Event,Name,Seat|Hamlet,One,A1|Faust,Two,A1|Faust,Two,A2";
 
     assertThat(bring("", season).body()).contains("\"code\":\"SHOW\"", "\"value\":\"Faust\"");
-    assertThat(sound(bring("?show=Faust", season)).number("people")).isEqualTo(2);
+    assertThat(succeeded(bring("?show=Faust", season)).number("people")).isEqualTo(2);
   }
 
   @Test
   void shouldBookPastWhatOnlyBuyersMustHeed() {
-    sound(
+    succeeded(
         server.patch(
             shop.path(""),
             "{\"settings\":{\"objectsPerToken\":2,\"purchaseLimit\":2,\"refuseLoneSeats\":true}}"));
-    sound(
+    succeeded(
         server.send(
             "PUT",
             shop.path("/sale/state"),
@@ -284,14 +284,14 @@ class GuestListTest {
             Map.of()));
     String list = "Name,Seat,Quantity|A class,Floor,5|A guest,A2,";
 
-    assertThat(sound(bring("", list)).body())
+    assertThat(succeeded(bring("", list)).body())
         .startsWith("{\"orders\":4,\"people\":6,\"known\":0,\"mails\":0,\"failed\":0");
-    assertThat(sound(bring("", list)).number("known")).isEqualTo(4);
+    assertThat(succeeded(bring("", list)).number("known")).isEqualTo(4);
   }
 
   @Test
   void shouldSayWhoWasNotBookedWhenTheSaleIsStopped() {
-    sound(
+    succeeded(
         server.send(
             "PUT",
             shop.path("/sale/state"),
@@ -299,7 +299,7 @@ class GuestListTest {
             "{\"state\":\"stopped\"}",
             Map.of()));
 
-    Response brought = sound(bring("", TWO));
+    Response brought = succeeded(bring("", TWO));
 
     assertThat(brought.number("failed")).isEqualTo(2);
     assertThat(brought.list("notes").getLast()).asString().contains("line 2", "line 4", "stopped");

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.admin.imports;
 
 import static io.seatkeeper.server.api.admin.imports.BroughtLists.faults;
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -47,7 +47,7 @@ class OwnCodesTest {
   @BeforeEach
   void makeTheList() {
     shop = TestShop.open(server, "show-" + EVENTS.incrementAndGet());
-    sound(put(LIST, "{'name':'Members','codes':0,'terms':{'percent':10}}"));
+    succeeded(put(LIST, "{'name':'Members','codes':0,'terms':{'percent':10}}"));
   }
 
   private Response put(String path, String json) {
@@ -70,7 +70,7 @@ class OwnCodesTest {
   }
 
   private Response order(String seat, String code) {
-    String body = "{\"holdToken\":\"%s\",\"code\":\"%s\"}".formatted(shop.holding(seat), code);
+    String body = "{\"holdToken\":\"%s\",\"code\":\"%s\"}".formatted(shop.holdToken(seat), code);
     return server.post(shop.path("/orders"), body, server.publicKey());
   }
 
@@ -80,12 +80,12 @@ class OwnCodesTest {
 
   @Test
   void shouldLetEachCodeBeUsedAsOftenAsItsLineSays() {
-    sound(bring("Code,Uses|M-1001,2|M-1002,"));
+    succeeded(bring("Code,Uses|M-1001,2|M-1002,"));
 
-    assertThat(sound(order("Stalls-A-1", "m 1001")).number("saved")).isEqualTo(650);
-    assertThat(sound(order("Stalls-A-2", "M1001")).json("code")).isEqualTo("M-1001");
+    assertThat(succeeded(order("Stalls-A-1", "m 1001")).number("saved")).isEqualTo(650);
+    assertThat(succeeded(order("Stalls-A-2", "M1001")).json("code")).isEqualTo("M-1001");
     assertThat(order("Stalls-A-3", "M-1001").code()).isEqualTo("CODE_USED_UP");
-    sound(order("Stalls-A-4", "M-1002"));
+    succeeded(order("Stalls-A-4", "M-1002"));
     assertThat(order("Stalls-A-5", "M-1002").code()).isEqualTo("CODE_USED_UP");
     assertThat(server.get(shop.path("/codes")).body())
         .contains("\"codes\":2,\"own\":true", "\"used\":2,\"orders\":3");
@@ -99,25 +99,25 @@ class OwnCodesTest {
         "Code,Uses,Status|SPENT742,1,used|GROUP915,2,active"
       })
   void shouldAllowOnlyTheUsesThatAreLeft(String list) {
-    sound(bring(list));
+    succeeded(bring(list));
 
     assertThat(tried("SPENT742")).isNotEqualTo("valid");
-    sound(order("Stalls-A-1", "GROUP915"));
-    sound(order("Stalls-A-2", "GROUP915"));
+    succeeded(order("Stalls-A-1", "GROUP915"));
+    succeeded(order("Stalls-A-2", "GROUP915"));
     assertThat(order("Stalls-A-3", "GROUP915").code()).isEqualTo("CODE_USED_UP");
   }
 
   @Test
   void shouldReportTheDifferenceToThePreviousFile() {
-    sound(bring("Code,Uses|M-1001,1|M-1002,1|M-1003,1"));
+    succeeded(bring("Code,Uses|M-1001,1|M-1002,1|M-1003,1"));
 
-    assertThat(sound(bring("Code,Uses|M-1001,1|M-1002,2|M-1004,1|M-1005,1")).body())
+    assertThat(succeeded(bring("Code,Uses|M-1001,1|M-1002,2|M-1004,1|M-1005,1")).body())
         .contains("\"added\":2,\"changed\":1,\"removed\":1");
   }
 
   @Test
   void shouldCountTheDatesOfALine() {
-    sound(
+    succeeded(
         bring(
             "Member no.;Valid from;Valid"
                 + " until|1001;;31.12.2020|1002;1.1.2099;|1003;1.1.2020;1.1.2099"));
@@ -128,8 +128,8 @@ class OwnCodesTest {
 
   @Test
   void shouldEndWithItsListWhateverALineSays() {
-    sound(bring("Code,Until|M-1001,2099-01-01"));
-    sound(
+    succeeded(bring("Code,Until|M-1001,2099-01-01"));
+    succeeded(
         put(
             LIST,
             "{'name':'Members','codes':0,'terms':{'percent':10,'until':'2020-01-01T00:00:00Z'}}"));
@@ -155,16 +155,16 @@ class OwnCodesTest {
           2031-03-02T10:00:00+02:00 ; 2031-03-02T08:00:00Z
           """)
   void shouldReadADateByTheClocksOfTheVenue(String written, String until) {
-    sound(put("/show", "{'startsAt':'2031-09-05T19:30:00+02:00','timeZone':'Europe/Berlin'}"));
+    succeeded(put("/show", "{'startsAt':'2031-09-05T19:30:00+02:00','timeZone':'Europe/Berlin'}"));
 
-    sound(bring("Code,Until|M-1001," + written));
+    succeeded(bring("Code,Until|M-1001," + written));
 
     assertThat(table()).contains(until);
   }
 
   @Test
   void shouldLearnFromOtherLinesWhetherTheDayComesFirst() {
-    sound(bring("Code,Until|M-1001,1/2/2031|M-1002,25/2/2031"));
+    succeeded(bring("Code,Until|M-1001,1/2/2031|M-1002,25/2/2031"));
 
     assertThat(table()).contains("2031-02-02T00:00:00Z");
   }
@@ -185,8 +185,8 @@ class OwnCodesTest {
           M-1001,2|M-1002,3 ; line 1: No header row identifies the column with the codes
           """)
   void shouldTakeNothingOfAListWithAFault(String list, String fault) {
-    sound(put("/codes/SUMMER", "{'percent':5}"));
-    sound(bring("Code|OLD-1"));
+    succeeded(put("/codes/SUMMER", "{'percent':5}"));
+    succeeded(bring("Code|OLD-1"));
 
     assertThat(faults(bring(list))).singleElement().asString().startsWith(fault);
     assertThat(tried("OLD-1")).isEqualTo("valid");
@@ -196,7 +196,8 @@ class OwnCodesTest {
   @Test
   void shouldSayWhatItLeavesOut() {
     Response brought =
-        sound(bring("Our members|Code,Name,Town|M-1001,A member,Here|M-1001,,|,No code,|Total,2,"));
+        succeeded(
+            bring("Our members|Code,Name,Town|M-1001,A member,Here|M-1001,,|,No code,|Total,2,"));
 
     assertThat(brought.list("notes"))
         .containsExactly(
@@ -207,7 +208,7 @@ class OwnCodesTest {
 
   @Test
   void shouldTakeOneColumnWithoutAKnownHeader() {
-    assertThat(sound(bring("Clubpass|1001|1002")).number("codes")).isEqualTo(2);
+    assertThat(succeeded(bring("Clubpass|1001|1002")).number("codes")).isEqualTo(2);
     assertThat(tried("Clubpass")).isEqualTo("CODE_UNKNOWN");
   }
 
@@ -224,7 +225,7 @@ class OwnCodesTest {
       sheet.style(1, 1).format("d/m/yyyy").set();
     }
 
-    sound(bring(bytes.toByteArray()));
+    succeeded(bring(bytes.toByteArray()));
 
     assertThat(tried("00017")).isEqualTo("valid");
     assertThat(table()).contains("2031-02-02T00:00:00Z");
@@ -232,7 +233,7 @@ class OwnCodesTest {
 
   @Test
   void shouldKeepNamesOutOfWhatCannotForget() {
-    sound(bring("Code,First name,Last name|M-1001,Some,Member"));
+    succeeded(bring("Code,First name,Last name|M-1001,Some,Member"));
 
     assertThat(table()).contains("Some Member");
     assertThat(
@@ -250,10 +251,10 @@ class OwnCodesTest {
 
   @Test
   void shouldHaveOnlyTheCodesAndNamesOfTheLastFile() {
-    sound(bring("Code,Name|M-1001,First member|M-1002,Second member"));
-    sound(order("Stalls-A-1", "M-1002"));
+    succeeded(bring("Code,Name|M-1001,First member|M-1002,Second member"));
+    succeeded(order("Stalls-A-1", "M-1002"));
 
-    sound(bring("Code|M-1002"));
+    succeeded(bring("Code|M-1002"));
 
     assertThat(tried("M-1001")).isEqualTo("CODE_UNKNOWN");
     assertThat(order("Stalls-A-2", "M-1002").code()).isEqualTo("CODE_USED_UP");
@@ -262,30 +263,30 @@ class OwnCodesTest {
 
   @Test
   void shouldCountAUseThoughTheNextFileSpellsTheCodeOtherwise() {
-    sound(bring("Code|M-1002"));
-    sound(order("Stalls-A-1", "M-1002"));
+    succeeded(bring("Code|M-1002"));
+    succeeded(order("Stalls-A-1", "M-1002"));
 
-    sound(bring("Code|m1002"));
+    succeeded(bring("Code|m1002"));
 
     assertThat(order("Stalls-A-2", "M-1002").code()).isEqualTo("CODE_USED_UP");
   }
 
   @Test
   void shouldTakeItsOwnTableAgain() {
-    sound(bring("Code,Name,Uses,Tickets,Until|M-1001,A member,3,2,2031-03-02|M-1002,,,,"));
+    succeeded(bring("Code,Name,Uses,Tickets,Until|M-1001,A member,3,2,2031-03-02|M-1002,,,,"));
     String before = table();
 
-    sound(bring(before.getBytes(UTF_8)));
+    succeeded(bring(before.getBytes(UTF_8)));
 
     assertThat(table()).isEqualTo(before).contains("A member,3,2,,2031-03-03T00:00:00Z");
   }
 
   @Test
   void shouldComeBackWithADeletedEvent() {
-    sound(bring("Code,Name|M-1001,A member"));
-    sound(server.delete(shop.path("")));
+    succeeded(bring("Code,Name|M-1001,A member"));
+    succeeded(server.delete(shop.path("")));
 
-    sound(
+    succeeded(
         server.send(
             "PUT",
             shop.path("").replace("/events/", "/deleted-events/"),
@@ -301,9 +302,9 @@ class OwnCodesTest {
   void shouldTakeTheLongestKeysOfAnEventAndAList() {
     shop = TestShop.open(server, "e".repeat(64));
     String list = "/code-lists/" + "L".repeat(64);
-    sound(put(list, "{'name':'Members','codes':0,'terms':{'percent':10}}"));
+    succeeded(put(list, "{'name':'Members','codes':0,'terms':{'percent':10}}"));
 
-    sound(BroughtLists.send(shop, "PUT", list + "/codes", "Code\nM-1001".getBytes(UTF_8)));
+    succeeded(BroughtLists.send(shop, "PUT", list + "/codes", "Code\nM-1001".getBytes(UTF_8)));
 
     assertThat(tried("M-1001")).isEqualTo("valid");
   }
@@ -314,13 +315,13 @@ class OwnCodesTest {
         BroughtLists.send(
             shop, "PUT", "/code-lists/next/codes?check=true", "Code\nM-1001".getBytes(UTF_8));
 
-    assertThat(sound(checked).number("codes")).isEqualTo(1);
+    assertThat(succeeded(checked).number("codes")).isEqualTo(1);
     assertThat(tried("M-1001")).isEqualTo("CODE_UNKNOWN");
   }
 
   @Test
   void shouldRefuseASingleCodeThatAMemberHas() {
-    sound(bring("Code|M-1001"));
+    succeeded(bring("Code|M-1001"));
 
     assertThat(put("/codes/m1001", "{'percent':5}").body())
         .contains("The list Members already contains this code");
@@ -333,7 +334,7 @@ class OwnCodesTest {
             .mapToObj(at -> "M-" + (1_000_000 + at) + ",Member " + at)
             .collect(Collectors.joining("|", "Code,Name|", ""));
 
-    assertThat(sound(bring(lines)).number("names")).isEqualTo(50_000);
+    assertThat(succeeded(bring(lines)).number("names")).isEqualTo(50_000);
     assertThat(tried("m1049999")).isEqualTo("valid");
     assertThat(bring(lines + "|ONE-MORE,").code()).isEqualTo("BODY_TOO_LARGE");
   }

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.admin.restore;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,11 +29,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 class AddedShardRestoreTest {
   @TempDir private Path directory;
-  private RestoreScene scene;
+  private RestoreFixture scene;
 
   @BeforeEach
   void start() throws IOException {
-    scene = RestoreScene.inCluster(directory);
+    scene = RestoreFixture.inCluster(directory);
   }
 
   @AfterEach
@@ -49,7 +49,7 @@ class AddedShardRestoreTest {
 
   private static Opened buy(TestShop shop, String seat) {
     Opened order = shop.order(seat);
-    sound(shop.step(order, "payments", "{\"payment\":\"charge-" + order.order() + "\"}"));
+    succeeded(shop.step(order, "payments", "{\"payment\":\"charge-" + order.order() + "\"}"));
     return order;
   }
 
@@ -57,7 +57,7 @@ class AddedShardRestoreTest {
   void shouldRestoreAnAddedShard() throws Exception {
     moveToNewShard();
     Opened order = buy(scene.gala, "Stalls-A-1");
-    scene.mark();
+    scene.markRestorePoint();
 
     assertThat(scene.restore(false).complete()).isTrue();
 
@@ -67,7 +67,7 @@ class AddedShardRestoreTest {
 
   @Test
   void shouldApplyTheSalesOfAShardThatWasAddedAfterTheRestorePoint() throws Exception {
-    scene.mark();
+    scene.markRestorePoint();
     moveToNewShard();
     Opened moved = buy(scene.gala, "Stalls-A-1");
     TestShop encore = TestShop.open(scene.server, "gala.encore");
@@ -99,7 +99,7 @@ class AddedShardRestoreTest {
 
   @Test
   void shouldContinueTheRestoredReceiptSeriesOnAnAddedShard() throws Exception {
-    scene.mark();
+    scene.markRestorePoint();
     scene.restore(false);
     moveToNewShard();
 

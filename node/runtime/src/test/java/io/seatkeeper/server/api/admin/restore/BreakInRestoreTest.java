@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.admin.restore;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
@@ -22,11 +22,11 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("integration")
 class BreakInRestoreTest {
-  private RestoreScene scene;
+  private RestoreFixture scene;
 
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
-    scene = new RestoreScene(directory);
+    scene = new RestoreFixture(directory);
   }
 
   @AfterEach
@@ -36,7 +36,7 @@ class BreakInRestoreTest {
 
   @Test
   void shouldDropAndNameALaterAccount() throws Exception {
-    scene.mark();
+    scene.markRestorePoint();
     TestStaff intruder = joined("owner");
 
     assertThat(scene.restore(true).notices())
@@ -49,7 +49,7 @@ class BreakInRestoreTest {
   @Test
   void shouldEndALockOut() throws Exception {
     TestStaff owner = joined("owner");
-    scene.mark();
+    scene.markRestorePoint();
     IntStream.range(0, 5).forEach(_ -> owner.logIn("a guess", null));
 
     scene.restore(true);
@@ -60,7 +60,7 @@ class BreakInRestoreTest {
   @Test
   void shouldTakeBackARaisedRoleAndKeepThePassword() throws Exception {
     TestStaff member = joined("door");
-    scene.mark();
+    scene.markRestorePoint();
     scene.send("PUT", "/v1/staff/" + member.id() + "/role", "{\"role\":\"owner\"}");
 
     assertThat(scene.restore(true).notices())
@@ -73,7 +73,7 @@ class BreakInRestoreTest {
   @Test
   void shouldRequireANewPasswordWhichCanBeSetSilentlyDuringTheQuarantine() throws Exception {
     TestStaff member = joined("owner");
-    scene.mark();
+    scene.markRestorePoint();
     resetPassword(member);
 
     assertThat(scene.restore(true).notices())
@@ -88,7 +88,7 @@ class BreakInRestoreTest {
   @Test
   void shouldKeepAccountsWhenTheRestorePointPrecedesGoingLive() throws Exception {
     TestStaff member = joined("owner");
-    scene.mark();
+    scene.markRestorePoint();
     scene.send("POST", "/v1/real-workspace", "{\"endTrial\":true}");
     assertThat(logIn(member).json("mode")).isEqualTo("live");
 
@@ -101,7 +101,7 @@ class BreakInRestoreTest {
   void shouldListALaterDateMessageAndCancellation() throws Exception {
     String show = "{\"startsAt\":\"2099-05-0%dT19:00:00Z\",\"timeZone\":\"UTC\"}";
     scene.send("PUT", scene.gala.path("/show"), show.formatted(1));
-    scene.mark();
+    scene.markRestorePoint();
     scene.send("PUT", scene.gala.path("/show"), show.formatted(8));
     scene.send(
         "POST", scene.gala.path("/messages"), "{\"subject\":\"Postponed\",\"text\":\"Sorry\"}");
@@ -115,7 +115,7 @@ class BreakInRestoreTest {
   @Test
   void shouldEndOnlyTheScannerCodesFromAfterTheRestorePoint() throws Exception {
     Object earlier = scannerCode("Main");
-    scene.mark();
+    scene.markRestorePoint();
     Object later = scannerCode("Side");
 
     scene.restore(true);
@@ -143,7 +143,7 @@ class BreakInRestoreTest {
   private TestServer.Response resetPassword(TestStaff member) {
     TestServer.Response link =
         scene.send("POST", "/v1/staff/" + member.id() + "/invitations", "{}");
-    sound(
+    succeeded(
         scene.server.post(
             "/admin/password",
             member.newPassword().put("token", TestStaff.tokenIn(link.body())).encode(),

@@ -22,11 +22,11 @@ class ClusterRestoreTest {
   private static final String A1 = "Stalls-A-1";
   private static final String A2 = "Stalls-A-2";
 
-  private RestoreScene scene;
+  private RestoreFixture scene;
 
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
-    scene = new RestoreScene(directory);
+    scene = new RestoreFixture(directory);
   }
 
   @AfterEach
@@ -36,7 +36,7 @@ class ClusterRestoreTest {
 
   @Test
   void shouldReportAQuarantineUntilThePromotion() throws Exception {
-    scene.mark();
+    scene.markRestorePoint();
     scene.restore(true);
     assertThat(scene.get("/health/ready").json("quarantined")).isEqualTo(true);
     assertThat(scene.get("/metrics").body()).contains("\nseatkeeper_quarantined 1");
@@ -50,7 +50,7 @@ class ClusterRestoreTest {
 
   @Test
   void shouldRejectEveryChangeButTheOperatorsDuringAQuarantine() throws Exception {
-    scene.mark();
+    scene.markRestorePoint();
     scene.restore(true);
 
     List<String> accepted = new ArrayList<>();
@@ -81,7 +81,7 @@ class ClusterRestoreTest {
 
   @Test
   void shouldGiveNoReceiptNumberTwiceHoweverOftenABackupIsRestored() throws Exception {
-    scene.mark();
+    scene.markRestorePoint();
     List<String> numbers = new ArrayList<>(List.of(receipt(scene.buy("ada", A1))));
 
     for (String buyer : List.of("bob", "cleo")) {
@@ -96,7 +96,7 @@ class ClusterRestoreTest {
   @Test
   void shouldAcceptNeitherARevokedKeyNorALaterOne() throws Exception {
     String leaked = addKey("leaked");
-    scene.mark();
+    scene.markRestorePoint();
     String later = addKey("later");
     scene.send("DELETE", "/v1/keys/leaked", null);
 
@@ -112,7 +112,7 @@ class ClusterRestoreTest {
 
   @Test
   void shouldKeepTheLastOwnerKeyRevoked() throws Exception {
-    scene.mark();
+    scene.markRestorePoint();
     addKey("later");
     scene.send("DELETE", "/v1/keys/secret", null);
 
@@ -127,7 +127,7 @@ class ClusterRestoreTest {
     for (String name : List.of("deleted", "rotated")) {
       scene.send("PUT", "/v1/webhooks/" + name, "{\"url\":\"http://127.0.0.1:9/\"}");
     }
-    scene.mark();
+    scene.markRestorePoint();
     Object secret =
         scene.send("POST", "/v1/webhooks/rotated/secret-rotations", "{}").json("secret");
     scene.send("DELETE", "/v1/webhooks/deleted", null);
@@ -143,7 +143,7 @@ class ClusterRestoreTest {
   void shouldNotBringBackStripeKeysThatWereReplaced() throws Exception {
     String keys = "{\"secret\":\"sk_test_%s\",\"publishable\":\"pk_test_%1$s\"}";
     scene.send("PUT", "/v1/connections/cards", keys.formatted("leaked"));
-    scene.mark();
+    scene.markRestorePoint();
     scene.send("PUT", "/v1/connections/cards", keys.formatted("later"));
 
     ClusterRestore.Report report = scene.restore(true);
@@ -159,7 +159,7 @@ class ClusterRestoreTest {
             scene
                 .send("POST", "/v1/door-passes", "{\"events\":[\"gala\"],\"entrance\":\"Main\"}")
                 .json("pass");
-    scene.mark();
+    scene.markRestorePoint();
     scene.send("DELETE", scene.gala.path("/door-passes"), null);
 
     scene.restore(true);

@@ -1,12 +1,12 @@
 package io.seatkeeper.server.api.admin.restore;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.ForgetEvent;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
@@ -27,11 +27,11 @@ class ReconciliationTest {
   private static final String A1 = "Stalls-A-1";
   private static final String A2 = "Stalls-A-2";
 
-  private RestoreScene scene;
+  private RestoreFixture scene;
 
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
-    scene = new RestoreScene(directory);
+    scene = new RestoreFixture(directory);
   }
 
   @AfterEach
@@ -41,10 +41,10 @@ class ReconciliationTest {
 
   @Test
   void shouldWithholdLaterSeatsUntilTheirSaleIsDiscarded() throws Exception {
-    scene.mark();
+    scene.markRestorePoint();
     Opened later = scene.buy("ada", A1);
     scene.restore(false);
-    assertThat(scene.gala.hold(scene.gala.holding(A2), A1).status()).isEqualTo(409);
+    assertThat(scene.gala.hold(scene.gala.holdToken(A2), A1).status()).isEqualTo(409);
     assertThat(scene.get("/v1/restore/later-sales").body())
         .contains("\"order\":\"" + later.order() + "\",\"change\":\"sold\",\"taken\":[\"" + A1);
 
@@ -56,9 +56,9 @@ class ReconciliationTest {
 
   @Test
   void shouldGiveAnAppliedOrderTheSameTicketsAndReceipts() throws Exception {
-    scene.mark();
+    scene.markRestorePoint();
     Opened later = scene.buy("ada", A1, A2);
-    sound(scene.gala.step(later, "corrections", "{\"returned\":[{\"label\":\"" + A1 + "\"}]}"));
+    succeeded(scene.gala.step(later, "corrections", "{\"returned\":[{\"label\":\"" + A1 + "\"}]}"));
     List<Object> tickets = codes(later);
     Object receipts = scene.get(scene.path(later, "/receipt")).json("receipts");
     scene.restore(true);
@@ -72,8 +72,8 @@ class ReconciliationTest {
   @Test
   void shouldKeepAResoldSeatOffSaleWhenOnlyItsCancellationIsApplied() throws Exception {
     Opened first = scene.buy("ada", A1);
-    scene.mark();
-    sound(scene.gala.step(first, "cancellation", "{}"));
+    scene.markRestorePoint();
+    succeeded(scene.gala.step(first, "cancellation", "{}"));
     Opened second = scene.buy("bob", A1);
     scene.restore(false);
 
@@ -95,7 +95,7 @@ class ReconciliationTest {
     scene.send("POST", "/v1/events", "{\"key\":\"club\",\"chart\":\"club\",\"name\":\"Club\"}");
     String floor = "{\"order\":\"%s\",\"objects\":[{\"label\":\"Floor\",\"quantity\":%d}]}";
     scene.send("POST", "/v1/events/club/bookings", floor.formatted("first", 3));
-    scene.mark();
+    scene.markRestorePoint();
     scene.send("POST", "/v1/events/club/releases", floor.formatted("first", 3));
     scene.send("POST", "/v1/events/club/bookings", floor.formatted("second", 4));
     scene.restore(false);
@@ -122,13 +122,13 @@ class ReconciliationTest {
     Opened ada = scene.buy("ada", A1);
     Opened bob = scene.buy("bob", A2);
     Opened changed = scene.buy("cleo", "Stalls-A-4");
-    scene.mark();
+    scene.markRestorePoint();
     exchange(ada, A1, "Stalls-A-3");
     exchange(bob, A2, A1);
     exchange(ada, "Stalls-A-3", A2);
     exchange(changed, "Stalls-A-4", "Stalls-A-5");
     scene.restore(false);
-    sound(scene.gala.step(changed, "cancellation", "{}"));
+    succeeded(scene.gala.step(changed, "cancellation", "{}"));
 
     Response result = scene.decide("apply");
 
@@ -142,7 +142,7 @@ class ReconciliationTest {
 
   @Test
   void shouldRecreateALaterEventThatHasSales() throws Exception {
-    scene.mark();
+    scene.markRestorePoint();
     TestShop.open(scene.server, "unsold");
     scene.gala = TestShop.open(scene.server, "encore");
     Opened later = scene.buy("ada", A1);
@@ -159,7 +159,7 @@ class ReconciliationTest {
   @Test
   void shouldRollBackADocumentThatIsOnlyNamedLikeALaterEvent() throws Exception {
     scene.send("PUT", "/v1/texts/it/shop.hold", "{\"text\":\"Before the mark\"}");
-    scene.mark();
+    scene.markRestorePoint();
     scene.send("PUT", "/v1/texts/it/shop.hold", "{\"text\":\"After the mark\"}");
     scene.gala = TestShop.open(scene.server, "it");
     scene.buy("ada", A1);
@@ -171,7 +171,7 @@ class ReconciliationTest {
 
   @Test
   void shouldFindTheSalesOfAnEventThatWasPurged() throws Exception {
-    scene.mark();
+    scene.markRestorePoint();
     Opened later = scene.buy("ada", A1);
     int event = scene.server.shard().read(view -> requireNonNull(view.eventByKey("gala")).event());
     scene.gala.delete();
@@ -188,8 +188,8 @@ class ReconciliationTest {
     scene.send("PUT", scene.gala.path("/payment-ways"), "{\"counter\":{\"days\":1}}");
     Opened paid = reserve("ada", A1);
     Opened unpaid = reserve("bob", A2);
-    scene.mark();
-    sound(scene.gala.step(paid, "payments", "{\"payment\":\"cash\"}"));
+    scene.markRestorePoint();
+    succeeded(scene.gala.step(paid, "payments", "{\"payment\":\"cash\"}"));
     scene.restore(false);
 
     scene.server.advance(Duration.ofDays(3));
@@ -204,8 +204,8 @@ class ReconciliationTest {
   @Test
   void shouldTellABuyerThatADiscardedCancellationNoLongerHolds() throws Exception {
     Opened order = scene.buy("ada", A1);
-    scene.mark();
-    sound(scene.gala.step(order, "cancellation", "{}"));
+    scene.markRestorePoint();
+    succeeded(scene.gala.step(order, "cancellation", "{}"));
     scene.awaitMails("ada", 2);
     scene.restore(false);
 
@@ -217,14 +217,14 @@ class ReconciliationTest {
   @Test
   void shouldSendACancellationAlthoughTheAbandonedHistorySentOne() throws Exception {
     Opened order = scene.buy("ada", A1);
-    scene.mark();
-    sound(scene.gala.step(order, "cancellation", "{}"));
-    TestPost.Received abandoned = scene.awaitMails("ada", 2).getLast();
+    scene.markRestorePoint();
+    succeeded(scene.gala.step(order, "cancellation", "{}"));
+    TestMailServer.Received abandoned = scene.awaitMails("ada", 2).getLast();
     scene.restore(false);
 
-    sound(scene.gala.step(order, "cancellation", "{}"));
+    succeeded(scene.gala.step(order, "cancellation", "{}"));
 
-    TestPost.Received again = scene.awaitMails("ada", 3).getLast();
+    TestMailServer.Received again = scene.awaitMails("ada", 3).getLast();
     assertThat(again.text("text/plain")).isEqualTo(abandoned.text("text/plain"));
     assertThat(again.header("Message-ID")).isNotEqualTo(abandoned.header("Message-ID"));
   }
@@ -232,7 +232,7 @@ class ReconciliationTest {
   @Test
   void shouldAnnounceANewDateAlthoughTheAbandonedHistoryAnnouncedOne() throws Exception {
     scene.buy("ada", A1);
-    scene.mark();
+    scene.markRestorePoint();
     for (int day = 10; day < 60; day++) {
       setDate(day);
     }
@@ -254,14 +254,14 @@ class ReconciliationTest {
 
   private Opened reserve(String buyer, String seat) {
     Opened order = scene.open(buyer, seat);
-    sound(scene.gala.step(order, "payment", "{\"way\":\"counter\"}"));
+    succeeded(scene.gala.step(order, "payment", "{\"way\":\"counter\"}"));
     return order;
   }
 
   private void exchange(Opened order, String from, String to) {
     String body =
         "{\"returned\":[{\"label\":\"%s\"}],\"taken\":[{\"label\":\"%s\"}]}".formatted(from, to);
-    sound(scene.gala.step(order, "corrections", body));
+    succeeded(scene.gala.step(order, "corrections", body));
   }
 
   private List<Object> codes(Opened order) {

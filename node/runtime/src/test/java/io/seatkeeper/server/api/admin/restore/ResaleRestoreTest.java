@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.admin.restore;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestResale;
@@ -21,13 +21,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 class ResaleRestoreTest {
   @TempDir private Path directory;
-  @AutoClose private RestoreScene scene;
+  @AutoClose private RestoreFixture scene;
   private TestResale resale;
   private Opened seller;
 
   @BeforeEach
   void sellOut() throws IOException {
-    scene = new RestoreScene(directory);
+    scene = new RestoreFixture(directory);
     resale = TestResale.open(scene.server, "club", 1);
     seller = resale.sell("seller@example.org", "A-1");
   }
@@ -59,9 +59,9 @@ class ResaleRestoreTest {
   void shouldKeepAResaleThatCompletedAnOfferOfTheRestorePoint() throws Exception {
     Link fan = resale.join("fan@example.org", 1);
     Link next = resale.join("next@example.org", 1);
-    sound(resale.offerReturn(seller));
+    succeeded(resale.offerReturn(seller));
     awaitOffer(fan);
-    scene.mark();
+    scene.markRestorePoint();
     Opened buyer = resale.pay(resale.claim(fan), "fan@example.org");
 
     restore();
@@ -70,7 +70,7 @@ class ResaleRestoreTest {
     assertThat(resale.shop().orderOf("A-1")).isEqualTo(buyer.order());
     assertThat(resale.tickets(buyer)).hasSize(1);
     assertThat(resale.tickets(seller)).isEmpty();
-    assertThat(resale.shop().known(seller).number("refundDue")).isEqualTo(6750);
+    assertThat(resale.shop().getAsShop(seller).number("refundDue")).isEqualTo(6750);
     assertThat(status(fan)).isEqualTo("left");
     assertThat(resale.entry(next).getInteger("position")).isEqualTo(1);
   }
@@ -79,9 +79,9 @@ class ResaleRestoreTest {
   void shouldKeepAnOpenOfferForItsFan() throws Exception {
     Link fan = resale.join("fan@example.org", 1);
     resale.join("next@example.org", 1);
-    sound(resale.offerReturn(seller));
+    succeeded(resale.offerReturn(seller));
     awaitOffer(fan);
-    scene.mark();
+    scene.markRestorePoint();
 
     restore();
     promote();
@@ -89,30 +89,30 @@ class ResaleRestoreTest {
     assertNotOnPublicSale();
     awaitOffer(fan);
     resale.pay(resale.claim(fan), "fan@example.org");
-    assertThat(resale.shop().known(seller).number("refundDue")).isEqualTo(6750);
+    assertThat(resale.shop().getAsShop(seller).number("refundDue")).isEqualTo(6750);
   }
 
   @Test
   void shouldEmailAnOpenOfferAgainAndRestartItsTime() throws Exception {
     Link fan = resale.join("fan@example.org", 1);
-    sound(resale.offerReturn(seller));
+    succeeded(resale.offerReturn(seller));
     awaitOffer(fan);
-    scene.mark();
+    scene.markRestorePoint();
 
     restore();
 
     assertThat(resale.entry(fan).getJsonObject("offer").getMap()).doesNotContainKey("expiresAt");
-    int before = scene.post.lettersTo("fan@example.org").size();
+    int before = scene.post.emailsTo("fan@example.org").size();
     promote();
     awaitOffer(fan);
-    assertThat(scene.post.lettersTo("fan@example.org")).hasSizeGreaterThan(before);
+    assertThat(scene.post.emailsTo("fan@example.org")).hasSizeGreaterThan(before);
   }
 
   @Test
   void shouldOfferALaterReturnToTheListAndNotToThePublic() throws Exception {
     Link fan = resale.join("fan@example.org", 1);
-    scene.mark();
-    sound(resale.offerReturn(seller));
+    scene.markRestorePoint();
+    succeeded(resale.offerReturn(seller));
 
     restore();
     promote();
@@ -125,9 +125,10 @@ class ResaleRestoreTest {
   @Test
   void shouldNotResellATicketWhoseReturnWasWithdrawnLater() throws Exception {
     Link fan = resale.join("fan@example.org", 1);
-    sound(resale.offerReturn(seller));
-    scene.mark();
-    sound(resale.anonymous("DELETE", resale.ticket(seller) + "/return?key=" + seller.key(), null));
+    succeeded(resale.offerReturn(seller));
+    scene.markRestorePoint();
+    succeeded(
+        resale.anonymous("DELETE", resale.ticket(seller) + "/return?key=" + seller.key(), null));
 
     restore();
     promote();
@@ -140,8 +141,8 @@ class ResaleRestoreTest {
   void shouldKeepPlacesSetAsideWhileOffersArePaused() throws Exception {
     resale.join("fan@example.org", 1);
     resale.set("{\"waitingList\":true,\"paused\":true}");
-    sound(resale.shop().step(seller, "cancellation", "{}"));
-    scene.mark();
+    succeeded(resale.shop().step(seller, "cancellation", "{}"));
+    scene.markRestorePoint();
 
     restore();
     promote();
@@ -157,8 +158,8 @@ class ResaleRestoreTest {
     seller = resale.sell("seller@example.org", "Floor");
     Link fan = resale.join("fan@example.org", 1);
     Link next = resale.join("next@example.org", 1);
-    sound(resale.offerReturn(seller));
-    scene.mark();
+    succeeded(resale.offerReturn(seller));
+    scene.markRestorePoint();
     Opened buyer = resale.pay(resale.claim(fan), "fan@example.org");
 
     restore();
@@ -166,7 +167,7 @@ class ResaleRestoreTest {
 
     assertThat(resale.tickets(buyer)).hasSize(1);
     assertThat(resale.tickets(seller)).isEmpty();
-    assertThat(resale.shop().known(seller).number("refundDue")).isEqualTo(6750);
+    assertThat(resale.shop().getAsShop(seller).number("refundDue")).isEqualTo(6750);
     assertThat(status(next)).isEqualTo("waiting");
   }
 
@@ -174,15 +175,15 @@ class ResaleRestoreTest {
   void shouldOweTheSellerARefundWhenTheLaterSaleOfAStandingPlaceIsDiscarded() throws Exception {
     resale = TestResale.openStanding(scene.server, "gig", 1);
     seller = resale.sell("seller@example.org", "Floor");
-    sound(resale.offerReturn(seller));
-    scene.mark();
+    succeeded(resale.offerReturn(seller));
+    scene.markRestorePoint();
     resale.sell("buyer@example.org", "Floor");
 
     restore();
     assertThat(scene.decide("discard").number("pending")).isZero();
 
     assertThat(resale.tickets(seller)).isEmpty();
-    assertThat(resale.shop().known(seller).number("refundDue")).isEqualTo(6750);
+    assertThat(resale.shop().getAsShop(seller).number("refundDue")).isEqualTo(6750);
   }
 
   @Test
@@ -190,8 +191,8 @@ class ResaleRestoreTest {
     resale = TestResale.openStanding(scene.server, "gig", 1);
     seller = resale.sell("seller@example.org", "Floor");
     Link fan = resale.join("fan@example.org", 1);
-    sound(resale.offerReturn(seller));
-    scene.mark();
+    succeeded(resale.offerReturn(seller));
+    scene.markRestorePoint();
 
     restore();
     promote();
@@ -204,13 +205,13 @@ class ResaleRestoreTest {
   void shouldKeepTheOrderOfFansWhoJoinedLater() throws Exception {
     Link leaving = resale.join("leaving@example.org", 1);
     Link early = resale.join("early@example.org", 1);
-    scene.mark();
+    scene.markRestorePoint();
     List<Link> fans =
         Stream.concat(
                 Stream.of(early),
                 Stream.of("b", "c", "a").map(name -> resale.join(name + "@example.org", 1)))
             .toList();
-    sound(resale.anonymous("DELETE", leaving.withKey(), null));
+    succeeded(resale.anonymous("DELETE", leaving.withKey(), null));
 
     restore();
     promote();
@@ -223,7 +224,7 @@ class ResaleRestoreTest {
   @Test
   void shouldLetAFanConfirmAgainWhoseListWasSwitchedOnLater() throws Exception {
     resale.set("{}");
-    scene.mark();
+    scene.markRestorePoint();
     resale.set(TestResale.ALL_ON);
     Link late = resale.join("late@example.org", 1);
 
@@ -233,7 +234,7 @@ class ResaleRestoreTest {
 
     assertThat(status(late)).isEqualTo("unconfirmed");
     assertThat(
-            sound(resale.anonymous("PUT", late.path() + "/confirmation", late.body()))
+            succeeded(resale.anonymous("PUT", late.path() + "/confirmation", late.body()))
                 .number("position"))
         .isEqualTo(1);
   }
@@ -243,9 +244,9 @@ class ResaleRestoreTest {
     resale = TestResale.openStanding(scene.server, "gig", 2);
     seller = resale.sell("seller@example.org", "Floor");
     Opened other = resale.sell("other@example.org", "Floor");
-    sound(resale.offerReturn(seller));
-    scene.mark();
-    sound(resale.shop().step(other, "cancellation", "{}"));
+    succeeded(resale.offerReturn(seller));
+    scene.markRestorePoint();
+    succeeded(resale.shop().step(other, "cancellation", "{}"));
     Opened buyer = resale.sell("buyer@example.org", "Floor");
 
     restore();
@@ -261,9 +262,9 @@ class ResaleRestoreTest {
     seller = resale.sell("seller@example.org", "Floor");
     Link fan = resale.join("fan@example.org", 1);
     Link next = resale.join("next@example.org", 1);
-    sound(resale.offerReturn(seller));
-    scene.mark();
-    sound(resale.shop().step(resale.claim(fan), "confirmation", "{\"payment\":\"auth\"}"));
+    succeeded(resale.offerReturn(seller));
+    scene.markRestorePoint();
+    succeeded(resale.shop().step(resale.claim(fan), "confirmation", "{\"payment\":\"auth\"}"));
 
     restore();
     promote();

@@ -1,13 +1,13 @@
 package io.seatkeeper.server.api.admin.restore;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.replication.backup.BackupEncryption;
 import io.seatkeeper.replication.backup.BackupSettings;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.http.TestArchives;
-import io.seatkeeper.server.http.TestHouse;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.vertx.core.json.JsonObject;
@@ -26,7 +26,7 @@ record SampleBackups(Path full, Path continuous) {
     Path full = directory.resolve("full");
     ServerConfig config = TestServer.config(directory.resolve("data"));
     TestServer server = TestServer.start(config);
-    server.awaitPeople();
+    server.awaitPersonalData();
     TestShop gala = TestShop.open(server, "gala");
     addHistory(server);
     server.backUpTo(full);
@@ -34,7 +34,7 @@ record SampleBackups(Path full, Path continuous) {
     // Each start begins new files of entries.
     for (int seat = 1; seat <= 3; seat++) {
       server = server.joinedBy(config);
-      server.awaitPeople();
+      server.awaitPersonalData();
       server
           .server()
           .startBackup(new BackupSettings(continuous, 200, YEAR_MILLIS, encryption), "n1");
@@ -53,26 +53,26 @@ record SampleBackups(Path full, Path continuous) {
     TestShop purged = TestShop.open(server, "purged");
     buy(purged, "Stalls-A-1");
     purged.delete();
-    sound(server.delete("/v1/deleted-events/purged"));
+    succeeded(server.delete("/v1/deleted-events/purged"));
 
-    TestHouse house = new TestHouse(1, 100, 0, 0, 0);
-    sound(server.post("/v1/charts/row", new String(house.drawing(), UTF_8)));
-    sound(server.post("/v1/events", "{\"key\":\"old\",\"chart\":\"row\",\"name\":\"Old\"}"));
-    String seats = JsonObject.of("objects", house.seatLabels(), "order", "x".repeat(60)).encode();
+    GeneratedVenue venue = new GeneratedVenue(1, 100, 0, 0, 0);
+    succeeded(server.post("/v1/charts/row", new String(venue.drawing(), UTF_8)));
+    succeeded(server.post("/v1/events", "{\"key\":\"old\",\"chart\":\"row\",\"name\":\"Old\"}"));
+    String seats = JsonObject.of("objects", venue.seatLabels(), "order", "x".repeat(60)).encode();
     for (int round = 0; round < 16; round++) {
-      sound(server.post("/v1/events/old/bookings", seats));
-      sound(server.post("/v1/events/old/releases", seats));
+      succeeded(server.post("/v1/events/old/bookings", seats));
+      succeeded(server.post("/v1/events/old/releases", seats));
     }
     TestArchives.all(server, "old");
   }
 
   private static void buy(TestShop shop, String seat) {
     TestShop.Opened order = shop.order(seat);
-    sound(
+    succeeded(
         shop.server()
             .put(
                 shop.path("/orders/" + order.order() + "/buyer"),
                 "{\"name\":\"Ada\",\"mail\":\"ada@example.org\"}"));
-    sound(shop.step(order, "payments", "{\"payment\":\"charge-" + order.order() + "\"}"));
+    succeeded(shop.step(order, "payments", "{\"payment\":\"charge-" + order.order() + "\"}"));
   }
 }

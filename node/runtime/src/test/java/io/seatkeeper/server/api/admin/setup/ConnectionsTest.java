@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.admin.setup;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
@@ -31,7 +31,7 @@ class ConnectionsTest {
       "{'host':'127.0.0.1','port':9,'security':'none','user':'box','from':'a@example.org'";
 
   @TempDir Path directory;
-  private final TestPost post = TestPost.open();
+  private final TestMailServer smtp = TestMailServer.open();
   private TestServer server;
 
   @BeforeEach
@@ -42,14 +42,14 @@ class ConnectionsTest {
   @AfterEach
   void close() {
     server.close();
-    post.close();
+    smtp.close();
   }
 
   private Response put(String path, String body) {
     return server.send("PUT", path, server.secretKey(), body.replace('\'', '"'), Map.of());
   }
 
-  private TestPost.Received buyTickets() {
+  private TestMailServer.Received buyTickets() {
     TestShop shop = TestShop.open(server, "gala");
     TestShop.Opened order = shop.order("Stalls-A-1");
     Until.holds(
@@ -60,22 +60,22 @@ class ConnectionsTest {
                         "{'name':'Ada','mail':'ada@example.org'}")
                     .status()
                 == 200);
-    sound(shop.pay(order, TestCard.SUCCEEDS));
-    Until.holds("the tickets come", () -> !post.letters().isEmpty());
-    return post.letters().getFirst();
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    Until.holds("the tickets come", () -> !smtp.emails().isEmpty());
+    return smtp.emails().getFirst();
   }
 
   @Test
   void shouldSendTicketsWithoutARestart() {
-    sound(put("/v1/connections/address", "{'address':'tickets.example/'}"));
-    sound(put(MAIL, post.account()));
+    succeeded(put("/v1/connections/address", "{'address':'tickets.example/'}"));
+    succeeded(put(MAIL, smtp.account()));
 
     assertThat(buyTickets().text("text/plain")).contains("https://tickets.example/o/gala/");
   }
 
   @Test
   void shouldStillSendThemAfterARestart() {
-    sound(put(MAIL, post.account()));
+    succeeded(put(MAIL, smtp.account()));
     server.close();
     server = server.joinedBy(TestServer.config(directory));
 
@@ -91,36 +91,36 @@ class ConnectionsTest {
     Map<String, String> headers = new HashMap<>(TestServer.freshKey());
     headers.put("Content-Type", "image/png");
     Object logo =
-        sound(
+        succeeded(
                 server.sendBytes(
                     "POST", "/v1/pictures", server.secretKey(), png.toByteArray(), headers))
             .json("picture");
-    sound(put("/v1/profile", "{'name':'Bühne <am> Fluss','logo':'" + logo + "'}"));
-    sound(put(MAIL, post.account()));
+    succeeded(put("/v1/profile", "{'name':'Bühne <am> Fluss','logo':'" + logo + "'}"));
+    succeeded(put(MAIL, smtp.account()));
 
-    TestPost.Received letter = buyTickets();
+    TestMailServer.Received letter = buyTickets();
 
     assertThat(letter.text("text/html")).contains("Bühne &lt;am&gt; Fluss", "cid:");
-    assertThat(letter.paper().text()).contains("Bühne <am> Fluss");
-    BufferedImage sheet = letter.paper().sheets().getFirst();
+    assertThat(letter.pdf().text()).contains("Bühne <am> Fluss");
+    BufferedImage sheet = letter.pdf().pages().getFirst();
     assertThat(sheet.getRGB(sheet.getWidth() * 43 / 595, sheet.getHeight() * 35 / 842) & 0xFFFFFF)
         .isEqualTo(0xFF0000);
   }
 
   @Test
   void shouldSendATestMail() {
-    sound(put(MAIL, post.account()));
+    succeeded(put(MAIL, smtp.account()));
 
     assertThat(server.post(MAIL + "/tests", "{\"to\":\"me@example.org\"}").json("result"))
         .isEqualTo("works");
-    assertThat(post.letters())
+    assertThat(smtp.emails())
         .singleElement()
         .satisfies(letter -> assertThat(letter.header("To")).isEqualTo("me@example.org"));
   }
 
   @Test
   void shouldSayThatAServerCannotBeReached() {
-    sound(put(MAIL, ACCOUNT + ",'password':'open sesame'}"));
+    succeeded(put(MAIL, ACCOUNT + ",'password':'open sesame'}"));
 
     assertThat(server.post(MAIL + "/tests", "{\"to\":\"me@example.org\"}").json("result"))
         .isEqualTo("unreachable");
@@ -128,9 +128,9 @@ class ConnectionsTest {
 
   @Test
   void shouldNeverShowASecretAgain() {
-    Response mail = sound(put(MAIL, ACCOUNT + ",'password':'open sesame'}"));
+    Response mail = succeeded(put(MAIL, ACCOUNT + ",'password':'open sesame'}"));
     Response cards =
-        sound(
+        succeeded(
             put(
                 "/v1/connections/cards",
                 "{'secret':'sk_test_77','publishable':'pk_test_1','webhook':'whsec_88'}"));
@@ -142,7 +142,7 @@ class ConnectionsTest {
 
   @Test
   void shouldKeepThePasswordForItsOwnServerOnly() {
-    sound(put(MAIL, ACCOUNT + ",'password':'open sesame'}"));
+    succeeded(put(MAIL, ACCOUNT + ",'password':'open sesame'}"));
 
     assertThat(put(MAIL, ACCOUNT + ",'fromName':'Box office'}").status()).isEqualTo(200);
     assertThat(put(MAIL, ACCOUNT.replace("127.0.0.1", "127.0.0.2") + "}").json("pointer"))
@@ -158,13 +158,13 @@ class ConnectionsTest {
 
   @Test
   void shouldLetTheConfigurationGoFirst() {
-    sound(put(MAIL, ACCOUNT + ",'password':'open sesame'}"));
+    succeeded(put(MAIL, ACCOUNT + ",'password':'open sesame'}"));
     server.close();
     server =
         server.joinedBy(
-            TestServer.config(directory).withMail(post.settings("https://file.example")));
+            TestServer.config(directory).withMail(smtp.settings("https://file.example")));
 
-    assertThat(put(MAIL, post.account()).code()).isEqualTo("SET_IN_CONFIGURATION");
+    assertThat(put(MAIL, smtp.account()).code()).isEqualTo("SET_IN_CONFIGURATION");
     assertThat(buyTickets().text("text/plain")).contains("https://file.example/o/gala/");
   }
 }

@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.admin.setup;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
@@ -25,7 +25,7 @@ class EndedTrialTest {
 
   @TempDir static Path directory;
 
-  @AutoClose private static TestPost post;
+  @AutoClose private static TestMailServer smtp;
   @AutoClose private static TestServer server;
   private static String trialPass;
   private static String live;
@@ -33,15 +33,15 @@ class EndedTrialTest {
 
   @BeforeAll
   static void goLive() {
-    post = TestPost.open();
-    server = post.connectedServerIn(directory);
+    smtp = TestMailServer.open();
+    server = smtp.connectedServerIn(directory);
     TestShop.open(server, "gala");
     trialPass = doorPass(server.secretKey());
     live =
-        sound(send("POST", GO_LIVE, server.secretKey(), END_TRIAL, GO_LIVE_KEY))
+        succeeded(send("POST", GO_LIVE, server.secretKey(), END_TRIAL, GO_LIVE_KEY))
             .json("secretKey")
             .toString();
-    connectionsAtOnce = sound(server.get("/v1/connections")).body();
+    connectionsAtOnce = succeeded(server.get("/v1/connections")).body();
   }
 
   private static Response send(
@@ -55,7 +55,7 @@ class EndedTrialTest {
 
   private static String doorPass(String key) {
     String body = "{'events':['gala'],'entrance':'North'}";
-    return sound(send("POST", "/v1/door-passes", key, body)).json("pass").toString();
+    return succeeded(send("POST", "/v1/door-passes", key, body)).json("pass").toString();
   }
 
   @Test
@@ -67,7 +67,8 @@ class EndedTrialTest {
     for (Map.Entry<String, String> request :
         Map.of("/v1/door", "{'pass':'%s'}", "/v1/door/places", places, "/v1/door/scans", scans)
             .entrySet()) {
-      sound(send("POST", request.getKey(), null, request.getValue().replace("%s", doorPass(live))));
+      succeeded(
+          send("POST", request.getKey(), null, request.getValue().replace("%s", doorPass(live))));
       assertThat(
               send("POST", request.getKey(), null, request.getValue().replace("%s", trialPass))
                   .code())
@@ -90,7 +91,7 @@ class EndedTrialTest {
     Map<String, String> once = TestServer.freshKey();
     String body = "{'name':'counter'}";
     String creator = trialKey("creator");
-    Response first = sound(send("POST", "/v1/keys", creator, body, once));
+    Response first = succeeded(send("POST", "/v1/keys", creator, body, once));
 
     assertThat(send("POST", "/v1/keys", server.secretKey(), body, once).status()).isEqualTo(409);
     assertThat(send("POST", "/v1/keys", creator, body, once).body()).isEqualTo(first.body());
@@ -98,27 +99,28 @@ class EndedTrialTest {
 
   private static String trialKey(String name) {
     String body = "{'name':'%s'}".formatted(name);
-    return sound(send("POST", "/v1/keys", server.secretKey(), body)).json("key").toString();
+    return succeeded(send("POST", "/v1/keys", server.secretKey(), body)).json("key").toString();
   }
 
   @Test
   void shouldReserveTheKeyOfADeletedLiveEvent() {
     String event = "{'key':'matinee','chart':'house'}";
-    sound(send("POST", "/v1/events", live, event));
-    sound(send("DELETE", "/v1/events/matinee", live, ""));
+    succeeded(send("POST", "/v1/events", live, event));
+    succeeded(send("DELETE", "/v1/events/matinee", live, ""));
 
     assertThat(send("POST", "/v1/events", server.secretKey(), event).code())
         .isEqualTo("EVENT_EXISTS");
-    sound(send("PUT", "/v1/deleted-events/matinee", live, "{'deleted':false}"));
+    succeeded(send("PUT", "/v1/deleted-events/matinee", live, "{'deleted':false}"));
   }
 
   @Test
   void shouldShowTheMailServerToTheLiveWorkspaceOnly() {
-    sound(send("PUT", "/v1/connections/mail", live, post.account()));
+    succeeded(send("PUT", "/v1/connections/mail", live, smtp.account()));
 
-    assertThat(sound(send("GET", "/v1/connections", live, "")).body())
+    assertThat(succeeded(send("GET", "/v1/connections", live, "")).body())
         .contains("tickets@example.org");
-    assertThat(sound(server.get("/v1/connections")).body()).doesNotContain("tickets@example.org");
+    assertThat(succeeded(server.get("/v1/connections")).body())
+        .doesNotContain("tickets@example.org");
   }
 
   @Test
@@ -128,15 +130,15 @@ class EndedTrialTest {
 
   @Test
   void shouldSendNoMailForTheTrial() {
-    sound(send("PUT", "/v1/connections/mail", live, post.account()));
+    succeeded(send("PUT", "/v1/connections/mail", live, smtp.account()));
     TestShop shop = TestShop.open(server, "practice");
     TestShop.Opened order = shop.order("Stalls-A-1");
     String buyer = shop.path("/orders/" + order.order() + "/buyer");
-    sound(send("PUT", buyer, server.secretKey(), "{'name':'Ada','mail':'ada@example.org'}"));
+    succeeded(send("PUT", buyer, server.secretKey(), "{'name':'Ada','mail':'ada@example.org'}"));
 
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
 
     Until.holds("the mail is dropped", () -> server.get(buyer).body().contains("dropped"));
-    assertThat(post.letters()).isEmpty();
+    assertThat(smtp.emails()).isEmpty();
   }
 }

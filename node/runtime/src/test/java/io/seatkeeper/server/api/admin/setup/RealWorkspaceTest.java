@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.admin.setup;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.CreateEvent;
@@ -43,15 +43,15 @@ class RealWorkspaceTest {
     put(gala.path("/codes/FRIENDS"), "{'percent':10}");
     put("/v1/seller", "{'name':'Theatre Ltd'}");
     put("/v1/texts/en/shows.title", "{'text':'Our season'}");
-    sound(
+    succeeded(
         server.patch(
             gala.path("/objects"),
             "{\"updates\":[{\"label\":\"Stalls-B-8\",\"blockReason\":\"camera\"}]}"));
-    sound(gala.pay(gala.order("Stalls-A-1"), TestCard.SUCCEEDS));
+    succeeded(gala.pay(gala.order("Stalls-A-1"), TestCard.SUCCEEDS));
     TestShop.Opened cancelled = gala.order("Stalls-A-2");
-    sound(gala.pay(cancelled, TestCard.SUCCEEDS));
-    sound(gala.step(cancelled, "cancellation", "{}"));
-    sound(gala.step(gala.order("Stalls-A-3"), "confirmation", "{\"payment\":\"own-1\"}"));
+    succeeded(gala.pay(cancelled, TestCard.SUCCEEDS));
+    succeeded(gala.step(cancelled, "cancellation", "{}"));
+    succeeded(gala.step(gala.order("Stalls-A-3"), "confirmation", "{\"payment\":\"own-1\"}"));
     gala.order("Stalls-A-4");
   }
 
@@ -61,15 +61,15 @@ class RealWorkspaceTest {
   }
 
   private void put(String path, String body) {
-    sound(server.send("PUT", path, server.secretKey(), body.replace('\'', '"'), Map.of()));
+    succeeded(server.send("PUT", path, server.secretKey(), body.replace('\'', '"'), Map.of()));
   }
 
   private String startRealSale() {
-    return String.valueOf(sound(server.post(PATH, WISH)).json("secretKey"));
+    return String.valueOf(succeeded(server.post(PATH, WISH)).json("secretKey"));
   }
 
   private Response read(String key, String path) {
-    return sound(server.send("GET", path, key, null, Map.of()));
+    return succeeded(server.send("GET", path, key, null, Map.of()));
   }
 
   private void assertMoved(String real) {
@@ -99,7 +99,7 @@ class RealWorkspaceTest {
     put("/v1/people/rule", "{'days':400}");
     String members = gala.path("/code-lists/members");
     put(members, "{'name':'Members','codes':0,'terms':{'percent':10}}");
-    sound(
+    succeeded(
         server.send(
             "PUT",
             members + "/codes",
@@ -126,7 +126,8 @@ class RealWorkspaceTest {
 
   @Test
   void shouldFindASeatsioEventUnderItsKey() {
-    sound(server.post("/seatsio/events", "{\"chartKey\":\"house\",\"eventKey\":\"Summer Night\"}"));
+    succeeded(
+        server.post("/seatsio/events", "{\"chartKey\":\"house\",\"eventKey\":\"Summer Night\"}"));
 
     assertThat(read(startRealSale(), "/seatsio/events/Summer%20Night").json("key"))
         .isEqualTo("Summer Night");
@@ -135,9 +136,9 @@ class RealWorkspaceTest {
   @Test
   void shouldLeaveBuyersAndTillsBehindAndSaySo() {
     put(gala.path("/orders/" + gala.orderOf("Stalls-A-1") + "/buyer"), "{'name':'Ada'}");
-    sound(server.post("/v1/tills", "{\"name\":\"Foyer\",\"currency\":\"EUR\",\"change\":0}"));
+    succeeded(server.post("/v1/tills", "{\"name\":\"Foyer\",\"currency\":\"EUR\",\"change\":0}"));
 
-    Response started = sound(server.post(PATH, WISH));
+    Response started = succeeded(server.post(PATH, WISH));
 
     String real = String.valueOf(started.json("secretKey"));
     assertThat(started.list("staysBehind")).contains("sales", "tills");
@@ -170,7 +171,7 @@ class RealWorkspaceTest {
     String real = startRealSale();
 
     Response next =
-        sound(
+        succeeded(
             server.post(
                 "/v1/charts/house", TestVenue.DRAWING.replace("Stalls", "Floor seats"), real));
 
@@ -199,7 +200,8 @@ class RealWorkspaceTest {
   @Test
   void shouldListNoLaterTrialAmongTheRealShows() {
     String real = startRealSale();
-    sound(server.send("PUT", gala.path("/sale/state"), real, "{\"state\":\"on-sale\"}", Map.of()));
+    succeeded(
+        server.send("PUT", gala.path("/sale/state"), real, "{\"state\":\"on-sale\"}", Map.of()));
     put(
         TestShop.open(server, "practice").path("/show"),
         "{'startsAt':'2099-03-01T19:30:00Z','listed':true}");

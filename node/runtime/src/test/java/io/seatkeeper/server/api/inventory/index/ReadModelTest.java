@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.inventory.index;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.storage.DurableFiles;
@@ -56,7 +56,7 @@ class ReadModelTest {
   @BeforeEach
   void start() {
     server = TestServer.start(TestServer.adjustableConfig(directory.resolve("data")));
-    till = (String) sound(server.post("/v1/tills", TILL)).json("till");
+    till = (String) succeeded(server.post("/v1/tills", TILL)).json("till");
   }
 
   @AfterEach
@@ -68,9 +68,9 @@ class ReadModelTest {
     Opened order = shop.order(seat);
     String payment =
         JsonObject.of("event", shop.event(), "order", order.order(), "way", "cash").encode();
-    sound(server.post("/v1/tills/" + till + "/payments", payment));
+    succeeded(server.post("/v1/tills/" + till + "/payments", payment));
     String buyer = JsonObject.of("name", name, "mail", name + "@example.org").encode();
-    sound(server.put(shop.path("/orders/" + order.order() + "/buyer"), buyer));
+    succeeded(server.put(shop.path("/orders/" + order.order() + "/buyer"), buyer));
     return order;
   }
 
@@ -87,10 +87,12 @@ class ReadModelTest {
                     "/v1/settlement?from=%s&until=%s".formatted(today.minusDays(1), today))
                 .map(
                     path ->
-                        sound(server.get(path)).body().replace("localhost:" + server.port(), "")),
+                        succeeded(server.get(path))
+                            .body()
+                            .replace("localhost:" + server.port(), "")),
             Stream.of(
-                sound(server.get("/v1/changes")).list("items").toString(),
-                sound(server.post("/v1/people/search", "{\"text\":\"example\"}")).body()))
+                succeeded(server.get("/v1/changes")).list("items").toString(),
+                succeeded(server.post("/v1/people/search", "{\"text\":\"example\"}")).body()))
         .toList();
   }
 
@@ -111,18 +113,18 @@ class ReadModelTest {
   void shouldAnswerTheSameAfterARestart(Accident accident) throws IOException {
     TestShop first = TestShop.open(server, "first");
     Opened cancelled = sell(first, "Stalls-A-1", "ada");
-    sound(server.put(first.path("/show"), "{\"startsAt\":\"2001-01-01T19:00:00Z\"}"));
+    succeeded(server.put(first.path("/show"), "{\"startsAt\":\"2001-01-01T19:00:00Z\"}"));
     server.createEvent("gone");
     stopWithCommittedReadModel();
     Path old = Files.createDirectory(directory.resolve("old"));
     copy(server.readModel(), old);
     restart();
     sell(TestShop.open(server, "second"), "Stalls-A-1", "grace");
-    sound(first.on(server).step(cancelled, "cancellation", "{}"));
-    sound(server.put(first.path("/show"), "{\"startsAt\":\"2099-01-01T19:00:00Z\"}"));
-    sound(server.delete(first.path("/orders/" + cancelled.order() + "/buyer")));
-    sound(server.patch("/v1/events/second", "{\"name\":\"Renamed\"}"));
-    sound(server.delete("/v1/events/gone"));
+    succeeded(first.on(server).step(cancelled, "cancellation", "{}"));
+    succeeded(server.put(first.path("/show"), "{\"startsAt\":\"2099-01-01T19:00:00Z\"}"));
+    succeeded(server.delete(first.path("/orders/" + cancelled.order() + "/buyer")));
+    succeeded(server.patch("/v1/events/second", "{\"name\":\"Renamed\"}"));
+    succeeded(server.delete("/v1/events/gone"));
     List<String> before = answers();
     stopWithCommittedReadModel();
 
@@ -163,9 +165,9 @@ class ReadModelTest {
   /** Sells a ticket, purges its event, and stops the node without a read model. */
   private void purgeASale() throws IOException {
     TestShop shop = TestShop.open(server, "purged");
-    sound(shop.pay(shop.order("Stalls-A-1"), TestCard.SUCCEEDS));
+    succeeded(shop.pay(shop.order("Stalls-A-1"), TestCard.SUCCEEDS));
     shop.delete();
-    sound(server.delete("/v1/deleted-events/purged"));
+    succeeded(server.delete("/v1/deleted-events/purged"));
     server.close();
     DurableFiles.deleteTree(server.readModel());
   }
@@ -200,7 +202,7 @@ class ReadModelTest {
     Files.writeString(server.readModel(), "in the way");
     restart();
     TestShop shop = TestShop.open(server, "gala");
-    sound(server.put(shop.path("/show"), "{\"listed\":true,\"subtitle\":\"Tonight\"}"));
+    succeeded(server.put(shop.path("/show"), "{\"listed\":true,\"subtitle\":\"Tonight\"}"));
     Opened order = sell(shop, "Stalls-A-1", "ada");
 
     Response refused = server.get("/v1/orders");
@@ -248,8 +250,8 @@ class ReadModelTest {
     List<String> closed = new ArrayList<>();
     for (int number = 0; number < 5; number++) {
       server.advance(Duration.ofSeconds(number % 2));
-      String id = (String) sound(server.post("/v1/tills", TILL)).json("till");
-      sound(server.post("/v1/tills/" + id + "/closing", "{\"counted\":0}"));
+      String id = (String) succeeded(server.post("/v1/tills", TILL)).json("till");
+      succeeded(server.post("/v1/tills/" + id + "/closing", "{\"counted\":0}"));
       closed.add(id);
     }
 

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.inventory.prices;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
@@ -54,7 +54,7 @@ class CodesTest {
 
   private static TestShop shop(String event) {
     TestShop shop = TestShop.open(server, event);
-    sound(put(shop, "/prices", MEMBERS));
+    succeeded(put(shop, "/prices", MEMBERS));
     return shop;
   }
 
@@ -89,8 +89,8 @@ class CodesTest {
   @Test
   void shouldShowATicketTypeToWhoHasItsCodeOnly() {
     TestShop shop = shop("members");
-    sound(put(shop, "/codes/Club%2026", "{\"opens\":[\"member\"]}"));
-    String token = shop.holding("Stalls-A-1");
+    succeeded(put(shop, "/codes/Club%2026", "{\"opens\":[\"member\"]}"));
+    String token = shop.holdToken("Stalls-A-1");
 
     Response everybody = server.send("GET", shop.path("/prices"), null, null, Map.of());
     Response organiser = server.get(shop.path("/prices"));
@@ -103,7 +103,7 @@ class CodesTest {
             """
                 .formatted(token),
             server.publicKey());
-    Response ordered = sound(order(shop, token, " CLUB26 ", "member"));
+    Response ordered = succeeded(order(shop, token, " CLUB26 ", "member"));
 
     assertThat(everybody.body()).doesNotContain("member", "4999").contains("\"takesCodes\":true");
     assertThat(organiser.body()).contains("\"name\":\"Members\",\"needsCode\":true");
@@ -116,23 +116,23 @@ class CodesTest {
   @Test
   void shouldNotLetOneMembersNumberReplaceAnothers() {
     TestShop shop = shop("numbers");
-    sound(put(shop, "/codes/M-1-23", "{\"percent\":10}"));
+    succeeded(put(shop, "/codes/M-1-23", "{\"percent\":10}"));
 
     Response other = put(shop, "/codes/M-12-3", "{\"percent\":20}");
 
     assertThat(other.status()).isEqualTo(400);
     assertThat(other.json("detail").toString()).contains("M-1-23");
-    sound(put(shop, "/codes/m%201%2023", "{\"percent\":30}"));
+    succeeded(put(shop, "/codes/m%201%2023", "{\"percent\":30}"));
   }
 
   @Test
   void shouldCostWhatTheBuyerWasTold() {
     TestShop shop = shop("told");
-    sound(put(shop, "/codes/SUMMER", "{\"percent\":15,\"opens\":[\"member\"]}"));
-    String token = shop.holding("Stalls-A-1");
+    succeeded(put(shop, "/codes/SUMMER", "{\"percent\":15,\"opens\":[\"member\"]}"));
+    String token = shop.holdToken("Stalls-A-1");
 
     Response told = prices(shop, "summer");
-    Response ordered = sound(order(shop, token, "summer", "member"));
+    Response ordered = succeeded(order(shop, token, "summer", "member"));
 
     // 15 per cent off 49.99 are 42.4915.
     assertThat(told.list("prices"))
@@ -146,8 +146,8 @@ class CodesTest {
   @Test
   void shouldGiveTheLastUseToOneOfTwoBuyers() throws Exception {
     TestShop shop = shop("last");
-    sound(put(shop, "/codes/ONCE", "{\"percent\":50,\"mostOrders\":1}"));
-    List<String> tokens = List.of(shop.holding("Stalls-A-1"), shop.holding("Stalls-A-2"));
+    succeeded(put(shop, "/codes/ONCE", "{\"percent\":50,\"mostOrders\":1}"));
+    List<String> tokens = List.of(shop.holdToken("Stalls-A-1"), shop.holdToken("Stalls-A-2"));
 
     List<Response> answers = new ArrayList<>();
     try (ExecutorService buyers = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -162,21 +162,21 @@ class CodesTest {
     String loser = tokens.get(answers.getFirst().status() == 201 ? 1 : 0);
     assertThat(answers.get(tokens.indexOf(loser)).code()).isEqualTo("CODE_USED_UP");
     assertThat(prices(shop, "once").code()).isEqualTo("CODE_USED_UP");
-    assertThat(sound(shop.ask(loser)).number("total")).isEqualTo(6500 + 150 + 100);
+    assertThat(succeeded(shop.requestOrder(loser)).number("total")).isEqualTo(6500 + 150 + 100);
   }
 
   @Test
   void shouldCountTheOrdersThatUseACodeAndWhatTheySave() {
     TestShop shop = shop("counted");
-    sound(put(shop, "/codes/FRIEND", "{\"amount\":500,\"ticketTypes\":[\"adult\"]}"));
-    String token = shop.holding("Stalls-A-1", "Stalls-A-2");
-    Opened paid = TestShop.opened(token, sound(orderAll(shop, token, "friend")));
-    sound(shop.pay(paid, TestCard.SUCCEEDS));
-    String other = shop.holding("Stalls-A-3");
-    Opened given = TestShop.opened(other, sound(orderAll(shop, other, "friend")));
+    succeeded(put(shop, "/codes/FRIEND", "{\"amount\":500,\"ticketTypes\":[\"adult\"]}"));
+    String token = shop.holdToken("Stalls-A-1", "Stalls-A-2");
+    Opened paid = TestShop.opened(token, succeeded(orderAll(shop, token, "friend")));
+    succeeded(shop.pay(paid, TestCard.SUCCEEDS));
+    String other = shop.holdToken("Stalls-A-3");
+    Opened given = TestShop.opened(other, succeeded(orderAll(shop, other, "friend")));
 
     Response both = server.get(shop.path("/codes"));
-    sound(shop.buyerStep(given, "cancellation"));
+    succeeded(shop.buyerStep(given, "cancellation"));
     Response one = server.get(shop.path("/codes"));
 
     assertThat(first(both, "orders")).startsWith("2,");
@@ -191,18 +191,18 @@ class CodesTest {
     Instant now = Instant.now();
     String later = "{\"percent\":5,\"from\":\"%s\"}".formatted(now.plusSeconds(3600));
     String over = "{\"percent\":5,\"until\":\"%s\"}".formatted(now.minusSeconds(1));
-    sound(put(shop, "/codes/LATER", later));
-    sound(put(shop, "/codes/OVER", over));
-    sound(put(shop, "/codes/ENDED", "{\"percent\":5}"));
-    sound(server.delete(shop.path("/codes/ended")));
-    String token = shop.holding("Stalls-A-1");
+    succeeded(put(shop, "/codes/LATER", later));
+    succeeded(put(shop, "/codes/OVER", over));
+    succeeded(put(shop, "/codes/ENDED", "{\"percent\":5}"));
+    succeeded(server.delete(shop.path("/codes/ended")));
+    String token = shop.holdToken("Stalls-A-1");
 
     assertThat(orderAll(shop, token, "later").code()).isEqualTo("CODE_NOT_YET");
     assertThat(orderAll(shop, token, "over").code()).isEqualTo("CODE_ENDED");
     assertThat(orderAll(shop, token, "ended").code()).isEqualTo("CODE_ENDED");
     assertThat(orderAll(shop, token, "guessed").code()).isEqualTo("CODE_UNKNOWN");
     assertThat(prices(shop, "guessed").status()).isEqualTo(404);
-    sound(put(shop, "/codes/ENDED", "{\"percent\":5}"));
+    succeeded(put(shop, "/codes/ENDED", "{\"percent\":5}"));
     assertThat(orderAll(shop, token, "ended").status()).isEqualTo(201);
   }
 
@@ -210,16 +210,16 @@ class CodesTest {
   void shouldMakeAListOfCodesForOneOrderEach() {
     TestShop shop = shop("friends");
     String list = "{\"name\":\"Friends\",\"codes\":%d,\"terms\":{\"percent\":20}}";
-    sound(put(shop, "/code-lists/first", list.formatted(30)));
-    sound(put(shop, "/code-lists/second", list.formatted(500)));
-    sound(put(shop, "/code-lists/second", list.formatted(500)));
+    succeeded(put(shop, "/code-lists/first", list.formatted(30)));
+    succeeded(put(shop, "/code-lists/second", list.formatted(500)));
+    succeeded(put(shop, "/code-lists/second", list.formatted(500)));
     List<String> rows =
         server.get(shop.path("/code-lists/second/codes.csv")).body().lines().toList();
     String code = rows.get(499).split(",", 2)[0];
     String typed = code.replace("-", " ").toLowerCase(Locale.ROOT);
 
-    Response used = sound(orderAll(shop, shop.holding("Stalls-A-1"), typed));
-    Response again = orderAll(shop, shop.holding("Stalls-A-2"), code);
+    Response used = succeeded(orderAll(shop, shop.holdToken("Stalls-A-1"), typed));
+    Response again = orderAll(shop, shop.holdToken("Stalls-A-2"), code);
     Response wrong = prices(shop, code.substring(0, 13) + "A");
 
     assertThat(rows).hasSize(501).doesNotHaveDuplicates();
@@ -236,9 +236,9 @@ class CodesTest {
   @Test
   void shouldNotUseUpACodeThatChangesNothing() {
     TestShop shop = shop("unused");
-    sound(put(shop, "/codes/CLUB", "{\"opens\":[\"member\"],\"mostOrders\":1}"));
+    succeeded(put(shop, "/codes/CLUB", "{\"opens\":[\"member\"],\"mostOrders\":1}"));
 
-    Response adult = sound(order(shop, shop.holding("Stalls-A-1"), "club", "adult"));
+    Response adult = succeeded(order(shop, shop.holdToken("Stalls-A-1"), "club", "adult"));
 
     assertThat(adult.json()).doesNotContainKey("code");
     assertThat(prices(shop, "club").status()).isEqualTo(200);
@@ -247,11 +247,11 @@ class CodesTest {
   @Test
   void shouldRefuseMoreTicketsThanACodeIsFor() {
     TestShop shop = shop("two");
-    sound(put(shop, "/codes/PAIR", "{\"percent\":10,\"mostTickets\":2}"));
-    String token = shop.holding("Stalls-A-1", "Stalls-A-2", "Stalls-A-3");
+    succeeded(put(shop, "/codes/PAIR", "{\"percent\":10,\"mostTickets\":2}"));
+    String token = shop.holdToken("Stalls-A-1", "Stalls-A-2", "Stalls-A-3");
 
     assertThat(orderAll(shop, token, "pair").code()).isEqualTo("CODE_FOR_FEWER_TICKETS");
-    assertThat(orderAll(shop, shop.holding("Stalls-B-1", "Stalls-B-2"), "pair").status())
+    assertThat(orderAll(shop, shop.holdToken("Stalls-B-1", "Stalls-B-2"), "pair").status())
         .isEqualTo(201);
   }
 
@@ -259,9 +259,9 @@ class CodesTest {
   void shouldKeepTicketTypesHiddenWhenPricesAreSetByProgramsThatKnowOfNone() {
     TestShop shop = shop("earlier");
 
-    sound(put(shop, "/prices", MEMBERS.replace(",\"needsCode\":true", "")));
+    succeeded(put(shop, "/prices", MEMBERS.replace(",\"needsCode\":true", "")));
     String everybodys = server.send("GET", shop.path("/prices"), null, null, Map.of()).body();
-    sound(put(shop, "/prices", MEMBERS.replace("true", "false")));
+    succeeded(put(shop, "/prices", MEMBERS.replace("true", "false")));
 
     assertThat(everybodys).doesNotContain("member");
     assertThat(server.send("GET", shop.path("/prices"), null, null, Map.of()).body())
@@ -275,10 +275,10 @@ class CodesTest {
     try (Watching watching = new Watching(server, "watched")) {
       assertThat(watching.next("prices").toString()).contains("child");
 
-      sound(put(shop, "/prices", MEMBERS));
+      succeeded(put(shop, "/prices", MEMBERS));
       assertThat(watching.next("prices").toString()).contains("adult").doesNotContain("member");
 
-      sound(put(shop, "/prices", MEMBERS.replace("true", "false")));
+      succeeded(put(shop, "/prices", MEMBERS.replace("true", "false")));
       String told = "";
       while (!told.contains("member")) {
         told = watching.next("prices").toString();
@@ -290,14 +290,14 @@ class CodesTest {
   @Test
   void shouldKeepTicketTypesHiddenOnFurtherDates() {
     TestShop shop = shop("tour");
-    sound(put(shop, "/codes/CLUB", "{\"opens\":[\"member\"]}"));
+    succeeded(put(shop, "/codes/CLUB", "{\"opens\":[\"member\"]}"));
     String copies =
         """
         {"dates":[{"startsAt":"2099-03-06T19:30:00Z","key":"%s"}],"sameSale":%s}
         """;
 
-    sound(server.post(shop.path("/copies"), copies.formatted("tour-two", "false")));
-    sound(server.post(shop.path("/copies"), copies.formatted("tour-three", "true")));
+    succeeded(server.post(shop.path("/copies"), copies.formatted("tour-two", "false")));
+    succeeded(server.post(shop.path("/copies"), copies.formatted("tour-three", "true")));
 
     assertThat(server.send("GET", "/v1/events/tour-two/prices", null, null, Map.of()).body())
         .doesNotContain("member");
@@ -352,14 +352,14 @@ class CodesTest {
   @Test
   void shouldNotMoveABuyerWithoutItsCodeIntoAHiddenTier() {
     TestShop shop = shop("following");
-    sound(
+    succeeded(
         put(
             shop,
             "/prices",
             MEMBERS
                 .replace("\"Adult\"", "\"Adult\",\"tier\":{\"quantity\":1}")
                 .replace("true", "true,\"tier\":{\"after\":\"adult\"}")));
-    String body = "{\"holdToken\":\"%s\"}".formatted(shop.holding("Stalls-A-1", "Stalls-A-2"));
+    String body = "{\"holdToken\":\"%s\"}".formatted(shop.holdToken("Stalls-A-1", "Stalls-A-2"));
 
     assertThat(server.post(shop.path("/orders"), body, server.publicKey()).code())
         .isEqualTo("TICKET_TYPE_NEEDS_CODE");

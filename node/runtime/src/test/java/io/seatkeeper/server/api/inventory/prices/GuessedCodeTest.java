@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.inventory.prices;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.exchange.RateLimits;
@@ -53,8 +53,8 @@ class GuessedCodeTest {
         {"presales":[{"channel":"club","code":"SESAME","from":"%s","until":"%s"}]}
         """
             .formatted(now.minusSeconds(10), now.plusSeconds(3600));
-    sound(put("/v1/events/guessed/sale/schedule", schedule));
-    sound(put("/v1/events/guessed/codes/SUMMER", "{\"percent\":10}"));
+    succeeded(put("/v1/events/guessed/sale/schedule", schedule));
+    succeeded(put("/v1/events/guessed/codes/SUMMER", "{\"percent\":10}"));
     token = server.token();
   }
 

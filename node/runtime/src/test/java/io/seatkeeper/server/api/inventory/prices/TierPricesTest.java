@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.inventory.prices;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
@@ -26,16 +26,16 @@ class TierPricesTest {
       """;
 
   @TempDir static Path directory;
-  @AutoClose private static TestPost post;
+  @AutoClose private static TestMailServer smtp;
   @AutoClose private static TestServer server;
 
   @BeforeAll
   static void start() {
-    post = TestPost.open();
+    smtp = TestMailServer.open();
     server =
         TestServer.start(
             TestServer.adjustableConfig(directory)
-                .withMail(post.settings("https://tickets.example")));
+                .withMail(smtp.settings("https://tickets.example")));
   }
 
   private static Response put(String path, String body) {
@@ -44,7 +44,7 @@ class TierPricesTest {
 
   private static TestShop open(String event) {
     TestShop shop = TestShop.open(server, event);
-    sound(put(shop.path("/prices"), TIERS));
+    succeeded(put(shop.path("/prices"), TIERS));
     return shop;
   }
 
@@ -68,7 +68,7 @@ class TierPricesTest {
   @Test
   void shouldRejectANamedTierInsteadOfChargingMore() {
     TestShop shop = open("named");
-    String token = shop.holding("Stalls-A-3");
+    String token = shop.holdToken("Stalls-A-3");
     shop.order("Stalls-A-1", "Stalls-A-2");
 
     JsonObject order =
@@ -86,7 +86,7 @@ class TierPricesTest {
   void shouldKeepTiersWhenAnOlderClientSavesPrices() {
     TestShop shop = open("older");
 
-    sound(put(shop.path("/prices"), TIERS.replaceAll(",'tier':\\{[^}]*}", "")));
+    succeeded(put(shop.path("/prices"), TIERS.replaceAll(",'tier':\\{[^}]*}", "")));
 
     assertThat(statuses(shop)).containsExactly("on-sale", "upcoming");
   }
@@ -102,11 +102,13 @@ class TierPricesTest {
   void shouldKeepComplimentaryTicketsOutsideTheTiers() {
     TestShop shop = open("guests");
     JsonObject order =
-        JsonObject.of("holdToken", shop.holding("Stalls-A-1", "Stalls-A-2"), "complimentary", true);
+        JsonObject.of(
+            "holdToken", shop.holdToken("Stalls-A-1", "Stalls-A-2"), "complimentary", true);
 
     assertThat(server.post(shop.path("/orders"), order.encode(), server.publicKey()).status())
         .isEqualTo(403);
-    assertThat(sound(server.post(shop.path("/orders"), order.encode())).number("total")).isZero();
+    assertThat(succeeded(server.post(shop.path("/orders"), order.encode())).number("total"))
+        .isZero();
     assertThat(statuses(shop)).containsExactly("on-sale", "upcoming");
   }
 }

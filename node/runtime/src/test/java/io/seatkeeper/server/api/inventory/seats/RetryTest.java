@@ -39,7 +39,7 @@ class RetryTest {
     String body = "{\"objects\":[\"Stalls-A-1\"]}";
 
     Response first = book("again", server.secretKey(), "again-1", body);
-    long contentAfterFirst = server.content();
+    long contentAfterFirst = server.contentHash();
     Response retry = book("again", server.secretKey(), "again-1", body);
 
     assertThat(first.status()).isEqualTo(201);
@@ -47,7 +47,7 @@ class RetryTest {
     assertThat(retry.status()).isEqualTo(201);
     assertThat(retry.body()).isEqualTo(first.body());
     assertThat(retry.header("Seatkeeper-Repeated")).isEqualTo("true");
-    assertThat(server.content()).isEqualTo(contentAfterFirst);
+    assertThat(server.contentHash()).isEqualTo(contentAfterFirst);
   }
 
   @Test

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.inventory.shows;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
@@ -51,8 +51,8 @@ class CallOffTest {
     Opened paid = shop.order("Stalls-A-1");
     shop.pay(paid, TestCard.SUCCEEDS);
     Opened elsewhere = shop.order("Stalls-A-2");
-    sound(shop.step(elsewhere, "confirmation", "{\"payment\":\"own-1\"}"));
-    sound(shop.step(elsewhere, "payments", "{\"payment\":\"own-1\"}"));
+    succeeded(shop.step(elsewhere, "confirmation", "{\"payment\":\"own-1\"}"));
+    succeeded(shop.step(elsewhere, "payments", "{\"payment\":\"own-1\"}"));
     Opened open = shop.order("Stalls-A-3");
 
     Response calledOff = callOff("ill", "{\"note\":\"The company is ill.\"}");
@@ -89,7 +89,7 @@ class CallOffTest {
     TestShop friday = TestShop.open(server, "fest.friday");
     TestShop saturday = TestShop.open(server, "fest.saturday");
     String token = server.token();
-    sound(
+    succeeded(
         server.post(
             "/v1/holds",
             """
@@ -97,14 +97,14 @@ class CallOffTest {
               {"event":"fest.saturday","objects":["Stalls-A-1"]}]}
             """
                 .formatted(token)));
-    Opened both = TestShop.opened(token, sound(friday.ask(token)));
+    Opened both = TestShop.opened(token, succeeded(friday.requestOrder(token)));
     friday.pay(both, TestCard.SUCCEEDS);
     int refunds = provider.calls(Call.REFUND);
 
     callOff("fest.friday", "{}");
 
     Until.holds("the place is free", () -> friday.status("Stalls-A-1").equals("free"));
-    Until.holds("its money is back", () -> friday.known(both).number("refundDue") == 0);
+    Until.holds("its money is back", () -> friday.getAsShop(both).number("refundDue") == 0);
     assertThat(saturday.orderOf("Stalls-A-1")).isEqualTo(both.order());
     assertThat(friday.state(both)).isEqualTo("captured");
     Until.holds("it was the provider's", () -> provider.calls(Call.REFUND) == refunds + 1);
@@ -123,7 +123,7 @@ class CallOffTest {
         """
         {"returned":[{"label":"Stalls-A-1"}],"taken":[{"event":"moved.second","label":"Stalls-A-1"}]}
         """;
-    assertThat(sound(first.step(order, "corrections", move)).number("refundDue")).isZero();
+    assertThat(succeeded(first.step(order, "corrections", move)).number("refundDue")).isZero();
 
     callOff("moved.first", "{}");
 

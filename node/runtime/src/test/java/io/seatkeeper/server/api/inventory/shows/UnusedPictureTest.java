@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.inventory.shows;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -35,7 +35,8 @@ class UnusedPictureTest {
   private String posterOf(String event) {
     server.createEvent(event);
     String picture = upload(event);
-    sound(server.put("/v1/events/" + event + "/show", JsonObject.of("picture", picture).encode()));
+    succeeded(
+        server.put("/v1/events/" + event + "/show", JsonObject.of("picture", picture).encode()));
     return picture;
   }
 
@@ -49,9 +50,9 @@ class UnusedPictureTest {
     String deleted = posterOf("deleted");
     String purged = posterOf("purged");
     String unused = upload("unused");
-    sound(server.delete("/v1/events/deleted"));
-    sound(server.delete("/v1/events/purged"));
-    sound(server.delete("/v1/deleted-events/purged"));
+    succeeded(server.delete("/v1/events/deleted"));
+    succeeded(server.delete("/v1/events/purged"));
+    succeeded(server.delete("/v1/deleted-events/purged"));
 
     server.advanceUntil(
         "they are removed", Duration.ofHours(25), () -> !exists(unused) && !exists(purged));

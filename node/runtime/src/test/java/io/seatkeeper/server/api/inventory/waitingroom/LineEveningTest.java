@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.inventory.waitingroom;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestLine;
@@ -46,9 +46,9 @@ class LineEveningTest {
     TestLine line = TestLine.open(server, "paused", ",'insideMillis':60000");
     String looking = line.enter(line.join());
     String holding = line.enter(line.join());
-    sound(line.hold(holding, "Stalls-A-1"));
+    succeeded(line.hold(holding, "Stalls-A-1"));
     String elsewhere =
-        sound(server.post("/v1/hold-tokens", "{\"holdMillis\":62000}"))
+        succeeded(server.post("/v1/hold-tokens", "{\"holdMillis\":62000}"))
             .json("holdToken")
             .toString();
 
@@ -73,7 +73,7 @@ class LineEveningTest {
     IntStream.range(0, 2)
         .forEach(
             _ ->
-                sound(
+                succeeded(
                     server.send(
                         "POST",
                         "/v1/events/longer/waiting-room/extensions",
@@ -87,11 +87,11 @@ class LineEveningTest {
   @Test
   void shouldLetSoManyInThroughAPausedDoor() {
     TestLine line = TestLine.open(server, "by-hand", "");
-    sound(line.put("/waiting-room/door", "{'paused':true}"));
+    succeeded(line.put("/waiting-room/door", "{'paused':true}"));
     Kept first = line.join();
     Kept second = line.join();
 
-    sound(line.post("/waiting-room/calls", "{'people':1}"));
+    succeeded(line.post("/waiting-room/calls", "{'people':1}"));
 
     assertThat(line.tryEntry(first).status()).isEqualTo(201);
     assertThat(line.tryEntry(second).code()).isEqualTo("NOT_YOUR_TURN");
@@ -101,9 +101,9 @@ class LineEveningTest {
   void shouldTellAllWhoWaitAMessageUntilItIsTakenAway() {
     TestLine line = TestLine.open(server, "told", "");
 
-    sound(line.put("/waiting-room/message", "{'text':' <b>Soon</b> '}"));
+    succeeded(line.put("/waiting-room/message", "{'text':' <b>Soon</b> '}"));
     line.await("message", "<b>Soon</b>");
-    sound(line.put("/waiting-room/message", "{'text':''}"));
+    succeeded(line.put("/waiting-room/message", "{'text':''}"));
 
     server.advance(Duration.ofSeconds(1));
     Until.holds("it is gone", () -> !line.read("/line").containsKey("message"));
@@ -113,7 +113,7 @@ class LineEveningTest {
   void shouldSayThatAShowIsCalledOff() {
     TestLine line = TestLine.open(server, "off", "");
 
-    sound(line.put("/calling-off", "{'note':'The singer is ill.'}"));
+    succeeded(line.put("/calling-off", "{'note':'The singer is ill.'}"));
 
     assertThat(line.await("state", "over").getString("calledOff")).isEqualTo("The singer is ill.");
     assertThat(line.join().place().code()).isEqualTo("ROOM_NOT_OPEN");
@@ -126,7 +126,7 @@ class LineEveningTest {
     line.opensIn(600_000);
     line.await("state", "open");
     Kept early = line.join();
-    sound(line.put("/waiting-room", "{'on':true,'puzzleBits':0,'drawBeforeMillis':300000}"));
+    succeeded(line.put("/waiting-room", "{'on':true,'puzzleBits':0,'drawBeforeMillis':300000}"));
     assertThat(line.opensIn(200_000).body()).contains("The waiting room's draw closes now");
     line.await("state", "drawn");
 
@@ -161,9 +161,9 @@ class LineEveningTest {
     Kept again = line.join(lost.secret(), ",'again':true");
 
     assertThat(stranger.place().code()).isEqualTo("DRAW_CLOSING");
-    assertThat(again.place().body()).isEqualTo(sound(lost.place()).body());
+    assertThat(again.place().body()).isEqualTo(succeeded(lost.place()).body());
     assertThat(line.read("/line/draw").getLong("people")).isOne();
-    sound(line.put("/waiting-room", "{'on':false}"));
+    succeeded(line.put("/waiting-room", "{'on':false}"));
   }
 
   @Test
@@ -191,7 +191,7 @@ class LineEveningTest {
       Until.holds("the beacon is asked again", PATIENCE, () -> beacon.asked() > 1);
       assertThat(line.tryEntry(kept).code()).isEqualTo("NOT_YOUR_TURN");
 
-      sound(line.put("/waiting-room", "{'on':true,'puzzleBits':0,'drawBeforeMillis':100}"));
+      succeeded(line.put("/waiting-room", "{'on':true,'puzzleBits':0,'drawBeforeMillis':100}"));
 
       line.enter(kept);
       assertThat(line.read("/line/draw").getJsonObject("mixed").fieldNames())

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.inventory.waitingroom;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.http.TestLine;
 import io.seatkeeper.server.http.TestLine.Kept;
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.vertx.core.json.JsonObject;
@@ -40,16 +40,16 @@ class LineRegistrationTest {
 
   @TempDir static Path directory;
 
-  @AutoClose private static TestPost post;
+  @AutoClose private static TestMailServer smtp;
   @AutoClose private static TestServer server;
 
   @BeforeAll
   static void start() {
-    post = TestPost.open();
+    smtp = TestMailServer.open();
     server =
         TestServer.start(
             TestServer.adjustableConfig(directory)
-                .withMail(post.settings(PAGES))
+                .withMail(smtp.settings(PAGES))
                 .withOrigins(AllowedOrigins.of(List.of("https://shop.example"))));
     server.createEvent("house-is-there");
   }
@@ -57,7 +57,7 @@ class LineRegistrationTest {
   private static TestLine line(String ways) {
     TestLine line =
         TestLine.open(server, "gala-" + EVENTS.incrementAndGet(), ",'insideMillis':60000");
-    sound(line.put("/waiting-room/registration", ways));
+    succeeded(line.put("/waiting-room/registration", ways));
     server.advanceUntil(
         "the line says so",
         Duration.ofSeconds(1),
@@ -66,7 +66,7 @@ class LineRegistrationTest {
   }
 
   private static List<String> mailed(TestLine line) {
-    return post.letters().stream()
+    return smtp.emails().stream()
         .map(letter -> letter.text("text/plain"))
         .filter(text -> text.matches("(?s).*/e/" + line.event() + "[#?].*"))
         .toList();
@@ -77,20 +77,20 @@ class LineRegistrationTest {
   }
 
   private static String code(TestLine line) {
-    return sound(line.post("/waiting-room/codes", "{'count':1}"))
+    return succeeded(line.post("/waiting-room/codes", "{'count':1}"))
         .list("codes")
         .getFirst()
         .toString();
   }
 
   private static String registered(TestLine line, String code) {
-    return sound(line.ask(REGISTER, "{'code':'" + code + "'}")).json("registration").toString();
+    return succeeded(line.ask(REGISTER, "{'code':'" + code + "'}")).json("registration").toString();
   }
 
   @Test
   void shouldSendNoLinkForACancelledEvent() {
     TestLine line = line("{'mail':true}");
-    sound(line.put("/calling-off", "{'note':'Storm.'}"));
+    succeeded(line.put("/calling-off", "{'note':'Storm.'}"));
 
     assertThat(line.ask(REGISTER, "{'mail':'ina@example.org'}").code()).isEqualTo("SALE_CLOSED");
     assertThat(mailed(line)).isEmpty();
@@ -101,7 +101,7 @@ class LineRegistrationTest {
     TestLine line = line("{'mail':true}");
 
     Response asked =
-        sound(
+        succeeded(
             line.ask(
                 REGISTER,
                 "{'mail':' zoe@example.org ','language':'de','shop':'https://shop.example/a b'}"));
@@ -110,7 +110,7 @@ class LineRegistrationTest {
     assertThat(mailed(line).getFirst())
         .contains(
             "einen Platz in der Schlange für Gala", "?shop=https%3A%2F%2Fshop.example%2Fa+b#");
-    sound(
+    succeeded(
         line.hold(
             line.enter(line.joinRegistered(registrationIn(mailed(line).getFirst()))),
             "Stalls-A-1"));
@@ -130,7 +130,7 @@ class LineRegistrationTest {
   void shouldLeaveAnUnlistedShopOutOfTheLink(String shop) {
     TestLine line = line("{'mail':true}");
 
-    sound(line.ask(REGISTER, "{'mail':'zoe@example.org','shop':'" + shop + "'}"));
+    succeeded(line.ask(REGISTER, "{'mail':'zoe@example.org','shop':'" + shop + "'}"));
 
     assertThat(mailed(line).getFirst()).contains(line.event() + "#registration=");
   }
@@ -140,7 +140,7 @@ class LineRegistrationTest {
     TestLine line = line("{'mail':true}");
     String shop = "https://shop.example/" + "call-me".repeat(30);
 
-    sound(line.ask(REGISTER, "{'mail':'zoe@example.org','shop':'" + shop + "'}"));
+    succeeded(line.ask(REGISTER, "{'mail':'zoe@example.org','shop':'" + shop + "'}"));
 
     assertThat(mailed(line).getFirst()).contains("?shop=https%3A%2F%2Fshop.example#");
   }
@@ -155,7 +155,7 @@ class LineRegistrationTest {
             "zoem@googlemail.com",
             "zoe.m@example.org",
             "zoem@example.org")
-        .forEach(mail -> sound(line.ask(REGISTER, "{'mail':'" + mail + "'}")));
+        .forEach(mail -> succeeded(line.ask(REGISTER, "{'mail':'" + mail + "'}")));
 
     assertThat(mailed(line).stream().map(LineRegistrationTest::registrationIn))
         .hasSize(3)
@@ -240,8 +240,8 @@ class LineRegistrationTest {
       assertThat(line.ask(REGISTER, "{'phone':'07700 900123'}").json("pointer"))
           .isEqualTo("/phone");
       assertThat(line.ask(REGISTER, "{'phone':'+44 7700 900123'}").status()).isEqualTo(503);
-      sound(line.ask(REGISTER, "{'phone':'+44 (0)7700 900-123'}"));
-      sound(line.ask(REGISTER, "{'phone':'0044 7700900123'}"));
+      succeeded(line.ask(REGISTER, "{'phone':'+44 (0)7700 900-123'}"));
+      succeeded(line.ask(REGISTER, "{'phone':'0044 7700900123'}"));
 
       assertThat(texts)
           .hasSize(2)
@@ -249,7 +249,7 @@ class LineRegistrationTest {
               text ->
                   text.getString("phone").equals("+447700900123")
                       && text.getString("signed").startsWith("v1,"));
-      sound(line.joinRegistered(registrationIn(texts.getLast().getString("text"))).place());
+      succeeded(line.joinRegistered(registrationIn(texts.getLast().getString("text"))).place());
       assertThat(line.read("/waiting-room").encode()).doesNotContain("whsec_", "/sms");
     } finally {
       sender.stop(0);

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.buyers;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -92,13 +92,13 @@ class BuyerIndexTest {
 
   private void change(List<Integer> numbers, IntFunction<PersonalDataChange> change) {
     for (List<Integer> batch : numbers.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
-      server.people().submitChanges(batch.stream().map(change::apply).toList()).join();
+      server.personalData().submitChanges(batch.stream().map(change::apply).toList()).join();
       search("nobody");
     }
   }
 
   private Response search(String text) {
-    return sound(server.post("/v1/people/search", JsonObject.of("text", text).encode()));
+    return succeeded(server.post("/v1/people/search", JsonObject.of("text", text).encode()));
   }
 
   private List<String> found(String text) {

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.buyers;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
@@ -32,7 +32,7 @@ class BuyerRetentionTest {
     Opened order = shop.order("Stalls-A-1");
     buyer = shop.path("/orders/" + order.order() + "/buyer");
     put(buyer, "{\"name\":\"Ada\",\"mail\":\"\"}");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     awaitKeptUntil("2099-04-04T19:30:00Z");
     // After these rounds the buyer no longer counts as newly stored.
     server.advance(ROUND);
@@ -59,13 +59,13 @@ class BuyerRetentionTest {
   }
 
   private void put(String path, String body) {
-    sound(server.send("PUT", path, server.secretKey(), body, Map.of()));
+    succeeded(server.send("PUT", path, server.secretKey(), body, Map.of()));
   }
 
   private void awaitKeptUntil(String end) {
     server.advanceUntil(
         "the buyer is kept until " + end,
         ROUND,
-        () -> end.equals(sound(server.get(buyer)).json("keptUntil")));
+        () -> end.equals(succeeded(server.get(buyer)).json("keptUntil")));
   }
 }

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.buyers;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
@@ -46,7 +46,7 @@ class BuyersTest {
   }
 
   private static Response find(String text) {
-    return sound(server.post("/v1/people/search", "{\"text\":\"" + text + "\"}"));
+    return succeeded(server.post("/v1/people/search", "{\"text\":\"" + text + "\"}"));
   }
 
   @Test
@@ -70,7 +70,7 @@ class BuyersTest {
     TestShop shop = TestShop.open(server, "foreign");
     Opened order = shop.order("Stalls-A-1", "Stalls-A-2");
     Opened other = shop.order("Stalls-B-1");
-    sound(say(shop, order, "Ada", "ada@example.org"));
+    succeeded(say(shop, order, "Ada", "ada@example.org"));
 
     Response changed =
         say(shop, new Opened("", order.order(), other.key()), "Eve", "eve@example.org");
@@ -85,7 +85,7 @@ class BuyersTest {
   void shouldFindBuyersHoweverTheirNamesAreTyped() {
     TestShop shop = TestShop.open(server, "sought");
     Opened order = shop.order("Stalls-A-1");
-    sound(say(shop, order, "Jürgen Ångström", "j.a@example.org"));
+    succeeded(say(shop, order, "Jürgen Ångström", "j.a@example.org"));
 
     for (String text :
         new String[] {"juergen", "JURGEN angstrom", "Jürgen", "j.a@", order.order()}) {
@@ -100,13 +100,13 @@ class BuyersTest {
     Opened first = shop.order("Stalls-A-1");
     Opened second = shop.order("Stalls-A-3");
     Opened other = shop.order("Stalls-B-1");
-    sound(say(shop, first, "Ida", "ida@example.org"));
-    sound(say(shop, second, "Ida", "Ida@Example.org"));
-    sound(say(shop, other, "Bob", "bob@example.org"));
+    succeeded(say(shop, first, "Ida", "ida@example.org"));
+    succeeded(say(shop, second, "Ida", "Ida@Example.org"));
+    succeeded(say(shop, other, "Bob", "bob@example.org"));
     String ida = "{\"mail\":\"ida@example.org\"}";
 
-    assertThat(sound(server.post("/v1/people/copy", ida)).list("items")).hasSize(2);
-    assertThat(sound(server.post("/v1/people/removal", ida)).number("records")).isEqualTo(2);
+    assertThat(succeeded(server.post("/v1/people/copy", ida)).list("items")).hasSize(2);
+    assertThat(succeeded(server.post("/v1/people/removal", ida)).number("records")).isEqualTo(2);
 
     assertThat(server.post("/v1/people/copy", ida).list("items")).isEmpty();
     assertThat(server.get(path(shop, first)).json("name")).isEqualTo("");
@@ -117,15 +117,15 @@ class BuyersTest {
   void shouldKeepPaidBuyersForSoManyDaysAfterTheShow() {
     TestShop shop = TestShop.open(server, "dated");
     String show = "{\"startsAt\":\"2099-03-05T19:30:00Z\"}";
-    sound(server.send("PUT", shop.path("/show"), server.secretKey(), show, Map.of()));
+    succeeded(server.send("PUT", shop.path("/show"), server.secretKey(), show, Map.of()));
     Opened order = shop.order("Stalls-A-1");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
 
-    assertThat(sound(say(shop, order, "Ada", "")).json("keptUntil"))
+    assertThat(succeeded(say(shop, order, "Ada", "")).json("keptUntil"))
         .isEqualTo("2099-04-04T19:30:00Z");
-    sound(server.send("PUT", "/v1/people/rule", server.secretKey(), "{\"days\":5}", Map.of()));
+    succeeded(server.send("PUT", "/v1/people/rule", server.secretKey(), "{\"days\":5}", Map.of()));
 
-    assertThat(sound(say(shop, order, "Ada", "")).json("keptUntil"))
+    assertThat(succeeded(say(shop, order, "Ada", "")).json("keptUntil"))
         .isEqualTo("2099-03-10T19:30:00Z");
   }
 
@@ -139,7 +139,7 @@ class BuyersTest {
     TestShop shop = TestShop.open(server, "called-" + kept.hashCode());
     Opened order = shop.order("Stalls-A-1");
 
-    Response buyer = sound(say(shop, order, typed, "ada@example.org\u200b"));
+    Response buyer = succeeded(say(shop, order, typed, "ada@example.org\u200b"));
 
     assertThat(buyer.json("name")).isEqualTo(kept);
     assertThat(buyer.json("mail")).isEqualTo("ada@example.org");
@@ -164,8 +164,8 @@ class BuyersTest {
   void shouldSayThatNobodyGetsMailWithoutAMailServer() {
     TestShop shop = TestShop.open(server, "mailless");
     Opened order = shop.order("Stalls-A-1");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
-    sound(say(shop, order, "Ada", "ada@example.org"));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(say(shop, order, "Ada", "ada@example.org"));
 
     Response asked =
         server.post(shop.path("/orders/" + order.order() + "/mails"), "{\"kind\":\"tickets\"}");

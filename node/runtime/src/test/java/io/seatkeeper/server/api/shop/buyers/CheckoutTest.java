@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.shop.buyers;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
@@ -29,17 +29,17 @@ class CheckoutTest {
       "{'questions':[{'key':'diet','label':'Diet','type':'text','required':true}]}";
 
   @TempDir static Path directory;
-  @AutoClose private static TestPost post;
+  @AutoClose private static TestMailServer smtp;
   @AutoClose private static TestServer server;
 
   @BeforeAll
   static void start() {
-    post = TestPost.open();
+    smtp = TestMailServer.open();
     server =
         TestServer.start(
             TestServer.adjustableConfig(directory)
-                .withMail(post.settings("https://tickets.example")));
-    sound(put("/v1/seller", "{'name':'Club Ltd','terms':'https://club.example/terms'}"));
+                .withMail(smtp.settings("https://tickets.example")));
+    succeeded(put("/v1/seller", "{'name':'Club Ltd','terms':'https://club.example/terms'}"));
   }
 
   private static Response put(String path, String body) {
@@ -48,7 +48,7 @@ class CheckoutTest {
 
   private static TestShop open(String event, String checkout) {
     TestShop shop = TestShop.open(server, event);
-    sound(put(shop.path("/checkout"), checkout));
+    succeeded(put(shop.path("/checkout"), checkout));
     return shop;
   }
 
@@ -58,20 +58,20 @@ class CheckoutTest {
 
   private static Response pay(TestShop shop, Opened order, String buyer) {
     String body = new JsonObject(buyer.replace('\'', '"')).put("key", order.key()).encode();
-    sound(server.send("PUT", buyerOf(shop, order), server.publicKey(), body, Map.of()));
+    succeeded(server.send("PUT", buyerOf(shop, order), server.publicKey(), body, Map.of()));
     return shop.pay(order, TestCard.SUCCEEDS);
   }
 
   private static TestShop limitedToTwo(String event) {
     TestShop shop = open(event, "{'limitByMail':true}");
-    sound(server.patch(shop.path(""), "{\"settings\":{\"purchaseLimit\":2}}"));
+    succeeded(server.patch(shop.path(""), "{\"settings\":{\"purchaseLimit\":2}}"));
     return shop;
   }
 
   @Test
   void shouldCountTheLimitAcrossSpellingsOfOneAddress() {
     TestShop shop = limitedToTwo("limit");
-    sound(pay(shop, shop.order("Stalls-A-1", "Stalls-A-2"), "{'mail':'ada@example.org'}"));
+    succeeded(pay(shop, shop.order("Stalls-A-1", "Stalls-A-2"), "{'mail':'ada@example.org'}"));
 
     assertThat(pay(shop, shop.order("Stalls-A-3"), "{'mail':'Ada+2@example.org'}").code())
         .isEqualTo("PURCHASE_LIMIT_EXCEEDED");
@@ -81,10 +81,10 @@ class CheckoutTest {
   void shouldKeepCountingAnOrderWhoseBuyerRemovesTheAddress() {
     TestShop shop = limitedToTwo("emptied");
     Opened first = shop.order("Stalls-A-1", "Stalls-A-2");
-    sound(pay(shop, first, "{'mail':'ada@example.org'}"));
+    succeeded(pay(shop, first, "{'mail':'ada@example.org'}"));
 
     String body = JsonObject.of("key", first.key(), "name", "Ada", "mail", "").encode();
-    sound(server.send("PUT", buyerOf(shop, first), server.publicKey(), body, Map.of()));
+    succeeded(server.send("PUT", buyerOf(shop, first), server.publicKey(), body, Map.of()));
 
     assertThat(pay(shop, shop.order("Stalls-A-3"), "{'mail':'ada@example.org'}").code())
         .isEqualTo("PURCHASE_LIMIT_EXCEEDED");
@@ -94,11 +94,12 @@ class CheckoutTest {
   void shouldForgetARemovedAddressOnceItIsCorrected() {
     TestShop shop = limitedToTwo("replaced");
     Opened first = shop.order("Stalls-A-1", "Stalls-A-2");
-    sound(pay(shop, first, "{'mail':'removed@example.org'}"));
+    succeeded(pay(shop, first, "{'mail':'removed@example.org'}"));
     JsonObject body = JsonObject.of("key", first.key(), "name", "Ada", "mail", "");
-    sound(server.send("PUT", buyerOf(shop, first), server.publicKey(), body.encode(), Map.of()));
+    succeeded(
+        server.send("PUT", buyerOf(shop, first), server.publicKey(), body.encode(), Map.of()));
 
-    sound(server.put(buyerOf(shop, first), body.put("mail", "new@example.org").encode()));
+    succeeded(server.put(buyerOf(shop, first), body.put("mail", "new@example.org").encode()));
 
     assertThat(pay(shop, shop.order("Stalls-A-3"), "{'mail':'removed@example.org'}").status())
         .isEqualTo(200);
@@ -108,8 +109,8 @@ class CheckoutTest {
   void shouldNotCountACancelledOrderTowardsTheLimit() {
     TestShop shop = limitedToTwo("again");
     Opened first = shop.order("Stalls-A-1", "Stalls-A-2");
-    sound(pay(shop, first, "{'mail':'ada@example.org'}"));
-    sound(shop.step(first, "cancellation", "{}"));
+    succeeded(pay(shop, first, "{'mail':'ada@example.org'}"));
+    succeeded(shop.step(first, "cancellation", "{}"));
 
     assertThat(pay(shop, shop.order("Stalls-A-3"), "{'mail':'ada@example.org'}").status())
         .isEqualTo(200);
@@ -163,7 +164,7 @@ class CheckoutTest {
     Opened order = shop.order("Stalls-A-1");
 
     assertThat(pay(shop, order, "{'name':'Ada'}").code()).isEqualTo("CHECKOUT_INCOMPLETE");
-    sound(pay(shop, order, "{'name':'Ada','acceptsTerms':true}"));
+    succeeded(pay(shop, order, "{'name':'Ada','acceptsTerms':true}"));
     assertThat(server.get(buyerOf(shop, order)).body())
         .contains("https://club.example/terms", "termsAcceptedAt");
   }
@@ -180,11 +181,11 @@ class CheckoutTest {
   void shouldExportAnswersAsTextUntilTheBuyerIsErased() {
     TestShop shop = open("answers", DIET);
     Opened order = shop.order("Stalls-A-1");
-    sound(pay(shop, order, "{'mail':'bea@example.org','answers':{'diet':'=No nuts'}}"));
+    succeeded(pay(shop, order, "{'mail':'bea@example.org','answers':{'diet':'=No nuts'}}"));
     assertThat(server.get(shop.path("/attendees.csv")).body())
         .contains("bea@example.org", "Diet", "'=No nuts");
 
-    sound(server.delete(buyerOf(shop, order)));
+    succeeded(server.delete(buyerOf(shop, order)));
 
     assertThat(server.get(shop.path("/attendees.csv")).body())
         .contains(order.order())
@@ -194,10 +195,10 @@ class CheckoutTest {
   @Test
   void shouldExportOnlyConsentsThatBuyersOfPaidOrdersGave() {
     TestShop shop = open("consent", "{'asksMarketingConsent':true}");
-    sound(
+    succeeded(
         pay(shop, shop.order("Stalls-A-1"), "{'mail':'yes@example.org','marketingConsent':true}"));
-    sound(pay(shop, shop.order("Stalls-A-2"), "{'mail':'silent@example.org'}"));
-    sound(
+    succeeded(pay(shop, shop.order("Stalls-A-2"), "{'mail':'silent@example.org'}"));
+    succeeded(
         put(
             buyerOf(shop, shop.order("Stalls-A-3")),
             "{'mail':'left@example.org','marketingConsent':true}"));
@@ -210,15 +211,15 @@ class CheckoutTest {
   @Test
   void shouldKeepAConsentLongerThanTheBuyer() {
     TestShop shop = open("lasting", "{}");
-    sound(
+    succeeded(
         put(
             shop.path("/show"),
             "{'startsAt':'"
                 + server.time().instant().plusSeconds(3600).truncatedTo(ChronoUnit.MINUTES)
                 + "'}"));
     Opened order = shop.order("Stalls-A-1");
-    sound(pay(shop, order, "{'mail':'fan@example.org','marketingConsent':true}"));
-    sound(server.get(CONSENTS));
+    succeeded(pay(shop, order, "{'mail':'fan@example.org','marketingConsent':true}"));
+    succeeded(server.get(CONSENTS));
 
     server.advanceUntil(
         "the buyer is deleted",
@@ -231,10 +232,10 @@ class CheckoutTest {
   @Test
   void shouldNotSellYesterdaysEventUntilItsDateIsCorrected() {
     TestShop shop = open("yesterday", "{'closesAfterEvent':true}");
-    sound(put(shop.path("/show"), "{'startsAt':'2020-03-05T19:30:00Z'}"));
+    succeeded(put(shop.path("/show"), "{'startsAt':'2020-03-05T19:30:00Z'}"));
     assertThat(shop.hold(server.token(), "Stalls-A-1").code()).isEqualTo("ONLINE_BOOKING_CLOSED");
 
-    sound(put(shop.path("/show"), "{'startsAt':'2099-03-05T19:30:00Z'}"));
+    succeeded(put(shop.path("/show"), "{'startsAt':'2099-03-05T19:30:00Z'}"));
 
     assertThat(shop.hold(server.token(), "Stalls-A-1").status()).isLessThan(300);
   }
@@ -242,7 +243,7 @@ class CheckoutTest {
   @Test
   void shouldKeepSellingAPastEventThatHasNoCheckoutSettings() {
     TestShop shop = TestShop.open(server, "stored");
-    sound(put(shop.path("/show"), "{'startsAt':'2020-03-05T19:30:00Z'}"));
+    succeeded(put(shop.path("/show"), "{'startsAt':'2020-03-05T19:30:00Z'}"));
 
     assertThat(shop.hold(server.token(), "Stalls-A-1").status()).isLessThan(300);
   }
@@ -251,7 +252,7 @@ class CheckoutTest {
   void shouldNumberReceiptsShortlyAndNeverRenumberThem() {
     TestShop shop = open("a-christmas-carol.2027-01-15", "{'shortReceiptNumbers':true}");
     Opened order = shop.order("Stalls-A-1");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
 
     assertThat(put(shop.path("/checkout"), "{'shortReceiptNumbers':false}").code())
         .isEqualTo("VALUE_INVALID");
@@ -262,10 +263,10 @@ class CheckoutTest {
   @Test
   void shouldNotExportTheConsentOfAnUnconfirmedAddress() {
     TestShop shop = open("stranger", "{'asksMarketingConsent':true}");
-    sound(
+    succeeded(
         put(shop.path("/prices"), TestShop.PRICES.replaceAll("\"amount\": ?\\d+", "\"amount\":0")));
 
-    sound(
+    succeeded(
         pay(
             shop,
             shop.order("Stalls-A-1"),

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.buyers;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.state.EventView;
@@ -44,13 +44,13 @@ class PersonCopyTest {
 
   private static Opened paid(TestShop shop, String... seats) {
     Opened order = shop.order(seats);
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     return order;
   }
 
   private static void say(TestShop shop, Opened order, String name, String mail) {
     String body = new JsonObject().put("name", name).put("mail", mail).encode();
-    sound(put(buyer(shop, order), body));
+    succeeded(put(buyer(shop, order), body));
   }
 
   private static String buyer(TestShop shop, Opened order) {
@@ -63,7 +63,7 @@ class PersonCopyTest {
 
   private static JsonObject copy(String mail) {
     String person = new JsonObject().put("mail", mail).encode();
-    return new JsonObject(sound(server.post("/v1/people/copy", person)).body());
+    return new JsonObject(succeeded(server.post("/v1/people/copy", person)).body());
   }
 
   private static JsonObject onlyOrder(JsonObject copy) {
@@ -73,7 +73,7 @@ class PersonCopyTest {
 
   private static JsonArray found(String text) {
     String body = new JsonObject().put("text", text).encode();
-    return new JsonObject(sound(server.post("/v1/people/search", body)).body())
+    return new JsonObject(succeeded(server.post("/v1/people/search", body)).body())
         .getJsonArray("items");
   }
 
@@ -86,7 +86,7 @@ class PersonCopyTest {
     Opened order = paid(shop, "Stalls-A-1");
     say(shop, order, name, mail);
     String address = "山".repeat(390) + "\n2";
-    sound(
+    succeeded(
         put(
             shop.path("/orders/" + order.order() + "/receipt/recipient"),
             new JsonObject().put("name", name + " Ltd").put("address", address).encode()));
@@ -105,13 +105,13 @@ class PersonCopyTest {
     TestShop shop = TestShop.open(server, "priced");
     Opened order = paid(shop, "Stalls-A-1", "Stalls-A-2");
     say(shop, order, NAME, "priced@example.org");
-    sound(shop.step(order, "corrections", "{\"corrections\":0,\"allowance\":1000}"));
-    sound(shop.step(order, "refunds", "{\"refund\":\"back-1\",\"amount\":1000}"));
+    succeeded(shop.step(order, "corrections", "{\"corrections\":0,\"allowance\":1000}"));
+    succeeded(shop.step(order, "refunds", "{\"refund\":\"back-1\",\"amount\":1000}"));
 
     JsonObject copied = onlyOrder(copy("Priced@example.org"));
 
     JsonObject document = copied.getJsonObject("order");
-    assertThat(document).isEqualTo(new JsonObject(shop.known(order).body()));
+    assertThat(document).isEqualTo(new JsonObject(shop.getAsShop(order).body()));
     assertThat(document.getJsonArray("lines").getJsonObject(0).getMap())
         .containsEntry("label", "Stalls-A-1")
         .containsEntry("ticketTypeName", "Adult")
@@ -148,7 +148,7 @@ class PersonCopyTest {
   /** Somebody comes in with the ticket, and somebody else with that of another order. */
   private static void scan(String event, Opened order) {
     String asked = "{\"events\":[\"%s\"],\"entrance\":\"North\"}".formatted(event);
-    Object pass = sound(server.post("/v1/door-passes", asked)).json("pass");
+    Object pass = succeeded(server.post("/v1/door-passes", asked)).json("pass");
     EventView seen = Objects.requireNonNull(server.shard().read(view -> view.eventByKey(event)));
     int place = seen.venue().indexOf("Stalls-A-1");
     JsonArray scans = new JsonArray();
@@ -164,7 +164,7 @@ class PersonCopyTest {
             .put("from", 0)
             .put("scans", scans)
             .put("heard", new JsonArray());
-    sound(server.send("POST", "/v1/door/scans", null, body.encode(), Map.of()));
+    succeeded(server.send("POST", "/v1/door/scans", null, body.encode(), Map.of()));
   }
 
   @ParameterizedTest
@@ -181,7 +181,7 @@ class PersonCopyTest {
     JsonObject document = onlyOrder(copy(mail)).getJsonObject("order");
     assertThat(document.getString("order")).isEqualTo(order.order());
     assertThat(document.getJsonArray("lines").encode()).contains("Stalls-A-1");
-    sound(server.post("/v1/people/removal", new JsonObject().put("mail", mail).encode()));
+    succeeded(server.post("/v1/people/removal", new JsonObject().put("mail", mail).encode()));
 
     assertThat(copy(mail).encode()).isEqualTo("{\"items\":[],\"orders\":[]}");
     assertThat(found(mail)).isEmpty();
@@ -198,7 +198,7 @@ class PersonCopyTest {
 
     assertThat(found(name)).hasSize(1);
     assertThat(server.get(buyer(shop, order)).json("name")).isEqualTo(name);
-    sound(server.delete(buyer(shop, order)));
+    succeeded(server.delete(buyer(shop, order)));
 
     assertThat(found(name)).isEmpty();
   }
@@ -208,11 +208,11 @@ class PersonCopyTest {
     TestShop shop = TestShop.open(server, "invoiced");
     Opened order = paid(shop, "Stalls-A-1");
     String recipient = shop.path("/orders/" + order.order() + "/receipt/recipient");
-    sound(put(recipient, "{\"name\":\"山田 & Söhne\"}"));
+    succeeded(put(recipient, "{\"name\":\"山田 & Söhne\"}"));
     delete(shop, true);
 
     assertThat(found("山田 soehne").getJsonObject(0).getString("order")).isEqualTo(order.order());
-    sound(server.delete(buyer(shop, order)));
+    succeeded(server.delete(buyer(shop, order)));
 
     assertThat(found("山田 soehne")).isEmpty();
   }
@@ -220,7 +220,7 @@ class PersonCopyTest {
   private static void delete(TestShop shop, boolean forgotten) {
     shop.delete();
     if (forgotten) {
-      sound(server.delete("/v1/deleted-events/" + shop.event()));
+      succeeded(server.delete("/v1/deleted-events/" + shop.event()));
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.changes;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 
 import io.seatkeeper.server.http.TestServer;
 import io.vertx.core.json.JsonObject;
@@ -17,7 +17,7 @@ final class ChangeFollower {
   ChangeFollower(TestServer server, String query) {
     this.server = server;
     this.query = query;
-    this.cursor = (String) sound(server.get("/v1/changes?after=now")).json("cursor");
+    this.cursor = (String) succeeded(server.get("/v1/changes?after=now")).json("cursor");
   }
 
   /** All that is new. */
@@ -25,7 +25,7 @@ final class ChangeFollower {
     List<JsonObject> all = new ArrayList<>();
     JsonObject page;
     do {
-      page = new JsonObject(sound(server.get("/v1/changes?after=" + cursor + query)).body());
+      page = new JsonObject(succeeded(server.get("/v1/changes?after=" + cursor + query)).body());
       page.getJsonArray("items").forEach(item -> all.add((JsonObject) item));
       cursor = page.getString("cursor");
     } while (page.getBoolean("more"));

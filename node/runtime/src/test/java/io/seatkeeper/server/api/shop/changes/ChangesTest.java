@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.changes;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.MovingNode;
@@ -55,7 +55,7 @@ class ChangesTest {
   }
 
   private void book(String event, String order, String objects) {
-    sound(
+    succeeded(
         server.post(
             "/v1/events/" + event + "/bookings",
             "{\"order\":\"%s\",\"objects\":[%s]}".formatted(order, objects)));
@@ -66,10 +66,10 @@ class ChangesTest {
     TestShop shop = TestShop.open(server, "gala");
     ChangeFollower orders = new ChangeFollower(server, "&types=order&limit=2");
     Opened order = shop.order("Stalls-A-1", "Stalls-A-2");
-    sound(shop.step(order, "payments", "{\"payment\":\"p\"}"));
-    sound(shop.step(order, "corrections", "{\"corrections\":0,\"allowance\":100}"));
-    sound(shop.step(order, "cancellation", "{}"));
-    sound(shop.step(order, "refunds", "{\"refund\":\"r\"}"));
+    succeeded(shop.step(order, "payments", "{\"payment\":\"p\"}"));
+    succeeded(shop.step(order, "corrections", "{\"corrections\":0,\"allowance\":100}"));
+    succeeded(shop.step(order, "cancellation", "{}"));
+    succeeded(shop.step(order, "refunds", "{\"refund\":\"r\"}"));
 
     List<JsonObject> told = orders.read();
 
@@ -94,10 +94,10 @@ class ChangesTest {
     TestShop shop = TestShop.open(server, "gala");
     ChangeFollower all = new ChangeFollower(server, "");
     ChangeFollower holds = new ChangeFollower(server, "&types=hold");
-    String token = shop.holding("Stalls-A-1");
+    String token = shop.holdToken("Stalls-A-1");
     server.delete("/v1/hold-tokens/" + token);
     book("gala", "phone-7", "\"Stalls-B-1\"");
-    sound(
+    succeeded(
         server.patch(
             shop.path("/objects"),
             "{\"updates\":[{\"label\":\"Stalls-B-2\",\"blockReason\":\"broken\"}]}"));
@@ -120,14 +120,14 @@ class ChangesTest {
     ChangeFollower gala =
         new ChangeFollower(server, "&event=gala&types=event.show-changed,event.called-off");
     for (String event : List.of("gala", "other")) {
-      sound(
+      succeeded(
           server.send(
               "PUT",
               "/v1/events/" + event + "/show",
               server.secretKey(),
               "{\"startsAt\":\"2099-04-01T19:30:00Z\"}",
               Map.of()));
-      sound(
+      succeeded(
           server.send(
               "PUT", "/v1/events/" + event + "/calling-off", server.secretKey(), "{}", Map.of()));
     }
@@ -143,7 +143,7 @@ class ChangesTest {
         node.shard(node.placement("gala").shard())
             .read(view -> Objects.requireNonNull(view.eventByKey("gala")).venue().indexOf("Floor"));
     Object pass =
-        sound(server.post("/v1/door-passes", "{\"events\":[\"gala\"],\"entrance\":\"North\"}"))
+        succeeded(server.post("/v1/door-passes", "{\"events\":[\"gala\"],\"entrance\":\"North\"}"))
             .json("pass");
     ChangeFollower prompt = new ChangeFollower(server, "&types=scan");
     ChangeFollower late = new ChangeFollower(server, "&types=scan&limit=7");
@@ -162,7 +162,7 @@ class ChangesTest {
       String body =
           "{\"pass\":\"%s\",\"event\":\"gala\",\"phone\":\"4f1c09ab37de\",\"from\":%d,\"scans\":[\"%s\"],\"heard\":[]}"
               .formatted(pass, number, scan.toBase64());
-      sound(server.send("POST", "/v1/door/scans", null, body, Map.of()));
+      succeeded(server.send("POST", "/v1/door/scans", null, body, Map.of()));
       told.addAll(prompt.read());
     }
 
@@ -218,11 +218,11 @@ class ChangesTest {
     TestShop shop = TestShop.open(server, "gala");
     ChangeFollower before = new ChangeFollower(server, "&types=order,place");
     ChangeFollower after = new ChangeFollower(server, "&types=order,place");
-    sound(shop.step(shop.order("Stalls-A-1"), "payments", "{\"payment\":\"p\"}"));
+    succeeded(shop.step(shop.order("Stalls-A-1"), "payments", "{\"payment\":\"p\"}"));
     List<JsonObject> told = before.read();
 
     shop.delete();
-    sound(server.delete("/v1/deleted-events/gala"));
+    succeeded(server.delete("/v1/deleted-events/gala"));
 
     assertThat(after.read()).hasSize(4).isEqualTo(told);
   }
@@ -261,7 +261,8 @@ class ChangesTest {
     server.createEvent("gala");
     String key =
         (String)
-            sound(server.post("/v1/keys", "{\"name\":\"books\",\"role\":\"reader\"}")).json("key");
+            succeeded(server.post("/v1/keys", "{\"name\":\"books\",\"role\":\"reader\"}"))
+                .json("key");
     HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     try {
       Iterator<String> first = stream(client, key, "now");
@@ -273,7 +274,7 @@ class ChangesTest {
       Iterator<String> second = stream(client, key, id);
       assertThat(second.next()).contains("Stalls-A-2");
       second.next();
-      sound(server.delete("/v1/keys/books"));
+      succeeded(server.delete("/v1/keys/books"));
       book("gala", "c", "\"Stalls-A-3\"");
 
       assertThat(second.hasNext()).isFalse();

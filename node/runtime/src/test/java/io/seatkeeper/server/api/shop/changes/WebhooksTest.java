@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.changes;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -93,11 +93,11 @@ class WebhooksTest {
   private Response set(String more) {
     String body =
         "{\"url\":\"http://127.0.0.1:%d/told\"%s}".formatted(receiver.getAddress().getPort(), more);
-    return sound(server.send("PUT", "/v1/webhooks/shop", server.secretKey(), body, Map.of()));
+    return succeeded(server.send("PUT", "/v1/webhooks/shop", server.secretKey(), body, Map.of()));
   }
 
   private void book(String event, String seat) {
-    sound(server.post("/v1/events/" + event + "/bookings", "{\"objects\":[\"" + seat + "\"]}"));
+    succeeded(server.post("/v1/events/" + event + "/bookings", "{\"objects\":[\"" + seat + "\"]}"));
   }
 
   private List<JsonObject> deliveries(String state) {
@@ -129,7 +129,7 @@ class WebhooksTest {
     book("gala", "Stalls-A-1");
     set(",\"types\":[\"place.booked\"],\"events\":[\"gala\"]");
     book("other", "Stalls-A-2");
-    sound(server.patch("/v1/events/gala", "{\"name\":\"New\"}"));
+    succeeded(server.patch("/v1/events/gala", "{\"name\":\"New\"}"));
     book("gala", "Stalls-A-3");
 
     Until.holds("it is noted", () -> !deliveries("delivered").isEmpty());
@@ -195,7 +195,7 @@ class WebhooksTest {
     Until.holds("it is noted", () -> !deliveries("delivered").isEmpty());
 
     Response again =
-        sound(
+        succeeded(
             server.post(
                 "/v1/webhooks/shop/deliveries", "{\"change\":\"" + taken.getFirst().id + "\"}"));
 
@@ -230,12 +230,13 @@ class WebhooksTest {
   }
 
   private Posted testDelivery() {
-    sound(server.post("/v1/webhooks/shop/deliveries", "{}"));
+    succeeded(server.post("/v1/webhooks/shop/deliveries", "{}"));
     return taken.getLast();
   }
 
   private String rotate(String body) {
-    return (String) sound(server.post("/v1/webhooks/shop/secret-rotations", body)).json("secret");
+    return (String)
+        succeeded(server.post("/v1/webhooks/shop/secret-rotations", body)).json("secret");
   }
 
   @Test
@@ -319,7 +320,7 @@ class WebhooksTest {
     String moved =
         "{\"url\":\"http://127.0.0.1:%d/moved\"}".formatted(receiver.getAddress().getPort());
 
-    sound(server.send("PUT", "/v1/webhooks/shop", server.secretKey(), moved, Map.of()));
+    succeeded(server.send("PUT", "/v1/webhooks/shop", server.secretKey(), moved, Map.of()));
 
     Until.holds("all are there", () -> taken.size() == 15);
   }

@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.shop.mails;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
@@ -23,12 +23,12 @@ class AskedMailTest {
 
   @Test
   void shouldAskForAMailAddressUnlessTheOrganiserLetsBuyersLeaveItOut() {
-    try (TestPost post = TestPost.open();
-        TestServer server = post.serverIn(directory)) {
+    try (TestMailServer smtp = TestMailServer.open();
+        TestServer server = smtp.serverIn(directory)) {
       TestShop.open(server, "gala");
       assertThat(asksMail(server, "gala")).isEqualTo(true);
 
-      sound(server.patch("/v1/events/gala", "{\"settings\":{\"mailOptional\":true}}"));
+      succeeded(server.patch("/v1/events/gala", "{\"settings\":{\"mailOptional\":true}}"));
 
       assertThat(asksMail(server, "gala")).isEqualTo(false);
       assertThat(server.get("/v1/events/gala").json("settings").toString())
@@ -38,12 +38,12 @@ class AskedMailTest {
 
   @Test
   void shouldKeepTheSettingForFurtherDates() {
-    try (TestPost post = TestPost.open();
-        TestServer server = post.serverIn(directory)) {
+    try (TestMailServer smtp = TestMailServer.open();
+        TestServer server = smtp.serverIn(directory)) {
       TestShop.open(server, "gala");
-      sound(server.patch("/v1/events/gala", "{\"settings\":{\"mailOptional\":true}}"));
+      succeeded(server.patch("/v1/events/gala", "{\"settings\":{\"mailOptional\":true}}"));
 
-      sound(
+      succeeded(
           server.post(
               "/v1/events/gala/copies", "{\"dates\":[{\"startsAt\":\"2040-03-06T19:30:00Z\"}]}"));
 
@@ -62,8 +62,8 @@ class AskedMailTest {
 
   @Test
   void shouldSellToProgramsThatSayNoMailAddress() {
-    try (TestPost post = TestPost.open();
-        TestServer server = post.serverIn(directory)) {
+    try (TestMailServer smtp = TestMailServer.open();
+        TestServer server = smtp.serverIn(directory)) {
       TestShop shop = TestShop.open(server, "gala");
 
       assertThat(shop.pay(shop.order("Stalls-A-1"), TestCard.SUCCEEDS).json("state"))

@@ -1,10 +1,10 @@
 package io.seatkeeper.server.api.shop.mails;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.http.TestPost;
-import io.seatkeeper.server.http.TestPost.Received;
+import io.seatkeeper.server.http.TestMailServer;
+import io.seatkeeper.server.http.TestMailServer.Received;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
@@ -25,21 +25,21 @@ import org.junit.jupiter.api.io.TempDir;
 class ChangedOrderMailTest {
   @TempDir static Path directory;
 
-  private static TestPost post;
+  private static TestMailServer smtp;
   private static TestServer server;
 
   @BeforeAll
   static void start() {
-    post = TestPost.open();
+    smtp = TestMailServer.open();
     server =
         TestServer.start(
-            TestServer.config(directory).withMail(post.settings("https://tickets.example")));
+            TestServer.config(directory).withMail(smtp.settings("https://tickets.example")));
   }
 
   @AfterAll
   static void stop() {
     server.close();
-    post.close();
+    smtp.close();
   }
 
   private static Received awaited(String mail, int count) {
@@ -48,11 +48,11 @@ class ChangedOrderMailTest {
   }
 
   private static List<Received> to(String mail) {
-    return post.letters().stream().filter(letter -> letter.header("To").contains(mail)).toList();
+    return smtp.emails().stream().filter(letter -> letter.header("To").contains(mail)).toList();
   }
 
   private static Response put(String path, String body) {
-    return sound(server.send("PUT", path, server.secretKey(), body, Map.of()));
+    return succeeded(server.send("PUT", path, server.secretKey(), body, Map.of()));
   }
 
   private static void say(TestShop shop, Opened order, String mail) {
@@ -68,7 +68,7 @@ class ChangedOrderMailTest {
 
   private static Opened sold(TestShop shop, String mail, Opened order) {
     say(shop, order, mail);
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     awaited(mail, 1);
     Until.holds(
         "it is noted that the tickets were sent",
@@ -85,10 +85,10 @@ class ChangedOrderMailTest {
     put(shop.path("/show"), "{\"startsAt\":\"2099-03-05T19:30:00Z\",\"timeZone\":\"UTC\"}");
     String dates =
         "{\"dates\":[{\"startsAt\":\"2099-03-13T18:15:00Z\"}],\"sameGroup\":true,\"sameSale\":true}";
-    sound(server.post(shop.path("/copies"), dates));
-    String token = shop.holding("Stalls-A-1");
-    sound(new TestShop(server, second(shop), 0).hold(token, "Stalls-A-1"));
-    return sold(shop, mail, TestShop.opened(token, sound(shop.ask(token))));
+    succeeded(server.post(shop.path("/copies"), dates));
+    String token = shop.holdToken("Stalls-A-1");
+    succeeded(new TestShop(server, second(shop), 0).hold(token, "Stalls-A-1"));
+    return sold(shop, mail, TestShop.opened(token, succeeded(shop.requestOrder(token))));
   }
 
   private static String second(TestShop shop) {
@@ -100,7 +100,7 @@ class ChangedOrderMailTest {
     TestShop shop = TestShop.open(server, "moved");
     Opened order = sold(shop, "ada@example.org", "Stalls-A-1");
 
-    sound(
+    succeeded(
         shop.step(
             order,
             "corrections",
@@ -111,7 +111,7 @@ class ChangedOrderMailTest {
     assertThat(letter.subject()).isEqualTo("Your new tickets: Show");
     assertThat(letter.text("text/plain")).contains("Row A, Seat 2").doesNotContain("Seat 1", "€");
     Response tickets = server.get(shop.path("/orders/" + order.order() + "/tickets"));
-    assertThat(letter.paper().codes())
+    assertThat(letter.pdf().codes())
         .singleElement()
         .satisfies(code -> assertThat(tickets.body()).contains(code));
   }
@@ -121,10 +121,10 @@ class ChangedOrderMailTest {
     TestShop shop = TestShop.open(server, "parted");
     Opened order = sold(shop, "bea@example.org", "Stalls-A-1", "Stalls-A-2");
 
-    sound(shop.step(order, "corrections", "{\"returned\":[{\"label\":\"Stalls-A-1\"}]}"));
+    succeeded(shop.step(order, "corrections", "{\"returned\":[{\"label\":\"Stalls-A-1\"}]}"));
     Received part = awaited("bea@example.org", 2);
-    sound(shop.step(order, "refund", "{}"));
-    sound(shop.step(order, "cancellation", "{}"));
+    succeeded(shop.step(order, "refund", "{}"));
+    succeeded(shop.step(order, "cancellation", "{}"));
     Received rest = awaited("bea@example.org", 3);
 
     assertThat(part.text("text/plain")).contains("€66.50", "Seat 2").doesNotContain("Seat 1");
@@ -158,7 +158,7 @@ class ChangedOrderMailTest {
     put(
         "/v1/events/" + second(shop) + "/show",
         "{\"startsAt\":\"2099-03-14T20:45:00Z\",\"timeZone\":\"UTC\"}");
-    sound(server.post("/v1/events/" + second(shop) + "/mails", "{\"kind\":\"changed\"}"));
+    succeeded(server.post("/v1/events/" + second(shop) + "/mails", "{\"kind\":\"changed\"}"));
 
     assertThat(awaited("edda@example.org", 2).text("text/plain"))
         .containsSubsequence("have changed", "14 March 2099", "is unchanged", "5 March 2099");
@@ -186,11 +186,12 @@ class ChangedOrderMailTest {
   void shouldTellOfMoneyThatTheTicketsSaidNothingOf() {
     TestShop shop = TestShop.open(server, "again");
     Opened order = sold(shop, "gus@example.org", "Stalls-A-1");
-    sound(shop.step(order, "corrections", "{\"allowance\":300}"));
-    sound(server.post(shop.path("/orders/" + order.order() + "/mails"), "{\"kind\":\"tickets\"}"));
+    succeeded(shop.step(order, "corrections", "{\"allowance\":300}"));
+    succeeded(
+        server.post(shop.path("/orders/" + order.order() + "/mails"), "{\"kind\":\"tickets\"}"));
     awaited("gus@example.org", 2);
 
-    sound(shop.step(order, "refund", "{}"));
+    succeeded(shop.step(order, "refund", "{}"));
 
     Received letter = awaited("gus@example.org", 3);
     assertThat(letter.subject()).isEqualTo("Your refund: Show");

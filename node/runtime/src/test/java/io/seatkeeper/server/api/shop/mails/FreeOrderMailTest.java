@@ -1,11 +1,11 @@
 package io.seatkeeper.server.api.shop.mails;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.ServerConfig;
-import io.seatkeeper.server.http.TestPost;
-import io.seatkeeper.server.http.TestPost.Received;
+import io.seatkeeper.server.http.TestMailServer;
+import io.seatkeeper.server.http.TestMailServer.Received;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
@@ -35,24 +35,24 @@ class FreeOrderMailTest {
 
   @TempDir static Path directory;
 
-  private static TestPost post;
+  private static TestMailServer smtp;
   private static TestServer server;
 
   @BeforeAll
   static void start() {
-    post = TestPost.open();
-    server = TestServer.start(TestServer.config(directory).withMail(post.settings(PAGES)));
+    smtp = TestMailServer.open();
+    server = TestServer.start(TestServer.config(directory).withMail(smtp.settings(PAGES)));
   }
 
   @AfterAll
   static void stop() {
     server.close();
-    post.close();
+    smtp.close();
   }
 
   private static TestShop free(TestServer node, String event) {
     TestShop shop = TestShop.open(node, event);
-    sound(node.send("PUT", shop.path("/prices"), node.secretKey(), FREE, Map.of()));
+    succeeded(node.send("PUT", shop.path("/prices"), node.secretKey(), FREE, Map.of()));
     return shop;
   }
 
@@ -60,7 +60,7 @@ class FreeOrderMailTest {
   private static Opened booked(TestShop shop, String seat, String name, String mail) {
     Opened order = shop.order(seat);
     say(shop, order, name, mail);
-    sound(shop.buyerStep(order, "payment"));
+    succeeded(shop.buyerStep(order, "payment"));
     return order;
   }
 
@@ -68,7 +68,7 @@ class FreeOrderMailTest {
     String buyer =
         "{\"name\":\"%s\",\"mail\":\"%s\",\"key\":\"%s\"}".formatted(name, mail, order.key());
     TestServer node = shop.server();
-    sound(node.send("PUT", buyerOf(shop, order), node.publicKey(), buyer, Map.of()));
+    succeeded(node.send("PUT", buyerOf(shop, order), node.publicKey(), buyer, Map.of()));
   }
 
   private static String buyerOf(TestShop shop, Opened order) {
@@ -86,7 +86,7 @@ class FreeOrderMailTest {
   }
 
   private static List<Received> to(String mail) {
-    return post.letters().stream().filter(letter -> letter.header("To").contains(mail)).toList();
+    return smtp.emails().stream().filter(letter -> letter.header("To").contains(mail)).toList();
   }
 
   private static Received awaited(String mail, int count) {
@@ -116,7 +116,7 @@ class FreeOrderMailTest {
     assertThat(confirm(shop, order, codeIn(question)).status()).isEqualTo(204);
     assertThat(confirm(shop, order, codeIn(question)).status()).isEqualTo(204);
 
-    assertThat(awaited("ada@example.org", 2).paper().codes()).hasSize(1);
+    assertThat(awaited("ada@example.org", 2).pdf().codes()).hasSize(1);
     Until.holds("it is known", () -> !mails(shop, order).contains("waiting"));
     assertThat(to("ada@example.org")).hasSize(2);
   }
@@ -137,10 +137,10 @@ class FreeOrderMailTest {
   void shouldSendTheTicketsAtOnceToWhomTheShopNames() {
     TestShop shop = free(server, "named");
     Opened order = shop.order("Stalls-A-1");
-    sound(shop.buyerStep(order, "payment"));
+    succeeded(shop.buyerStep(order, "payment"));
 
     String buyer = "{\"mail\":\"guest@example.org\"}";
-    sound(server.send("PUT", buyerOf(shop, order), server.secretKey(), buyer, Map.of()));
+    succeeded(server.send("PUT", buyerOf(shop, order), server.secretKey(), buyer, Map.of()));
 
     assertThat(awaited("guest@example.org", 1).subject()).isEqualTo("Your tickets: Show");
   }
@@ -152,7 +152,7 @@ class FreeOrderMailTest {
     Opened order = booked(shop, "Stalls-A-2", "", "known@example.org");
     confirm(shop, order, codeIn(awaited("known@example.org", 1)));
 
-    Response told = sound(server.post(shop.path("/mails"), "{\"kind\":\"changed\"}"));
+    Response told = succeeded(server.post(shop.path("/mails"), "{\"kind\":\"changed\"}"));
 
     assertThat(told.number("buyers")).isOne();
   }
@@ -177,7 +177,7 @@ class FreeOrderMailTest {
   void shouldNotWriteToOneAddressAfterTheOtherAboutOneOrder() {
     TestShop shop = TestShop.open(server, "row");
     Opened order = shop.order("Stalls-A-1");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     for (int mail = 1; mail <= 10; mail++) {
       say(shop, order, "", "row" + mail + "@example.org");
       awaited("row" + mail + "@example.org", 1);
@@ -193,7 +193,7 @@ class FreeOrderMailTest {
 
   @Test
   void shouldKnowALinkAfterARestart(@TempDir Path other) {
-    ServerConfig config = TestServer.config(other).withMail(post.settings(PAGES));
+    ServerConfig config = TestServer.config(other).withMail(smtp.settings(PAGES));
     TestServer first = TestServer.start(config);
     TestShop shop = free(first, "restarted");
     Opened order = booked(shop, "Stalls-A-1", "", "later@example.org");

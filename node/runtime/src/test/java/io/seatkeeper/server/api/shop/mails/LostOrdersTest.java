@@ -1,10 +1,10 @@
 package io.seatkeeper.server.api.shop.mails;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.http.TestPost;
-import io.seatkeeper.server.http.TestPost.Received;
+import io.seatkeeper.server.http.TestMailServer;
+import io.seatkeeper.server.http.TestMailServer.Received;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
@@ -27,19 +27,19 @@ class LostOrdersTest {
 
   @TempDir private Path directory;
 
-  private TestPost post;
+  private TestMailServer smtp;
   private TestServer server;
 
   @BeforeEach
   void start() {
-    post = TestPost.open();
-    server = post.serverIn(directory);
+    smtp = TestMailServer.open();
+    server = smtp.serverIn(directory);
   }
 
   @AfterEach
   void stop() {
     server.close();
-    post.close();
+    smtp.close();
   }
 
   private Response ask(String mail) {
@@ -50,20 +50,18 @@ class LostOrdersTest {
   private void say(TestShop shop, Opened order, String mail) {
     String body = "{\"mail\":\"%s\",\"key\":\"%s\"}".formatted(mail, order.key());
     String path = shop.path("/orders/" + order.order() + "/buyer");
-    sound(server.send("PUT", path, server.publicKey(), body, Map.of()));
+    succeeded(server.send("PUT", path, server.publicKey(), body, Map.of()));
   }
 
   private Opened bought(TestShop shop, String seat, String mail) {
     Opened order = shop.order(seat);
     say(shop, order, mail);
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     return order;
   }
 
   private List<Received> withLinks() {
-    return post.letters().stream()
-        .filter(letter -> letter.subject().equals("Your orders"))
-        .toList();
+    return smtp.emails().stream().filter(letter -> letter.subject().equals("Your orders")).toList();
   }
 
   private static String link(String event, Opened order) {
@@ -104,7 +102,7 @@ class LostOrdersTest {
     assertThat(unpaying.status()).isEqualTo(known.status());
     // All of them are looked up together, or in the order in which they were asked for.
     Until.holds("the links have come", () -> !withLinks().isEmpty());
-    assertThat(post.letters())
+    assertThat(smtp.emails())
         .allSatisfy(letter -> assertThat(letter.header("To")).contains("ada@example.org"));
   }
 
@@ -139,7 +137,7 @@ class LostOrdersTest {
   void shouldSendTheLinkOfAnOrderWhoseEventWasDeleted() {
     TestShop gala = TestShop.open(server, "gala");
     Opened order = bought(gala, "Stalls-A-1", "ada@example.org");
-    Until.holds("the tickets have come", () -> post.letters().size() == 1);
+    Until.holds("the tickets have come", () -> smtp.emails().size() == 1);
     gala.delete();
 
     ask("ada@example.org");

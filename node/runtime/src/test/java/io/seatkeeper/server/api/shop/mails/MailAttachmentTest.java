@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.shop.mails;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.mail.EmailMessage;
 import io.seatkeeper.server.mail.SmtpClient;
@@ -34,11 +34,11 @@ class MailAttachmentTest {
             null,
             List.of());
 
-    try (TestPost post = TestPost.open();
-        SmtpClient client = new SmtpClient(post.settings("https://t.example"))) {
+    try (TestMailServer smtp = TestMailServer.open();
+        SmtpClient client = new SmtpClient(smtp.settings("https://t.example"))) {
       assertThat(client.sendOn(0, email).delivery()).isEqualTo(SmtpClient.Delivery.SENT);
 
-      Multipart parts = (Multipart) post.letters().getFirst().message().getContent();
+      Multipart parts = (Multipart) smtp.emails().getFirst().message().getContent();
       assertThat(parts.getBodyPart(parts.getCount() - 1).getInputStream())
           .hasBinaryContent(content);
     }

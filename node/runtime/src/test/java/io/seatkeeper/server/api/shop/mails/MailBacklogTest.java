@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.shop.mails;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
@@ -27,26 +27,26 @@ class MailBacklogTest {
   @Test
   void shouldSendAndRecordEachEmailOfABacklogOnce() {
     int port;
-    try (TestPost post = TestPost.open()) {
-      port = post.port();
+    try (TestMailServer smtp = TestMailServer.open()) {
+      port = smtp.port();
     }
     try (TestServer server =
         TestServer.start(
             TestServer.adjustableConfig(directory)
-                .withMail(TestPost.settings(port, "https://t.example")))) {
+                .withMail(TestMailServer.settings(port, "https://t.example")))) {
       List<String> addresses = new ArrayList<>();
       for (int order = 0; order < ORDERS; order++) {
         addresses.add("buyer" + order + "@example.org");
         buy(TestShop.open(server, "date-" + order), addresses.getLast());
       }
 
-      try (TestPost post = TestPost.at(port)) {
-        server.advanceUntil("one is sent", Duration.ofSeconds(1), () -> !post.letters().isEmpty());
+      try (TestMailServer smtp = TestMailServer.at(port)) {
+        server.advanceUntil("one is sent", Duration.ofSeconds(1), () -> !smtp.emails().isEmpty());
         Until.holds(
             "all are recorded", () -> hasMetric(server, "seatkeeper_mail_sent_total " + ORDERS));
         Until.holds("none waits", () -> hasMetric(server, "seatkeeper_mail_waiting 0"));
 
-        assertThat(post.letters())
+        assertThat(smtp.emails())
             .extracting(letter -> letter.header("To"))
             .containsExactlyInAnyOrderElementsOf(addresses);
       }
@@ -62,7 +62,7 @@ class MailBacklogTest {
     Opened order = shop.order("Stalls-A-1");
     String buyer = "{\"name\":\"Ada\",\"mail\":\"" + address + "\"}";
     String path = shop.path("/orders/" + order.order() + "/buyer");
-    sound(server.send("PUT", path, server.secretKey(), buyer, Map.of()));
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(server.send("PUT", path, server.secretKey(), buyer, Map.of()));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
   }
 }

@@ -6,7 +6,7 @@ import io.seatkeeper.replication.coordination.WorkerPool;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.mail.EmailMessage;
@@ -45,8 +45,8 @@ class MailConnectionTest implements WorkerPool, WorkerPool.Worker {
 
   private final MailConnection connection =
       new MailConnection(0, this, Duration.ZERO, TimeSource.SYSTEM);
-  @AutoClose private final TestPost post = TestPost.open();
-  @AutoClose private final SmtpClient local = new SmtpClient(post.settings("https://t.example"));
+  @AutoClose private final TestMailServer smtp = TestMailServer.open();
+  @AutoClose private final SmtpClient local = new SmtpClient(smtp.settings("https://t.example"));
   private Supplier<byte[]> reply = () -> new byte[0];
   private boolean suspended;
 

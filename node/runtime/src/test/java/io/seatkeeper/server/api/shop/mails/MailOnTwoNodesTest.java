@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.mails;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.ClusterConfig;
@@ -9,7 +9,7 @@ import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.http.ServerConfig;
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
@@ -41,10 +41,10 @@ class MailOnTwoNodesTest {
         .withTime(time);
   }
 
-  private static ServerConfig config(NodeConfig node, TestPost post) {
+  private static ServerConfig config(NodeConfig node, TestMailServer smtp) {
     return TestServer.config(node.dataDirectory())
         .withNode(node)
-        .withMail(post.settings("https://tickets.example"));
+        .withMail(smtp.settings("https://tickets.example"));
   }
 
   @Test
@@ -55,12 +55,12 @@ class MailOnTwoNodesTest {
     try (ClusterSetup setup = new ClusterSetup(one)) {
       setup.init(1);
     }
-    try (TestPost post = TestPost.open();
-        TestServer first = TestServer.start(config(one, post))) {
+    try (TestMailServer smtp = TestMailServer.open();
+        TestServer first = TestServer.start(config(one, smtp))) {
       try (ClusterSetup setup = new ClusterSetup(other)) {
         setup.join();
       }
-      try (TestServer second = first.joinedBy(config(other, post))) {
+      try (TestServer second = first.joinedBy(config(other, smtp))) {
         TestShop shop = TestShop.open(first, "show");
         for (int seat = 1; seat <= 4; seat++) {
           Opened order = shop.order("Stalls-A-" + seat);
@@ -68,15 +68,14 @@ class MailOnTwoNodesTest {
           String path = where.path("/orders/" + order.order() + "/buyer");
           String mail = "{\"mail\":\"b" + seat + "@example.org\"}";
           Until.holds("it is known there", () -> where.server().get(path).status() == 200);
-          sound(where.server().send("PUT", path, first.secretKey(), mail, Map.of()));
-          sound(where.pay(order, TestCard.SUCCEEDS));
+          succeeded(where.server().send("PUT", path, first.secretKey(), mail, Map.of()));
+          succeeded(where.pay(order, TestCard.SUCCEEDS));
         }
 
         // A new sender first leaves some time to its predecessor.
-        first.advanceUntil(
-            "all are there", Duration.ofSeconds(1), () -> post.letters().size() >= 4);
+        first.advanceUntil("all are there", Duration.ofSeconds(1), () -> smtp.emails().size() >= 4);
 
-        assertThat(post.letters())
+        assertThat(smtp.emails())
             .extracting(letter -> letter.header("To"))
             .containsExactlyInAnyOrder(
                 "b1@example.org", "b2@example.org", "b3@example.org", "b4@example.org");

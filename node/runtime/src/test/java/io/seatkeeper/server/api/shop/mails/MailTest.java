@@ -1,11 +1,11 @@
 package io.seatkeeper.server.api.shop.mails;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.ServerConfig;
-import io.seatkeeper.server.http.TestPost;
-import io.seatkeeper.server.http.TestPost.Received;
+import io.seatkeeper.server.http.TestMailServer;
+import io.seatkeeper.server.http.TestMailServer.Received;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
@@ -31,19 +31,19 @@ class MailTest {
 
   @TempDir static Path directory;
 
-  private static TestPost post;
+  private static TestMailServer smtp;
   private static TestServer server;
 
   @BeforeAll
   static void start() {
-    post = TestPost.open();
-    server = TestServer.start(TestServer.config(directory).withMail(post.settings(PAGES)));
+    smtp = TestMailServer.open();
+    server = TestServer.start(TestServer.config(directory).withMail(smtp.settings(PAGES)));
   }
 
   @AfterAll
   static void stop() {
     server.close();
-    post.close();
+    smtp.close();
   }
 
   private static Response say(TestShop shop, Opened order, String name, String mail) {
@@ -51,11 +51,11 @@ class MailTest {
         "{\"name\":\"%s\",\"mail\":\"%s\",\"language\":\"de\",\"key\":\"%s\"}"
             .formatted(name, mail, order.key());
     String path = shop.path("/orders/" + order.order() + "/buyer");
-    return sound(server.send("PUT", path, server.publicKey(), body, Map.of()));
+    return succeeded(server.send("PUT", path, server.publicKey(), body, Map.of()));
   }
 
   private static List<Received> to(String mail) {
-    return post.letters().stream().filter(letter -> letter.header("To").contains(mail)).toList();
+    return smtp.emails().stream().filter(letter -> letter.header("To").contains(mail)).toList();
   }
 
   private static Received awaited(String mail, int count) {
@@ -70,7 +70,7 @@ class MailTest {
     say(shop, order, "Zoë Müller", "zoe@example.org");
     assertThat(to("zoe@example.org")).isEmpty();
 
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
 
     Received letter = awaited("zoe@example.org", 1);
     Response tickets = server.get(shop.path("/orders/" + order.order() + "/tickets"));
@@ -80,7 +80,7 @@ class MailTest {
         .contains(PAGES + "/o/paid/" + order.order() + "?key=" + order.key())
         .contains(PAGES + "/o/paid/" + order.order() + "/receipt?key=" + order.key());
     assertThat(letter.text("text/html")).contains("Zoë Müller").doesNotContain("<img", "src=");
-    assertThat(letter.paper().codes())
+    assertThat(letter.pdf().codes())
         .hasSize(2)
         .allSatisfy(code -> assertThat(tickets.body()).contains(code));
   }
@@ -89,7 +89,7 @@ class MailTest {
   void shouldGiveShopsLinksThatLeadToWhereBuyersOpenThePages() {
     TestShop shop = TestShop.open(server, "linked");
     Opened order = shop.order("Stalls-A-1");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     String path = shop.path("/orders/" + order.order());
     String page = PAGES + "/o/linked/" + order.order();
 
@@ -105,7 +105,7 @@ class MailTest {
   void shouldWriteToWhoSaysTheAddressAfterPaying() {
     TestShop shop = TestShop.open(server, "late");
     Opened order = shop.order("Stalls-A-1");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
 
     say(shop, order, "", "late@example.org");
 
@@ -116,9 +116,9 @@ class MailTest {
   void shouldKeepTextsOfPeopleText() {
     TestShop shop = TestShop.open(server, "typed");
     String name = "{\"name\":\"Fön & <b>Föhn</b>\\r\\nBcc: all@example.org\"}";
-    sound(server.patch("/v1/events/typed", name));
+    succeeded(server.patch("/v1/events/typed", name));
     Opened order = shop.order("Stalls-A-1");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
 
     say(shop, order, "<script>alert(1)</script>", "typed@example.org");
 
@@ -134,7 +134,7 @@ class MailTest {
   void shouldGreetWithoutANameThatIsAMessage() {
     TestShop shop = TestShop.open(server, "message");
     Opened order = shop.order("Stalls-A-1");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
 
     say(shop, order, "your account is locked: https://elsewhere.example", "you@example.org");
 
@@ -147,7 +147,7 @@ class MailTest {
   void shouldNameTheOrganiserAsTheSender() throws Exception {
     TestShop shop = TestShop.open(server, "sender");
     Opened order = shop.order("Stalls-A-1");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     say(shop, order, "", "sender@example.org");
 
     Received letter = awaited("sender@example.org", 1);
@@ -164,11 +164,11 @@ class MailTest {
     TestShop shop = TestShop.open(server, "back");
     Opened order = shop.order("Stalls-A-1");
     say(shop, order, "Ida", "ida@example.org");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     awaited("ida@example.org", 1);
 
-    sound(shop.step(order, "cancellation", "{}"));
-    sound(shop.step(order, "refund", "{}"));
+    succeeded(shop.step(order, "cancellation", "{}"));
+    succeeded(shop.step(order, "refund", "{}"));
 
     Received letter = awaited("ida@example.org", 2);
     assertThat(letter.subject()).isEqualTo("Bestellung storniert: Show");
@@ -180,12 +180,12 @@ class MailTest {
     TestShop shop = TestShop.open(server, "disputed");
     Opened order = shop.order("Stalls-A-1");
     say(shop, order, "Liv", "liv@example.org");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     awaited("liv@example.org", 1);
-    sound(shop.step(order, "corrections", "{\"allowance\":6750}"));
-    sound(shop.step(order, "refunds", "{\"refund\":\"dispute/dp_1\"}"));
+    succeeded(shop.step(order, "corrections", "{\"allowance\":6750}"));
+    succeeded(shop.step(order, "refunds", "{\"refund\":\"dispute/dp_1\"}"));
 
-    sound(shop.step(order, "cancellation", "{}"));
+    succeeded(shop.step(order, "cancellation", "{}"));
 
     Received letter = awaited("liv@example.org", 2);
     assertThat(letter.subject()).isEqualTo("Bestellung storniert: Show");
@@ -197,11 +197,11 @@ class MailTest {
     TestShop shop = TestShop.open(server, "off");
     Opened order = shop.order("Stalls-A-1");
     say(shop, order, "Bob", "bob@example.org");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     awaited("bob@example.org", 1);
 
     String note = "{\"note\":\"The company is ill.\"}";
-    sound(server.send("PUT", shop.path("/calling-off"), server.secretKey(), note, Map.of()));
+    succeeded(server.send("PUT", shop.path("/calling-off"), server.secretKey(), note, Map.of()));
 
     Received letter = awaited("bob@example.org", 2);
     assertThat(letter.subject()).isEqualTo("Abgesagt: Show");
@@ -213,18 +213,19 @@ class MailTest {
     TestShop shop = TestShop.open(server, "moved");
     Opened order = shop.order("Stalls-A-1");
     say(shop, order, "Eve", "eve@example.org");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     Opened open = shop.order("Stalls-B-1");
     say(shop, open, "Max", "max@example.org");
     awaited("eve@example.org", 1);
     String show = "{\"startsAt\":\"2099-03-05T19:30:00Z\",\"timeZone\":\"Europe/Berlin\"}";
-    sound(server.send("PUT", shop.path("/show"), server.secretKey(), show, Map.of()));
+    succeeded(server.send("PUT", shop.path("/show"), server.secretKey(), show, Map.of()));
 
     String changed = "{\"kind\":\"changed\"}";
-    assertThat(sound(server.post(shop.path("/mails"), changed)).number("buyers")).isOne();
+    assertThat(succeeded(server.post(shop.path("/mails"), changed)).number("buyers")).isOne();
     Received letter = awaited("eve@example.org", 2);
-    assertThat(sound(server.post(shop.path("/mails"), changed)).number("buyers")).isOne();
-    sound(server.post(shop.path("/orders/" + order.order() + "/mails"), "{\"kind\":\"tickets\"}"));
+    assertThat(succeeded(server.post(shop.path("/mails"), changed)).number("buyers")).isOne();
+    succeeded(
+        server.post(shop.path("/orders/" + order.order() + "/mails"), "{\"kind\":\"tickets\"}"));
 
     assertThat(letter.text("text/plain")).contains("Donnerstag, 5. März 2099, 20:30");
     assertThat(awaited("eve@example.org", 3).subject()).isEqualTo("Ihre Tickets: Show");
@@ -239,26 +240,26 @@ class MailTest {
     String path = shop.path("/orders/" + order.order() + "/mails");
     String tickets = "{\"kind\":\"tickets\"}";
     assertThat(server.post(path, tickets).code()).isEqualTo("TICKETS_NOT_READY");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
 
     assertThat(server.post(path, tickets).body()).contains("MAIL_NOT_POSSIBLE", "Add one first");
   }
 
   @Test
   void shouldRemindBuyersOnceOfAShowThatBeginsSoon(@TempDir Path other) {
-    ServerConfig config = TestServer.config(other).withMail(post.settings(PAGES));
+    ServerConfig config = TestServer.config(other).withMail(smtp.settings(PAGES));
     TestServer first = TestServer.start(config);
     TestShop shop = TestShop.open(first, "soon");
     Opened order = shop.order("Stalls-A-1");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     String path = shop.path("/orders/" + order.order() + "/buyer");
     String buyer = "{\"mail\":\"kim@example.org\"}";
-    sound(first.send("PUT", path, first.secretKey(), buyer, Map.of()));
+    succeeded(first.send("PUT", path, first.secretKey(), buyer, Map.of()));
     Until.holds("it was sent", () -> first.get(path).body().contains("\"sent\""));
     String show = "{\"startsAt\":\"" + Instant.now().plus(1, ChronoUnit.HOURS) + "\"}";
-    sound(first.send("PUT", shop.path("/show"), first.secretKey(), show, Map.of()));
+    succeeded(first.send("PUT", shop.path("/show"), first.secretKey(), show, Map.of()));
     String hours = "{\"hours\":1}";
-    sound(first.send("PUT", "/v1/mails/reminder", first.secretKey(), hours, Map.of()));
+    succeeded(first.send("PUT", "/v1/mails/reminder", first.secretKey(), hours, Map.of()));
     first.close();
 
     // A node looks for shows that begin soon when it begins to lead, and every minute.

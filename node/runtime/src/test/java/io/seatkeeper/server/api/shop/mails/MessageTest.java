@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.shop.mails;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
@@ -25,16 +25,16 @@ class MessageTest {
   private static final String SUBJECT = "Doors at eight";
 
   @TempDir static Path directory;
-  @AutoClose private static TestPost post;
+  @AutoClose private static TestMailServer smtp;
   @AutoClose private static TestServer server;
 
   @BeforeAll
   static void start() {
-    post = TestPost.open();
+    smtp = TestMailServer.open();
     server =
         TestServer.start(
             TestServer.adjustableConfig(directory)
-                .withMail(post.settings("https://tickets.example")));
+                .withMail(smtp.settings("https://tickets.example")));
   }
 
   private static JsonObject message() {
@@ -43,11 +43,11 @@ class MessageTest {
 
   private static void sell(TestShop shop, int seat, String mail) {
     Opened order = shop.order("Stalls-A-" + seat);
-    sound(
+    succeeded(
         server.put(
             shop.path("/orders/" + order.order() + "/buyer"),
             JsonObject.of("mail", mail).encode()));
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
   }
 
   private static void awaitProgress(TestShop shop, String progress) {
@@ -57,10 +57,8 @@ class MessageTest {
         () -> server.get(shop.path("/messages")).body().contains(progress));
   }
 
-  private static List<TestPost.Received> received(String mail) {
-    return post.lettersTo(mail).stream()
-        .filter(letter -> letter.subject().equals(SUBJECT))
-        .toList();
+  private static List<TestMailServer.Received> received(String mail) {
+    return smtp.emailsTo(mail).stream().filter(letter -> letter.subject().equals(SUBJECT)).toList();
   }
 
   @Test
@@ -69,7 +67,7 @@ class MessageTest {
     sell(shop, 1, "twice@example.org");
     sell(shop, 2, "twice@example.org");
 
-    sound(server.post(shop.path("/messages"), message().encode()));
+    succeeded(server.post(shop.path("/messages"), message().encode()));
 
     awaitProgress(shop, "\"state\":\"sent\"");
     assertThat(received("twice@example.org"))
@@ -83,7 +81,7 @@ class MessageTest {
     sell(shop, 1, "buyer@example.org");
 
     Response preview =
-        sound(
+        succeeded(
             server.post(
                 shop.path("/messages/previews"),
                 message().put("testTo", "office@example.org").encode()));
@@ -99,7 +97,7 @@ class MessageTest {
     TestShop shop = TestShop.open(server, "slow");
     IntStream.rangeClosed(1, 3).forEach(seat -> sell(shop, seat, "slow" + seat + "@example.org"));
 
-    sound(server.post(shop.path("/messages"), message().put("perHour", 2).encode()));
+    succeeded(server.post(shop.path("/messages"), message().put("perHour", 2).encode()));
 
     awaitProgress(shop, "\"sent\":2");
     Instant paused = server.time().instant();

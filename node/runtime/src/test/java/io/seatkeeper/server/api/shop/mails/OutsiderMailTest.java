@@ -1,11 +1,11 @@
 package io.seatkeeper.server.api.shop.mails;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.server.http.HinderedPost;
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.FaultyMailProxy;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
@@ -30,20 +30,20 @@ import org.junit.jupiter.api.io.TempDir;
 class OutsiderMailTest {
   private static final String FAILURES = "/v1/mails/failures";
 
-  private final TestPost post = TestPost.open();
-  private HinderedPost hindered;
+  private final TestMailServer smtp = TestMailServer.open();
+  private FaultyMailProxy hindered;
   private TestServer server;
   private TestShop shop;
 
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
-    hindered = new HinderedPost(post);
+    hindered = new FaultyMailProxy(smtp);
     server =
         TestServer.start(
             TestServer.adjustableConfig(directory)
                 .withWorkspace("main", Mode.LIVE)
-                .withMail(TestPost.settings(hindered.port(), "https://t.example")));
-    server.awaitPeople();
+                .withMail(TestMailServer.settings(hindered.port(), "https://t.example")));
+    server.awaitPersonalData();
     shop = TestResale.open(server, "gala", 2).shop();
   }
 
@@ -51,7 +51,7 @@ class OutsiderMailTest {
   void stop() throws IOException {
     server.close();
     hindered.close();
-    post.close();
+    smtp.close();
   }
 
   @Test
@@ -68,7 +68,7 @@ class OutsiderMailTest {
   @Test
   void shouldAcceptAFreeOrderAboveTheLimitAndSendItsEmailLater() {
     useUpTheLimit();
-    sound(
+    succeeded(
         server.put(
             shop.path("/prices"),
             """
@@ -79,47 +79,48 @@ class OutsiderMailTest {
     TestShop.Opened order = shop.order("A-1");
     String buyer = shop.path("/orders/" + order.order() + "/buyer");
     String body = JsonObject.of("mail", "ada@example.org", "key", order.key()).encode();
-    sound(server.send("PUT", buyer, server.publicKey(), body, Map.of()));
+    succeeded(server.send("PUT", buyer, server.publicKey(), body, Map.of()));
 
-    sound(shop.step(order, "payment", "{}"));
+    succeeded(shop.step(order, "payment", "{}"));
 
     Until.holds("it is held back", () -> server.get(buyer).body().contains("Too many emails"));
-    assertThat(post.lettersTo("ada@example.org")).isEmpty();
+    assertThat(smtp.emailsTo("ada@example.org")).isEmpty();
     server.advanceUntil(
-        "it has come", Duration.ofMinutes(20), () -> !post.lettersTo("ada@example.org").isEmpty());
+        "it has come", Duration.ofMinutes(20), () -> !smtp.emailsTo("ada@example.org").isEmpty());
   }
 
   @Test
   void shouldListFailuresToFansAndStaffAndResendTheFans() {
-    hindered.refuse("@example.org", "550 5.1.1 No such user here");
-    sound(join("fan", null));
+    hindered.reject("@example.org", "550 5.1.1 No such user here");
+    succeeded(join("fan", null));
     TestStaff.invite(server, "staff@example.org", "door");
     Until.holds("both are listed", () -> server.get(FAILURES).number("total") == 2);
-    hindered.refuse("nobody", "");
+    hindered.reject("nobody", "");
 
-    sound(server.post(FAILURES + "/retries", "{}"));
+    succeeded(server.post(FAILURES + "/retries", "{}"));
 
-    Until.holds("it has come", () -> post.lettersTo("fan@example.org").size() == 1);
+    Until.holds("it has come", () -> smtp.emailsTo("fan@example.org").size() == 1);
     assertThat(server.get(FAILURES).body()).contains("staff@").doesNotContain("fan@");
   }
 
   @Test
   void shouldEraseTheFailuresOfAFanWhoLeaves() {
-    hindered.refuse("@example.org", "550 5.1.1 No such user here");
-    sound(join("fan", null));
+    hindered.reject("@example.org", "550 5.1.1 No such user here");
+    succeeded(join("fan", null));
     Until.holds("it is listed", () -> server.get(FAILURES).number("total") == 1);
     shop.order("A-1", "A-2");
     String entries = shop.path("/waiting-list/entries");
     Object entry =
-        sound(server.post(entries, "{\"mail\":\"fan@example.org\",\"quantity\":1}")).json("entry");
+        succeeded(server.post(entries, "{\"mail\":\"fan@example.org\",\"quantity\":1}"))
+            .json("entry");
 
-    sound(server.delete(entries + "/" + entry));
+    succeeded(server.delete(entries + "/" + entry));
 
     assertThat(server.get(FAILURES).list("items")).isEmpty();
   }
 
   private void useUpTheLimit() {
-    IntStream.range(0, 100).forEach(fan -> sound(join("fan" + fan, null)));
+    IntStream.range(0, 100).forEach(fan -> succeeded(join("fan" + fan, null)));
   }
 
   private TestServer.Response join(String name, @Nullable String key) {

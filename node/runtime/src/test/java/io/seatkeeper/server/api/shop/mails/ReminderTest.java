@@ -1,10 +1,10 @@
 package io.seatkeeper.server.api.shop.mails;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.ServerConfig;
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
@@ -28,7 +28,7 @@ class ReminderTest {
   private static TestShop show(TestServer server, String event) {
     TestShop shop = TestShop.open(server, event);
     Opened order = shop.order("Stalls-A-1");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     String path = shop.path("/orders/" + order.order() + "/buyer");
     put(server, path, "{\"mail\":\"" + event + "@example.org\"}");
     Until.holds("it was sent", () -> server.get(path).body().contains("\"sent\""));
@@ -38,7 +38,7 @@ class ReminderTest {
   }
 
   private static Response put(TestServer server, String path, String body) {
-    return sound(server.send("PUT", path, server.secretKey(), body, Map.of()));
+    return succeeded(server.send("PUT", path, server.secretKey(), body, Map.of()));
   }
 
   /** The buyer comes on another date. */
@@ -50,7 +50,7 @@ class ReminderTest {
         """
             .formatted(later);
     String order = shop.orderOf("Stalls-A-1");
-    sound(server.post(shop.path("/orders/" + order + "/corrections"), places));
+    succeeded(server.post(shop.path("/orders/" + order + "/corrections"), places));
   }
 
   private static void remind(TestServer server, TestShop shop, int hours) {
@@ -59,9 +59,9 @@ class ReminderTest {
 
   @Test
   void shouldRemindAsEachShowWants() {
-    try (TestPost post = TestPost.open()) {
+    try (TestMailServer smtp = TestMailServer.open()) {
       ServerConfig config =
-          TestServer.config(directory).withMail(post.settings("https://tickets.example.org"));
+          TestServer.config(directory).withMail(smtp.settings("https://tickets.example.org"));
       TestServer first = TestServer.start(config);
       show(first, "as-all");
       remind(first, show(first, "never"), 0);
@@ -75,11 +75,10 @@ class ReminderTest {
         Until.holds(
             "one is reminded",
             () ->
-                post.letters().stream()
-                    .anyMatch(letter -> letter.subject().startsWith("Reminder")));
+                smtp.emails().stream().anyMatch(letter -> letter.subject().startsWith("Reminder")));
       }
 
-      assertThat(post.letters())
+      assertThat(smtp.emails())
           .filteredOn(letter -> letter.subject().startsWith("Reminder"))
           .extracting(letter -> letter.header("To"))
           .containsExactly("as-all@example.org");
@@ -96,7 +95,7 @@ class ReminderTest {
       assertThat(server.get(path).json()).containsEntry("hours", 24L).containsEntry("own", false);
       remind(server, shop, 48);
       assertThat(server.get(path).json()).containsEntry("hours", 48L).containsEntry("own", true);
-      sound(server.delete(path));
+      succeeded(server.delete(path));
       assertThat(server.get(path).json()).containsEntry("hours", 24L).containsEntry("own", false);
     }
   }
@@ -109,7 +108,7 @@ class ReminderTest {
       remind(server, shop, 48);
 
       String dates = "{\"dates\":[{\"startsAt\":\"2099-03-06T19:30:00Z\"}]}";
-      sound(server.post(shop.path("/copies"), dates));
+      succeeded(server.post(shop.path("/copies"), dates));
 
       assertThat(server.get("/v1/events/run-2099-03-06/mails/reminder").number("hours"))
           .isEqualTo(48);

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.mails;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,11 +10,11 @@ import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.time.AdjustableTime;
-import io.seatkeeper.server.http.HinderedPost;
+import io.seatkeeper.server.http.FaultyMailProxy;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.server.http.ServerConfig;
-import io.seatkeeper.server.http.TestHouse;
 import io.seatkeeper.server.http.TestLine;
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
@@ -41,14 +41,15 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(240)
 @Tag("integration")
 class SharedBacklogTest {
-  private static final TestHouse HOUSE = new TestHouse(7, MailConnection.MAILS_PER_TURN, 0, 0, 0);
-  private static final int ORDERS = (int) HOUSE.places();
+  private static final GeneratedVenue VENUE =
+      new GeneratedVenue(7, MailConnection.MAILS_PER_TURN, 0, 0, 0);
+  private static final int ORDERS = (int) VENUE.places();
   private static final String PAGES = "https://tickets.example";
 
   private final AdjustableTime time = new AdjustableTime();
   private final List<TestServer> nodes = new ArrayList<>();
-  private final TestPost post = TestPost.open();
-  private final HinderedPost relay = new HinderedPost(post);
+  private final TestMailServer smtp = TestMailServer.open();
+  private final FaultyMailProxy relay = new FaultyMailProxy(smtp);
 
   @TempDir private Path directory;
 
@@ -67,15 +68,15 @@ class SharedBacklogTest {
       ServerConfig config =
           TestServer.config(node.dataDirectory())
               .withNode(node)
-              .withMail(TestPost.settings(relay.port(), first ? PAGES : helpersPages));
+              .withMail(TestMailServer.settings(relay.port(), first ? PAGES : helpersPages));
       nodes.add(first ? TestServer.start(config) : nodes.getFirst().joinedBy(config));
-      nodes.getLast().awaitPeople();
+      nodes.getLast().awaitPersonalData();
       nodes.getLast().pinPlacement();
     }
     TestServer founder = nodes.getFirst();
-    sound(founder.post("/v1/charts/hall", new String(HOUSE.drawing(), UTF_8)));
-    sound(founder.post("/v1/events", "{\"key\":\"gala\",\"chart\":\"hall\"}"));
-    sound(
+    succeeded(founder.post("/v1/charts/hall", new String(VENUE.drawing(), UTF_8)));
+    succeeded(founder.post("/v1/events", "{\"key\":\"gala\",\"chart\":\"hall\"}"));
+    succeeded(
         founder.put(
             "/v1/events/gala/prices",
             """
@@ -91,23 +92,23 @@ class SharedBacklogTest {
   void stop() throws IOException {
     nodes.reversed().forEach(TestServer::close);
     relay.close();
-    post.close();
+    smtp.close();
   }
 
   private void sellOutAndAwaitEmails(TestShop shop) {
     List<String> addresses = new ArrayList<>();
-    for (String seat : HOUSE.seatLabels()) {
+    for (String seat : VENUE.seatLabels()) {
       addresses.add("buyer" + addresses.size() + "@example.org");
       Opened order = shop.order(seat);
-      sound(
+      succeeded(
           shop.server()
               .put(
                   shop.path("/orders/" + order.order() + "/buyer"),
                   "{\"mail\":\"" + addresses.getLast() + "\"}"));
-      sound(shop.pay(order, TestCard.SUCCEEDS));
+      succeeded(shop.pay(order, TestCard.SUCCEEDS));
     }
     Until.holds("all are recorded", () -> metric(shop.server(), "mail_sent_total") == ORDERS);
-    assertThat(post.letters())
+    assertThat(smtp.emails())
         .extracting(letter -> letter.header("To"))
         .containsExactlyInAnyOrderElementsOf(addresses);
   }
@@ -140,20 +141,20 @@ class SharedBacklogTest {
     TestServer founder = start(PAGES).server();
     founder.createEvent("with-the-usual-chart");
     TestLine line = TestLine.open(founder, "tour", "");
-    sound(line.put("/waiting-room/registration", "{'mail':true}"));
+    succeeded(line.put("/waiting-room/registration", "{'mail':true}"));
 
     for (TestServer node : nodes.reversed()) {
       node.advanceUntil(
           "the node offers registration",
           Duration.ofMillis(500),
           () -> node.get("/v1/events/tour/line").body().contains("\"registration\""));
-      sound(
+      succeeded(
           node.post(
               "/v1/events/tour/line/registrations",
               "{\"mail\":\"zoe@example.org\"}",
               node.publicKey()));
 
-      assertThat(post.lettersTo("zoe@example.org")).hasSize(1);
+      assertThat(smtp.emailsTo("zoe@example.org")).hasSize(1);
     }
   }
 
@@ -186,16 +187,16 @@ class SharedBacklogTest {
     try {
       String hook =
           "{\"url\":\"http://127.0.0.1:" + receiver.getAddress().getPort() + "\",\"paused\":";
-      sound(founder.put("/v1/webhooks/shop", hook + "true}"));
-      HOUSE
+      succeeded(founder.put("/v1/webhooks/shop", hook + "true}"));
+      VENUE
           .seatLabels()
           .forEach(
               seat ->
-                  sound(
+                  succeeded(
                       founder.post(
                           "/v1/events/gala/bookings", "{\"objects\":[\"" + seat + "\"]}")));
 
-      sound(founder.put("/v1/webhooks/shop", hook + "false}"));
+      succeeded(founder.put("/v1/webhooks/shop", hook + "false}"));
       founder.advanceUntil("all arrive", Duration.ofMillis(100), () -> delivered.size() >= ORDERS);
 
       assertThat(delivered).hasSize(ORDERS).doesNotHaveDuplicates();

@@ -1,12 +1,12 @@
 package io.seatkeeper.server.api.shop.mails;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.http.HinderedPost;
+import io.seatkeeper.server.http.FaultyMailProxy;
 import io.seatkeeper.server.http.ServerConfig;
-import io.seatkeeper.server.http.TestPost;
-import io.seatkeeper.server.http.TestPost.Received;
+import io.seatkeeper.server.http.TestMailServer;
+import io.seatkeeper.server.http.TestMailServer.Received;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
@@ -43,7 +43,7 @@ class UnsentMailTest {
   private static Opened bought(TestShop shop, String seat, String mail) {
     Opened order = shop.order(seat);
     say(shop, order, mail);
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     return order;
   }
 
@@ -51,7 +51,7 @@ class UnsentMailTest {
     TestServer server = shop.server();
     String path = shop.path("/orders/" + order.order() + "/buyer");
     String body = "{\"name\":\"Ada\",\"mail\":\"" + mail + "\"}";
-    sound(server.send("PUT", path, server.secretKey(), body, Map.of()));
+    succeeded(server.send("PUT", path, server.secretKey(), body, Map.of()));
   }
 
   /** What the box office says of an order's mails. */
@@ -62,14 +62,14 @@ class UnsentMailTest {
 
   private ServerConfig config(int port) {
     return TestServer.adjustableConfig(directory)
-        .withMail(TestPost.settings(port, "https://t.example"));
+        .withMail(TestMailServer.settings(port, "https://t.example"));
   }
 
   @Test
   void shouldSendOnceTheMailServerIsBack() {
     int port;
-    try (TestPost post = TestPost.open()) {
-      port = post.port();
+    try (TestMailServer smtp = TestMailServer.open()) {
+      port = smtp.port();
     }
     try (TestServer server = TestServer.start(config(port))) {
       TestShop shop = TestShop.open(server, "away");
@@ -77,8 +77,8 @@ class UnsentMailTest {
       Until.holds("it waits", () -> mails(shop, order).contains("waiting"));
       assertThat(shop.state(order)).isEqualTo("captured");
 
-      try (TestPost post = TestPost.at(port)) {
-        server.advanceUntil("it is there", Duration.ofSeconds(1), () -> post.letters().size() == 1);
+      try (TestMailServer smtp = TestMailServer.at(port)) {
+        server.advanceUntil("it is there", Duration.ofSeconds(1), () -> smtp.emails().size() == 1);
         Until.holds("the office knows", () -> mails(shop, order).contains("state=sent"));
       }
     }
@@ -87,24 +87,24 @@ class UnsentMailTest {
   @Test
   void shouldSendAgainUnderTheSameIdWhenANodeEndsBeforeItHeardThatALetterArrived()
       throws IOException {
-    try (TestPost post = TestPost.open();
-        HinderedPost hindered = new HinderedPost(post)) {
+    try (TestMailServer smtp = TestMailServer.open();
+        FaultyMailProxy hindered = new FaultyMailProxy(smtp)) {
       hindered.mute(true);
       TestServer first = TestServer.start(config(hindered.port()));
       TestShop shop = TestShop.open(first, "ended");
       Opened order = bought(shop, "Stalls-A-1", MAIL);
-      Until.holds("it has arrived", () -> post.letters().size() == 1);
+      Until.holds("it has arrived", () -> smtp.emails().size() == 1);
       assertThat(mails(shop, order)).contains("waiting");
       first.close();
       hindered.mute(false);
 
       try (TestServer second = first.joinedBy(config(hindered.port()))) {
-        Until.holds("it has arrived again", () -> post.letters().size() == 2);
+        Until.holds("it has arrived again", () -> smtp.emails().size() == 2);
         TestShop later = shop.on(second);
         Until.holds("the office knows", () -> mails(later, order).contains("state=sent"));
       }
 
-      List<Received> letters = post.letters();
+      List<Received> letters = smtp.emails();
       assertThat(letters).hasSize(2);
       assertThat(letters.getFirst().header("Message-ID"))
           .matches("<[0-9a-f]{32}@example\\.org>")
@@ -114,10 +114,10 @@ class UnsentMailTest {
 
   @Test
   void shouldShowAnAddressThatIsRefusedAndWriteToTheCorrectedOne() throws IOException {
-    try (TestPost post = TestPost.open();
-        HinderedPost hindered = new HinderedPost(post);
+    try (TestMailServer smtp = TestMailServer.open();
+        FaultyMailProxy hindered = new FaultyMailProxy(smtp);
         TestServer server = TestServer.start(config(hindered.port()))) {
-      hindered.refuse(MAIL, "550 5.1.1 No such user here");
+      hindered.reject(MAIL, "550 5.1.1 No such user here");
       TestShop shop = TestShop.open(server, "refused");
       Opened order = bought(shop, "Stalls-A-1", MAIL);
       Until.holds("it is refused", () -> mails(shop, order).contains("state=refused"));
@@ -125,16 +125,16 @@ class UnsentMailTest {
 
       say(shop, order, "ada@example.com");
 
-      server.advanceUntil("it is there", Duration.ofSeconds(1), () -> post.letters().size() == 1);
-      assertThat(post.letters().getFirst().header("To")).isEqualTo("ada@example.com");
+      server.advanceUntil("it is there", Duration.ofSeconds(1), () -> smtp.emails().size() == 1);
+      assertThat(smtp.emails().getFirst().header("To")).isEqualTo("ada@example.com");
     }
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"554 5.2.0 Quota exceeded", "554 Message rejected"})
   void shouldTryAgainWhenALetterIsRefusedAndNotItsAddress(String words) throws IOException {
-    try (TestPost post = TestPost.open();
-        HinderedPost hindered = new HinderedPost(post);
+    try (TestMailServer smtp = TestMailServer.open();
+        FaultyMailProxy hindered = new FaultyMailProxy(smtp);
         TestServer server = TestServer.start(config(hindered.port()))) {
       hindered.refuseLetters(MAIL, words);
       TestShop shop = TestShop.open(server, "quota");
@@ -145,15 +145,15 @@ class UnsentMailTest {
 
       hindered.refuseLetters("nobody", "");
 
-      server.advanceUntil("it is there", Duration.ofSeconds(1), () -> post.letters().size() == 1);
+      server.advanceUntil("it is there", Duration.ofSeconds(1), () -> smtp.emails().size() == 1);
       Until.holds("the office knows", () -> mails(shop, order).contains("state=sent"));
     }
   }
 
   @Test
   void shouldReportASendingLimitUntilItLifts() throws IOException {
-    try (TestPost post = TestPost.open();
-        HinderedPost hindered = new HinderedPost(post);
+    try (TestMailServer smtp = TestMailServer.open();
+        FaultyMailProxy hindered = new FaultyMailProxy(smtp);
         TestServer server = TestServer.start(config(hindered.port()))) {
       hindered.refuseLetters(MAIL, "454 Throttling failure: Daily message quota exceeded");
       bought(TestShop.open(server, "throttled"), "Stalls-A-1", MAIL);
@@ -163,7 +163,7 @@ class UnsentMailTest {
 
       hindered.refuseLetters("nobody", "");
 
-      server.advanceUntil("it is there", Duration.ofSeconds(1), () -> post.letters().size() == 1);
+      server.advanceUntil("it is there", Duration.ofSeconds(1), () -> smtp.emails().size() == 1);
       Until.holds(
           "it is over",
           () -> server.get("/metrics").body().contains("\nseatkeeper_mail_throttled 0"));
@@ -172,16 +172,16 @@ class UnsentMailTest {
 
   @Test
   void shouldReachOthersWhenALimitTurnsOutToBeAboutSomeRecipients() throws IOException {
-    try (TestPost post = TestPost.open();
-        HinderedPost hindered = new HinderedPost(post);
+    try (TestMailServer smtp = TestMailServer.open();
+        FaultyMailProxy hindered = new FaultyMailProxy(smtp);
         TestServer server = TestServer.start(config(hindered.port()))) {
-      hindered.refuse("@example.org", "450 4.7.1 Rate limited");
+      hindered.reject("@example.org", "450 4.7.1 Rate limited");
       TestShop shop = TestShop.open(server, "some");
       IntStream.rangeClosed(1, 8).forEach(seat -> bought(shop, "Stalls-A-" + seat, seat + MAIL));
 
       bought(shop, "Stalls-B-1", "grace@example.com");
 
-      server.advanceUntil("it is there", Duration.ofSeconds(5), () -> post.letters().size() == 1);
+      server.advanceUntil("it is there", Duration.ofSeconds(5), () -> smtp.emails().size() == 1);
     }
   }
 
@@ -191,17 +191,17 @@ class UnsentMailTest {
 
   @Test
   void shouldSendToOthersWhileOneLetterIsRefused() throws IOException {
-    try (TestPost post = TestPost.open();
-        HinderedPost hindered = new HinderedPost(post);
+    try (TestMailServer smtp = TestMailServer.open();
+        FaultyMailProxy hindered = new FaultyMailProxy(smtp);
         TestServer server = TestServer.start(config(hindered.port()))) {
-      hindered.refuse(MAIL, "550 5.7.1 Message refused by policy");
+      hindered.reject(MAIL, "550 5.7.1 Message refused by policy");
       TestShop shop = TestShop.open(server, "policy");
       Opened order = bought(shop, "Stalls-A-1", MAIL);
       Until.holds("it was refused", () -> mails(shop, order).contains("by policy"));
 
       bought(shop, "Stalls-A-2", "grace@example.org");
 
-      Until.holds("the other one is there", () -> post.letters().size() == 1);
+      Until.holds("the other one is there", () -> smtp.emails().size() == 1);
       assertThat(mails(shop, order)).contains("state=waiting");
     }
   }
@@ -209,10 +209,10 @@ class UnsentMailTest {
   @Test
   void shouldLogInWithTheTokenThatIsThereByThen() throws IOException {
     Path token = Files.writeString(directory.resolve("mail.token"), "old\n");
-    try (TestPost post = TestPost.open();
-        HinderedPost hindered = new HinderedPost(post)) {
+    try (TestMailServer smtp = TestMailServer.open();
+        FaultyMailProxy hindered = new FaultyMailProxy(smtp)) {
       hindered.admit("tickets@example.org", "new");
-      MailSettings settings = TestPost.settings(hindered.port(), token);
+      MailSettings settings = TestMailServer.settings(hindered.port(), token);
       try (TestServer server =
           TestServer.start(TestServer.adjustableConfig(directory).withMail(settings))) {
         TestShop shop = TestShop.open(server, "token");
@@ -222,48 +222,48 @@ class UnsentMailTest {
 
         Files.writeString(token, "new\n");
 
-        server.advanceUntil("it is there", Duration.ofSeconds(1), () -> post.letters().size() == 1);
+        server.advanceUntil("it is there", Duration.ofSeconds(1), () -> smtp.emails().size() == 1);
       }
     }
   }
 
   @Test
   void shouldBlameNoAddressWhileTheServerDoesNotKnowTheSender() throws IOException {
-    try (TestPost post = TestPost.open();
-        HinderedPost hindered = new HinderedPost(post);
+    try (TestMailServer smtp = TestMailServer.open();
+        FaultyMailProxy hindered = new FaultyMailProxy(smtp);
         TestServer server = TestServer.start(config(hindered.port()))) {
-      hindered.refuse(MAIL, "554 5.7.1 Relay access denied");
+      hindered.reject(MAIL, "554 5.7.1 Relay access denied");
       TestShop shop = TestShop.open(server, "unknown");
       Opened order = bought(shop, "Stalls-A-1", MAIL);
       Until.holds("it waits", () -> mails(shop, order).contains("waiting"));
 
-      hindered.refuse("nobody", "");
+      hindered.reject("nobody", "");
 
-      server.advanceUntil("it is there", Duration.ofSeconds(1), () -> post.letters().size() == 1);
+      server.advanceUntil("it is there", Duration.ofSeconds(1), () -> smtp.emails().size() == 1);
     }
   }
 
   @Test
   void shouldListFailedEmailsAndResendOneOrAll() throws IOException {
-    try (TestPost post = TestPost.open();
-        HinderedPost hindered = new HinderedPost(post);
+    try (TestMailServer smtp = TestMailServer.open();
+        FaultyMailProxy hindered = new FaultyMailProxy(smtp);
         TestServer server = TestServer.start(config(hindered.port()))) {
-      hindered.refuse("@example.org", "550 5.1.1 No such user here");
+      hindered.reject("@example.org", "550 5.1.1 No such user here");
       TestShop shop = TestShop.open(server, "failed");
       Opened order = bought(shop, "Stalls-A-1", MAIL);
       bought(shop, "Stalls-A-2", "grace@example.org");
       bought(shop, "Stalls-A-3", "alan@example.org");
       Until.holds("all are listed", () -> server.get(FAILURES).number("total") == 3);
       assertThat(server.get(FAILURES).body()).contains(order.order(), MAIL, "No such user here");
-      hindered.refuse("nobody", "");
+      hindered.reject("nobody", "");
 
       Response one = server.post(FAILURES + "/retries", "{\"order\":\"" + order.order() + "\"}");
       assertThat(one.number("buyers")).isEqualTo(1);
-      Until.holds("it has arrived", () -> post.letters().size() == 1);
-      assertThat(post.letters().getFirst().header("To")).isEqualTo(MAIL);
+      Until.holds("it has arrived", () -> smtp.emails().size() == 1);
+      assertThat(smtp.emails().getFirst().header("To")).isEqualTo(MAIL);
 
       assertThat(server.post(FAILURES + "/retries", "{}").number("buyers")).isEqualTo(2);
-      Until.holds("all have arrived", () -> post.letters().size() == 3);
+      Until.holds("all have arrived", () -> smtp.emails().size() == 3);
       assertThat(server.get(FAILURES).list("items")).isEmpty();
     }
   }
@@ -275,9 +275,9 @@ class UnsentMailTest {
     "http://192.168.0.7, example.org"
   })
   void shouldGreetWithAPublicDomain(String pages, String name) throws Exception {
-    try (TestPost post = TestPost.open();
-        HinderedPost hindered = new HinderedPost(post);
-        SmtpClient client = new SmtpClient(TestPost.settings(hindered.port(), pages))) {
+    try (TestMailServer smtp = TestMailServer.open();
+        FaultyMailProxy hindered = new FaultyMailProxy(smtp);
+        SmtpClient client = new SmtpClient(TestMailServer.settings(hindered.port(), pages))) {
       client.sendOn(
           0,
           new EmailMessage(

@@ -38,7 +38,7 @@ class AnswersTest {
   @Test
   void shouldNotSellWhatIsBlockedInABasketAndSaySo() {
     TestShop shop = TestShop.open(server, "basket");
-    String token = shop.holding("Stalls-A-1");
+    String token = shop.holdToken("Stalls-A-1");
 
     Response blocked = block(shop, "Stalls-A-1");
 
@@ -50,7 +50,7 @@ class AnswersTest {
                     "label", "Stalls-A-1",
                     "status", "held",
                     "note", "It is held, and can no longer be bought.")));
-    assertThat(shop.ask(token).code()).isEqualTo("OBJECT_BLOCKED");
+    assertThat(shop.requestOrder(token).code()).isEqualTo("OBJECT_BLOCKED");
   }
 
   @Test
@@ -71,7 +71,7 @@ class AnswersTest {
     String floor = "{\"holdToken\":\"%s\",\"objects\":[{\"label\":\"Floor\",\"quantity\":%d}]}";
     String token = server.token();
     server.post(shop.path("/holds"), floor.formatted(token, 3), server.publicKey());
-    shop.ask(token);
+    shop.requestOrder(token);
     server.post(shop.path("/holds"), floor.formatted(server.token(), 1), server.publicKey());
 
     Map<?, ?> area = (Map<?, ?>) block(shop, "Floor").list("objects").getFirst();
@@ -120,11 +120,11 @@ class AnswersTest {
   @Test
   void shouldSayHowLongAnOrderCanBePaidWhenItsHoldIsExtended() {
     TestShop shop = TestShop.open(server, "extended");
-    String token = shop.holding("Stalls-A-1");
+    String token = shop.holdToken("Stalls-A-1");
     String path = "/v1/hold-tokens/" + token + "/extensions";
     assertThat(server.post(path, "{\"extendMillis\":60000}").json())
         .doesNotContainKey("payWithinMillis");
-    shop.ask(token);
+    shop.requestOrder(token);
 
     Response extended = server.post(path, "{\"extendMillis\":900000}");
 

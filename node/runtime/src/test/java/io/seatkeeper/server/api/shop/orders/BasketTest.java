@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.orders;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.MovingNode;
@@ -42,7 +42,7 @@ class BasketTest {
     server = node.server();
     shows = Stream.of("a", "b", "c").map(event -> TestShop.open(server, event)).toList();
     token = server.token();
-    shows.forEach(show -> sound(show.hold(token, "Stalls-A-1")));
+    shows.forEach(show -> succeeded(show.hold(token, "Stalls-A-1")));
   }
 
   @AfterEach
@@ -64,11 +64,12 @@ class BasketTest {
 
   private void endLastOrder(Response basket) {
     JsonObject last = new JsonObject(basket.body()).getJsonArray("orders").getJsonObject(2);
-    sound(server.post("/v1/events/c/orders/" + last.getString("order") + "/cancellation", "{}"));
+    succeeded(
+        server.post("/v1/events/c/orders/" + last.getString("order") + "/cancellation", "{}"));
   }
 
   private List<String> found(String query) {
-    return new JsonObject(sound(server.get("/v1/orders?" + query)).body())
+    return new JsonObject(succeeded(server.get("/v1/orders?" + query)).body())
         .getJsonArray("items").stream()
             .map(order -> ((JsonObject) order).getString("event"))
             .toList();
@@ -76,24 +77,25 @@ class BasketTest {
 
   @Test
   void shouldOpenPayAndGiveBackAllAsOne() {
-    Response basket = sound(open(",\"reference\":\"cart-17\""));
+    Response basket = succeeded(open(",\"reference\":\"cart-17\""));
     assertThat(basket.number("total")).isEqualTo(3 * 6750);
 
-    assertThat(sound(step(basket, "payments", PAID)).json("state")).isEqualTo("captured");
-    assertThat(sound(step(basket, "payments", PAID)).number("refundDue")).isZero();
+    assertThat(succeeded(step(basket, "payments", PAID)).json("state")).isEqualTo("captured");
+    assertThat(succeeded(step(basket, "payments", PAID)).number("refundDue")).isZero();
     assertThat(seats()).containsOnly("booked");
-    assertThat(sound(step(basket, "cancellation", "{}")).number("refundDue")).isEqualTo(3 * 6750);
-    assertThat(sound(step(basket, "refunds", "{\"refund\":\"r\"}")).json("state"))
+    assertThat(succeeded(step(basket, "cancellation", "{}")).number("refundDue"))
+        .isEqualTo(3 * 6750);
+    assertThat(succeeded(step(basket, "refunds", "{\"refund\":\"r\"}")).json("state"))
         .isEqualTo("refunded");
     assertThat(seats()).containsOnly("free");
   }
 
   @Test
   void shouldBookNothingAndOweAllWhenOneOrderHasEnded() {
-    Response basket = sound(open(""));
+    Response basket = succeeded(open(""));
     endLastOrder(basket);
 
-    Response paid = sound(step(basket, "payments", PAID));
+    Response paid = succeeded(step(basket, "payments", PAID));
 
     assertThat(paid.json("state")).isEqualTo("refund-due");
     assertThat(paid.number("refundDue")).isEqualTo(3 * 6750);
@@ -102,7 +104,7 @@ class BasketTest {
 
   @Test
   void shouldRefuseToConfirmWhenOneOrderHasEnded() {
-    Response basket = sound(open(""));
+    Response basket = succeeded(open(""));
     endLastOrder(basket);
 
     assertThat(step(basket, "confirmation", PAID).code()).isEqualTo("ORDER_ENDED");
@@ -112,12 +114,12 @@ class BasketTest {
 
   @Test
   void shouldFinishWhatALostNodeHasBookedHalf() {
-    Response basket = sound(open(""));
+    Response basket = succeeded(open(""));
     String first =
         new JsonObject(basket.body()).getJsonArray("orders").getJsonObject(0).getString("order");
-    sound(server.post("/v1/events/a/orders/" + first + "/confirmation", PAID));
+    succeeded(server.post("/v1/events/a/orders/" + first + "/confirmation", PAID));
 
-    assertThat(sound(step(basket, "payments", PAID)).json("state")).isEqualTo("captured");
+    assertThat(succeeded(step(basket, "payments", PAID)).json("state")).isEqualTo("captured");
   }
 
   @Test
@@ -128,16 +130,16 @@ class BasketTest {
     assertThat(open(items).code()).isEqualTo("NOT_HELD_BY_TOKEN");
 
     assertThat(found("state=open")).isEmpty();
-    assertThat(sound(open("")).list("orders")).hasSize(3);
+    assertThat(succeeded(open("")).list("orders")).hasSize(3);
   }
 
   @Test
   void shouldGiveTheSameBasketToARetry() {
     String body = "{\"holdToken\":\"" + token + "\"}";
     Map<String, String> key = TestServer.freshKey();
-    Response first = sound(server.send("POST", "/v1/baskets", server.secretKey(), body, key));
+    Response first = succeeded(server.send("POST", "/v1/baskets", server.secretKey(), body, key));
 
-    Response again = sound(server.send("POST", "/v1/baskets", server.secretKey(), body, key));
+    Response again = succeeded(server.send("POST", "/v1/baskets", server.secretKey(), body, key));
 
     assertThat(again.json("basket")).isEqualTo(first.json("basket"));
     assertThat(found("")).hasSize(3);
@@ -145,13 +147,13 @@ class BasketTest {
 
   @Test
   void shouldKeepThePlacesForAChangedBasket() {
-    Response basket = sound(open(""));
-    sound(shows.getFirst().hold(token, "Stalls-A-2"));
+    Response basket = succeeded(open(""));
+    succeeded(shows.getFirst().hold(token, "Stalls-A-2"));
     assertThat(open("").code()).isEqualTo("ORDER_STILL_OPEN");
 
-    sound(step(basket, "failure", "{}"));
+    succeeded(step(basket, "failure", "{}"));
 
-    assertThat(sound(open("")).number("total")).isEqualTo(3 * 6750 + 6650);
+    assertThat(succeeded(open("")).number("total")).isEqualTo(3 * 6750 + 6650);
   }
 
   @Test
@@ -159,16 +161,16 @@ class BasketTest {
     TestShop show = shows.getFirst();
     String said =
         "{\"holdToken\":\"%s\",\"reference\":\"cart-17\",\"metadata\":{\"customer\":\"\\u00fc47:11\"}}"
-            .formatted(show.holding("Stalls-B-1"));
-    Opened order = TestShop.opened("", sound(server.post(show.path("/orders"), said)));
+            .formatted(show.holdToken("Stalls-B-1"));
+    Opened order = TestShop.opened("", succeeded(server.post(show.path("/orders"), said)));
     shows.getLast().order("Stalls-B-1");
 
     node.move("a", node.placement("b").shard());
 
     assertThat(found("reference=cart-17")).containsExactly("a");
     assertThat(found("metadata=customer:%C3%BC47:11")).containsExactly("a");
-    assertThat(show.known(order).json("metadata")).isEqualTo(Map.of("customer", "ü47:11"));
-    assertThat(show.seen(order).body())
+    assertThat(show.getAsShop(order).json("metadata")).isEqualTo(Map.of("customer", "ü47:11"));
+    assertThat(show.getAsBuyer(order).body())
         .as("what the buyer sees")
         .doesNotContain("cart-17", "47:11");
     assertThat(server.get(show.path("/orders.csv")).body()).contains("cart-17");
@@ -178,10 +180,10 @@ class BasketTest {
   void shouldListOrdersByTheirLastChange() {
     List<Opened> orders = shows.stream().map(show -> show.order("Stalls-B-1")).toList();
     Instant last =
-        Instant.parse((String) shows.getLast().known(orders.getLast()).json("changedAt"));
+        Instant.parse((String) shows.getLast().getAsShop(orders.getLast()).json("changedAt"));
     Until.holds("the clock has gone on", () -> Instant.now().isAfter(last.plusMillis(20)));
 
-    Response paid = sound(shows.getFirst().step(orders.getFirst(), "payments", PAID));
+    Response paid = succeeded(shows.getFirst().step(orders.getFirst(), "payments", PAID));
 
     assertThat(found("changedSince=" + paid.json("changedAt"))).containsExactly("a");
     assertThat(found("after=" + server.get("/v1/orders?limit=2").json("next")))
@@ -196,7 +198,7 @@ class BasketTest {
     assertThat(server.post(path, body.formatted(3_600_000), server.publicKey()).code())
         .isEqualTo("SECRET_KEY_NEEDED");
     assertThat(server.post(path, body.formatted(90_000_000)).body()).contains("maxHoldMillis");
-    assertThat(sound(server.post(path, body.formatted(3_600_000))).number("remainingMillis"))
+    assertThat(succeeded(server.post(path, body.formatted(3_600_000))).number("remainingMillis"))
         .isBetween(3_500_000L, 3_600_000L);
   }
 }

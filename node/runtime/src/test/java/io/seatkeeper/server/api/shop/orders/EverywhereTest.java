@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.orders;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
@@ -52,12 +52,12 @@ class EverywhereTest {
   }
 
   private static void put(String path, String body) {
-    sound(server.send("PUT", path, server.secretKey(), body, Map.of()));
+    succeeded(server.send("PUT", path, server.secretKey(), body, Map.of()));
   }
 
   private static Opened sold(TestShop shop) {
     Opened order = shop.order("Stalls-A-1", "Stalls-A-2");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     return order;
   }
 
@@ -101,7 +101,7 @@ class EverywhereTest {
     TestShop shop = open("seat");
     Opened order = sold(shop);
 
-    sound(shop.step(order, "corrections", TO_ANOTHER_SEAT));
+    succeeded(shop.step(order, "corrections", TO_ANOTHER_SEAT));
 
     assertSeen(
         shop,
@@ -123,10 +123,10 @@ class EverywhereTest {
   void shouldShowAnotherDate() {
     TestShop shop = open("date");
     String dates = "{\"dates\":[{\"startsAt\":\"2099-04-05T19:30:00Z\"}],\"sameGroup\":true}";
-    sound(server.post(shop.path("/copies"), dates));
+    succeeded(server.post(shop.path("/copies"), dates));
     Opened order = sold(shop);
 
-    sound(
+    succeeded(
         shop.step(
             order,
             "corrections",
@@ -155,7 +155,7 @@ class EverywhereTest {
     TestShop shop = open("part");
     Opened order = sold(shop);
 
-    sound(
+    succeeded(
         shop.step(
             order, "corrections", "{\"returned\":[{\"label\":\"Stalls-A-1\"}],\"kept\":500}"));
 
@@ -180,8 +180,8 @@ class EverywhereTest {
     TestShop shop = open("whole");
     Opened order = sold(shop);
 
-    sound(shop.step(order, "cancellation", "{}"));
-    sound(shop.step(order, "refund", "{}"));
+    succeeded(shop.step(order, "cancellation", "{}"));
+    succeeded(shop.step(order, "refund", "{}"));
 
     assertSeen(
         shop,
@@ -252,7 +252,7 @@ class EverywhereTest {
     server.advance(Duration.ofMinutes(1));
     Until.holds("its time is over", () -> shop.state(order).equals("expired"));
 
-    sound(shop.step(order, "payments", "{\"payment\":\"late-1\"}"));
+    succeeded(shop.step(order, "payments", "{\"payment\":\"late-1\"}"));
 
     assertSeen(
         shop,
@@ -275,8 +275,8 @@ class EverywhereTest {
     TestShop shop = open("disputed");
     Opened order = sold(shop);
 
-    sound(shop.step(order, "corrections", "{\"allowance\":13400}"));
-    sound(shop.step(order, "refunds", "{\"refund\":\"dispute/dp_1\"}"));
+    succeeded(shop.step(order, "corrections", "{\"allowance\":13400}"));
+    succeeded(shop.step(order, "refunds", "{\"refund\":\"dispute/dp_1\"}"));
 
     assertSeen(
         shop,

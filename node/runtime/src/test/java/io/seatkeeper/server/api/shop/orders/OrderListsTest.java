@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.orders;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -93,7 +93,7 @@ class OrderListsTest {
     TestShop shop = TestShop.open(server, "states");
     Opened open = shop.order("Stalls-A-1");
     Opened failed = shop.order("Stalls-A-2");
-    sound(shop.pay(failed, TestCard.DECLINED));
+    succeeded(shop.pay(failed, TestCard.DECLINED));
 
     Response listed = server.get(shop.path("/orders?state=failed"));
     Response none = server.get(shop.path("/orders?state=refund-due"));
@@ -113,8 +113,8 @@ class OrderListsTest {
     for (String event : List.of("due-a", "due-b", "due-c")) {
       TestShop shop = TestShop.open(server, event);
       Opened order = shop.order("Stalls-A-1");
-      sound(shop.pay(order, TestCard.SUCCEEDS));
-      sound(shop.step(order, "cancellation", "{}"));
+      succeeded(shop.pay(order, TestCard.SUCCEEDS));
+      succeeded(shop.step(order, "cancellation", "{}"));
       due.add(order.order());
     }
 
@@ -132,7 +132,7 @@ class OrderListsTest {
   void shouldGiveOrdersAsATable() {
     TestShop shop = TestShop.open(server, "table");
     Opened paid = shop.order("Stalls-A-1", "Stalls-B-1");
-    sound(shop.pay(paid, TestCard.SUCCEEDS));
+    succeeded(shop.pay(paid, TestCard.SUCCEEDS));
     for (int seat = 2; seat <= 8; seat++) {
       shop.order("Stalls-A-" + seat);
     }
@@ -157,11 +157,11 @@ class OrderListsTest {
 
   @Test
   void shouldSendALongTableAsFastAsItIsRead() throws Exception {
-    sound(
+    succeeded(
         server.post(
             "/v1/charts/field",
             TestVenue.DRAWING.replace("\"capacity\":10", "\"capacity\":100000")));
-    sound(server.post("/v1/events", "{\"key\":\"long\",\"chart\":\"field\"}"));
+    succeeded(server.post("/v1/events", "{\"key\":\"long\",\"chart\":\"field\"}"));
     openOrders("long");
 
     try (BufferedReader reader =
@@ -222,7 +222,7 @@ class OrderListsTest {
   @Test
   void shouldGiveTheReportAsATable() {
     TestShop shop = TestShop.open(server, "report");
-    sound(shop.pay(shop.order("Stalls-A-1"), TestCard.SUCCEEDS));
+    succeeded(shop.pay(shop.order("Stalls-A-1"), TestCard.SUCCEEDS));
 
     Response table = server.get(shop.path("/report.csv"));
 
@@ -236,10 +236,10 @@ class OrderListsTest {
   void shouldGiveOrdersToSpreadsheetProgramsAsWhatTheyAre() throws Exception {
     TestShop shop = TestShop.open(server, "sheet");
     String zone = "{\"onSaleAt\":\"2020-01-01T00:00:00Z\",\"timeZone\":\"Asia/Tokyo\"}";
-    sound(server.send("PUT", shop.path("/sale/schedule"), server.secretKey(), zone, Map.of()));
+    succeeded(server.send("PUT", shop.path("/sale/schedule"), server.secretKey(), zone, Map.of()));
     Opened paid = shop.order("Stalls-A-1", "Stalls-B-1");
-    sound(shop.step(paid, "confirmation", "{\"payment\":\"20261219000012345678\"}"));
-    Instant opened = Instant.parse(String.valueOf(shop.known(paid).json("openedAt")));
+    succeeded(shop.step(paid, "confirmation", "{\"payment\":\"20261219000012345678\"}"));
+    Instant opened = Instant.parse(String.valueOf(shop.getAsShop(paid).json("openedAt")));
 
     List<Row> rows = sheet(shop.path("/orders.xlsx"));
     Row first = rows.get(1);

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.orders;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
@@ -35,7 +35,7 @@ class OrdersTest {
   @Test
   void shouldFreezeWhatTicketsCostWhenAnOrderIsOpened() {
     TestShop shop = TestShop.open(server, "frozen");
-    String token = shop.holding("Stalls-A-1", "Stalls-A-2");
+    String token = shop.holdToken("Stalls-A-1", "Stalls-A-2");
     String body =
         """
         {"holdToken":"%s","items":[{"label":"Stalls-A-1","ticketType":"child"}]}
@@ -44,8 +44,8 @@ class OrdersTest {
 
     Response opened = server.post(shop.path("/orders"), body, server.publicKey());
     String dearer = TestShop.PRICES.replace("3000", "9900");
-    sound(server.send("PUT", shop.path("/prices"), server.secretKey(), dearer, Map.of()));
-    Response seen = shop.seen(TestShop.opened(token, opened));
+    succeeded(server.send("PUT", shop.path("/prices"), server.secretKey(), dearer, Map.of()));
+    Response seen = shop.getAsBuyer(TestShop.opened(token, opened));
 
     assertThat(opened.status()).isEqualTo(201);
     assertThat(opened.header("Seatkeeper-Token")).isNotEmpty();
@@ -78,7 +78,7 @@ class OrdersTest {
   void shouldOrderAllThatATokenHoldsWhenNothingIsNamed() {
     TestShop shop = TestShop.open(server, "all");
 
-    Response seen = shop.seen(shop.order("Stalls-A-1", "Stalls-B-1"));
+    Response seen = shop.getAsBuyer(shop.order("Stalls-A-1", "Stalls-B-1"));
 
     assertThat(TestShop.labels(seen)).containsExactly("Stalls-A-1", "Stalls-B-1");
     assertThat(seen.number("total")).isEqualTo(6500 + 150 + 4000 + 150 + 100);
@@ -87,13 +87,13 @@ class OrdersTest {
   @Test
   void shouldNameTheSameOrderWhenItIsAskedForAgain() {
     TestShop shop = TestShop.open(server, "again");
-    String token = shop.holding("Stalls-A-1");
+    String token = shop.holdToken("Stalls-A-1");
     String body = "{\"holdToken\":\"" + token + "\"}";
     Map<String, String> key = TestServer.freshKey();
 
     Response first = server.send("POST", shop.path("/orders"), server.publicKey(), body, key);
     Response second = server.send("POST", shop.path("/orders"), server.publicKey(), body, key);
-    Response another = shop.ask(token);
+    Response another = shop.requestOrder(token);
 
     assertThat(second.json("order")).isEqualTo(first.json("order"));
     assertThat(second.header("seatkeeper-repeated")).isEqualTo("true");
@@ -111,9 +111,9 @@ class OrdersTest {
     Response browser = server.send("GET", path, server.publicKey(), null, Map.of());
     Response wrong = server.send("GET", path + "?key=" + other.key(), null, null, Map.of());
     Response typed =
-        shop.seen(
+        shop.getAsBuyer(
             new Opened("", order.order().replace("-", "").toLowerCase(Locale.ROOT), order.key()));
-    Response known = shop.known(order);
+    Response known = shop.getAsShop(order);
 
     assertThat(List.of(keyless.status(), browser.status(), wrong.status())).containsOnly(403);
     assertThat(wrong.code()).isEqualTo("ORDER_KEY_NEEDED");
@@ -143,10 +143,11 @@ class OrdersTest {
   void shouldNameTheOrderThatKeepsASeat() {
     TestShop shop = TestShop.open(server, "kept");
     Opened order = shop.order("Stalls-A-1");
-    sound(server.post(shop.path("/bookings"), "{\"objects\":[\"Stalls-A-2\"],\"order\":\"own\"}"));
+    succeeded(
+        server.post(shop.path("/bookings"), "{\"objects\":[\"Stalls-A-2\"],\"order\":\"own\"}"));
 
     Response held = server.get(shop.path("/objects/Stalls-A-1"));
-    sound(shop.step(order, "confirmation", "{\"payment\":\"own-1\"}"));
+    succeeded(shop.step(order, "confirmation", "{\"payment\":\"own-1\"}"));
     Response booked = server.get(shop.path("/objects/Stalls-A-1"));
     Response plain = server.get(shop.path("/objects/Stalls-A-2"));
 
@@ -159,7 +160,7 @@ class OrdersTest {
   void shouldLeaveAPaidOrderToTheShop() {
     TestShop shop = TestShop.open(server, "paid");
     Opened order = shop.order("Stalls-A-1");
-    sound(shop.step(order, "confirmation", "{\"payment\":\"own-1\"}"));
+    succeeded(shop.step(order, "confirmation", "{\"payment\":\"own-1\"}"));
 
     Response refused = shop.buyerStep(order, "cancellation");
 
@@ -198,7 +199,7 @@ class OrdersTest {
   void shouldBePaidByACaptureThatHasItsOwnReference() {
     TestShop shop = TestShop.open(server, "captures");
     Opened order = shop.order("Stalls-A-1");
-    sound(shop.step(order, "confirmation", "{\"payment\":\"authorisation-1\"}"));
+    succeeded(shop.step(order, "confirmation", "{\"payment\":\"authorisation-1\"}"));
 
     Response captured = shop.step(order, "payments", "{\"payment\":\"capture-1\"}");
     Response again = shop.step(order, "payments", "{\"payment\":\"capture-1\"}");
@@ -231,7 +232,7 @@ class OrdersTest {
     Opened order = shop.order("Stalls-A-1");
 
     Response failed = shop.step(order, "failure", "{}");
-    Response next = shop.ask(order.token());
+    Response next = shop.requestOrder(order.token());
     Response late = shop.step(order, "payments", "{\"payment\":\"own-1\"}");
 
     assertThat(failed.json("state")).isEqualTo("failed");
@@ -243,7 +244,7 @@ class OrdersTest {
   void shouldFreeThePlacesOfAPaymentThatWasGivenUp() {
     TestShop shop = TestShop.open(server, "void");
     Opened order = shop.order("Stalls-A-1");
-    sound(shop.step(order, "confirmation", "{\"payment\":\"own-1\"}"));
+    succeeded(shop.step(order, "confirmation", "{\"payment\":\"own-1\"}"));
 
     Response voided = shop.step(order, "voiding", "{}");
 
@@ -254,11 +255,11 @@ class OrdersTest {
   @Test
   void shouldOpenOrdersForTheShopOnlyWhileTheSaleIsPaused() {
     TestShop shop = TestShop.open(server, "pausing");
-    String token = shop.holding("Stalls-A-1");
+    String token = shop.holdToken("Stalls-A-1");
     String pause = "{\"state\":\"paused\"}";
-    sound(server.send("PUT", shop.path("/sale/state"), server.secretKey(), pause, Map.of()));
+    succeeded(server.send("PUT", shop.path("/sale/state"), server.secretKey(), pause, Map.of()));
 
-    Response buyer = shop.ask(token);
+    Response buyer = shop.requestOrder(token);
     Response organiser = server.post(shop.path("/orders"), "{\"holdToken\":\"" + token + "\"}");
 
     assertThat(buyer.code()).isEqualTo("SALE_PAUSED");
@@ -268,8 +269,8 @@ class OrdersTest {
   @Test
   void shouldOpenOrdersForBuyersWithTheCodeOfAPresale() {
     server.createEvent("house-is-there");
-    sound(server.post("/v1/events", "{\"key\":\"early\",\"chart\":\"house\",\"draft\":true}"));
-    sound(
+    succeeded(server.post("/v1/events", "{\"key\":\"early\",\"chart\":\"house\",\"draft\":true}"));
+    succeeded(
         server.send(
             "PUT", "/v1/events/early/prices", server.secretKey(), TestShop.PRICES, Map.of()));
     String schedule =
@@ -277,7 +278,7 @@ class OrdersTest {
         {"presales":[{"channel":"","code":"SESAME","from":"2020-01-01T00:00:00Z",
           "until":"2090-01-01T00:00:00Z"}]}
         """;
-    sound(
+    succeeded(
         server.send(
             "PUT", "/v1/events/early/sale/schedule", server.secretKey(), schedule, Map.of()));
     TestShop shop = new TestShop(server, "early", 600_000);
@@ -287,10 +288,10 @@ class OrdersTest {
         {"holdToken":"%s","objects":["Stalls-A-1"],"presaleCode":"sesame"}
         """
             .formatted(token);
-    sound(server.post(shop.path("/holds"), hold, server.publicKey()));
+    succeeded(server.post(shop.path("/holds"), hold, server.publicKey()));
     String coded = "{\"holdToken\":\"" + token + "\",\"presaleCode\":\" sesame \"}";
 
-    Response codeless = shop.ask(token);
+    Response codeless = shop.requestOrder(token);
     Response opened = server.post(shop.path("/orders"), coded, server.publicKey());
 
     assertThat(codeless.code()).isEqualTo("PRESALE_CODE_NEEDED");
@@ -301,19 +302,19 @@ class OrdersTest {
   @Test
   void shouldOpenOrdersOnWhatWasHeldInAPresaleThatIsOver() {
     server.createEvent("house-of-the-late");
-    sound(server.post("/v1/events", "{\"key\":\"late\",\"chart\":\"house\",\"draft\":true}"));
+    succeeded(server.post("/v1/events", "{\"key\":\"late\",\"chart\":\"house\",\"draft\":true}"));
     String schedule =
         """
         {"presales":[{"channel":"","code":"SESAME","from":"2020-01-01T00:00:00Z","until":"%s"}]}
         """;
     String path = "/v1/events/late/sale/schedule";
     String running = schedule.formatted("2090-01-01T00:00:00Z");
-    sound(server.send("PUT", path, server.secretKey(), running, Map.of()));
+    succeeded(server.send("PUT", path, server.secretKey(), running, Map.of()));
     String coded = "{\"holdToken\":\"" + server.token() + "\",\"presaleCode\":\"sesame\",%s}";
     String hold = coded.formatted("\"objects\":[\"Stalls-A-1\"]");
-    sound(server.post("/v1/events/late/holds", hold, server.publicKey()));
+    succeeded(server.post("/v1/events/late/holds", hold, server.publicKey()));
     String over = schedule.formatted("2021-01-01T00:00:00Z");
-    sound(server.send("PUT", path, server.secretKey(), over, Map.of()));
+    succeeded(server.send("PUT", path, server.secretKey(), over, Map.of()));
 
     Response more = server.post("/v1/events/late/holds", hold, server.publicKey());
     Response notHeld = order(coded, "Stalls-A-2");
@@ -336,7 +337,7 @@ class OrdersTest {
         """
         {"holdToken":"%s","items":[{"label":"Stalls-A-1"},{"label":"Stalls-Z-1"}]}
         """
-            .formatted(shop.holding("Stalls-A-1"));
+            .formatted(shop.holdToken("Stalls-A-1"));
 
     Response refused = server.post(shop.path("/orders"), body, server.publicKey());
 

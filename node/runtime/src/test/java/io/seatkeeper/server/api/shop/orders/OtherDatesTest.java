@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.orders;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
@@ -35,7 +35,7 @@ class OtherDatesTest {
   }
 
   private static Response put(String path, String body) {
-    return sound(server.send("PUT", path, server.secretKey(), body, Map.of()));
+    return succeeded(server.send("PUT", path, server.secretKey(), body, Map.of()));
   }
 
   private static void begin(String event, String at) {
@@ -43,7 +43,7 @@ class OtherDatesTest {
   }
 
   private static List<String> hindrances(TestShop shop, Opened order) {
-    return sound(server.get(shop.path("/orders/" + order.order() + "/other-dates")))
+    return succeeded(server.get(shop.path("/orders/" + order.order() + "/other-dates")))
         .list("items")
         .stream()
         .map(item -> (Map<?, ?>) item)
@@ -56,7 +56,7 @@ class OtherDatesTest {
     TestShop shop = TestShop.open(server, "run");
     begin("run", "2099-03-05T19:30:00Z");
     Opened order = shop.order("Stalls-A-1");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     String apart = "{\"dates\":[{\"startsAt\":\"2099-03-08T19:30:00Z\"}]}";
     String together =
         """
@@ -64,8 +64,8 @@ class OtherDatesTest {
           {"startsAt":"2099-03-06T19:30:00Z"}],"sameGroup":true}
         """;
 
-    sound(server.post(shop.path("/copies"), apart));
-    sound(server.post(shop.path("/copies"), together));
+    succeeded(server.post(shop.path("/copies"), apart));
+    succeeded(server.post(shop.path("/copies"), together));
 
     assertThat(hindrances(shop, order))
         .containsExactly(
@@ -79,7 +79,7 @@ class OtherDatesTest {
   void shouldSayWhyABuyerCannotBeMovedSomewhere() {
     TestShop shop = TestShop.open(server, "festival.first");
     Opened order = shop.order("Stalls-A-1");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     server.createEvent("festival.free");
     server.createEvent("elsewhere");
     TestShop.open(server, "festival.francs");
@@ -108,7 +108,7 @@ class OtherDatesTest {
     Instant then = Instant.now().plus(200, ChronoUnit.DAYS);
     begin("moving.later", then.toString());
     Opened order = shop.order("Stalls-A-1");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     put(shop.path("/orders/" + order.order() + "/buyer"), "{\"name\":\"Ada\"}");
 
     String moved =
@@ -116,9 +116,9 @@ class OtherDatesTest {
         {"returned":[{"label":"Stalls-A-1"}],
          "taken":[{"label":"Stalls-A-3","event":"moving.later"}]}
         """;
-    sound(server.post(shop.path("/orders/" + order.order() + "/corrections"), moved));
+    succeeded(server.post(shop.path("/orders/" + order.order() + "/corrections"), moved));
 
-    Response buyer = sound(server.get(later.path("/orders/" + order.order() + "/buyer")));
+    Response buyer = succeeded(server.get(later.path("/orders/" + order.order() + "/buyer")));
     assertThat(buyer.json("name")).isEqualTo("Ada");
     assertThat(Instant.parse(String.valueOf(buyer.json("keptUntil")))).isAfter(then);
     assertThat(server.post("/v1/people/search", "{\"text\":\"Ada\"}").body())

@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.shop.orders;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
@@ -25,20 +25,20 @@ class ReservationTest {
       "{'transfer':{'days':2,'holder':'Theatre Ltd','iban':'DE02 1203 0000 0000 2020 51'}}";
 
   @TempDir static Path directory;
-  @AutoClose private static TestPost post;
+  @AutoClose private static TestMailServer smtp;
   @AutoClose private static TestServer server;
 
   @BeforeAll
   static void start() {
-    post = TestPost.open();
+    smtp = TestMailServer.open();
     server =
         TestServer.start(
             TestServer.adjustableConfig(directory)
-                .withMail(post.settings("https://tickets.example")));
+                .withMail(smtp.settings("https://tickets.example")));
   }
 
   private static void put(String path, String body) {
-    sound(server.send("PUT", path, server.secretKey(), body.replace('\'', '"'), Map.of()));
+    succeeded(server.send("PUT", path, server.secretKey(), body.replace('\'', '"'), Map.of()));
   }
 
   private static Response step(TestShop shop, Opened order, String step, String body) {
@@ -51,7 +51,7 @@ class ReservationTest {
     put(
         shop.path("/orders/" + order.order() + "/buyer"),
         "{'mail':'" + shop.event() + "@example.org'}");
-    sound(step(shop, order, "payment", "{'way':'transfer'}"));
+    succeeded(step(shop, order, "payment", "{'way':'transfer'}"));
     String buyer = shop.path("/orders/" + order.order() + "/buyer");
     Until.holds(
         "the first mail is noted as sent", () -> server.get(buyer).body().contains("\"sent\""));
@@ -60,8 +60,8 @@ class ReservationTest {
 
   private static String mail(TestShop shop, int number) {
     String address = shop.event() + "@example.org";
-    Until.holds("mail " + number + " has come", () -> post.lettersTo(address).size() >= number);
-    TestPost.Received letter = post.lettersTo(address).get(number - 1);
+    Until.holds("mail " + number + " has come", () -> smtp.emailsTo(address).size() >= number);
+    TestMailServer.Received letter = smtp.emailsTo(address).get(number - 1);
     return letter.subject() + "\n" + letter.text("text/plain");
   }
 
@@ -152,7 +152,7 @@ class ReservationTest {
     put(shop.path("/show"), "{'startsAt':'2099-03-05T12:00:00Z'}");
     put(shop.path("/show"), "{'startsAt':'2099-03-05T21:00:00Z'}");
 
-    sound(server.post(shop.path("/mails"), "{\"kind\":\"changed\"}"));
+    succeeded(server.post(shop.path("/mails"), "{\"kind\":\"changed\"}"));
 
     assertThat(mail(shop, 2)).containsPattern("New start time: .*21:00.* \\(was .*22:00");
   }
@@ -163,7 +163,7 @@ class ReservationTest {
     reserve(shop, shop.order("Stalls-A-1"));
     put(shop.path("/show"), "{'startsAt':'2099-03-05T19:30:00Z'}");
 
-    Response told = sound(server.post(shop.path("/mails"), "{\"kind\":\"changed\"}"));
+    Response told = succeeded(server.post(shop.path("/mails"), "{\"kind\":\"changed\"}"));
 
     assertThat(told.number("buyers")).isEqualTo(1);
     assertThat(mail(shop, 2)).contains("Event update: Show", "5 March 2099", "Amount: €67.50");
@@ -173,9 +173,9 @@ class ReservationTest {
   void shouldNameACancelledDateAndTheLowerAmount() {
     TestShop friday = TestShop.open(server, "run.friday");
     TestShop saturday = TestShop.open(server, "run.saturday");
-    String token = friday.holding("Stalls-A-1");
-    sound(saturday.hold(token, "Stalls-A-1"));
-    reserve(friday, TestShop.opened(token, sound(friday.ask(token))));
+    String token = friday.holdToken("Stalls-A-1");
+    succeeded(saturday.hold(token, "Stalls-A-1"));
+    reserve(friday, TestShop.opened(token, succeeded(friday.requestOrder(token))));
 
     put(saturday.path("/calling-off"), "{'note':'Storm.'}");
 
@@ -187,9 +187,9 @@ class ReservationTest {
   void shouldListTheSurplusOfATransferOfTheEarlierTotal() {
     TestShop shop = TestShop.open(server, "surplus");
     Opened order = reserve(shop, shop.order("Stalls-A-1", "Stalls-A-2"));
-    sound(step(shop, order, "corrections", "{'returned':[{'label':'Stalls-A-2'}]}"));
+    succeeded(step(shop, order, "corrections", "{'returned':[{'label':'Stalls-A-2'}]}"));
 
-    Response paid = sound(step(shop, order, "payments", "{'payment':'bank','amount':13400}"));
+    Response paid = succeeded(step(shop, order, "payments", "{'payment':'bank','amount':13400}"));
 
     assertThat(paid.json("state")).isEqualTo("captured");
     assertThat(paid.number("refundDue")).isEqualTo(6650);
@@ -199,12 +199,12 @@ class ReservationTest {
   @Test
   void shouldGiveTicketsToAReservationThatBecameFree() {
     TestShop shop = TestShop.open(server, "free");
-    String token = shop.holding("Stalls-A-1");
+    String token = shop.holdToken("Stalls-A-1");
     String body = "{\"holdToken\":\"" + token + "\",\"withoutFees\":true}";
     Opened order =
-        reserve(shop, TestShop.opened(token, sound(server.post(shop.path("/orders"), body))));
+        reserve(shop, TestShop.opened(token, succeeded(server.post(shop.path("/orders"), body))));
 
-    sound(
+    succeeded(
         step(
             shop,
             order,
@@ -220,7 +220,7 @@ class ReservationTest {
   void shouldNotChangeAnAmountThatAShopHasAuthorised() {
     TestShop shop = TestShop.open(server, "authorised");
     Opened order = shop.order("Stalls-A-1", "Stalls-A-2");
-    sound(step(shop, order, "confirmation", "{'payment':'card'}"));
+    succeeded(step(shop, order, "confirmation", "{'payment':'card'}"));
 
     Response refused = step(shop, order, "corrections", "{'returned':[{'label':'Stalls-A-2'}]}");
 

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.orders;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
@@ -44,11 +44,11 @@ final class SeenEverywhere {
   }
 
   private Response get(String path) {
-    return sound(shop.server().get(shop.path(path)));
+    return succeeded(shop.server().get(shop.path(path)));
   }
 
   private void buyer() {
-    Response page = shop.seen(order);
+    Response page = shop.getAsBuyer(order);
     say("page", "%s %s".formatted(page.json("state"), seats(TestShop.labels(page))));
     JsonObject tickets = new JsonObject(get("/orders/" + order.order() + "/tickets").body());
     List<Object> labels =

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.payments;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
@@ -99,7 +99,8 @@ class MoneyAgreementTest {
             random.nextBoolean() ? 0 : 1 + random.nextInt(999),
             random.nextInt(300),
             random.nextInt(300));
-    sound(server.send("PUT", shop.path("/prices"), server.secretKey(), tariff.json(), Map.of()));
+    succeeded(
+        server.send("PUT", shop.path("/prices"), server.secretKey(), tariff.json(), Map.of()));
     Expected expected = new Expected();
     try {
       for (int seat = 0; seat + 2 <= SEATS; seat += 2) {
@@ -123,19 +124,20 @@ class MoneyAgreementTest {
       labels.add(label);
       items.add("{\"label\":\"%s\",\"ticketType\":\"%s\"}".formatted(label, types.getLast()));
     }
-    String token = shop.holding(labels.toArray(String[]::new));
+    String token = shop.holdToken(labels.toArray(String[]::new));
     String body = "{\"holdToken\":\"%s\",\"items\":%s}".formatted(token, items);
     TestShop.Opened order =
-        TestShop.opened(token, sound(server.post(shop.path("/orders"), body, server.publicKey())));
+        TestShop.opened(
+            token, succeeded(server.post(shop.path("/orders"), body, server.publicKey())));
     long total = tariff.total(types);
-    assertThat(shop.known(order).number("total")).isEqualTo(total);
+    assertThat(shop.getAsShop(order).number("total")).isEqualTo(total);
     int fate = random.nextInt(6);
     if (fate == 0) {
       expected.open += total;
       return;
     }
     String payment = total == 0 ? "" : "pay-" + seat;
-    sound(shop.step(order, "confirmation", "{\"payment\":\"" + payment + "\"}"));
+    succeeded(shop.step(order, "confirmation", "{\"payment\":\"" + payment + "\"}"));
     if (total == 0) {
       return;
     }
@@ -143,16 +145,16 @@ class MoneyAgreementTest {
       expected.authorised += total;
       return;
     }
-    sound(shop.step(order, "payments", "{\"payment\":\"" + payment + "\"}"));
+    succeeded(shop.step(order, "payments", "{\"payment\":\"" + payment + "\"}"));
     if (random.nextBoolean()) {
-      sound(shop.step(order, "payments", "{\"payment\":\"second-" + seat + "\"}"));
+      succeeded(shop.step(order, "payments", "{\"payment\":\"second-" + seat + "\"}"));
       owe(shop, order, "second-" + seat, total, expected);
     }
     if (fate < 4) {
       expected.captured += total;
       return;
     }
-    sound(shop.step(order, "cancellation", "{}"));
+    succeeded(shop.step(order, "cancellation", "{}"));
     owe(shop, order, payment, total, expected);
   }
 
@@ -165,8 +167,8 @@ class MoneyAgreementTest {
       String refund =
           "{\"refund\":\"back-%s-%d\",\"payment\":\"%s\",\"amount\":%d}"
               .formatted(payment, part, payment, amount);
-      sound(shop.step(order, "refunds", refund));
-      sound(shop.step(order, "refunds", refund));
+      succeeded(shop.step(order, "refunds", refund));
+      succeeded(shop.step(order, "refunds", refund));
       returned += amount;
     }
     expected.refundDue += total - returned;

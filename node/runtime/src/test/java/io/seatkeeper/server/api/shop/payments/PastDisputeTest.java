@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.payments;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,10 +26,10 @@ class PastDisputeTest {
     try (before) {
       TestShop shop = TestShop.open(before, "gala");
       Opened order = shop.order("Stalls-A-1");
-      sound(shop.pay(order, TestCard.SUCCEEDS));
-      String payment = String.valueOf(shop.known(order).json("payment"));
-      sound(shop.step(order, "cancellation", "{}"));
-      assertThat(shop.known(order).number("refundDue")).isEqualTo(6750);
+      succeeded(shop.pay(order, TestCard.SUCCEEDS));
+      String payment = String.valueOf(shop.getAsShop(order).json("payment"));
+      succeeded(shop.step(order, "cancellation", "{}"));
+      assertThat(shop.getAsShop(order).number("refundDue")).isEqualTo(6750);
       storeLostDispute(before, order, payment);
     }
 
@@ -47,16 +47,16 @@ class PastDisputeTest {
     TestShop shop = TestShop.open(before, "gala");
     Opened order = shop.order("Stalls-A-1");
     try (before) {
-      sound(shop.pay(order, TestCard.SUCCEEDS));
+      succeeded(shop.pay(order, TestCard.SUCCEEDS));
       TestArchives.all(before, "gala");
-      storeLostDispute(before, order, String.valueOf(shop.known(order).json("payment")));
+      storeLostDispute(before, order, String.valueOf(shop.getAsShop(order).json("payment")));
     }
 
     try (TestServer after = before.joinedBy(TestServer.adjustableConfig(directory))) {
       after.advanceUntil(
           "the dispute is recorded",
           Duration.ofSeconds(5),
-          () -> shop.on(after).known(order).body().contains("dispute/dp_1"));
+          () -> shop.on(after).getAsShop(order).body().contains("dispute/dp_1"));
     }
   }
 

@@ -79,8 +79,8 @@ class PaymentKillTest {
           .isEqualTo(cut == Cut.AUTHORISED_AND_NOT_CONFIRMED ? "open" : "confirmed");
       assertThat(after.orderOf("Stalls-A-1")).isEqualTo(order.order());
       assertThat(provider.calls(Call.AUTHORISE)).isEqualTo(1);
-      assertThat(after.times("confirmed")).isEqualTo(1);
-      assertThat(after.times("captured")).isEqualTo(1);
+      assertThat(after.countTransitions("confirmed")).isEqualTo(1);
+      assertThat(after.countTransitions("captured")).isEqualTo(1);
     }
   }
 
@@ -164,9 +164,9 @@ class PaymentKillTest {
       Opened order = shop.order("Stalls-A-1");
       provider.silentAfter(Call.AUTHORISE);
       shop.pay(order, TestCard.SUCCEEDS);
-      TestShop.sound(shop.step(order, "confirmation", "{\"payment\":\"own-1\"}"));
+      TestShop.succeeded(shop.step(order, "confirmation", "{\"payment\":\"own-1\"}"));
 
-      TestShop.sound(shop.step(order, "payments", "{\"payment\":\"own-1\"}"));
+      TestShop.succeeded(shop.step(order, "payments", "{\"payment\":\"own-1\"}"));
       provider.revive();
 
       Until.holds("it is given up", () -> provider.calls(Call.GIVE_UP) > 0);
@@ -181,7 +181,7 @@ class PaymentKillTest {
       TestShop shop = TestShop.open(server, "show");
       Opened order = shop.order("Stalls-A-1");
       int found = provider.calls(Call.FIND);
-      TestShop.sound(shop.step(order, "confirmation", "{\"payment\":\"own-1\"}"));
+      TestShop.succeeded(shop.step(order, "confirmation", "{\"payment\":\"own-1\"}"));
 
       Until.holds("it was looked after", () -> provider.calls(Call.FIND) >= found + 3);
 

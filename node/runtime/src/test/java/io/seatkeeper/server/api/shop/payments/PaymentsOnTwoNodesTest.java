@@ -47,8 +47,8 @@ class PaymentsOnTwoNodesTest {
       List<Response> answers = asked.stream().map(CompletableFuture::join).toList();
 
       assertThat(answers).allSatisfy(each -> assertThat(each.json("state")).isEqualTo("captured"));
-      assertThat(shop.times("confirmed")).isEqualTo(1);
-      assertThat(shop.times("captured")).isEqualTo(1);
+      assertThat(shop.countTransitions("confirmed")).isEqualTo(1);
+      assertThat(shop.countTransitions("captured")).isEqualTo(1);
       Response due = first.server().get("/v1/refunds-due");
       assertThat(due.list("items")).isEmpty();
     }
@@ -60,7 +60,7 @@ class PaymentsOnTwoNodesTest {
       TestShop shop = TestShop.open(node.server(), "show");
       Opened open = shop.order("Stalls-A-1");
       Opened paid = shop.order("Stalls-A-2");
-      TestShop.sound(shop.pay(paid, TestCard.SUCCEEDS));
+      TestShop.succeeded(shop.pay(paid, TestCard.SUCCEEDS));
       String from = node.placement("show").shard();
       String to = from.equals("s1") ? "s2" : "s1";
 
@@ -104,7 +104,7 @@ class PaymentsOnTwoNodesTest {
         TestServer second = first.join(directory.resolve("second"))) {
       TestShop shop = TestShop.open(first.server(), "show");
       for (int seat = 1; seat <= 8; seat++) {
-        Response opened = TestShop.sound(shop.ask(shop.holding("Stalls-A-" + seat)));
+        Response opened = TestShop.succeeded(shop.requestOrder(shop.holdToken("Stalls-A-" + seat)));
         Opened order = TestShop.opened("", opened);
         Map<String, String> told = Map.of("Seatkeeper-Token", opened.header("Seatkeeper-Token"));
         String path = shop.path("/orders/" + order.order() + "?key=" + order.key());

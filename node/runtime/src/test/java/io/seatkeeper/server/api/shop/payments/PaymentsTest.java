@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.payments;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.Mode;
@@ -68,7 +68,7 @@ class PaymentsTest {
     assertThat(paid.header("Seatkeeper-Token")).isNotEmpty();
     assertThat(paid.json()).containsEntry("state", "captured").doesNotContainKey("payment");
     assertThat(shop.orderOf("Stalls-A-2")).isEqualTo(order.order());
-    assertThat(shop.known(order).json("payment").toString()).startsWith("test_");
+    assertThat(shop.getAsShop(order).json("payment").toString()).startsWith("test_");
   }
 
   @Test
@@ -77,7 +77,7 @@ class PaymentsTest {
     Opened order = shop.order("Stalls-A-1");
 
     Response declined = shop.pay(order, TestCard.DECLINED);
-    Opened second = TestShop.opened(order.token(), sound(shop.ask(order.token())));
+    Opened second = TestShop.opened(order.token(), succeeded(shop.requestOrder(order.token())));
     Response paid = shop.pay(second, TestCard.SUCCEEDS);
 
     assertThat(declined.status()).isEqualTo(200);
@@ -115,9 +115,9 @@ class PaymentsTest {
 
     assertThat(provider.told(name)).isEqualTo(2);
     assertThat(paid.json("state")).isEqualTo("captured");
-    assertThat(shop.times("confirmed")).isEqualTo(1);
-    assertThat(shop.times("captured")).isEqualTo(1);
-    assertThat(shop.times("refund_due")).isZero();
+    assertThat(shop.countTransitions("confirmed")).isEqualTo(1);
+    assertThat(shop.countTransitions("captured")).isEqualTo(1);
+    assertThat(shop.countTransitions("refund_due")).isZero();
   }
 
   @Test
@@ -204,7 +204,7 @@ class PaymentsTest {
     assertThat(shop.state(order)).isEqualTo("captured");
     assertThat(provider.calls(Call.AUTHORISE)).isEqualTo(authorised + 1);
     assertThat(provider.calls(Call.CAPTURE)).isEqualTo(captured + 1);
-    assertThat(shop.times("captured")).isEqualTo(1);
+    assertThat(shop.countTransitions("captured")).isEqualTo(1);
   }
 
   @Test
@@ -236,7 +236,7 @@ class PaymentsTest {
   void shouldReturnTheMoneyOfACancelledOrderOnce() {
     TestShop shop = TestShop.open(server, "refunded");
     Opened order = shop.order("Stalls-A-1");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
 
     Response early = shop.step(order, "refund", "{}");
     Response due = shop.step(order, "cancellation", "{}");
@@ -255,9 +255,9 @@ class PaymentsTest {
   void shouldLeaveMoneyThatTheShopTookToTheShop() {
     TestShop shop = TestShop.open(server, "elsewhere");
     Opened order = shop.order("Stalls-A-1");
-    sound(shop.step(order, "confirmation", "{\"payment\":\"own-1\"}"));
-    sound(shop.step(order, "payments", "{\"payment\":\"own-1\"}"));
-    sound(shop.step(order, "cancellation", "{}"));
+    succeeded(shop.step(order, "confirmation", "{\"payment\":\"own-1\"}"));
+    succeeded(shop.step(order, "payments", "{\"payment\":\"own-1\"}"));
+    succeeded(shop.step(order, "cancellation", "{}"));
 
     Response refused = shop.step(order, "refund", "{}");
 
@@ -299,7 +299,7 @@ class PaymentsTest {
   @Test
   void shouldNotBookWhatCostsMoneyWithAPublicKey() {
     TestShop shop = TestShop.open(server, "direct");
-    String token = shop.holding("Stalls-A-1");
+    String token = shop.holdToken("Stalls-A-1");
     String body =
         """
         {"holdToken":"%s","objects":["Stalls-A-1"]}
@@ -318,12 +318,13 @@ class PaymentsTest {
   void shouldBookWhatIsFreeWithAPublicKeyUntilItCostsMoney() {
     server.createEvent("once-free");
     TestShop shop = new TestShop(server, "once-free", 600_000);
-    String token = shop.holding("Stalls-A-1", "Stalls-A-2");
+    String token = shop.holdToken("Stalls-A-1", "Stalls-A-2");
     String body = "{\"holdToken\":\"" + token + "\",\"objects\":[\"%s\"]}";
 
     Response booked =
         server.post(shop.path("/bookings"), body.formatted("Stalls-A-1"), server.publicKey());
-    sound(server.send("PUT", shop.path("/prices"), server.secretKey(), TestShop.PRICES, Map.of()));
+    succeeded(
+        server.send("PUT", shop.path("/prices"), server.secretKey(), TestShop.PRICES, Map.of()));
     Response refused =
         server.post(shop.path("/bookings"), body.formatted("Stalls-A-2"), server.publicKey());
 

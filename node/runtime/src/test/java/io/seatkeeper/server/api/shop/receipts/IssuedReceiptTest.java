@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.receipts;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
@@ -36,17 +36,17 @@ class IssuedReceiptTest {
   }
 
   private void put(String path, String body) {
-    sound(server.send("PUT", path, server.secretKey(), body.replace('\'', '"'), Map.of()));
+    succeeded(server.send("PUT", path, server.secretKey(), body.replace('\'', '"'), Map.of()));
   }
 
   private static Opened paid(TestShop shop, String... seats) {
     Opened order = shop.order(seats);
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     return order;
   }
 
   private Response receipts(TestShop shop, Opened order) {
-    return sound(server.get(shop.path("/orders/" + order.order() + "/receipt")));
+    return succeeded(server.get(shop.path("/orders/" + order.order() + "/receipt")));
   }
 
   @Test
@@ -59,12 +59,12 @@ class IssuedReceiptTest {
     put(shop.path("/taxes"), "{'included':true,'tickets':{'percent':'7'}}");
     put(shop.path("/prices"), TestShop.PRICES.replace("Adult", "Full price"));
     put(shop.path("/show"), "{'startsAt':'2099-03-05T19:30:00Z','timeZone':'Pacific/Auckland'}");
-    sound(server.patch(shop.path(""), "{\"name\":\"Renamed\"}"));
+    succeeded(server.patch(shop.path(""), "{\"name\":\"Renamed\"}"));
     String drawing =
         TestVenue.DRAWING.replace(
             "\"label\":\"Stalls\"", "\"label\":\"Stalls\",\"displayLabel\":\"Parquet\"");
-    sound(server.post("/v1/charts/house", drawing));
-    sound(server.patch(shop.path(""), "{\"chartVersion\":0}"));
+    succeeded(server.post("/v1/charts/house", drawing));
+    succeeded(server.patch(shop.path(""), "{\"chartVersion\":0}"));
 
     assertThat(receipts(shop, first).body()).isEqualTo(issued);
     assertThat(receipts(shop, paid(shop, "Stalls-A-2")).body())
@@ -83,7 +83,7 @@ class IssuedReceiptTest {
     Opened order = paid(shop, "Stalls-A-1", "Stalls-A-2");
     put(shop.path("/prices"), TestShop.PRICES.replace("Adult", "Full price"));
 
-    sound(shop.step(order, "corrections", "{\"returned\":[{\"label\":\"Stalls-A-2\"}]}"));
+    succeeded(shop.step(order, "corrections", "{\"returned\":[{\"label\":\"Stalls-A-2\"}]}"));
 
     assertThat(receipts(shop, order).list("receipts").getLast().toString())
         .contains("ticketTypeName=Adult");
@@ -97,7 +97,7 @@ class IssuedReceiptTest {
     List<Object> issued = receipts(shop, order).list("receipts");
 
     shop.delete();
-    sound(server.delete("/v1/deleted-events/gala"));
+    succeeded(server.delete("/v1/deleted-events/gala"));
 
     assertThat(receipts(shop, order).list("receipts")).isEqualTo(issued);
   }
@@ -109,7 +109,7 @@ class IssuedReceiptTest {
     Opened order = paid(shop, "Stalls-A-1");
     assertThat(receipts(shop, order).body()).contains("GALA/2-000001");
 
-    sound(server.delete("/v1/deleted-events/gala"));
+    succeeded(server.delete("/v1/deleted-events/gala"));
     server = server.restarted(TestWebhook.settings());
 
     assertThat(receipts(shop, order).body()).contains("GALA/2-000001");

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.receipts;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
@@ -58,7 +58,7 @@ class ReceiptAgreementTest {
          "ticketTypes":[{"ticketType":"child","percent":"5.5"}]}
         """
             .formatted(included);
-    sound(server.send("PUT", shop.path("/taxes"), server.secretKey(), taxes, Map.of()));
+    succeeded(server.send("PUT", shop.path("/taxes"), server.secretKey(), taxes, Map.of()));
     for (String row : List.of("A", "B")) {
       for (int seat = 1; seat <= 8; seat++) {
         free.add("Stalls-" + row + "-" + seat);
@@ -67,10 +67,10 @@ class ReceiptAgreementTest {
     int changes = 0;
     for (int orders = 0; orders < 5 && free.size() > 1; orders++) {
       Opened order = shop.order(take(), take());
-      sound(shop.pay(order, TestCard.SUCCEEDS));
+      succeeded(shop.pay(order, TestCard.SUCCEEDS));
       List<Object> given = List.of();
       for (int steps = 2 + random.nextInt(4); steps > 0; steps--) {
-        if (String.valueOf(shop.known(order).json("state")).equals("captured")) {
+        if (String.valueOf(shop.getAsShop(order).json("state")).equals("captured")) {
           changes += change(shop, order).status() < 300 ? 1 : 0;
         }
         Response receipts = receipts(shop, order);
@@ -78,7 +78,7 @@ class ReceiptAgreementTest {
             .as("seed %d", seed)
             .isEqualTo(given);
         given = receipts.list("receipts");
-        assertThat(total(given)).as("seed %d", seed).isEqualTo(worth(shop.known(order)));
+        assertThat(total(given)).as("seed %d", seed).isEqualTo(worth(shop.getAsShop(order)));
       }
     }
     assertThat(changes).isPositive();
@@ -91,7 +91,7 @@ class ReceiptAgreementTest {
 
   /** Any change that the box office can make; what is refused does no harm. */
   private Response change(TestShop shop, Opened order) {
-    List<Object> seats = TestShop.labels(shop.known(order));
+    List<Object> seats = TestShop.labels(shop.getAsShop(order));
     String seat = String.valueOf(seats.get(random.nextInt(seats.size())));
     String other = free.isEmpty() ? seat : free.get(random.nextInt(free.size()));
     return switch (random.nextInt(6)) {
@@ -126,7 +126,7 @@ class ReceiptAgreementTest {
   }
 
   private static Response receipts(TestShop shop, Opened order) {
-    return sound(server.get(shop.path("/orders/" + order.order() + "/receipt")));
+    return succeeded(server.get(shop.path("/orders/" + order.order() + "/receipt")));
   }
 
   private static long total(List<Object> receipts) {

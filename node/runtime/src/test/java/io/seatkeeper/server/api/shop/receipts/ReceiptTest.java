@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.receipts;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
@@ -8,7 +8,7 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
-import io.seatkeeper.server.ticketing.ticket.ReadPaper;
+import io.seatkeeper.server.ticketing.ticket.ParsedPdf;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -50,18 +50,18 @@ class ReceiptTest {
 
   private static TestShop shop(String event, String taxes) {
     TestShop shop = TestShop.open(server, event);
-    sound(put(shop.path("/taxes"), taxes));
+    succeeded(put(shop.path("/taxes"), taxes));
     return shop;
   }
 
   private static Opened paid(TestShop shop, String... seats) {
     Opened order = shop.order(seats);
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     return order;
   }
 
   private static Response receipts(TestShop shop, Opened order) {
-    return sound(server.get(shop.path("/orders/" + order.order() + "/receipt")));
+    return succeeded(server.get(shop.path("/orders/" + order.order() + "/receipt")));
   }
 
   @SuppressWarnings("unchecked")
@@ -76,7 +76,7 @@ class ReceiptTest {
   private static String paper(TestShop shop, Opened order, String query) throws IOException {
     String path = shop.path("/orders/" + order.order() + "/receipt.pdf?" + query);
     try (InputStream pdf = server.download(path)) {
-      return ReadPaper.of(pdf.readAllBytes()).text();
+      return ParsedPdf.of(pdf.readAllBytes()).text();
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }
@@ -100,7 +100,7 @@ class ReceiptTest {
   void shouldCountReceiptsWithoutGaps() {
     TestShop shop = shop("counted", EUROPE);
     Opened first = paid(shop, "Stalls-A-1");
-    sound(shop.pay(shop.order("Stalls-A-2"), TestCard.DECLINED));
+    succeeded(shop.pay(shop.order("Stalls-A-2"), TestCard.DECLINED));
     Opened second = paid(shop, "Stalls-A-3");
 
     assertThat(receipt(receipts(shop, first), 0)).containsEntry("number", "COUNTED-000001");
@@ -112,7 +112,7 @@ class ReceiptTest {
     TestShop shop = shop("later", EUROPE);
     Opened before = paid(shop, "Stalls-A-1");
     Map<String, Object> told = receipt(receipts(shop, before), 0);
-    sound(put(shop.path("/taxes"), "{\"included\":true,\"tickets\":{\"percent\":\"19\"}}"));
+    succeeded(put(shop.path("/taxes"), "{\"included\":true,\"tickets\":{\"percent\":\"19\"}}"));
     Opened after = paid(shop, "Stalls-A-2");
 
     assertThat(receipt(receipts(shop, before), 0)).isEqualTo(told);
@@ -137,7 +137,7 @@ class ReceiptTest {
   @Test
   void shouldPrintAReceipt() throws IOException {
     TestShop shop = shop("paper", EUROPE);
-    sound(
+    succeeded(
         put(
             shop.path("/show"),
             "{\"startsAt\":\"2027-01-16T18:30:00Z\",\"timeZone\":\"Europe/Berlin\"}"));
@@ -145,7 +145,7 @@ class ReceiptTest {
     String recipient =
         "{\"name\":\"Example Ltd\",\"address\":\"Main Street 2\",\"key\":\"" + order.key() + "\"}";
     String path = shop.path("/orders/" + order.order() + "/receipt/recipient");
-    sound(server.send("PUT", path, null, recipient, Map.of()));
+    succeeded(server.send("PUT", path, null, recipient, Map.of()));
 
     String text = paper(shop, order, "lang=de");
 
@@ -162,10 +162,10 @@ class ReceiptTest {
     TestShop shop = shop("corrected", EUROPE);
     Opened order = paid(shop, "Stalls-A-1", "Stalls-A-2");
     Map<String, Object> first = receipt(receipts(shop, order), 0);
-    sound(
+    succeeded(
         shop.step(
             order, "corrections", "{\"returned\":[{\"label\":\"Stalls-A-2\"}],\"kept\":150}"));
-    sound(shop.step(order, "cancellation", "{}"));
+    succeeded(shop.step(order, "cancellation", "{}"));
 
     Response receipts = receipts(shop, order);
 
@@ -199,16 +199,16 @@ class ReceiptTest {
   @Test
   void shouldSayHowTheMoneyCame() {
     TestShop shop = shop("transfer", EUROPE);
-    sound(
+    succeeded(
         put(
             shop.path("/payment-ways"),
             "{\"transfer\":{\"days\":7,\"holder\":\"Theatre\",\"account\":\"1\"}}"));
     Opened order = shop.order("Stalls-A-1");
-    sound(shop.step(order, "payment", "{\"way\":\"transfer\"}"));
+    succeeded(shop.step(order, "payment", "{\"way\":\"transfer\"}"));
     assertThat(receipts(shop, order).json("state")).isEqualTo("unpaid");
-    Object payment = shop.known(order).json("payment");
+    Object payment = shop.getAsShop(order).json("payment");
 
-    sound(shop.step(order, "payments", "{\"payment\":\"" + payment + "\"}"));
+    succeeded(shop.step(order, "payments", "{\"payment\":\"" + payment + "\"}"));
 
     assertThat(receipts(shop, order).json("paidBy")).isEqualTo("transfer");
     assertThat(receipts(shop, order).list("receipts")).hasSize(1);
@@ -217,10 +217,10 @@ class ReceiptTest {
   @Test
   void shouldGiveFurtherDatesTheSameTaxes() {
     TestShop shop = shop("dates", EUROPE);
-    sound(put(shop.path("/show"), "{\"startsAt\":\"2027-01-16T18:30:00Z\"}"));
+    succeeded(put(shop.path("/show"), "{\"startsAt\":\"2027-01-16T18:30:00Z\"}"));
 
     Response copied =
-        sound(
+        succeeded(
             server.post(
                 shop.path("/copies"), "{\"dates\":[{\"startsAt\":\"2027-01-17T18:30:00Z\"}]}"));
 
@@ -236,20 +236,20 @@ class ReceiptTest {
     String path = shop.path("/orders/" + order.order() + "/receipt");
 
     assertThat(server.send("GET", path, null, null, Map.of()).code()).isEqualTo("ORDER_KEY_NEEDED");
-    sound(server.send("GET", path + "?key=" + order.key(), null, null, Map.of()));
+    succeeded(server.send("GET", path + "?key=" + order.key(), null, null, Map.of()));
   }
 
   @Test
   void shouldNotTellAReaderWhoBuyersAre() {
     TestShop shop = shop("reader", EUROPE);
     Opened order = paid(shop, "Stalls-A-1");
-    Response made = sound(server.post("/v1/keys", "{\"name\":\"reader\",\"role\":\"reader\"}"));
+    Response made = succeeded(server.post("/v1/keys", "{\"name\":\"reader\",\"role\":\"reader\"}"));
     String reader = String.valueOf(made.json("key"));
     String receipt = shop.path("/orders/" + order.order() + "/receipt");
 
     assertThat(server.send("GET", receipt, reader, null, Map.of()).code())
         .isEqualTo("ROLE_TOO_SMALL");
-    sound(server.send("GET", shop.path("/receipts.csv"), reader, null, Map.of()));
+    succeeded(server.send("GET", shop.path("/receipts.csv"), reader, null, Map.of()));
   }
 
   @Test
@@ -257,11 +257,11 @@ class ReceiptTest {
     TestShop shop = shop("forgotten", EUROPE);
     Opened order = paid(shop, "Stalls-A-1");
     String path = shop.path("/orders/" + order.order());
-    sound(put(path + "/receipt/recipient", "{\"name\":\"Example Ltd\"}"));
-    sound(put(path + "/buyer", "{\"name\":\"Ada\",\"mail\":\"ada@example.org\"}"));
+    succeeded(put(path + "/receipt/recipient", "{\"name\":\"Example Ltd\"}"));
+    succeeded(put(path + "/buyer", "{\"name\":\"Ada\",\"mail\":\"ada@example.org\"}"));
     assertThat(receipts(shop, order).json("recipient").toString()).contains("Example Ltd");
 
-    sound(server.post("/v1/people/removal", "{\"mail\":\"ADA@example.org\"}"));
+    succeeded(server.post("/v1/people/removal", "{\"mail\":\"ADA@example.org\"}"));
 
     assertThat(receipts(shop, order).json()).doesNotContainKey("recipient");
   }

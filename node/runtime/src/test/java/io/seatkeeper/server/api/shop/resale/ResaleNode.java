@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.shop.resale;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop.Opened;
@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** A node with adjustable time, and its mail server. */
-record ResaleNode(TestServer server, TestPost post) implements AutoCloseable {
+record ResaleNode(TestServer server, TestMailServer post) implements AutoCloseable {
   static ResaleNode in(Path directory) {
-    TestPost post = TestPost.open();
+    TestMailServer post = TestMailServer.open();
     return new ResaleNode(
         TestServer.start(
             TestServer.adjustableConfig(directory).withMail(post.settings("https://t.example"))),
@@ -39,8 +39,8 @@ record ResaleNode(TestServer server, TestPost post) implements AutoCloseable {
     return find(address, subject).orElseThrow().text("text/plain");
   }
 
-  private Optional<TestPost.Received> find(String address, String subject) {
-    return post.lettersTo(address).stream()
+  private Optional<TestMailServer.Received> find(String address, String subject) {
+    return post.emailsTo(address).stream()
         .filter(each -> each.subject().startsWith(subject))
         .findFirst();
   }
@@ -48,7 +48,8 @@ record ResaleNode(TestServer server, TestPost post) implements AutoCloseable {
   /** The types of an event's changes, of the given families. */
   List<String> changes(String event, String types) {
     return new JsonObject(
-            sound(server.get("/v1/changes?limit=1000&types=" + types + "&event=" + event)).body())
+            succeeded(server.get("/v1/changes?limit=1000&types=" + types + "&event=" + event))
+                .body())
         .getJsonArray("items").stream().map(each -> ((JsonObject) each).getString("type")).toList();
   }
 
@@ -69,7 +70,7 @@ record ResaleNode(TestServer server, TestPost post) implements AutoCloseable {
             Scan.Step.IN,
             false,
             false);
-    sound(
+    succeeded(
         server.post(
             "/v1/door/scans",
             JsonObject.of(
@@ -90,14 +91,14 @@ record ResaleNode(TestServer server, TestPost post) implements AutoCloseable {
 
   /** The check-in list. */
   String doorList(String event) {
-    return sound(
+    return succeeded(
             server.post(
                 "/v1/door/places", JsonObject.of("pass", pass(event), "event", event).encode()))
         .body();
   }
 
   private Object pass(String event) {
-    return sound(
+    return succeeded(
             server.post(
                 "/v1/door-passes",
                 JsonObject.of("events", List.of(event), "entrance", "Main").encode()))

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.resale;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Bytes;
@@ -86,13 +86,13 @@ class ReturnTest {
     Opened seller = resale.sell("seller@example.org", "A-1");
     String code = resale.tickets(seller).getFirst().getString("code");
 
-    sound(resale.offerReturn(seller));
+    succeeded(resale.offerReturn(seller));
     resale.shop().order("A-1");
 
     assertThat(resale.tickets(seller).getFirst().getString("code")).isEqualTo(code);
     assertThat(resaleStatus(resale, seller)).isEqualTo("offered");
     assertThat(node.doorList("kept")).contains("" + TicketCode.orderNumber(seller.order()));
-    assertThat(resale.shop().known(seller).number("refundDue")).isZero();
+    assertThat(resale.shop().getAsShop(seller).number("refundDue")).isZero();
   }
 
   @Test
@@ -100,11 +100,11 @@ class ReturnTest {
     TestResale resale = node.open("resold", 2);
     Opened seller = resale.sell("resold@example.org", "A-1", "A-2");
     node.mail("resold@example.org", "Your tickets");
-    sound(resale.offerReturn(seller));
+    succeeded(resale.offerReturn(seller));
 
     Opened buyer = resale.sell("buyer@example.org", "A-1");
 
-    assertThat(resale.shop().known(seller).number("refundDue")).isEqualTo(6650);
+    assertThat(resale.shop().getAsShop(seller).number("refundDue")).isEqualTo(6650);
     assertThat(resale.tickets(seller))
         .extracting(each -> each.getString("label"))
         .containsExactly("A-2");
@@ -116,7 +116,7 @@ class ReturnTest {
     node.await(
         "the seller is told",
         () ->
-            node.post().lettersTo("resold@example.org").stream()
+            node.post().emailsTo("resold@example.org").stream()
                 .anyMatch(each -> each.text("text/plain").contains("Someone has bought")));
   }
 
@@ -124,13 +124,13 @@ class ReturnTest {
   void shouldRefundACardWithoutStaff() {
     TestResale resale = node.open("card", 1);
     Opened seller = resale.shop().order("A-1");
-    sound(resale.shop().pay(seller, TestCard.SUCCEEDS));
-    sound(resale.offerReturn(seller));
+    succeeded(resale.shop().pay(seller, TestCard.SUCCEEDS));
+    succeeded(resale.offerReturn(seller));
 
     resale.sell("buyer@example.org", "A-1");
 
     node.await(
-        "the card is refunded", () -> resale.shop().known(seller).number("refunded") == 6750);
+        "the card is refunded", () -> resale.shop().getAsShop(seller).number("refunded") == 6750);
   }
 
   @Test
@@ -138,9 +138,9 @@ class ReturnTest {
     TestResale resale = node.open("withdrawn", 1);
     Opened seller = resale.sell("seller@example.org", "A-1");
     Link fan = resale.join("fan@example.org", 1);
-    sound(resale.offerReturn(seller));
+    succeeded(resale.offerReturn(seller));
 
-    sound(withdraw(resale, seller));
+    succeeded(withdraw(resale, seller));
 
     assertThat(resale.shop().orderOf("A-1")).isEqualTo(seller.order());
     assertThat(resale.entry(fan).getInteger("position")).isEqualTo(1);
@@ -150,7 +150,7 @@ class ReturnTest {
   void shouldRejectAWithdrawalWhileSomebodyIsPaying() {
     TestResale resale = node.open("paying", 1);
     Opened seller = resale.sell("seller@example.org", "A-1");
-    sound(resale.offerReturn(seller));
+    succeeded(resale.offerReturn(seller));
     resale.shop().order("A-1");
 
     assertThat(withdraw(resale, seller).code()).isEqualTo("RETURN_RESERVED");
@@ -170,7 +170,7 @@ class ReturnTest {
   void shouldWithdrawAnOfferWhoseTicketIsScanned() {
     TestResale resale = node.open("inside", 1);
     Opened seller = resale.sell("seller@example.org", "A-1");
-    sound(resale.offerReturn(seller));
+    succeeded(resale.offerReturn(seller));
 
     node.scan(resale, seller);
 
@@ -181,7 +181,7 @@ class ReturnTest {
   void shouldWithdrawAnOfferWhosePaymentIsDisputed() {
     TestResale resale = node.open("chargeback", 1);
     Opened seller = resale.sell("seller@example.org", "A-1");
-    sound(resale.offerReturn(seller));
+    succeeded(resale.offerReturn(seller));
 
     dispute("chargeback", seller);
 
@@ -201,7 +201,7 @@ class ReturnTest {
   void shouldWithdrawOffersWhenReturnsAreSwitchedOff() {
     TestResale resale = node.open("off", 1);
     Opened seller = resale.sell("seller@example.org", "A-1");
-    sound(resale.offerReturn(seller));
+    succeeded(resale.offerReturn(seller));
 
     resale.set("{}");
 
@@ -213,7 +213,7 @@ class ReturnTest {
   void shouldKeepTheNumbersOfTheOtherTickets() {
     TestResale resale = node.open("numbers", 3);
     Opened seller = resale.sell("seller@example.org", "A-1", "A-2", "A-3");
-    sound(resale.offerReturn(seller));
+    succeeded(resale.offerReturn(seller));
 
     resale.sell("buyer@example.org", "A-1");
 
@@ -226,20 +226,20 @@ class ReturnTest {
   void shouldRejectThePaymentForASeatWhoseSellerIsInside() {
     TestResale resale = node.open("admitted", 1);
     Opened seller = resale.sell("seller@example.org", "A-1");
-    sound(resale.offerReturn(seller));
+    succeeded(resale.offerReturn(seller));
     Opened buyer = resale.shop().order("A-1");
 
     node.scan(resale, seller);
 
     assertThat(resale.shop().step(buyer, "confirmation", "{\"payment\":\"auth\"}").code())
         .isEqualTo("ORDER_ENDED");
-    assertThat(resale.shop().known(seller).number("refundDue")).isZero();
+    assertThat(resale.shop().getAsShop(seller).number("refundDue")).isZero();
   }
 
   @Test
   void shouldWarnStaffWhoBlockAnOfferedSeat() {
     TestResale resale = node.open("camera", 1);
-    sound(resale.offerReturn(resale.sell("seller@example.org", "A-1")));
+    succeeded(resale.offerReturn(resale.sell("seller@example.org", "A-1")));
 
     assertThat(
             node.server()
@@ -255,15 +255,15 @@ class ReturnTest {
     TestResale resale = node.open("reserved", 1);
     Instant starts =
         node.server().time().instant().plus(Duration.ofDays(2)).truncatedTo(ChronoUnit.HOURS);
-    sound(
+    succeeded(
         node.server()
             .put(
                 "/v1/events/reserved/show", JsonObject.of("startsAt", starts.toString()).encode()));
-    sound(node.server().put("/v1/events/reserved/payment-ways", "{\"counter\":{\"days\":7}}"));
-    sound(resale.offerReturn(resale.sell("seller@example.org", "A-1")));
+    succeeded(node.server().put("/v1/events/reserved/payment-ways", "{\"counter\":{\"days\":7}}"));
+    succeeded(resale.offerReturn(resale.sell("seller@example.org", "A-1")));
     Opened buyer = resale.shop().order("A-1");
 
-    sound(resale.shop().step(buyer, "payment", "{\"way\":\"counter\"}"));
+    succeeded(resale.shop().step(buyer, "payment", "{\"way\":\"counter\"}"));
 
     assertThat(node.server().get(resale.path(buyer, "/payment")).json("until"))
         .isEqualTo(starts.minus(Duration.ofHours(2)).toString());
@@ -274,14 +274,14 @@ class ReturnTest {
     TestResale resale = node.open("former", 2);
     Opened seller = resale.sell("seller@example.org", "A-1");
     String former = resale.tickets(seller).getFirst().getString("ticket");
-    sound(
+    succeeded(
         resale
             .shop()
             .step(
                 seller,
                 "corrections",
                 "{\"returned\":[{\"label\":\"A-1\"}],\"taken\":[{\"label\":\"A-2\"}]}"));
-    sound(resale.offerReturn(seller));
+    succeeded(resale.offerReturn(seller));
 
     node.scan(resale, seller, former);
 

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.resale;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestResale;
@@ -34,13 +34,13 @@ class TransferTest {
   }
 
   private static Link invite(TestResale resale, Opened order, String mail) {
-    sound(resale.transfer(order, mail));
+    succeeded(resale.transfer(order, mail));
     return resale.transferIn(node.mail(mail, "Buyer sent you"));
   }
 
   /** The ticket behind the link that an acceptance returns. */
   private static Link received(TestResale resale, Opened order, Link transfer) {
-    String link = (String) sound(resale.accept(transfer)).json("link");
+    String link = (String) succeeded(resale.accept(transfer)).json("link");
     String[] parts = link.substring(link.lastIndexOf('/') + 1).split("\\?key=", 2);
     return new Link(resale.path(order, "/tickets/" + parts[0]), parts[1]);
   }
@@ -53,13 +53,13 @@ class TransferTest {
   }
 
   private static JsonObject read(TestResale resale, Link ticket) {
-    return new JsonObject(sound(get(resale, ticket)).body());
+    return new JsonObject(succeeded(get(resale, ticket)).body());
   }
 
   private static void startIn(TestResale resale, Duration time) {
     String startsAt =
         node.server().time().instant().plus(time).truncatedTo(ChronoUnit.MINUTES).toString();
-    sound(
+    succeeded(
         node.server()
             .put(resale.shop().path("/show"), JsonObject.of("startsAt", startsAt).encode()));
   }
@@ -120,7 +120,7 @@ class TransferTest {
   void shouldNotOfferASentTicketForReturn() {
     TestResale resale = node.open("both", 1);
     Opened sender = resale.sell("sender@example.org", "A-1");
-    sound(resale.transfer(sender, "both@example.org"));
+    succeeded(resale.transfer(sender, "both@example.org"));
 
     assertThat(resale.offerReturn(sender).code()).isEqualTo("TRANSFER_PENDING");
   }
@@ -131,7 +131,7 @@ class TransferTest {
     Opened sender = resale.sell("sender@example.org", "A-1");
     Link first = received(resale, sender, invite(resale, sender, "first@example.org"));
 
-    sound(
+    succeeded(
         resale.anonymous(
             "PUT",
             first.path() + "/transfer",
@@ -152,7 +152,7 @@ class TransferTest {
     Opened sender = resale.sell("sender@example.org", "A-1");
     received(resale, sender, invite(resale, sender, "reader@example.org"));
 
-    sound(
+    succeeded(
         node.server()
             .post("/v1/events/message/messages", "{\"subject\":\"Doors\",\"text\":\"At eight.\"}"));
 
@@ -178,7 +178,7 @@ class TransferTest {
     Link ticket = received(resale, sender, invite(resale, sender, "moved@example.org"));
     node.mail("moved@example.org", "Your tickets");
 
-    sound(
+    succeeded(
         resale
             .shop()
             .step(
@@ -187,8 +187,8 @@ class TransferTest {
                 "{\"returned\":[{\"label\":\"A-1\"}],\"taken\":[{\"label\":\"A-2\"}]}"));
 
     node.await(
-        "the recipient is told", () -> node.post().lettersTo("moved@example.org").size() == 3);
-    assertThat(node.post().lettersTo("moved@example.org").getLast().text("text/plain"))
+        "the recipient is told", () -> node.post().emailsTo("moved@example.org").size() == 3);
+    assertThat(node.post().emailsTo("moved@example.org").getLast().text("text/plain"))
         .contains("A-2", ticket.key());
     assertThat(read(resale, ticket).getJsonArray("tickets").getJsonObject(0).getString("label"))
         .isEqualTo("A-2");
@@ -202,7 +202,7 @@ class TransferTest {
     Opened sender = resale.sell("sender@example.org", "A-1");
     Link ticket = received(resale, sender, invite(resale, sender, "reminded@example.org"));
 
-    sound(node.server().put(resale.shop().path("/mails/reminder"), "{\"hours\":24}"));
+    succeeded(node.server().put(resale.shop().path("/mails/reminder"), "{\"hours\":24}"));
     node.server().advance(Duration.ofMinutes(1));
 
     assertThat(node.mail("reminded@example.org", "Reminder"))
@@ -218,7 +218,7 @@ class TransferTest {
     Link ticket = received(resale, sender, invite(resale, sender, "postponed@example.org"));
 
     startIn(resale, Duration.ofDays(17));
-    sound(node.server().post(resale.shop().path("/mails"), "{\"kind\":\"changed\"}"));
+    succeeded(node.server().post(resale.shop().path("/mails"), "{\"kind\":\"changed\"}"));
 
     assertThat(node.mail("postponed@example.org", "Event update"))
         .contains(ticket.key())
@@ -231,7 +231,7 @@ class TransferTest {
     Opened sender = resale.sell("payer@example.org", "A-1");
     received(resale, sender, invite(resale, sender, "guest@example.org"));
 
-    sound(
+    succeeded(
         node.server()
             .put("/v1/events/storm/calling-off", "{\"note\":\"Storm.\",\"returnMoney\":false}"));
 
@@ -249,7 +249,7 @@ class TransferTest {
     String person = "{\"mail\":\"erased@example.org\"}";
     assertThat(node.server().post("/v1/people/copy", person).body()).contains("transfer");
 
-    sound(node.server().post("/v1/people/removal", person));
+    succeeded(node.server().post("/v1/people/removal", person));
 
     assertThat(node.server().post("/v1/people/copy", person).body()).doesNotContain("transfer");
     assertThat(read(resale, ticket).getString("state")).isEqualTo("valid");
@@ -262,7 +262,7 @@ class TransferTest {
     Link transfer =
         invite(resale, resale.sell("sender@example.org", "A-1", "A-2"), "found@example.org");
 
-    sound(
+    succeeded(
         resale.anonymous(
             "PUT",
             transfer.path() + "/acceptance",
@@ -280,7 +280,7 @@ class TransferTest {
     Opened sender = resale.sell("sender@example.org", "A-1");
     Link transfer = invite(resale, sender, "invited@example.org");
 
-    sound(
+    succeeded(
         resale
             .shop()
             .step(
@@ -288,7 +288,7 @@ class TransferTest {
                 "corrections",
                 "{\"returned\":[{\"label\":\"A-1\"}],\"taken\":[{\"label\":\"A-2\"}]}"));
 
-    assertThat(sound(resale.accept(transfer)).json("displayedLabel")).isEqualTo("A-2");
+    assertThat(succeeded(resale.accept(transfer)).json("displayedLabel")).isEqualTo("A-2");
   }
 
   @Test
@@ -300,7 +300,7 @@ class TransferTest {
             IntStream.rangeClosed(1, 12).mapToObj(seat -> "A-" + seat).toArray(String[]::new));
 
     for (JsonObject ticket : resale.tickets(sender)) {
-      sound(
+      succeeded(
           resale.anonymous(
               "PUT",
               resale.path(sender, "/tickets/" + ticket.getString("ticket") + "/transfer"),
@@ -308,7 +308,7 @@ class TransferTest {
     }
 
     node.await(
-        "all invitations arrive", () -> node.post().lettersTo("leader@example.org").size() == 12);
+        "all invitations arrive", () -> node.post().emailsTo("leader@example.org").size() == 12);
   }
 
   @Test
@@ -326,16 +326,16 @@ class TransferTest {
     Opened sender = resale.sell("left@example.org", "A-1");
     received(resale, sender, invite(resale, sender, "left-too@example.org"));
     node.await(
-        "the ticket is sent", () -> node.post().lettersTo("left-too@example.org").size() == 2);
-    sound(resale.shop().step(sender, "cancellation", "{}"));
+        "the ticket is sent", () -> node.post().emailsTo("left-too@example.org").size() == 2);
+    succeeded(resale.shop().step(sender, "cancellation", "{}"));
     node.mail("left@example.org", "Order cancelled");
     node.await(
         "both are told",
         () ->
-            node.post().lettersTo("left-too@example.org").size() == 3
+            node.post().emailsTo("left-too@example.org").size() == 3
                 && !node.server().get(resale.path(sender, "/buyer")).body().contains("waiting"));
-    sound(node.server().put("/v1/events/earlier/calling-off", "{\"returnMoney\":false}"));
-    sound(resale.shop().step(sender, "refunds", "{\"refund\":\"late\"}"));
+    succeeded(node.server().put("/v1/events/earlier/calling-off", "{\"returnMoney\":false}"));
+    succeeded(resale.shop().step(sender, "refunds", "{\"refund\":\"late\"}"));
 
     Response message =
         node.server()
@@ -343,6 +343,6 @@ class TransferTest {
                 "/v1/events/earlier/messages",
                 "{\"subject\":\"Sorry\",\"text\":\"A new date follows.\"}");
 
-    assertThat(sound(message).number("recipients")).isEqualTo(1);
+    assertThat(succeeded(message).number("recipients")).isEqualTo(1);
   }
 }

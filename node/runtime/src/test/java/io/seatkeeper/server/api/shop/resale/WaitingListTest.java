@@ -1,10 +1,10 @@
 package io.seatkeeper.server.api.shop.resale;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestArchives;
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestResale.Link;
 import io.seatkeeper.server.http.TestServer;
@@ -51,7 +51,7 @@ class WaitingListTest {
   }
 
   private static void cancel(TestResale resale, Opened order) {
-    sound(resale.shop().step(order, "cancellation", "{}"));
+    succeeded(resale.shop().step(order, "cancellation", "{}"));
   }
 
   @Test
@@ -66,13 +66,13 @@ class WaitingListTest {
   void shouldGiveAPositionOnlyToAConfirmedAddress() {
     TestResale resale = node.open("confirmed", 1);
     resale.sell("buyer@example.org", "A-1");
-    sound(request(resale, "slow@example.org", 1));
+    succeeded(request(resale, "slow@example.org", 1));
     Link slow = resale.entryIn(node.mail("slow@example.org", "Confirm"));
     resale.join("quick@example.org", 1);
 
     assertThat(status(resale, slow)).isEqualTo("unconfirmed");
     assertThat(
-            sound(resale.anonymous("PUT", slow.path() + "/confirmation", slow.body()))
+            succeeded(resale.anonymous("PUT", slow.path() + "/confirmation", slow.body()))
                 .number("position"))
         .isEqualTo(2);
   }
@@ -159,11 +159,11 @@ class WaitingListTest {
     resale.join("stays@example.org", 1);
     String person = "{\"mail\":\"gone@example.org\"}";
 
-    sound(node.server().post("/v1/people/removal", person));
+    succeeded(node.server().post("/v1/people/removal", person));
     cancel(resale, first);
 
     node.mail("stays@example.org", "Tickets are held");
-    assertThat(node.post().lettersTo("gone@example.org")).isEmpty();
+    assertThat(node.post().emailsTo("gone@example.org")).isEmpty();
   }
 
   @Test
@@ -181,13 +181,13 @@ class WaitingListTest {
   @Test
   void shouldNotStartAnOfferWhileMailIsDown(@TempDir Path own) {
     int port;
-    try (TestPost post = TestPost.open()) {
-      port = post.port();
+    try (TestMailServer smtp = TestMailServer.open()) {
+      port = smtp.port();
     }
     try (TestServer server =
         TestServer.start(
             TestServer.adjustableConfig(own)
-                .withMail(TestPost.settings(port, "https://t.example")))) {
+                .withMail(TestMailServer.settings(port, "https://t.example")))) {
       TestResale resale = TestResale.open(server, "gala", 1);
       Opened first = resale.sell("buyer@example.org", "A-1");
       Link fan = resale.join("fan@example.org", 1);
@@ -198,13 +198,13 @@ class WaitingListTest {
       assertThat(status(resale, fan)).isEqualTo("allocated");
       assertThat(resale.demand().getString("blockedBy")).isEqualTo("mail");
 
-      try (TestPost post = TestPost.at(port)) {
+      try (TestMailServer smtp = TestMailServer.at(port)) {
         server.advanceUntil(
             "the offer starts",
             Duration.ofSeconds(20),
             () -> status(resale, fan).equals("offered"));
 
-        assertThat(post.lettersTo("fan@example.org")).isNotEmpty();
+        assertThat(smtp.emailsTo("fan@example.org")).isNotEmpty();
       }
     }
   }
@@ -246,7 +246,7 @@ class WaitingListTest {
     tiers(resale, JsonObject.of("until", "2020-01-01T00:00:00Z"), new JsonObject());
     Link fan = resale.join("dated@example.org", 1);
 
-    sound(resale.offerReturn(seller));
+    succeeded(resale.offerReturn(seller));
 
     assertThat(resale.entry(fan).getJsonObject("offer").getJsonObject("price").getLong("total"))
         .isEqualTo(13_000);
@@ -273,6 +273,6 @@ class WaitingListTest {
             types,
             "prices",
             prices);
-    sound(node.server().put(resale.shop().path("/prices"), body.encode()));
+    succeeded(node.server().put(resale.shop().path("/prices"), body.encode()));
   }
 }

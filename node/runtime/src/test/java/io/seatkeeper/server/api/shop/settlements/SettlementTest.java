@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.settlements;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
@@ -48,7 +48,7 @@ class SettlementTest {
     saturday = taxed("run.saturday");
     till =
         String.valueOf(
-            sound(
+            succeeded(
                     server.post(
                         "/v1/tills", "{\"name\":\"Foyer\",\"currency\":\"EUR\",\"change\":0}"))
                 .json("till"));
@@ -63,22 +63,22 @@ class SettlementTest {
     TestShop shop = TestShop.open(server, event);
     String taxes =
         "{\"included\":true,\"tickets\":{\"percent\":\"7\"},\"fees\":{\"percent\":\"19\"}}";
-    sound(server.send("PUT", shop.path("/taxes"), server.secretKey(), taxes, Map.of()));
+    succeeded(server.send("PUT", shop.path("/taxes"), server.secretKey(), taxes, Map.of()));
     return shop;
   }
 
   private TestShop.Opened atCounter(String way, String... seats) {
-    String token = friday.holding(seats);
+    String token = friday.holdToken(seats);
     String wish = "{\"holdToken\":\"" + token + "\",\"withoutFees\":true}";
     TestShop.Opened order =
-        TestShop.opened(token, sound(server.post(friday.path("/orders"), wish)));
+        TestShop.opened(token, succeeded(server.post(friday.path("/orders"), wish)));
     atTill("payments", order, way);
     return order;
   }
 
   private TestShop.Opened online(String... seats) {
     TestShop.Opened order = friday.order(seats);
-    sound(friday.pay(order, TestCard.SUCCEEDS));
+    succeeded(friday.pay(order, TestCard.SUCCEEDS));
     return order;
   }
 
@@ -86,15 +86,17 @@ class SettlementTest {
     String body =
         "{\"event\":\"%s\",\"order\":\"%s\",\"way\":\"%s\"}"
             .formatted(friday.event(), order.order(), way);
-    sound(server.post("/v1/tills/" + till + "/" + what, body));
+    succeeded(server.post("/v1/tills/" + till + "/" + what, body));
   }
 
   private void change(TestShop.Opened order, String correction) {
-    sound(friday.step(order, "corrections", correction.replace('\'', '"')));
+    succeeded(friday.step(order, "corrections", correction.replace('\'', '"')));
   }
 
   private JsonObject sheet(String path) {
-    return new JsonObject(sound(server.get(path)).body()).getJsonArray("sheets").getJsonObject(0);
+    return new JsonObject(succeeded(server.get(path)).body())
+        .getJsonArray("sheets")
+        .getJsonObject(0);
   }
 
   private static List<JsonObject> all(JsonObject sheet, String list) {
@@ -161,7 +163,7 @@ class SettlementTest {
 
   @Test
   void shouldSayWhatIsStillToBeReturned() {
-    sound(friday.step(online("Stalls-A-1"), "cancellation", "{}"));
+    succeeded(friday.step(online("Stalls-A-1"), "cancellation", "{}"));
 
     JsonObject sheet = sheet(friday.path("/settlement"));
 
@@ -187,7 +189,7 @@ class SettlementTest {
 
   @Test
   void shouldLeaveFeesOutForTheOrganiserOnly() {
-    String wish = "{\"holdToken\":\"" + friday.holding("Stalls-A-1") + "\",\"withoutFees\":true}";
+    String wish = "{\"holdToken\":\"" + friday.holdToken("Stalls-A-1") + "\",\"withoutFees\":true}";
 
     assertThat(server.post(friday.path("/orders"), wish, server.publicKey()).code())
         .isEqualTo("SECRET_KEY_NEEDED");
@@ -282,13 +284,13 @@ class SettlementTest {
     }
     settle(random, order, way);
     if (random.nextInt(4) == 0) {
-      sound(friday.step(order, "cancellation", "{}"));
+      succeeded(friday.step(order, "cancellation", "{}"));
       settle(random, order, way);
     }
   }
 
   private void settle(Random random, TestShop.Opened order, String way) {
-    JsonObject now = new JsonObject(friday.known(order).body());
+    JsonObject now = new JsonObject(friday.getAsShop(order).body());
     if (now.getJsonObject("corrected", new JsonObject()).getLong("owed", 0L) > 0) {
       atTill("payments", order, way);
     } else if (now.getLong("refundDue") > 0 && random.nextInt(4) > 0) {

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.tickets;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
@@ -41,15 +41,16 @@ class DoorNamesTest {
   private static TestShop show(String event, Duration begins, String name) {
     TestShop shop = TestShop.open(server, event);
     Opened order = shop.order("Stalls-A-1", "Stalls-A-2");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     String body = "{\"name\":\"%s\",\"mail\":\"%s@example.org\"}".formatted(name, event);
-    sound(put(shop.path("/orders/" + order.order() + "/buyer"), body));
+    succeeded(put(shop.path("/orders/" + order.order() + "/buyer"), body));
     begin(shop, begins);
     return shop;
   }
 
   private static void begin(TestShop shop, Duration from) {
-    sound(put(shop.path("/show"), "{\"startsAt\":\"" + server.time().instant().plus(from) + "\"}"));
+    succeeded(
+        put(shop.path("/show"), "{\"startsAt\":\"" + server.time().instant().plus(from) + "\"}"));
   }
 
   private static Response put(String path, String body) {
@@ -60,12 +61,12 @@ class DoorNamesTest {
     String until = server.time().instant().plus(Duration.ofDays(20)).toString();
     String body =
         "{\"events\":[\"%s\"],\"entrance\":\"North\",\"until\":\"%s\"}".formatted(event, until);
-    return (String) sound(server.post("/v1/door-passes", body)).json("pass");
+    return (String) succeeded(server.post("/v1/door-passes", body)).json("pass");
   }
 
   private static Response places(String pass, String event) {
     String body = "{\"pass\":\"%s\",\"event\":\"%s\"}".formatted(pass, event);
-    return sound(server.send("POST", "/v1/door/places", null, body, Map.of()));
+    return succeeded(server.send("POST", "/v1/door/places", null, body, Map.of()));
   }
 
   private static List<Object> names(Response places) {
@@ -116,7 +117,7 @@ class DoorNamesTest {
     String pass = pass("forgotten");
     assertThat(names(places(pass, "forgotten"))).isNotEmpty();
 
-    sound(server.post("/v1/people/removal", "{\"mail\":\"forgotten@example.org\"}"));
+    succeeded(server.post("/v1/people/removal", "{\"mail\":\"forgotten@example.org\"}"));
 
     server.advance(Duration.ofSeconds(2));
     Until.holds("the name is gone", () -> names(places(pass, "forgotten")).isEmpty());

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.tickets;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
@@ -46,7 +46,7 @@ class DoorTest {
 
   private static String pass(String event, String entrance) {
     String body = "{\"events\":[\"%s\"],\"entrance\":\"%s\"}".formatted(event, entrance);
-    return (String) sound(server.post("/v1/door-passes", body)).json("pass");
+    return (String) succeeded(server.post("/v1/door-passes", body)).json("pass");
   }
 
   private static Response ask(String path, String pass, String more) {
@@ -55,7 +55,7 @@ class DoorTest {
   }
 
   private static Response places(String pass, String event) {
-    return sound(ask("/places", pass, ",\"event\":\"" + event + "\""));
+    return succeeded(ask("/places", pass, ",\"event\":\"" + event + "\""));
   }
 
   private static Response scans(String pass, String event, String phone, int from, Scan... scans) {
@@ -85,7 +85,7 @@ class DoorTest {
   void shouldListWhoMayComeIn() {
     TestShop shop = TestShop.open(server, "listed");
     Opened paid = shop.order("Stalls-A-1", "Stalls-A-2");
-    sound(shop.pay(paid, TestCard.SUCCEEDS));
+    succeeded(shop.pay(paid, TestCard.SUCCEEDS));
     shop.order("Stalls-B-1");
     server.post(
         shop.path("/bookings"),
@@ -107,7 +107,7 @@ class DoorTest {
     server.createEvent("other");
     String both =
         (String)
-            sound(
+            succeeded(
                     server.post(
                         "/v1/door-passes", "{\"events\":[\"other\",\"lost\"],\"entrance\":\"N\"}"))
                 .json("pass");
@@ -127,10 +127,12 @@ class DoorTest {
     server.createEvent("guarded");
     String key =
         (String)
-            sound(server.post("/v1/keys", "{\"name\":\"tonight\",\"role\":\"door\"}")).json("key");
+            succeeded(server.post("/v1/keys", "{\"name\":\"tonight\",\"role\":\"door\"}"))
+                .json("key");
     String wish = "{\"events\":[\"guarded\"],\"entrance\":\"North\"}";
     String made =
-        (String) sound(server.send("POST", "/v1/door-passes", key, wish, Map.of())).json("pass");
+        (String)
+            succeeded(server.send("POST", "/v1/door-passes", key, wish, Map.of())).json("pass");
     String kept = pass("guarded", "North");
     assertThat(ask("", made, "").status()).isEqualTo(200);
 
@@ -144,7 +146,7 @@ class DoorTest {
   void shouldTellOnlyWhatHasChanged() {
     TestShop shop = TestShop.open(server, "changing");
     Opened order = shop.order("Stalls-A-1");
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     String pass = pass("changing", "North");
     List<String> versions =
         places(pass, "changing").list("parts").stream()
@@ -152,8 +154,8 @@ class DoorTest {
             .toList();
     String known = ",\"event\":\"changing\",\"chartVersion\":1,\"versions\":" + versions;
 
-    Response same = sound(ask("/places", pass, known));
-    sound(server.post(shop.path("/orders/" + order.order() + "/cancellation"), "{}"));
+    Response same = succeeded(ask("/places", pass, known));
+    succeeded(server.post(shop.path("/orders/" + order.order() + "/cancellation"), "{}"));
     server.advance(Duration.ofSeconds(2));
     Until.holds(
         "the list is read again", () -> !ask("/places", pass, known).list("parts").isEmpty());
@@ -201,9 +203,9 @@ class DoorTest {
   @Test
   void shouldForgetTheScansOfADeletedEvent() {
     server.createEvent("passing");
-    sound(scans(pass("passing", "North"), "passing", PHONE, 0, scan(1, 100)));
+    succeeded(scans(pass("passing", "North"), "passing", PHONE, 0, scan(1, 100)));
 
-    sound(server.delete("/v1/events/passing"));
+    succeeded(server.delete("/v1/events/passing"));
     server.createEvent("passing");
 
     assertThat(server.get("/v1/events/passing/door").number("inside")).isZero();

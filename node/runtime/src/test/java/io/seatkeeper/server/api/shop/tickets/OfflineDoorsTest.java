@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.tickets;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.state.StoredDocument;
@@ -29,7 +29,7 @@ class OfflineDoorsTest {
       List<OfflinePhone> phones = new ArrayList<>();
       for (int door = 0; door < DOORS; door++) {
         String body = "{\"events\":[\"show\"],\"entrance\":\"Door " + door + "\"}";
-        String pass = (String) sound(server.post("/v1/door-passes", body)).json("pass");
+        String pass = (String) succeeded(server.post("/v1/door-passes", body)).json("pass");
         OfflinePhone phone = new OfflinePhone(server.port(), pass, "show", door + 1);
         int first = SCANS * door / DOORS;
         phone.scan(first, SCANS * (door + 1) / DOORS - first);

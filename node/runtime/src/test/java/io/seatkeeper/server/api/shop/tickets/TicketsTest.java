@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.tickets;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,7 +9,7 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
-import io.seatkeeper.server.ticketing.ticket.ReadPaper;
+import io.seatkeeper.server.ticketing.ticket.ParsedPdf;
 import io.seatkeeper.server.ticketing.ticket.TicketCode;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -57,7 +57,7 @@ class TicketsTest {
 
   private Opened paid(String... seats) {
     Opened order = shop.order(seats);
-    sound(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
     return order;
   }
 
@@ -67,12 +67,12 @@ class TicketsTest {
   }
 
   private static List<JsonObject> items(Response response) {
-    return new JsonObject(sound(response).body())
+    return new JsonObject(succeeded(response).body())
         .getJsonArray("tickets").stream().map(JsonObject.class::cast).toList();
   }
 
   private static PublicKey publicKey() throws GeneralSecurityException {
-    String key = String.valueOf(sound(server.get("/v1/ticket-key")).json("publicKey"));
+    String key = String.valueOf(succeeded(server.get("/v1/ticket-key")).json("publicKey"));
     return KeyFactory.getInstance("EC")
         .generatePublic(new X509EncodedKeySpec(Base64.getDecoder().decode(key)));
   }
@@ -116,13 +116,13 @@ class TicketsTest {
     String query = "?key=" + order.key();
     assertThat(tickets(order.order(), query).json("state")).isEqualTo("unpaid");
 
-    sound(shop.step(order, "confirmation", "{\"payment\":\"transfer-1\"}"));
+    succeeded(shop.step(order, "confirmation", "{\"payment\":\"transfer-1\"}"));
 
     assertThat(tickets(order.order(), query).json("state")).isEqualTo("unpaid");
     assertThat(items(tickets(order.order(), query))).isEmpty();
     Response paper = server.get(shop.path("/orders/" + order.order() + "/tickets.pdf"));
     assertThat(paper.code()).isEqualTo("TICKETS_NOT_READY");
-    sound(shop.step(order, "payments", "{\"payment\":\"transfer-1\"}"));
+    succeeded(shop.step(order, "payments", "{\"payment\":\"transfer-1\"}"));
     assertThat(items(tickets(order.order(), query))).hasSize(1);
   }
 
@@ -158,7 +158,7 @@ class TicketsTest {
   void shouldSayThatATicketWasCancelled() {
     Opened order = paid("Stalls-A-1");
     JsonObject ticket = items(tickets(order.order(), "?key=" + order.key())).getFirst();
-    sound(shop.step(order, "cancellation", "{}"));
+    succeeded(shop.step(order, "cancellation", "{}"));
     String query = "?ticket=%s&key=%s".formatted(ticket.getString("ticket"), order.key());
 
     Response shown = tickets(order.order(), query);
@@ -183,10 +183,10 @@ class TicketsTest {
   void shouldHaveTicketsForWhatAShopHasBookedItself() throws GeneralSecurityException {
     String body =
         "{\"order\":\"till2027\",\"objects\":[\"Stalls-A-3\",{\"label\":\"Floor\",\"quantity\":2}]}";
-    sound(server.post(shop.path("/bookings"), body));
+    succeeded(server.post(shop.path("/bookings"), body));
     String path = shop.path("/orders/till2027/tickets");
 
-    Response shown = sound(server.get(path));
+    Response shown = succeeded(server.get(path));
 
     assertThat(items(shown))
         .extracting(ticket -> ticket.getString("label"))
@@ -202,9 +202,9 @@ class TicketsTest {
   @Test
   void shouldEndTheTicketsOfReleasedPlaces() {
     String body = "{\"order\":\"till 5\",\"objects\":[{\"label\":\"Floor\",\"quantity\":3}]}";
-    sound(server.post(shop.path("/bookings"), body));
-    Response before = sound(server.get(shop.path("/orders/till%205/tickets")));
-    sound(server.post(shop.path("/releases"), body.replace("3", "1")));
+    succeeded(server.post(shop.path("/bookings"), body));
+    Response before = succeeded(server.get(shop.path("/orders/till%205/tickets")));
+    succeeded(server.post(shop.path("/releases"), body.replace("3", "1")));
 
     List<JsonObject> left = items(server.get(shop.path("/orders/till%205/tickets")));
 
@@ -225,7 +225,7 @@ class TicketsTest {
       pdf = client.send(HttpRequest.newBuilder(address).build(), BodyHandlers.ofByteArray()).body();
     }
 
-    assertThat(ReadPaper.of(pdf).codes())
+    assertThat(ParsedPdf.of(pdf).codes())
         .containsExactlyElementsOf(
             items(tickets(order.order(), "?key=" + order.key())).stream()
                 .map(ticket -> ticket.getString("code"))

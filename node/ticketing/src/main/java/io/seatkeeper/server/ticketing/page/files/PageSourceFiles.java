@@ -32,7 +32,8 @@ public final class PageSourceFiles {
           "door");
 
   /** The modules that {@code web/ticket-reader} compiles from Java. */
-  private static final List<String> COMPILED = List.of("picture-reader.js", "signature-verifier.js");
+  private static final List<String> COMPILED =
+      List.of("picture-reader.js", "signature-verifier.js");
 
   /** Locates the pages' jar or folder on the class path. */
   private static final String ANCHOR = "page/text/languages/en.json";
@@ -61,7 +62,10 @@ public final class PageSourceFiles {
 
   private static Map<String, PageFile> read(Path classes) throws IOException {
     Map<String, PageFile> files = new HashMap<>();
-    for (String name : COMPILED) { byte[] content = WebLibrary.read("/page/reader/" + name); files.put("/page/" + name, PageFile.of(PageFile.typeOf(name), content, false)); }
+    for (String name : COMPILED) {
+      byte[] content = WebLibrary.read("/page/reader/" + name);
+      files.put("/page/" + name, PageFile.of(PageFile.typeOf(name), content, false));
+    }
     for (String folder : FOLDERS) {
       try (Stream<Path> found = Files.list(classes.resolve("page").resolve(folder))) {
         for (Path file : found.filter(PageSourceFiles::isServed).toList()) {

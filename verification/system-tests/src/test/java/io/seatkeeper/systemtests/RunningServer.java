@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /** A real node on a free port, with one workspace, for tests that talk HTTP to it. */
-final class RunningHouse implements AutoCloseable {
+final class RunningServer implements AutoCloseable {
   private static final IntegrationFileSettings OUTSIDE =
       new IntegrationFileSettings(
           IntegrationFileSettings.DEFAULT.stripeStandIn(),
@@ -43,21 +43,21 @@ final class RunningHouse implements AutoCloseable {
   private SeatkeeperServer server;
   private int port;
 
-  RunningHouse(Path dataDirectory, Mode mode) throws IOException {
+  RunningServer(Path dataDirectory, Mode mode) throws IOException {
     this(dataDirectory, mode, AllowedOrigins.ALL);
   }
 
   /** A house whose money somebody else takes. */
-  RunningHouse(Path dataDirectory, Mode mode, PaymentSettings payments) throws IOException {
+  RunningServer(Path dataDirectory, Mode mode, PaymentSettings payments) throws IOException {
     this(dataDirectory, mode, AllowedOrigins.ALL, _ -> payments);
   }
 
   /** A house that only some origins' pages may ask. */
-  RunningHouse(Path dataDirectory, Mode mode, AllowedOrigins origins) throws IOException {
+  RunningServer(Path dataDirectory, Mode mode, AllowedOrigins origins) throws IOException {
     this(dataDirectory, mode, origins, PaymentSettings::builtIn);
   }
 
-  private RunningHouse(
+  private RunningServer(
       Path dataDirectory,
       Mode mode,
       AllowedOrigins origins,

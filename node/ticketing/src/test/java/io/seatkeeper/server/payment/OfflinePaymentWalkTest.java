@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
  * <p>{@code -Dseatkeeper.seed} chooses other walks.
  */
 @Tag("integration")
-class HouseMoneyWalkTest {
+class OfflinePaymentWalkTest {
   private static final long SEED = TestSeed.orElse(1);
   private static final int WALKS = 2_000;
   private static final long TIME_TO_PAY = 7 * 24 * 3_600_000L;
@@ -127,7 +127,7 @@ class HouseMoneyWalkTest {
   /** A clerk has seen the money on the account, and may press the button twice. */
   private void moneyComes(OrderName order) {
     OfflinePayment payment = OfflinePayment.of(house.order(order));
-    if (payment == null || !payment.way().isDeferred()) {
+    if (payment == null || !payment.method().isDeferred()) {
       return;
     }
     for (int press = 0; press < 1 + random.nextInt(2); press++) {

@@ -14,14 +14,14 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** A node with small shows, and browsers to visit their pages with. */
-final class PageHouse implements AutoCloseable {
+final class BrowserFixture implements AutoCloseable {
   private final Chromium chromium = new Chromium();
   private final Browser browser = chromium.launch();
-  private final RunningHouse house;
+  private final RunningServer server;
   private int events;
 
-  PageHouse(Path folder) throws IOException {
-    this.house = new RunningHouse(folder, Mode.TEST);
+  BrowserFixture(Path folder) throws IOException {
+    this.server = new RunningServer(folder, Mode.TEST);
   }
 
   /** Puts a show in the small hall on sale, where an adult pays 65 euros and a child 40. */
@@ -32,15 +32,15 @@ final class PageHouse implements AutoCloseable {
   /** The same in a hall that is drawn a little differently. */
   Show show(byte[] drawing, String settings) {
     String event = "show" + ++events;
-    house.putOnSale(event, "A small show", drawing, settings);
+    server.putOnSale(event, "A small show", drawing, settings);
     return priced(event);
   }
 
   /** The same show, not on sale yet. */
   Show draft() {
     String event = "show" + ++events;
-    house.importDrawing(event, SmallHall.drawing());
-    house.post(
+    server.importDrawing(event, SmallHall.drawing());
+    server.post(
         "/v1/events",
         "{'key':'%s','chart':'%s','name':'A small show','draft':true}".formatted(event, event));
     return priced(event);
@@ -48,17 +48,17 @@ final class PageHouse implements AutoCloseable {
 
   /** Somebody in the box office, not logged in yet. */
   BoxOfficeClerk clerk(Look look) {
-    return new BoxOfficeClerk(browser, look, house);
+    return new BoxOfficeClerk(browser, look, server);
   }
 
   /** What the shop signs a buyer's pseudonym with. */
   String signatureOf(String buyer) {
-    return new BuyerSignatures(WorkspaceKeys.hash(house.secretKey())).sign(buyer);
+    return new BuyerSignatures(WorkspaceKeys.hash(server.secretKey())).sign(buyer);
   }
 
   /** Advances the node's time, and that of a visitor from {@link Show#withAdjustableClock}. */
   void advance(Duration duration, PageVisitor visitor) {
-    house.time().advance(duration);
+    server.time().advance(duration);
     visitor.page().clock().fastForward(duration.toMillis());
   }
 
@@ -72,17 +72,17 @@ final class PageHouse implements AutoCloseable {
 
   /** The node's time. */
   Instant now() {
-    return house.time().instant();
+    return server.time().instant();
   }
 
   /** Ends the node; its pages stay open. */
   void stop() {
-    house.stop();
+    server.stop();
   }
 
   /** Starts the node again on what it has on disk. */
   void startAgain() throws IOException {
-    house.startAgain();
+    server.startAgain();
   }
 
   private Show priced(String event) {
@@ -100,7 +100,7 @@ final class PageHouse implements AutoCloseable {
   @Override
   public void close() {
     chromium.close();
-    house.close();
+    server.close();
   }
 
   /** One of the shows. */
@@ -117,7 +117,7 @@ final class PageHouse implements AutoCloseable {
 
     /** Somebody on its page, where the map is live. */
     PageVisitor visit(Look look) {
-      return new PageVisitor(browser, look).open(house.url("/e/" + event));
+      return new PageVisitor(browser, look).open(server.url("/e/" + event));
     }
 
     /** Somebody who reads a language, on no page yet. */
@@ -127,41 +127,41 @@ final class PageHouse implements AutoCloseable {
 
     /** Puts with the secret key below the event's path; single quotes stand for double ones. */
     String put(String path, String json) {
-      return house.put("/v1/events/" + event + path, json);
+      return server.put("/v1/events/" + event + path, json);
     }
 
     /** Posts with the secret key below the event's path; single quotes stand for double ones. */
     String post(String path, String json) {
-      return house.post("/v1/events/" + event + path, json);
+      return server.post("/v1/events/" + event + path, json);
     }
 
     /** Changes its settings; single quotes stand for double ones. */
     String change(String settings) {
-      return house.patch("/v1/events/" + event, "{'settings':{" + settings + "}}");
+      return server.patch("/v1/events/" + event, "{'settings':{" + settings + "}}");
     }
 
     /** Changes some of its objects; single quotes stand for double ones. */
     String updateObjects(String updates) {
-      return house.updateObjects(event, updates);
+      return server.updateObjects(event, updates);
     }
 
     /** Somebody whose browser is on no page yet. */
-    PageVisitor newcomer(Look look) {
+    PageVisitor newVisitor(Look look) {
       return new PageVisitor(browser, look);
     }
 
-    /** The same with a clock that starts at the node's time, for {@link PageHouse#advance}. */
+    /** The same with a clock that starts at the node's time, for {@link BrowserFixture#advance}. */
     PageVisitor withAdjustableClock(Look look) {
-      PageVisitor visitor = newcomer(look);
+      PageVisitor visitor = newVisitor(look);
       visitor
           .page()
           .clock()
-          .install(new Clock.InstallOptions().setTime(house.time().instant().toEpochMilli()));
+          .install(new Clock.InstallOptions().setTime(server.time().instant().toEpochMilli()));
       return visitor;
     }
 
     /** Has its buyers come in through a waiting room whose places are drawn at once. */
-    Show withRoom(String more) {
+    Show withWaitingRoom(String more) {
       put(
           "/waiting-room",
           "{'on':true,'opensBeforeMillis':60000,'drawBeforeMillis':400" + more + "}");
@@ -169,13 +169,13 @@ final class PageHouse implements AutoCloseable {
     }
 
     /** Stops the line, or has it move. */
-    void pauseLine(boolean paused) {
+    void pauseQueue(boolean paused) {
       put("/waiting-room/door", "{'paused':" + paused + "}");
     }
 
     /** Where its page is. */
     String url() {
-      return house.url("/e/" + event);
+      return server.url("/e/" + event);
     }
 
     /** A new guest's link, which skips the waiting room. */
@@ -186,16 +186,16 @@ final class PageHouse implements AutoCloseable {
 
     /** The address of the page of a new order for some objects. */
     String orderUrl(String objects) {
-      String token = new JsonObject(house.post("/v1/hold-tokens", "{}")).getString("holdToken");
+      String token = new JsonObject(server.post("/v1/hold-tokens", "{}")).getString("holdToken");
       String named = "'holdToken':'" + token + "'";
       post("/holds", "{" + named + ",'objects':[" + objects + "]}");
       JsonObject order = new JsonObject(post("/orders", "{" + named + "}"));
-      return house.url(order.getString("link"));
+      return server.url(order.getString("link"));
     }
 
     /** Reads with the secret key below the event's path. */
     String get(String path) {
-      return house.get("/v1/events/" + event + path);
+      return server.get("/v1/events/" + event + path);
     }
   }
 }

@@ -26,14 +26,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Somebody who has never seen Seatkeeper sells a first event, and every step is counted. */
 @Tag("slow")
-class FirstHouseTest {
+class FirstVenueTest {
   private static final String XLSX =
       "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static RunningHouse house;
+  @AutoClose private static RunningServer server;
 
   @AutoClose private BoxOfficeClerk clerk;
   private int steps;
@@ -42,12 +42,12 @@ class FirstHouseTest {
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    server = new RunningServer(folder.resolve("house"), Mode.TEST);
   }
 
   @BeforeEach
   void enter() {
-    clerk = new BoxOfficeClerk(browser, Look.DARK, house);
+    clerk = new BoxOfficeClerk(browser, Look.DARK, server);
   }
 
   private void click(String selector) {
@@ -62,13 +62,13 @@ class FirstHouseTest {
 
   /** Shows the key that the node's first start has told. */
   private void logIn() {
-    clerk.page().navigate(house.url("/"));
-    fill("#key", house.secretKey());
+    clerk.page().navigate(server.url("/"));
+    fill("#key", server.secretKey());
     click("office-login button");
   }
 
   private static JsonObject event(String key) {
-    return new JsonObject(house.get("/v1/events/" + key));
+    return new JsonObject(server.get("/v1/events/" + key));
   }
 
   @Test
@@ -90,11 +90,11 @@ class FirstHouseTest {
 
     assertThat(steps).isLessThanOrEqualTo(30);
     assertThat(event("opening-night").getInteger("seats")).isEqualTo(400);
-    assertThat(house.get("/v1/events/opening-night/sale")).contains("\"state\":\"on-sale\"");
-    assertThat(house.get("/v1/events/opening-night/prices"))
+    assertThat(server.get("/v1/events/opening-night/sale")).contains("\"state\":\"on-sale\"");
+    assertThat(server.get("/v1/events/opening-night/prices"))
         .contains("\"currency\":\"USD\"", "\"amount\":4500", "\"amount\":2550");
     try (PageVisitor buyer = new PageVisitor(browser, Look.DARK)) {
-      buyer.open(house.url("/e/opening-night"));
+      buyer.open(server.url("/e/opening-night"));
       buyer.awaitStatus("T-20", "free", 20_000);
       buyer.picture("first-house");
     }
@@ -119,7 +119,7 @@ class FirstHouseTest {
 
     assertThat(steps).isLessThanOrEqualTo(10);
     assertThat(event("sommernachtstraum").getInteger("seats")).isEqualTo(2000);
-    assertThat(house.get("/v1/events/sommernachtstraum/prices")).contains("\"amount\":4950");
+    assertThat(server.get("/v1/events/sommernachtstraum/prices")).contains("\"amount\":4950");
     clerk.assertContent();
   }
 
@@ -134,7 +134,7 @@ class FirstHouseTest {
     clerk.click("#sell-anyway");
     clerk.awaitText("Kinonacht is on sale.");
 
-    assertThat(house.get("/v1/events/kinonacht/prices"))
+    assertThat(server.get("/v1/events/kinonacht/prices"))
         .contains("\"currency\":\"EUR\"", "\"amount\":4500", "\"amount\":3050");
   }
 
@@ -184,13 +184,13 @@ class FirstHouseTest {
     clerk.awaitText("Club Night has been saved as a draft");
 
     assertThat(event("club-night-2").getString("chart")).isEqualTo("club");
-    assertThat(house.get("/v1/events/club-night-2/sale")).contains("\"state\":\"draft\"");
+    assertThat(server.get("/v1/events/club-night-2/sale")).contains("\"state\":\"draft\"");
     clerk.assertContent(409);
   }
 
   @Test
   void shouldSellNothingBeforeItHasAPrice() {
-    house.importDrawing("small", SmallHall.drawing());
+    server.importDrawing("small", SmallHall.drawing());
     clerk.logIn().go("new/house/small");
     clerk.fill("#name", "Too Soon");
     clerk.click("#sell");
@@ -199,7 +199,7 @@ class FirstHouseTest {
     clerk.click("#sell");
     clerk.awaitText("“ten” is not a valid amount in USD.");
 
-    assertThat(house.get("/v1/events?limit=100")).doesNotContain("too-soon");
+    assertThat(server.get("/v1/events?limit=100")).doesNotContain("too-soon");
     clerk.assertContent();
   }
 
@@ -212,7 +212,7 @@ class FirstHouseTest {
     clerk.click("#use-house");
     clerk.find("#name").waitFor();
 
-    assertThat(house.get("/v1/charts/wide-hall/drawing"))
+    assertThat(server.get("/v1/charts/wide-hall/drawing"))
         .contains("\"aisles\":[{\"after\":15,\"width\":120}]");
     clerk.assertContent();
   }
@@ -224,12 +224,12 @@ class FirstHouseTest {
     clerk.find("plan-panel summary").getByText("Wheelchair spaces").click();
     clerk.fill("#wheelchairs", "2");
     clerk.find("#wheelchair-row").selectOption("C");
-    clerk.show("wheelchair-places");
+    clerk.checkLayout("wheelchair-places");
     clerk.click("#use-house");
     clerk.find("#name").waitFor();
 
     JsonObject row =
-        new JsonObject(house.get("/v1/charts/open-hall/drawing"))
+        new JsonObject(server.get("/v1/charts/open-hall/drawing"))
             .getJsonArray("floors")
             .getJsonObject(0)
             .getJsonArray("things")
@@ -258,7 +258,7 @@ class FirstHouseTest {
         "standing | {'standing':500,'balconyRows':2}           | 540",
       })
   void shouldDrawHousesThatCanBeSold(String room, String choices, int places) {
-    clerk.page().navigate(house.url("/admin"));
+    clerk.page().navigate(server.url("/admin"));
     String drawing =
         String.valueOf(
             clerk
@@ -270,7 +270,7 @@ class FirstHouseTest {
                         + " room, ...JSON.parse(choices) }, names)); }",
                     List.of(room, choices.replace('\'', '"'))));
 
-    JsonObject chart = new JsonObject(house.post("/v1/charts/drawn-" + room, drawing));
+    JsonObject chart = new JsonObject(server.post("/v1/charts/drawn-" + room, drawing));
 
     assertThat(chart.getInteger("seats")).isEqualTo(places);
     assertThat(chart.getJsonArray("notes")).isNull();
@@ -279,7 +279,7 @@ class FirstHouseTest {
   @ParameterizedTest
   @CsvSource({"de-CH,CHF", "de,EUR", "en-GB,GBP", "ja,JPY", "fr-BE,EUR", "pt-BR,BRL"})
   void shouldGuessTheCurrencyOfTheRegion(String language, String currency) {
-    clerk.page().navigate(house.url("/admin"));
+    clerk.page().navigate(server.url("/admin"));
 
     assertThat(
             clerk
@@ -293,18 +293,18 @@ class FirstHouseTest {
 
   @Test
   void shouldServeEverybodyOnEveryScreen() {
-    house.importDrawing("looks", SmallHall.drawing());
+    server.importDrawing("looks", SmallHall.drawing());
     for (Look look : List.of(Look.PHONE, Look.LIGHT)) {
-      try (BoxOfficeClerk other = new BoxOfficeClerk(browser, look, house)) {
+      try (BoxOfficeClerk other = new BoxOfficeClerk(browser, look, server)) {
         other.logIn().go("new");
         other.find("#sample-arena").waitFor();
-        other.show("the choice of a house");
+        other.checkLayout("the choice of a house");
         other.go("new/describe");
         other.find("plan-panel summary").first().click();
-        other.show("a house that is described");
+        other.checkLayout("a house that is described");
         other.go("new/house/looks");
         other.find("#name").waitFor();
-        other.show("an event's name and prices");
+        other.checkLayout("an event's name and prices");
         other.assertContent();
       }
     }

@@ -8,7 +8,7 @@ import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.mail.MailSettings.Security;
-import io.seatkeeper.server.ticketing.ticket.ReadPaper;
+import io.seatkeeper.server.ticketing.ticket.ParsedPdf;
 import jakarta.mail.BodyPart;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Multipart;
@@ -22,24 +22,24 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** A mail server of this process, on loopback, and what it received. */
-public final class TestPost implements AutoCloseable {
+public final class TestMailServer implements AutoCloseable {
   private static final String HOST = "127.0.0.1";
 
   private final GreenMail server;
 
-  private TestPost(int port) {
+  private TestMailServer(int port) {
     this.server = new GreenMail(new ServerSetup(port, HOST, ServerSetup.PROTOCOL_SMTP));
     server.start();
   }
 
   /** A server on a free port. */
-  public static TestPost open() {
-    return new TestPost(0);
+  public static TestMailServer open() {
+    return new TestMailServer(0);
   }
 
   /** The same on a certain port. */
-  public static TestPost at(int port) {
-    return new TestPost(port);
+  public static TestMailServer at(int port) {
+    return new TestMailServer(port);
   }
 
   public int port() {
@@ -89,7 +89,8 @@ public final class TestPost implements AutoCloseable {
   /** The same, whose owner has named it: the configuration has no word of mail. */
   public TestServer connectedServerIn(Path directory) {
     TestServer node = TestServer.start(TestServer.config(directory), TestWebhook.settings());
-    TestShop.sound(node.send("PUT", "/v1/connections/mail", node.secretKey(), account(), Map.of()));
+    TestShop.succeeded(
+        node.send("PUT", "/v1/connections/mail", node.secretKey(), account(), Map.of()));
     return node;
   }
 
@@ -102,12 +103,12 @@ public final class TestPost implements AutoCloseable {
   }
 
   /** The letters it has; those to one address are in the order in which they came. */
-  public List<Received> letters() {
+  public List<Received> emails() {
     return Stream.of(server.getReceivedMessages()).map(Received::new).toList();
   }
 
   /** The letters to one address, in the order in which they came. */
-  public List<Received> lettersTo(String address) {
+  public List<Received> emailsTo(String address) {
     return server
         .getUserManager()
         .findUsers(user -> user.getEmail().equals(address))
@@ -156,10 +157,10 @@ public final class TestPost implements AutoCloseable {
     }
 
     /** The tickets that came with it. */
-    public ReadPaper paper() {
+    public ParsedPdf pdf() {
       try (InputStream paper =
           part((Multipart) message.getContent(), "application/pdf").getInputStream()) {
-        return ReadPaper.of(paper.readAllBytes());
+        return ParsedPdf.of(paper.readAllBytes());
       } catch (IOException | MessagingException e) {
         throw new AssertionError(e);
       }

@@ -17,10 +17,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Stands before a mail server of this process, and answers in its place where a test wants that.
  */
-public final class HinderedPost implements AutoCloseable {
+public final class FaultyMailProxy implements AutoCloseable {
   private static final String END_OF_LETTER = ".";
 
-  private final TestPost post;
+  private final TestMailServer smtp;
   private final ServerSocket socket;
 
   /** Whether nobody hears that a letter was received. */
@@ -36,8 +36,8 @@ public final class HinderedPost implements AutoCloseable {
   /** What logs in; empty where nobody has to. */
   private volatile String login = "";
 
-  public HinderedPost(TestPost post) {
-    this.post = post;
+  public FaultyMailProxy(TestMailServer smtp) {
+    this.smtp = smtp;
     try {
       this.socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     } catch (IOException e) {
@@ -66,7 +66,7 @@ public final class HinderedPost implements AutoCloseable {
   }
 
   /** Refuses an address with some words. */
-  public void refuse(String address, String words) {
+  public void reject(String address, String words) {
     refusal = words;
     refused = address;
   }
@@ -98,7 +98,7 @@ public final class HinderedPost implements AutoCloseable {
     peakSessions.accumulateAndGet(sessions.incrementAndGet(), Math::max);
     boolean quit = false;
     try (caller;
-        Socket server = new Socket(InetAddress.getLoopbackAddress(), post.port())) {
+        Socket server = new Socket(InetAddress.getLoopbackAddress(), smtp.port())) {
       BufferedReader asked = reader(caller);
       BufferedReader answered = reader(server);
       pass(answered, caller);

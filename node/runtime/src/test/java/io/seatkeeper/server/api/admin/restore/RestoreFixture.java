@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.admin.restore;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
@@ -11,7 +11,7 @@ import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.http.ServerConfig;
-import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A node that sells the event {@code gala} and is backed up, and the node restored from it. */
-final class RestoreScene implements AutoCloseable {
-  final TestPost post = TestPost.open();
+final class RestoreFixture implements AutoCloseable {
+  final TestMailServer post = TestMailServer.open();
   TestServer server;
   TestShop gala;
 
@@ -39,24 +39,24 @@ final class RestoreScene implements AutoCloseable {
   private long point;
   private int restores;
 
-  RestoreScene(Path directory) throws IOException {
+  RestoreFixture(Path directory) throws IOException {
     this(directory, null);
   }
 
   /** The same with a cluster of one node, to which shards can be added. */
-  static RestoreScene inCluster(Path directory) throws IOException {
-    return new RestoreScene(
+  static RestoreFixture inCluster(Path directory) throws IOException {
+    return new RestoreFixture(
         directory, ClusterConfig.of("n1", "127.0.0.1:" + FreePort.any(), List.of()));
   }
 
-  private RestoreScene(Path directory, @Nullable ClusterConfig cluster) throws IOException {
+  private RestoreFixture(Path directory, @Nullable ClusterConfig cluster) throws IOException {
     this.directory = directory;
     this.cluster = cluster;
     if (cluster != null) {
       DataDirectory.initialise(directory.resolve("data"), NodeIdentity.founder(1));
     }
     server = TestServer.start(config("data"));
-    server.awaitPeople();
+    server.awaitPersonalData();
     Path folder = Files.createDirectory(directory.resolve("backup"));
     long day = Duration.ofDays(1).toMillis();
     server.server().startBackup(new BackupSettings(folder, 100 * day, 100 * day), "n1");
@@ -71,7 +71,7 @@ final class RestoreScene implements AutoCloseable {
   }
 
   /** The restore goes back to now. */
-  void mark() {
+  void markRestorePoint() {
     point = server.restorePoint();
   }
 
@@ -91,7 +91,7 @@ final class RestoreScene implements AutoCloseable {
     ClusterRestore.Report report =
         ClusterRestore.restore(source, directory.resolve(data), quarantined, time);
     server = server.joinedBy(config(data));
-    server.awaitPeople();
+    server.awaitPersonalData();
     gala = gala.on(server);
     return report;
   }
@@ -99,7 +99,7 @@ final class RestoreScene implements AutoCloseable {
   /** A paid order, whose buyer has the tickets by email. */
   Opened buy(String buyer, String... seats) {
     Opened order = open(buyer, seats);
-    sound(gala.step(order, "payments", "{\"payment\":\"charge-" + order.order() + "\"}"));
+    succeeded(gala.step(order, "payments", "{\"payment\":\"charge-" + order.order() + "\"}"));
     awaitMails(buyer, 1);
     return order;
   }
@@ -114,17 +114,17 @@ final class RestoreScene implements AutoCloseable {
   }
 
   /** Waits until a buyer has so many emails and the node has noted that; returns them. */
-  List<TestPost.Received> awaitMails(String buyer, int count) {
+  List<TestMailServer.Received> awaitMails(String buyer, int count) {
     String address = buyer + "@example.org";
     server.advanceUntil(
         "the email is sent and noted",
         Duration.ofMillis(300),
         () ->
-            post.lettersTo(address).size() >= count
+            post.emailsTo(address).size() >= count
                 && !send("POST", "/v1/people/copy", "{\"mail\":\"" + address + "\"}")
                     .body()
                     .contains("\"waiting\""));
-    return post.lettersTo(address);
+    return post.emailsTo(address);
   }
 
   String path(Opened order, String rest) {
@@ -138,7 +138,7 @@ final class RestoreScene implements AutoCloseable {
   /** A request with the owner's key that must succeed. */
   Response send(String method, String path, @Nullable String body) {
     Map<String, String> headers = Map.of("Idempotency-Key", UUID.randomUUID().toString());
-    return sound(server.send(method, path, server.secretKey(), body, headers));
+    return succeeded(server.send(method, path, server.secretKey(), body, headers));
   }
 
   Response decide(String decision, Opened... orders) {

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.payments;
 
-import static io.seatkeeper.server.http.TestShop.sound;
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Money that no provider takes, over HTTP: transfers, the counter, tills. */
-class HouseMoneyTest {
+class OfflinePaymentApiTest {
   private static final String TRANSFER =
       "\"transfer\":{\"days\":7,\"holder\":\"Theatre\",\"iban\":\"DE02120300000000202051\"}";
 
@@ -43,14 +43,14 @@ class HouseMoneyTest {
   }
 
   private static void put(String path, String body) {
-    sound(server.send("PUT", path, server.secretKey(), body, Map.of()));
+    succeeded(server.send("PUT", path, server.secretKey(), body, Map.of()));
   }
 
   private static String till(String name) {
     Response opened =
         server.post(
             "/v1/tills", "{\"name\":\"" + name + "\",\"currency\":\"EUR\",\"change\":10000}");
-    return "/v1/tills/" + sound(opened).json("till");
+    return "/v1/tills/" + succeeded(opened).json("till");
   }
 
   private static Response pay(String till, String event, Opened order) {
@@ -82,8 +82,8 @@ class HouseMoneyTest {
     TestShop shop = shop("chosen", TRANSFER + ",\"counter\":{\"days\":3}");
     Opened order = shop.order("Stalls-A-1");
 
-    Response first = sound(chosen(shop, order, "transfer"));
-    Response second = sound(chosen(shop, order, "counter"));
+    Response first = succeeded(chosen(shop, order, "transfer"));
+    Response second = succeeded(chosen(shop, order, "counter"));
 
     assertThat(first.json("state")).isEqualTo("confirmed");
     assertThat(second.json("awaited")).isEqualTo(first.json("awaited"));
@@ -118,7 +118,7 @@ class HouseMoneyTest {
   void shouldTellTheAccountToTheBuyerAlone() {
     TestShop shop = shop("told", TRANSFER);
     Opened order = shop.order("Stalls-A-1");
-    sound(chosen(shop, order, "transfer"));
+    succeeded(chosen(shop, order, "transfer"));
     String path = shop.path("/orders/" + order.order() + "/payment");
     Map<String, String> none = Map.of();
 
@@ -133,11 +133,11 @@ class HouseMoneyTest {
   void shouldCountAnOrderAtOneTillOnly() {
     TestShop shop = shop("counted", "\"counter\":{\"days\":3}");
     Opened order = shop.order("Stalls-A-1");
-    sound(chosen(shop, order, "counter"));
+    succeeded(chosen(shop, order, "counter"));
     String foyer = till("Foyer");
     String court = till("Court");
 
-    long total = sound(pay(foyer, "counted", order)).number("total");
+    long total = succeeded(pay(foyer, "counted", order)).number("total");
 
     assertThat(pay(court, "counted", order).status()).isEqualTo(409);
     assertThat(expected(foyer)).isEqualTo(10_000 + total);
@@ -149,15 +149,15 @@ class HouseMoneyTest {
     TestShop shop = shop("repeated", TRANSFER);
     Opened order = shop.order("Stalls-A-1");
     String till = till("Foyer");
-    long total = sound(pay(till, "repeated", order)).number("total");
-    sound(pay(till, "repeated", order));
+    long total = succeeded(pay(till, "repeated", order)).number("total");
+    succeeded(pay(till, "repeated", order));
     assertThat(expected(till)).isEqualTo(10_000 + total);
 
-    sound(server.post(shop.path("/orders/" + order.order() + "/cancellation"), "{}"));
+    succeeded(server.post(shop.path("/orders/" + order.order() + "/cancellation"), "{}"));
     String back =
         "{\"event\":\"repeated\",\"order\":\"%s\",\"way\":\"cash\"}".formatted(order.order());
-    sound(server.post(till + "/refunds", back));
-    sound(server.post(till + "/refunds", back));
+    succeeded(server.post(till + "/refunds", back));
+    succeeded(server.post(till + "/refunds", back));
 
     assertThat(expected(till)).isEqualTo(10_000);
   }
@@ -167,17 +167,17 @@ class HouseMoneyTest {
     TestShop shop = shop("in-parts", TRANSFER);
     Opened order = shop.order("Stalls-A-1", "Stalls-A-2");
     String till = till("Foyer");
-    long total = sound(pay(till, "in-parts", order)).number("total");
+    long total = succeeded(pay(till, "in-parts", order)).number("total");
 
     String change = "{\"returned\":[{\"label\":\"Stalls-A-2\"}]}";
     String corrections = shop.path("/orders/" + order.order() + "/corrections");
-    long due = sound(server.post(corrections, change)).number("refundDue");
+    long due = succeeded(server.post(corrections, change)).number("refundDue");
     assertThat(due).isPositive();
     assertThat(expected(till)).isEqualTo(10_000 + total);
 
     String back =
         "{\"event\":\"in-parts\",\"order\":\"%s\",\"way\":\"cash\"}".formatted(order.order());
-    sound(server.post(till + "/refunds", back));
+    succeeded(server.post(till + "/refunds", back));
     assertThat(expected(till)).isEqualTo(10_000 + total - due);
   }
 
@@ -185,11 +185,11 @@ class HouseMoneyTest {
   void shouldKeepTheSumsOfAClosedTill() {
     TestShop shop = shop("closed", TRANSFER);
     String till = till("Foyer");
-    long total = sound(pay(till, "closed", shop.order("Stalls-A-1"))).number("total");
+    long total = succeeded(pay(till, "closed", shop.order("Stalls-A-1"))).number("total");
     String delete = shop.path("?over=true");
     assertThat(server.delete(delete).code()).isEqualTo("TILL_OPEN");
 
-    Response closed = sound(server.post(till + "/closing", "{\"counted\":10000}"));
+    Response closed = succeeded(server.post(till + "/closing", "{\"counted\":10000}"));
     assertThat(closed.number("difference")).isEqualTo(-total);
     assertThat(pay(till, "closed", shop.order("Stalls-A-2")).code()).isEqualTo("TILL_CLOSED");
   }
@@ -198,7 +198,7 @@ class HouseMoneyTest {
   void shouldFindOrdersByWhatABankShows() {
     TestShop shop = shop("found", TRANSFER);
     Opened order = shop.order("Stalls-A-1");
-    sound(chosen(shop, order, "transfer"));
+    succeeded(chosen(shop, order, "transfer"));
     String typed = order.order().replace("-", "").toLowerCase(Locale.ROOT);
 
     List<Object> found = server.get("/v1/payments-due?search=" + typed).list("items");

@@ -33,21 +33,21 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What organisers write. */
-class PaperTest {
+class DocumentTest {
   private static final HexFormat HEX = HexFormat.of();
   private static final String NAME = "drawing/hall";
   private static final Bytes FIRST = Bytes.copyOf(new byte[] {1, 2, 3});
   private static final Bytes SECOND = Bytes.copyOf(new byte[] {4, 5});
 
-  private final EngineFixture house = new EngineFixture();
+  private final EngineFixture shard = new EngineFixture();
 
   @BeforeEach
   void switchBehaviour() {
-    house.done(new SwitchBehaviour(VersionedFeature.DOCUMENTS.sinceVersion()));
+    shard.done(new SwitchBehaviour(VersionedFeature.DOCUMENTS.sinceVersion()));
   }
 
   private long store(String name, long revision, Bytes bytes) {
-    return ((PaperStored) house.done(new StorePaper(WORKSPACE, name, revision, bytes))).revision();
+    return ((PaperStored) shard.done(new StorePaper(WORKSPACE, name, revision, bytes))).revision();
   }
 
   @Test
@@ -55,11 +55,11 @@ class PaperTest {
     long revision = store(NAME, 0, FIRST);
 
     assertThat(revision).isPositive();
-    assertThat(house.engine.view().documents(WORKSPACE, NAME))
+    assertThat(shard.engine.view().documents(WORKSPACE, NAME))
         .extracting(StoredDocument::revision, StoredDocument::bytes)
         .containsExactly(tuple(revision, FIRST));
-    assertThat(house.engine.view().document(WORKSPACE, NAME)).isNotNull();
-    assertThat(house.engine.view().document(WORKSPACE, "drawing/other")).isNull();
+    assertThat(shard.engine.view().document(WORKSPACE, NAME)).isNotNull();
+    assertThat(shard.engine.view().document(WORKSPACE, "drawing/other")).isNull();
   }
 
   @Test
@@ -67,9 +67,9 @@ class PaperTest {
     long first = store(NAME, 0, FIRST);
     long second = store(NAME, first, SECOND);
 
-    house.refused(new StorePaper(WORKSPACE, NAME, first, FIRST), Rejection.PAPER_CHANGED);
-    house.refused(new StorePaper(WORKSPACE, NAME, 0, FIRST), Rejection.PAPER_CHANGED);
-    house.refused(new RemovePaper(WORKSPACE, NAME, first), Rejection.PAPER_CHANGED);
+    shard.rejected(new StorePaper(WORKSPACE, NAME, first, FIRST), Rejection.PAPER_CHANGED);
+    shard.rejected(new StorePaper(WORKSPACE, NAME, 0, FIRST), Rejection.PAPER_CHANGED);
+    shard.rejected(new RemovePaper(WORKSPACE, NAME, first), Rejection.PAPER_CHANGED);
 
     assertThat(second).isGreaterThan(first);
     assertThat(store(NAME, PaperCommand.ANY_REVISION, FIRST)).isGreaterThan(second);
@@ -79,11 +79,11 @@ class PaperTest {
   void shouldForgetWhatIsRemoved() {
     long revision = store(NAME, 0, FIRST);
 
-    assertThat(house.done(new RemovePaper(WORKSPACE, NAME, revision)))
+    assertThat(shard.done(new RemovePaper(WORKSPACE, NAME, revision)))
         .isEqualTo(new PaperRemoved(NAME));
 
-    assertThat(house.engine.view().document(WORKSPACE, NAME)).isNull();
-    house.refused(new RemovePaper(WORKSPACE, NAME, revision), Rejection.PAPER_UNKNOWN);
+    assertThat(shard.engine.view().document(WORKSPACE, NAME)).isNull();
+    shard.rejected(new RemovePaper(WORKSPACE, NAME, revision), Rejection.PAPER_UNKNOWN);
     assertThat(store(NAME, 0, SECOND)).as("no revision comes twice").isGreaterThan(revision);
   }
 
@@ -93,10 +93,10 @@ class PaperTest {
     store("drawing/hall", 0, FIRST);
     store("drawing/club", 0, FIRST);
 
-    assertThat(house.engine.view().documents(WORKSPACE, "drawing/"))
+    assertThat(shard.engine.view().documents(WORKSPACE, "drawing/"))
         .extracting(StoredDocument::name)
         .containsExactly("drawing/club", "drawing/hall");
-    assertThat(house.engine.view().documents("nobody", "drawing/")).isEmpty();
+    assertThat(shard.engine.view().documents("nobody", "drawing/")).isEmpty();
   }
 
   @Test
@@ -104,10 +104,10 @@ class PaperTest {
     Bytes nothing = Bytes.copyOf(new byte[0]);
     Bytes tooLong = Bytes.copyOf(new byte[Limits.DOCUMENT_BYTES + 1]);
 
-    house.refused(new StorePaper("nobody", NAME, 0, FIRST), Rejection.WORKSPACE_UNKNOWN);
-    house.refused(new StorePaper(WORKSPACE, "hall", 0, FIRST), Rejection.MALFORMED_COMMAND);
-    house.refused(new StorePaper(WORKSPACE, NAME, 0, nothing), Rejection.MALFORMED_COMMAND);
-    house.refused(new StorePaper(WORKSPACE, NAME, 0, tooLong), Rejection.MALFORMED_COMMAND);
+    shard.rejected(new StorePaper("nobody", NAME, 0, FIRST), Rejection.WORKSPACE_UNKNOWN);
+    shard.rejected(new StorePaper(WORKSPACE, "hall", 0, FIRST), Rejection.MALFORMED_COMMAND);
+    shard.rejected(new StorePaper(WORKSPACE, NAME, 0, nothing), Rejection.MALFORMED_COMMAND);
+    shard.rejected(new StorePaper(WORKSPACE, NAME, 0, tooLong), Rejection.MALFORMED_COMMAND);
   }
 
   @Test
@@ -117,10 +117,10 @@ class PaperTest {
     // Hashing all papers after each one is quadratic: 16 GB. The sum is checked after the last.
     for (int paper = 0; paper < papers; paper++) {
       StorePaper store = new StorePaper(WORKSPACE, "picture/" + paper, 0, longest);
-      assertThat(house.applyUnchecked(store).outcome()).isInstanceOf(PaperStored.class);
+      assertThat(shard.applyUnchecked(store).outcome()).isInstanceOf(PaperStored.class);
     }
 
-    house.refused(new StorePaper(WORKSPACE, NAME, 0, FIRST), Rejection.TOO_MUCH_STATE);
+    shard.rejected(new StorePaper(WORKSPACE, NAME, 0, FIRST), Rejection.TOO_MUCH_STATE);
 
     store("picture/0", PaperCommand.ANY_REVISION, FIRST);
     store(NAME, 0, FIRST);
@@ -128,18 +128,18 @@ class PaperTest {
 
   @Test
   void shouldRenameInAFullStore() {
-    house.done(new SwitchBehaviour(VersionedFeature.DOCUMENT_RESERVE.sinceVersion()));
+    shard.done(new SwitchBehaviour(VersionedFeature.DOCUMENT_RESERVE.sinceVersion()));
     Bytes longest = Bytes.copyOf(new byte[Limits.DOCUMENT_BYTES]);
     for (int paper = 0; paper < Limits.ALL_DOCUMENT_BYTES / Limits.DOCUMENT_BYTES; paper++) {
       StorePaper store = new StorePaper(WORKSPACE, "picture/" + paper, 0, longest);
-      assertThat(house.applyUnchecked(store).outcome()).isInstanceOf(PaperStored.class);
+      assertThat(shard.applyUnchecked(store).outcome()).isInstanceOf(PaperStored.class);
     }
-    house.refused(new StorePaper(WORKSPACE, NAME, 0, FIRST), Rejection.TOO_MUCH_STATE);
+    shard.rejected(new StorePaper(WORKSPACE, NAME, 0, FIRST), Rejection.TOO_MUCH_STATE);
 
-    house.done(new RenamePaper(WORKSPACE, "picture/0", PaperCommand.ANY_REVISION, NAME));
+    shard.done(new RenamePaper(WORKSPACE, "picture/0", PaperCommand.ANY_REVISION, NAME));
 
-    assertThat(house.engine.view().document(WORKSPACE, "picture/0")).isNull();
-    assertThat(house.engine.view().document(WORKSPACE, NAME))
+    assertThat(shard.engine.view().document(WORKSPACE, "picture/0")).isNull();
+    assertThat(shard.engine.view().document(WORKSPACE, NAME))
         .extracting(StoredDocument::bytes)
         .isEqualTo(longest);
   }
@@ -148,15 +148,15 @@ class PaperTest {
   void shouldNotRenameBeforeVersion18() {
     long revision = store(NAME, 0, FIRST);
 
-    house.refused(new RenamePaper(WORKSPACE, NAME, revision, "a/b"), Rejection.BEHAVIOUR_TOO_OLD);
+    shard.rejected(new RenamePaper(WORKSPACE, NAME, revision, "a/b"), Rejection.BEHAVIOUR_TOO_OLD);
   }
 
   @Test
   void shouldKnowNothingOfThemAtAnOlderBehaviour() {
     EngineFixture old = new EngineFixture();
 
-    old.refused(new StorePaper(WORKSPACE, NAME, 0, FIRST), Rejection.BEHAVIOUR_TOO_OLD);
-    old.refused(new RemovePaper(WORKSPACE, NAME, 0), Rejection.BEHAVIOUR_TOO_OLD);
+    old.rejected(new StorePaper(WORKSPACE, NAME, 0, FIRST), Rejection.BEHAVIOUR_TOO_OLD);
+    old.rejected(new RemovePaper(WORKSPACE, NAME, 0), Rejection.BEHAVIOUR_TOO_OLD);
   }
 
   /** The file says what the first build with behaviour version 8 wrote. */

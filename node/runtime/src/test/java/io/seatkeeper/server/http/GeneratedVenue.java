@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * @param booths booths
  * @param standing the capacity of each of two areas; 0 for none
  */
-public record TestHouse(int rows, int seats, int tables, int booths, int standing) {
+public record GeneratedVenue(int rows, int seats, int tables, int booths, int standing) {
   private static final int CHAIRS = 4;
 
   /** What the load report calls seats. */

@@ -20,9 +20,9 @@ import org.apache.pdfbox.text.PDFTextStripper;
  *
  * @param text all that can be copied out of them
  * @param codes what the QR codes say, in the order of the tickets
- * @param sheets the pictures of the pages
+ * @param pages the pictures of the pages
  */
-public record ReadPaper(String text, List<String> codes, List<BufferedImage> sheets) {
+public record ParsedPdf(String text, List<String> codes, List<BufferedImage> pages) {
   private static final int ON_A_SHEET = 3;
   private static final int SIDES = 4;
 
@@ -30,7 +30,7 @@ public record ReadPaper(String text, List<String> codes, List<BufferedImage> she
   private static final int DOTS_PER_INCH = 96;
 
   /** Reads a PDF. */
-  public static ReadPaper of(byte[] pdf) throws IOException {
+  public static ParsedPdf of(byte[] pdf) throws IOException {
     try (PDDocument document = Loader.loadPDF(pdf)) {
       PDFRenderer renderer = new PDFRenderer(document);
       List<String> codes = new ArrayList<>();
@@ -43,7 +43,7 @@ public record ReadPaper(String text, List<String> codes, List<BufferedImage> she
           codes.addAll(codes(sheet.getSubimage(0, strip * height, sheet.getWidth(), height)));
         }
       }
-      return new ReadPaper(new PDFTextStripper().getText(document), codes, sheets);
+      return new ParsedPdf(new PDFTextStripper().getText(document), codes, sheets);
     }
   }
 
