@@ -4,42 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.options.SelectOption;
-import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
-import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A clerk changes parts of paid orders; a ticket costs €66.50 with its fee. */
 @Tag("slow")
 class BoxOfficeCorrectionTest {
-  @TempDir private static Path folder;
-
-  @AutoClose private static Chromium chromium;
-  private static Browser browser;
-  @AutoClose private static RunningServer server;
+  @Started private static Browser browser;
+  @Started private static RunningServer server;
   private static int shows;
 
-  private BoxOfficeClerk clerk;
+  @AutoClose private BoxOfficeClerk clerk;
   private SmallShow show;
   private String order;
-
-  @BeforeAll
-  static void start() throws IOException {
-    chromium = new Chromium();
-    browser = chromium.launch();
-    server = new RunningServer(folder.resolve("house"), Mode.TEST);
-  }
 
   @BeforeEach
   void sell() {
@@ -50,11 +34,6 @@ class BoxOfficeCorrectionTest {
     clerk = new BoxOfficeClerk(browser, Look.DARK, server);
     clerk.logIn().go("event/" + show.key() + "/orders/" + order);
     clerk.click("#change");
-  }
-
-  @AfterEach
-  void leave() {
-    clerk.close();
   }
 
   /** Another event that is sold together with the show. */

@@ -4,34 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Download;
-import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
-import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The history says at which till something was done. */
 @Tag("slow")
 class BoxOfficeHistoryTest {
-  @TempDir private static Path folder;
-
-  @AutoClose private static Chromium chromium;
-  private static Browser browser;
-  @AutoClose private static RunningServer server;
-
-  @BeforeAll
-  static void start() throws IOException {
-    chromium = new Chromium();
-    browser = chromium.launch();
-    server = new RunningServer(folder.resolve("house"), Mode.TEST);
-  }
+  @Started private static Browser browser;
+  @Started private static RunningServer server;
 
   @Test
   void shouldNameTheKeyInEveryHistory() {

@@ -4,53 +4,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Route;
-import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.http.ApiClient;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Somebody looks after the workspace's keys from the box office, in a real browser. */
 @Tag("slow")
 class BoxOfficeKeysTest {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  @TempDir private static Path folder;
-  @AutoClose private static Chromium chromium;
-  private static Browser browser;
-  @AutoClose private static RunningServer server;
+  @Started private static Browser browser;
+  @Started private static RunningServer server;
 
-  private BoxOfficeClerk clerk;
-
-  @BeforeAll
-  static void start() throws IOException {
-    chromium = new Chromium();
-    browser = chromium.launch();
-    server = new RunningServer(folder.resolve("house"), Mode.TEST);
-  }
+  @AutoClose private BoxOfficeClerk clerk;
 
   @BeforeEach
   void enter() {
     clerk = new BoxOfficeClerk(browser, Look.DARK, server);
-  }
-
-  @AfterEach
-  void leave() {
-    clerk.close();
   }
 
   /** Adds a key past the box office; its text. */

@@ -7,7 +7,7 @@ import com.microsoft.playwright.options.SelectOption;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.ticketing.ticket.ParsedPdf;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,9 +16,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,30 +30,17 @@ class BoxOfficeOrdersTest {
   /** As often as the box office asks. */
   private static final int ANSWERS_LOST = 4;
 
-  @AutoClose private static Chromium chromium;
-  private static Browser browser;
-  @AutoClose private static RunningServer server;
+  @Started private static Browser browser;
+  @Started private static RunningServer server;
   private static int shows;
 
-  private BoxOfficeClerk clerk;
+  @AutoClose private BoxOfficeClerk clerk;
   private SmallShow show;
-
-  @BeforeAll
-  static void start() throws IOException {
-    chromium = new Chromium();
-    browser = chromium.launch();
-    server = new RunningServer(folder.resolve("house"), Mode.TEST);
-  }
 
   @BeforeEach
   void enter() {
     show = new SmallShow(server, "show" + ++shows);
     clerk = new BoxOfficeClerk(browser, Look.DARK, server);
-  }
-
-  @AfterEach
-  void leave() {
-    clerk.close();
   }
 
   /** Nothing shows that places of an area were sold already: there are more of them. */

@@ -6,22 +6,17 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.options.SelectOption;
 import io.seatkeeper.core.chart.Category;
 import io.seatkeeper.core.chart.Venue;
-import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.charts.DemoArena;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The box office, view by view: each held to axe-core and to the width of the screen. With {@code
@@ -50,19 +45,14 @@ class BoxOfficePicturesTest {
   private static final String EVENT = "/v1/events/parade";
   private static final String CARD = "'card':{'number':'4242424242424242'}";
 
-  @TempDir private static Path folder;
-  @AutoClose private static Chromium chromium;
-  private static Browser browser;
-  @AutoClose private static RunningServer server;
+  @Started private static Browser browser;
+  @Started private static RunningServer server;
   private static Venue arena;
   private static String paid;
   private static String cancelled;
 
   @BeforeAll
-  static void start() throws IOException {
-    chromium = new Chromium();
-    browser = chromium.launch();
-    server = new RunningServer(folder.resolve("house"), Mode.TEST);
+  static void start() {
     arena = DemoArena.venue();
     server.putOnSale("parade", "Midnight Parade", DemoArena.drawing(), "'purchaseLimit':8");
     server.post("/v1/events", "{'key':'gala','chart':'parade','name':'Gala Night','draft':true}");

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A node with small shows, and browsers to visit their pages with. */
 final class BrowserFixture implements AutoCloseable {
@@ -22,6 +23,10 @@ final class BrowserFixture implements AutoCloseable {
 
   BrowserFixture(Path folder) throws IOException {
     this.server = new RunningServer(folder, Mode.TEST);
+  }
+
+  static BrowserFixture start(@TempDir Path folder) throws IOException {
+    return new BrowserFixture(folder);
   }
 
   /** Puts a show in the small hall on sale, where an adult pays 65 euros and a child 40. */

@@ -9,8 +9,8 @@ import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.systemtests.lab.Alertmanager;
 import io.seatkeeper.systemtests.lab.Haproxy;
-import io.seatkeeper.testsupport.Chromium;
 import io.seatkeeper.testsupport.RequiredProgram;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,8 +48,7 @@ class ClusterPageTest {
   private static Alertmanager alertmanager;
   private static RunningCluster cluster;
   private static Haproxy haproxy;
-  private static Chromium chromium;
-  private static Browser browser;
+  @Started private static Browser browser;
 
   @BeforeAll
   static void start() throws Exception {
@@ -58,17 +57,12 @@ class ClusterPageTest {
     String settings = "monitoring:\n  alertmanager: " + alertmanager.address() + "\n";
     cluster = RunningCluster.start(folder, settings, RunningCluster.threePlaces());
     haproxy = Haproxy.start(folder.resolve("haproxy.log"), cluster.urls(), Map.of());
-    chromium = new Chromium();
-    browser = chromium.launch();
     haproxy.awaitNodes();
     Until.holds("Alertmanager is ready", PATIENCE, alertmanager::isReady);
   }
 
   @AfterAll
   static void stop() {
-    if (chromium != null) {
-      chromium.close();
-    }
     if (haproxy != null) {
       haproxy.close();
     }

@@ -5,15 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import java.io.IOException;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Somebody in a wheelchair who comes with a companion: seat 9 of each row goes with place 10. */
 @Tag("slow")
@@ -21,16 +17,10 @@ class CompanionSeatTest {
   private static final double PATIENCE = 15_000;
   private static final String CHOSEN = "map.selection.map(({ label }) => label).join()";
 
-  @TempDir private static Path folder;
-  @AutoClose private static BrowserFixture pages;
+  @Started private static BrowserFixture pages;
 
   private Show show;
   private PageVisitor visitor;
-
-  @BeforeAll
-  static void start() throws IOException {
-    pages = new BrowserFixture(folder.resolve("house"));
-  }
 
   @BeforeEach
   void visit() {

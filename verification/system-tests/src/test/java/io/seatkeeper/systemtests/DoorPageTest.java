@@ -5,25 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
-import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
-import io.seatkeeper.testsupport.Chromium;
 import io.seatkeeper.testsupport.Repository;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tickets are scanned at an entrance, with and without a network. */
 @Tag("slow")
@@ -55,28 +50,8 @@ class DoorPageTest {
       })
       """;
 
-  @TempDir private static Path folder;
-
-  private static Chromium chromium;
-  private static Browser browser;
-  private static RunningServer server;
-
-  @BeforeAll
-  static void start() throws IOException {
-    chromium = new Chromium();
-    browser = chromium.launch();
-    server = new RunningServer(folder.resolve("house"), Mode.TEST);
-  }
-
-  @AfterAll
-  static void stop() {
-    if (chromium != null) {
-      chromium.close();
-    }
-    if (server != null) {
-      server.close();
-    }
-  }
+  @Started private static Browser browser;
+  @Started private static RunningServer server;
 
   private static DoorPhone phoneAt(String event, String entrance) {
     return new DoorPhone(browser, link(event, entrance));
@@ -193,8 +168,10 @@ class DoorPageTest {
       phone.awaitExpected(1);
       phone.network(false);
 
-      phone.photograph(forged, "Not a ticket");
-      phone.photograph(genuine, DoorPhone.CHECKED_IN);
+      phone.page().evaluate(TYPE, forged);
+      phone.awaitVerdict("Not a ticket");
+      phone.page().evaluate(TYPE, genuine);
+      phone.awaitVerdict(DoorPhone.CHECKED_IN);
     }
   }
 

@@ -7,6 +7,7 @@ import com.microsoft.playwright.Route;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Started;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -28,7 +29,7 @@ class EventPageTest {
   @AutoClose private static Chromium chromium;
   private static Browser firstBrowser;
   private static Browser secondBrowser;
-  @AutoClose private static RunningServer server;
+  @Started private static RunningServer server;
   private static int events;
 
   private PageVisitor first;
@@ -36,11 +37,10 @@ class EventPageTest {
   private String event;
 
   @BeforeAll
-  static void start() throws IOException {
+  static void start() {
     chromium = new Chromium();
     firstBrowser = chromium.launch();
     secondBrowser = chromium.launch();
-    server = new RunningServer(folder.resolve("house"), Mode.TEST);
   }
 
   @BeforeEach

@@ -19,7 +19,6 @@ import io.seatkeeper.testbed.stripe.FakeStripeServer;
 import io.seatkeeper.testsupport.Chromium;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,7 +57,7 @@ class FirstNightTest {
         Chromium chromium = new Chromium();
         Browser browser = chromium.launch()) {
       server.createEvent("gala");
-      sound(server.send("PUT", EVENT + "/prices", server.secretKey(), PRICES, Map.of()));
+      sound(server.put(EVENT + "/prices", PRICES));
 
       String order = buy(browser, pages);
       Until.holds("the money is taken", () -> fakeStripeServer.taken(order) > 0);

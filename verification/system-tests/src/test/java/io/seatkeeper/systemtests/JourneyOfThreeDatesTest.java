@@ -10,14 +10,13 @@ import io.seatkeeper.server.http.TestMailServer.Received;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,21 +43,19 @@ class JourneyOfThreeDatesTest {
 
   @TempDir private static Path folder;
 
+  @Started("open")
   private TestMailServer smtp;
-  private TestServer server;
-  private Chromium chromium;
-  private Browser browser;
+
+  @AutoClose private TestServer server;
+  @Started private Browser browser;
   private String pages;
 
   @BeforeEach
   void open() {
     int port = FreePort.any();
     pages = "http://localhost:" + port;
-    smtp = TestMailServer.open();
     server =
         TestServer.start(TestServer.config(folder).onPort(port).withMail(smtp.settings(pages)));
-    chromium = new Chromium();
-    browser = chromium.launch();
     server.createEvent(FIRST);
     put("/v1/events/run/prices", PRICES);
     put("/v1/events/run/show", show("2099-03-05"));
@@ -68,19 +65,12 @@ class JourneyOfThreeDatesTest {
     assertThat(server.post("/v1/events/run/copies", dates).status()).isLessThan(300);
   }
 
-  @AfterEach
-  void close() {
-    chromium.close();
-    server.close();
-    smtp.close();
-  }
-
   private static String show(String date) {
     return "{\"startsAt\":\"" + date + "T19:30:00Z\",\"timeZone\":\"UTC\",\"listed\":true}";
   }
 
   private void put(String path, String body) {
-    Response said = server.send("PUT", path, server.secretKey(), body, Map.of());
+    Response said = server.put(path, body);
     assertThat(said.status()).as(said.body()).isLessThan(300);
   }
 

@@ -5,17 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Route;
 import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import java.io.IOException;
+import io.seatkeeper.testsupport.Started;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -25,15 +21,9 @@ class LackingPageTest {
   private static final String NOTE = "#seatkeeper-lacks:visible";
   private static final String REST = "**/page-rest.js*";
 
-  @TempDir private static Path folder;
-  @AutoClose private static BrowserFixture pages;
+  @Started private static BrowserFixture pages;
 
   private Show show;
-
-  @BeforeAll
-  static void start() throws IOException {
-    pages = new BrowserFixture(folder.resolve("house"));
-  }
 
   @BeforeEach
   void putOnSale() {

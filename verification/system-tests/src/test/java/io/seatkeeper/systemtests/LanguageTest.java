@@ -5,14 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
-import java.io.IOException;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** People who buy in their own language. */
 @Tag("slow")
@@ -27,20 +23,7 @@ class LanguageTest {
         .map((element) => element.textContent.trim())
       """;
 
-  @TempDir private static Path folder;
-  private static BrowserFixture pages;
-
-  @BeforeAll
-  static void start() throws IOException {
-    pages = new BrowserFixture(folder.resolve("house"));
-  }
-
-  @AfterAll
-  static void stop() {
-    if (pages != null) {
-      pages.close();
-    }
-  }
+  @Started private static BrowserFixture pages;
 
   private static void assertInside(PageVisitor buyer) {
     assertThat((List<?>) buyer.page().evaluate(OUTSIDE)).as("what is cut off").isEmpty();

@@ -6,7 +6,7 @@ import com.microsoft.playwright.Browser;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
-import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,8 +23,7 @@ class LaterPaymentTest {
   private static final String IBAN = "DE02 1203 0000 0000 2020 51";
 
   @TempDir private static Path folder;
-  @AutoClose private static Chromium chromium;
-  private static Browser browser;
+  @Started private static Browser browser;
   @AutoClose private static RunningServer server;
   private static int shows;
 
@@ -32,8 +31,6 @@ class LaterPaymentTest {
 
   @BeforeAll
   static void start() throws IOException {
-    chromium = new Chromium();
-    browser = chromium.launch();
     server = new RunningServer(folder.resolve("house"), Mode.LIVE);
   }
 

@@ -6,16 +6,12 @@ import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ReducedMotion;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
-import java.io.IOException;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Somebody who chooses from the list of seats, and wants only some of them. */
 @Tag("slow")
@@ -23,15 +19,9 @@ class ListFilterTest {
   private static final Look SMALL =
       new Look(390, 664, 1, ColorScheme.LIGHT, ReducedMotion.NO_PREFERENCE);
 
-  @TempDir private static Path folder;
-  @AutoClose private static BrowserFixture pages;
+  @Started private static BrowserFixture pages;
 
   private PageVisitor buyer;
-
-  @BeforeAll
-  static void start() throws IOException {
-    pages = new BrowserFixture(folder.resolve("house"));
-  }
 
   @BeforeEach
   void visit() {

@@ -16,7 +16,7 @@ import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testbed.stripe.FakeStripeCard;
 import io.seatkeeper.testbed.stripe.FakeStripeServer;
 import io.seatkeeper.testsupport.Accessibility;
-import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -41,15 +41,12 @@ class LivePurchaseTest {
   private static final int CALLS_PER_SECOND = 2;
 
   @TempDir private static Path folder;
-  @AutoClose private static Chromium chromium;
-  private static Browser browser;
+  @Started private static Browser browser;
   @AutoClose private static FakeStripeServer fakeStripeServer;
   @AutoClose private static RunningServer server;
 
   @BeforeAll
   static void start() throws IOException {
-    chromium = new Chromium();
-    browser = chromium.launch();
     fakeStripeServer = new FakeStripeServer(KEYS.secret());
     StripeSettings settings =
         StripeSettings.of(KEYS)

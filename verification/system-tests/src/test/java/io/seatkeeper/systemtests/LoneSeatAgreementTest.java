@@ -4,17 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.TestSeed;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The page points out a seat that is left alone exactly where the node refuses to leave it. */
 @Tag("slow")
@@ -40,13 +36,7 @@ final class LoneSeatAgreementTest {
       }\
       """;
 
-  @TempDir private static Path folder;
-  @AutoClose private static BrowserFixture pages;
-
-  @BeforeAll
-  static void start() throws IOException {
-    pages = new BrowserFixture(folder.resolve("house"));
-  }
+  @Started private static BrowserFixture pages;
 
   private static List<String> some(Random random, List<String> seats, int percent) {
     return seats.stream().filter(_ -> random.nextInt(100) < percent).toList();

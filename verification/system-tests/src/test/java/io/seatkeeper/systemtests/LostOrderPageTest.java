@@ -10,12 +10,11 @@ import io.seatkeeper.server.http.TestMailServer.Received;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
-import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,35 +32,26 @@ class LostOrderPageTest {
       """;
 
   @TempDir private static Path folder;
+
+  @Started("open")
   private static TestMailServer smtp;
-  private static TestServer server;
-  private static Chromium chromium;
-  private static Browser browser;
+
+  @AutoClose private static TestServer server;
+  @Started private static Browser browser;
   private static String pages;
 
   @BeforeAll
   static void start() {
     int port = FreePort.any();
     pages = "http://localhost:" + port;
-    smtp = TestMailServer.open();
     server =
         TestServer.start(TestServer.config(folder).onPort(port).withMail(smtp.settings(pages)));
-    chromium = new Chromium();
-    browser = chromium.launch();
-  }
-
-  @AfterAll
-  static void stop() {
-    chromium.close();
-    server.close();
-    smtp.close();
   }
 
   private static PageVisitor atTheTill(String event, Look look) {
     server.createEvent(event);
     String prices = "/v1/events/" + event + "/prices";
-    assertThat(server.send("PUT", prices, server.secretKey(), PRICES, Map.of()).status())
-        .isEqualTo(200);
+    assertThat(server.put(prices, PRICES).status()).isEqualTo(200);
     PageVisitor buyer = new PageVisitor(browser, look);
     buyer.page().navigate(pages + "/e/" + event);
     buyer.click("#best");
@@ -113,8 +103,7 @@ class LostOrderPageTest {
     server.createEvent("listed");
     String show = "{\"startsAt\":\"2040-03-05T19:30:00+01:00\",\"listed\":true}";
     String path = "/v1/events/listed/show";
-    assertThat(server.send("PUT", path, server.secretKey(), show, Map.of()).status())
-        .isEqualTo(200);
+    assertThat(server.put(path, show).status()).isEqualTo(200);
     Until.holds("the show is listed", () -> server.get("/").body().contains("/e/listed"));
     try (PageVisitor buyer = new PageVisitor(browser, Look.PHONE)) {
       buyer.page().navigate(pages);

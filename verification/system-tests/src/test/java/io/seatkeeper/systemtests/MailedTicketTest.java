@@ -17,7 +17,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,8 +47,7 @@ class MailedTicketTest {
         Browser browser = chromium.launch()) {
       server.createEvent("gala");
       String prices = "/v1/events/gala/prices";
-      assertThat(server.send("PUT", prices, server.secretKey(), PRICES, Map.of()).status())
-          .isEqualTo(200);
+      assertThat(server.put(prices, PRICES).status()).isEqualTo(200);
       try (PageVisitor buyer = new PageVisitor(browser, Look.PHONE)) {
         buyer.page().navigate(pages + "/e/gala?lang=fr");
         buyer.click("#best");
@@ -87,11 +85,7 @@ class MailedTicketTest {
         Browser browser = chromium.launch()) {
       server.createEvent("gala");
       String prices = PRICES.replace("6500", "0").replace("4000", "0");
-      assertThat(
-              server
-                  .send("PUT", "/v1/events/gala/prices", server.secretKey(), prices, Map.of())
-                  .status())
-          .isEqualTo(200);
+      assertThat(server.put("/v1/events/gala/prices", prices).status()).isEqualTo(200);
       try (PageVisitor buyer = new PageVisitor(browser, Look.PHONE)) {
         buyer.page().navigate(pages + "/e/gala");
         buyer.click("#best");

@@ -6,44 +6,31 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
-import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.ticketing.ticket.ParsedPdf;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What a theatre's manager has to do, from the first page on and only by the words on the screen.
  */
 @Tag("slow")
 class ManagersTasksTest {
-  @AutoClose private static Chromium chromium;
-  private static Browser browser;
+  @Started private static Browser browser;
 
-  @TempDir private Path folder;
-  @AutoClose private RunningServer server;
+  @Started private RunningServer server;
   private SmallSeason season;
   @AutoClose private BoxOfficeClerk clerk;
 
-  @BeforeAll
-  static void start() {
-    chromium = new Chromium();
-    browser = chromium.launch();
-  }
-
   @BeforeEach
-  void open() throws IOException {
-    server = new RunningServer(folder.resolve("house"), Mode.TEST);
+  void open() {
     season = SmallSeason.in(server);
     clerk = new BoxOfficeClerk(browser, Look.LIGHT, server).logIn();
   }

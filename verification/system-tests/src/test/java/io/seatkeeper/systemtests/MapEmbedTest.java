@@ -11,8 +11,8 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
-import io.seatkeeper.testsupport.Chromium;
 import io.seatkeeper.testsupport.Repository;
+import io.seatkeeper.testsupport.Started;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -34,16 +34,13 @@ class MapEmbedTest {
   private static final String MAP = "document.getElementById('map')";
 
   @TempDir private static Path folder;
-  private static Chromium chromium;
-  private static Browser browser;
+  @Started private static Browser browser;
   private static HttpServer shop;
   private static HttpServer stranger;
   private static RunningServer node;
 
   @BeforeAll
   static void start() throws IOException {
-    chromium = new Chromium();
-    browser = chromium.launch();
     shop = serve();
     stranger = serve();
     node =
@@ -54,9 +51,6 @@ class MapEmbedTest {
 
   @AfterAll
   static void stop() {
-    if (chromium != null) {
-      chromium.close();
-    }
     if (shop != null) {
       shop.stop(0);
       stranger.stop(0);

@@ -6,11 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.CDPSession;
-import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import io.seatkeeper.testsupport.Chromium;
-import java.io.IOException;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -18,11 +15,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.opentest4j.TestAbortedException;
 
@@ -101,16 +96,11 @@ class MapFramesTest {
       })
       """;
 
-  @TempDir private static Path folder;
-  @AutoClose private static Chromium chromium;
-  private static Browser browser;
-  @AutoClose private static RunningServer server;
+  @Started private static Browser browser;
+  @Started private static RunningServer server;
 
   @BeforeAll
-  static void start() throws IOException {
-    chromium = new Chromium();
-    browser = chromium.launch();
-    server = new RunningServer(folder.resolve("house"), Mode.TEST);
+  static void start() {
     server.putOnSale("big", "A large show", drawing(), "");
   }
 

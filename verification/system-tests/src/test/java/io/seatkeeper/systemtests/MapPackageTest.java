@@ -8,8 +8,8 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
-import io.seatkeeper.testsupport.Chromium;
 import io.seatkeeper.testsupport.RequiredProgram;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -33,14 +33,13 @@ class MapPackageTest {
   private static final int PORT = FreePort.any();
 
   @TempDir private static Path folder;
-  private static Chromium chromium;
-  private static Browser browser;
+  @Started private static Browser browser;
   private static RunningServer server;
   private static Program vite;
   private static int shows;
 
   private SmallShow show;
-  private PageVisitor visitor;
+  @AutoClose private PageVisitor visitor;
 
   @BeforeAll
   static void start() throws Exception {
@@ -50,8 +49,6 @@ class MapPackageTest {
     project.run("npm run build");
     // Only while it is developed does React mount everything twice, and warn.
     vite = project.start("npm run dev -- --host 127.0.0.1 --port " + PORT, "NO_COLOR=1");
-    chromium = new Chromium();
-    browser = chromium.launch();
     server = new RunningServer(folder.resolve("house"), Mode.TEST);
     vite.awaitOutput("Vite is ready", said -> said.contains(":" + PORT));
   }
@@ -60,9 +57,6 @@ class MapPackageTest {
   static void stop() {
     if (vite != null) {
       vite.close();
-    }
-    if (chromium != null) {
-      chromium.close();
     }
     if (server != null) {
       server.close();
@@ -75,11 +69,6 @@ class MapPackageTest {
     show.putOnSale();
     show.setPrices(4500);
     visitor = new PageVisitor(browser, shows % 2 == 0 ? Look.PHONE : Look.LIGHT);
-  }
-
-  @AfterEach
-  void leave() {
-    visitor.close();
   }
 
   @ParameterizedTest

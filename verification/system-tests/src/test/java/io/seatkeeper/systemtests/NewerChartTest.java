@@ -4,33 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
-import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import io.seatkeeper.testsupport.Chromium;
-import java.io.IOException;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
+import io.seatkeeper.testsupport.Started;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The page of an event whose chart is replaced while somebody looks at it. */
 @Tag("slow")
 class NewerChartTest {
   private static final String HELD = "map.held.objects.map(({ label }) => label)";
 
-  @TempDir private static Path folder;
-  @AutoClose private static Chromium chromium;
-  private static Browser browser;
-  @AutoClose private static RunningServer server;
-
-  @BeforeAll
-  static void start() throws IOException {
-    chromium = new Chromium();
-    browser = chromium.launch();
-    server = new RunningServer(folder.resolve("house"), Mode.TEST);
-  }
+  @Started private static Browser browser;
+  @Started private static RunningServer server;
 
   /** The hall with another row, which comes first in the drawing. */
   private static byte[] withRowD() {

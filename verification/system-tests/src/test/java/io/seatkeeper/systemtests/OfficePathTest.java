@@ -7,12 +7,10 @@ import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ReducedMotion;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Started;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -26,22 +24,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 @Order(1)
 class OfficePathTest {
-  @AutoClose private static Chromium chromium;
-  private static Browser browser;
+  @Started private static Browser browser;
 
   @TempDir private Path folder;
-  @AutoClose private RunningServer server;
+  @Started private RunningServer server;
   private SmallSeason season;
 
-  @BeforeAll
-  static void start() {
-    chromium = new Chromium();
-    browser = chromium.launch();
-  }
-
   @BeforeEach
-  void open() throws IOException {
-    server = new RunningServer(folder.resolve("house"), Mode.TEST);
+  void open() {
     season = SmallSeason.in(server);
   }
 

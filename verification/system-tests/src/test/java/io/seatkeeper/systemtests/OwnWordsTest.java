@@ -1,32 +1,17 @@
 package io.seatkeeper.systemtests;
 
 import com.microsoft.playwright.Browser;
-import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
-import io.seatkeeper.testsupport.Chromium;
-import java.io.IOException;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
+import io.seatkeeper.testsupport.Started;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** An organiser's own words on the buyers' pages. */
 @Tag("slow")
 class OwnWordsTest {
-  @TempDir private static Path folder;
-  @AutoClose private static Chromium chromium;
-  private static Browser browser;
-  @AutoClose private static RunningServer server;
-
-  @BeforeAll
-  static void start() throws IOException {
-    chromium = new Chromium();
-    browser = chromium.launch();
-    server = new RunningServer(folder.resolve("house"), Mode.TEST);
-  }
+  @Started private static Browser browser;
+  @Started private static RunningServer server;
 
   @Test
   void shouldTellBuyersWhatTheOrganiserWrote() {

@@ -5,19 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.SelectOption;
-import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
-import io.seatkeeper.testsupport.Chromium;
-import java.io.IOException;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The tax in prices, from the box office over the purchase to the receipt. */
 @Tag("slow")
@@ -27,19 +22,14 @@ class ReceiptPageTest {
   private static final String AMERICA =
       "{'included':false,'name':'Sales tax','tickets':{'percent':'10'}}";
 
-  @TempDir private static Path folder;
-  @AutoClose private static Chromium chromium;
-  private static Browser browser;
-  @AutoClose private static RunningServer server;
+  @Started private static Browser browser;
+  @Started private static RunningServer server;
   private static int shows;
 
   private SmallShow show;
 
   @BeforeAll
-  static void start() throws IOException {
-    chromium = new Chromium();
-    browser = chromium.launch();
-    server = new RunningServer(folder.resolve("house"), Mode.TEST);
+  static void start() {
     server.put("/v1/seller", "{'name':'Old Harbour Theatre','address':'Quay 1'}");
   }
 

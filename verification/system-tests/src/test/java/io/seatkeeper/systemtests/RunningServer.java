@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A real node on a free port, with one workspace, for tests that talk HTTP to it. */
 final class RunningServer implements AutoCloseable {
@@ -76,6 +77,10 @@ final class RunningServer implements AutoCloseable {
     this.publicKey = fresh.publicKey();
     this.secretKey = fresh.secretKey();
     this.client = new ApiClient(URI.create(url("")), fresh.secretKey());
+  }
+
+  static RunningServer start(@TempDir Path dataDirectory) throws IOException {
+    return new RunningServer(dataDirectory, Mode.TEST);
   }
 
   private SeatkeeperServer start(int onPort) throws IOException {

@@ -7,18 +7,14 @@ import com.microsoft.playwright.Route;
 import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
-import java.io.IOException;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** An event's page before its sale, in a presale, in a pause, and after its end. */
 @Tag("slow")
@@ -26,20 +22,7 @@ class SaleDoorsTest {
   /** The part of a countdown that runs in real time. */
   private static final Duration LAST_SECONDS = Duration.ofSeconds(2);
 
-  @TempDir private static Path folder;
-  private static BrowserFixture pages;
-
-  @BeforeAll
-  static void start() throws IOException {
-    pages = new BrowserFixture(folder.resolve("house"));
-  }
-
-  @AfterAll
-  static void stop() {
-    if (pages != null) {
-      pages.close();
-    }
-  }
+  @Started private static BrowserFixture pages;
 
   @Test
   void shouldCountDownAndOpenTheDoors() {

@@ -6,39 +6,25 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.Media;
-import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
-import java.io.IOException;
-import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What an event's page tells buyers besides its seats. */
 @Tag("slow")
 class SellingPageTest {
-  @AutoClose private static Chromium chromium;
-  private static Browser browser;
+  @Started private static Browser browser;
 
-  @TempDir private Path folder;
-  @AutoClose private RunningServer server;
+  @Started private RunningServer server;
   private SmallSeason season;
   @AutoClose private PageVisitor buyer;
 
-  @BeforeAll
-  static void start() {
-    chromium = new Chromium();
-    browser = chromium.launch();
-  }
-
   @BeforeEach
-  void open() throws IOException {
-    server = new RunningServer(folder.resolve("house"), Mode.TEST);
+  void open() {
     season = SmallSeason.in(server);
     buyer = new PageVisitor(browser, Look.DARK).open(server.url("/e/tempest"));
   }

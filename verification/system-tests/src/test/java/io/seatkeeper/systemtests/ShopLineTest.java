@@ -13,7 +13,7 @@ import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
-import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -39,15 +39,12 @@ class ShopLineTest {
   private static final String MAP = "document.querySelector('seatkeeper-map')";
 
   @TempDir private static Path folder;
-  @AutoClose private static Chromium chromium;
-  private static Browser browser;
+  @Started private static Browser browser;
   @AutoClose private static RunningServer server;
   @AutoClose private static ManualShop shop;
 
   @BeforeAll
   static void start() throws IOException {
-    chromium = new Chromium();
-    browser = chromium.launch();
     int port = FreePort.any();
     server =
         new RunningServer(

@@ -10,7 +10,7 @@ import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.http.TestStaff;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -18,7 +18,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,17 +30,13 @@ class ShopRulesPageTest {
       "{'transfer':{'days':7,'holder':'Theatre','iban':'DE02120300000000202051'}}";
 
   @TempDir private static Path folder;
-  @AutoClose private static TestServer server;
-  @AutoClose private static Chromium chromium;
-  private static Browser browser;
+  @Started private static TestServer server;
+  @Started private static Browser browser;
   private static String pages;
 
   @BeforeAll
   static void start() {
-    server = TestServer.start(folder.resolve("test"));
     pages = "http://127.0.0.1:" + server.port();
-    chromium = new Chromium();
-    browser = chromium.launch();
     succeeded(
         server.post(
             "/v1/charts/floor",

@@ -6,17 +6,14 @@ import com.microsoft.playwright.Locator;
 import io.seatkeeper.server.ticketing.ticket.ParsedPdf;
 import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import javax.imageio.ImageIO;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Buyers have their tickets on the phone, pass one on, and stand at the door without a network. */
 @Tag("slow")
@@ -35,20 +32,7 @@ class TicketPageTest {
       }
       """;
 
-  @TempDir private static Path folder;
-  private static BrowserFixture pages;
-
-  @BeforeAll
-  static void start() throws IOException {
-    pages = new BrowserFixture(folder.resolve("house"));
-  }
-
-  @AfterAll
-  static void stop() {
-    if (pages != null) {
-      pages.close();
-    }
-  }
+  @Started private static BrowserFixture pages;
 
   /** A paid order and its page. */
   private record Paid(Show show, String order, String url) {

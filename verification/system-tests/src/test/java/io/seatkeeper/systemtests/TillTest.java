@@ -6,7 +6,7 @@ import com.microsoft.playwright.Browser;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.ticketing.ticket.ParsedPdf;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
@@ -23,8 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class TillTest {
   @TempDir private static Path folder;
-  @AutoClose private static Chromium chromium;
-  private static Browser browser;
+  @Started private static Browser browser;
   @AutoClose private static RunningServer server;
   private static int shows;
 
@@ -33,8 +32,6 @@ class TillTest {
 
   @BeforeAll
   static void start() throws IOException {
-    chromium = new Chromium();
-    browser = chromium.launch();
     server = new RunningServer(folder.resolve("house"), Mode.LIVE);
   }
 

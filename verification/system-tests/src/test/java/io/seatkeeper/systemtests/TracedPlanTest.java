@@ -7,19 +7,13 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Mouse;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.FilePayload;
-import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import io.seatkeeper.testsupport.Chromium;
-import java.io.IOException;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Somebody lays a plan below the floor, to draw after it. */
 @Tag("slow")
@@ -46,31 +40,17 @@ class TracedPlanTest {
       }
       """;
 
-  @TempDir private static Path folder;
-  @AutoClose private static Chromium chromium;
-  private static Browser browser;
-  @AutoClose private static RunningServer server;
+  @Started private static Browser browser;
+  @Started private static RunningServer server;
   private static int charts;
 
-  private BoxOfficeClerk clerk;
-
-  @BeforeAll
-  static void start() throws IOException {
-    chromium = new Chromium();
-    browser = chromium.launch();
-    server = new RunningServer(folder.resolve("house"), Mode.TEST);
-  }
+  @AutoClose private BoxOfficeClerk clerk;
 
   @BeforeEach
   void enter() {
     clerk = new BoxOfficeClerk(browser, Look.DARK, server);
     clerk.logIn().go("house/traced-" + ++charts);
     clerk.find("#tool-choose").waitFor();
-  }
-
-  @AfterEach
-  void leave() {
-    clerk.close();
   }
 
   private void choose(String name, byte[] plan) {

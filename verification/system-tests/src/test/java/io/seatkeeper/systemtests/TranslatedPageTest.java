@@ -4,13 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import java.io.IOException;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import io.seatkeeper.testsupport.Started;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Somebody has a page translated by the browser, and goes on buying. */
 @Tag("slow")
@@ -40,20 +36,7 @@ class TranslatedPageTest {
       }\
       """;
 
-  @TempDir private static Path folder;
-  private static BrowserFixture pages;
-
-  @BeforeAll
-  static void start() throws IOException {
-    pages = new BrowserFixture(folder.resolve("house"));
-  }
-
-  @AfterAll
-  static void stop() {
-    if (pages != null) {
-      pages.close();
-    }
-  }
+  @Started private static BrowserFixture pages;
 
   @Test
   void shouldShowWhatIsTrueAllTheWayToTheTicket() {

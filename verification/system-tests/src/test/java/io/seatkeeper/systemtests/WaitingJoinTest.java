@@ -4,18 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * How the buyer's page joins a line: late, again, signed by the shop, or past it with a code or as
@@ -26,13 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class WaitingJoinTest {
   private static final String HAS_PLACE = "dt:text-is('Your place')";
 
-  @TempDir private static Path folder;
-  @AutoClose private static BrowserFixture pages;
-
-  @BeforeAll
-  static void start() throws IOException {
-    pages = new BrowserFixture(folder.resolve("house"));
-  }
+  @Started private static BrowserFixture pages;
 
   private static Show standing() {
     Show show = pages.show("'purchaseLimit':20").withWaitingRoom("");

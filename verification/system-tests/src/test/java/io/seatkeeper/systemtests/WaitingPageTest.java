@@ -10,20 +10,17 @@ import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
 import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** People who stand in line before an event's map, and come in when it is their turn. */
 @Tag("slow")
@@ -46,20 +43,7 @@ class WaitingPageTest {
       };
       """;
 
-  @TempDir private static Path folder;
-  private static BrowserFixture pages;
-
-  @BeforeAll
-  static void start() throws IOException {
-    pages = new BrowserFixture(folder.resolve("house"));
-  }
-
-  @AfterAll
-  static void stop() {
-    if (pages != null) {
-      pages.close();
-    }
-  }
+  @Started private static BrowserFixture pages;
 
   /** A show on sale whose line does not move. */
   private static Show standing() {

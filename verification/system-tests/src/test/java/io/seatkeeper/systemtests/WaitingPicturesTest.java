@@ -5,15 +5,11 @@ import com.microsoft.playwright.options.ReducedMotion;
 import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
-import java.io.IOException;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.time.Instant;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The line before an event, state by state. With {@code -Dseatkeeper.pictures=FOLDER} each is
@@ -27,13 +23,7 @@ class WaitingPicturesTest {
       new Look(320, 568, 2, ColorScheme.DARK, ReducedMotion.NO_PREFERENCE);
   private static final int PEOPLE = 60;
 
-  @TempDir private static Path folder;
-  @AutoClose private static BrowserFixture pages;
-
-  @BeforeAll
-  static void start() throws IOException {
-    pages = new BrowserFixture(folder.resolve("house"));
-  }
+  @Started private static BrowserFixture pages;
 
   private static PageVisitor join(Show show, Look look) {
     PageVisitor visitor = show.newVisitor(look);

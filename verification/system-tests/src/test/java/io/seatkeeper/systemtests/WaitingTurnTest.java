@@ -5,29 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A buyer's turn expires. These tests advance time, so they share their node with no others. */
 @Tag("slow")
 class WaitingTurnTest {
   private static final Duration INSIDE = Duration.ofSeconds(40);
 
-  @TempDir private static Path folder;
-
-  @AutoClose private static BrowserFixture pages;
-
-  @BeforeAll
-  static void start() throws IOException {
-    pages = new BrowserFixture(folder.resolve("house"));
-  }
+  @Started private static BrowserFixture pages;
 
   private static Show withShortTurns() {
     return pages.show("'purchaseLimit':20").withWaitingRoom(",'insideMillis':" + INSIDE.toMillis());

@@ -5,18 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The line's page says what is so, and nobody loses a place by a slip of the finger or by being
@@ -28,14 +24,7 @@ class WaitingWordsTest {
 
   private static final String PLACE = "dt:text-is('Your place') + dd";
 
-  @TempDir private static Path folder;
-
-  @AutoClose private static BrowserFixture pages;
-
-  @BeforeAll
-  static void start() throws IOException {
-    pages = new BrowserFixture(folder.resolve("house"));
-  }
+  @Started private static BrowserFixture pages;
 
   private static Show standing() {
     Show show = pages.show("'purchaseLimit':20").withWaitingRoom("");

@@ -32,7 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** What callers hear of a log that does not do its part. */
@@ -41,12 +41,7 @@ class CommandBatcherTest {
   private static final byte[] TICK = CommandCodec.encode(Request.unkeyed(new Tick()));
 
   private final List<Throwable> broken = new CopyOnWriteArrayList<>();
-  private CommandBatcher batcher = batcher((callId, entry) -> new CompletableFuture<>());
-
-  @AfterEach
-  void close() {
-    batcher.close();
-  }
+  @AutoClose private CommandBatcher batcher = batcher((callId, entry) -> new CompletableFuture<>());
 
   @Test
   void shouldGoOnWhenTheLogDoesNotSayWhatBecameOfAnEntry() {

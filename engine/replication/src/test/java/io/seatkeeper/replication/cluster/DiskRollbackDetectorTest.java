@@ -13,7 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.ratis.protocol.RaftGroupId;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +23,7 @@ class DiskRollbackDetectorTest {
 
   @TempDir private Path root;
   private final NodeHealth health = new NodeHealth((_, _) -> {});
-  private DataDirectory directory;
+  @AutoClose private DataDirectory directory;
   private DiskRollbackDetector detector;
 
   @BeforeEach
@@ -35,11 +35,6 @@ class DiskRollbackDetectorTest {
     detector =
         new DiskRollbackDetector(
             directory, health, _ -> List.of("this", "n2", "n3"), TimeSource.SYSTEM);
-  }
-
-  @AfterEach
-  void close() throws IOException {
-    directory.close();
   }
 
   /** What another node says: how old its directory is, and this one's as it knows it. */

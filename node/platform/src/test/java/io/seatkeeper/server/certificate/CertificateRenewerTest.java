@@ -8,7 +8,7 @@ import io.seatkeeper.server.certificate.CertificateRenewer.CertificateRequest;
 import io.seatkeeper.server.json.Json;
 import java.io.IOException;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CertificateRenewerTest {
   private final AdjustableTime time = new AdjustableTime();
   private final MemoryStore store = new MemoryStore();
-  private FakeAuthority authority;
+  @AutoClose private FakeAuthority authority;
   private CertificateRenewer renewer;
 
   private static final class MemoryStore implements CertificateRenewer.Store {
@@ -53,11 +53,6 @@ class CertificateRenewerTest {
   void start() throws IOException {
     authority = new FakeAuthority(time);
     changeLeader();
-  }
-
-  @AfterEach
-  void stop() {
-    authority.close();
   }
 
   private void changeLeader() {

@@ -20,23 +20,18 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.GZIPInputStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class EncodedSeatMapCacheTest {
   private static final long MILLI = 1_000_000;
 
-  private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
+  @AutoClose private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
   private final AtomicLong nanos = new AtomicLong();
   private final FakeShard shard = new FakeShard();
   private final EncodedSeatMapCache cache =
       new EncodedSeatMapCache(shard.router(), executor, nanos::get);
   private final FakeEvent gala = shard.create(3, "gala", 10);
-
-  @AfterEach
-  void close() {
-    executor.close();
-  }
 
   @Test
   void shouldShowTheWholeEvent() throws Exception {

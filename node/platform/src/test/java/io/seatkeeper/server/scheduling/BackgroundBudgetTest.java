@@ -10,25 +10,20 @@ import io.seatkeeper.testsupport.Until;
 import java.time.Duration;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class BackgroundBudgetTest {
   private static final int PROCESSORS = 4;
 
   private final AdjustableTime time = new AdjustableTime();
-  private final MetricRegistry metrics = new MetricRegistry(time);
+  @AutoClose private final MetricRegistry metrics = new MetricRegistry(time);
 
   /** Injected time keeps running, so the tests' rush must outlast a stalled machine. */
   private final BackgroundBudget budget =
       new BackgroundBudget(time, PROCESSORS, Duration.ofHours(1), metrics);
 
   private final Share mail = budget.newShare("mail");
-
-  @AfterEach
-  void close() {
-    metrics.close();
-  }
 
   @Test
   void shouldNotPauseWithoutARush() {

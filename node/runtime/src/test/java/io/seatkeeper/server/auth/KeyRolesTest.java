@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,14 +17,11 @@ class KeyRolesTest {
       "{\"currency\":\"\",\"feePerTicket\":0,\"feePerOrder\":0,"
           + "\"ticketTypes\":[],\"prices\":[]}";
 
-  @TempDir static Path directory;
-
-  private static TestServer server;
+  @Started private static TestServer server;
   private static Map<String, String> keys;
 
   @BeforeAll
   static void start() {
-    server = TestServer.start(directory);
     server.createEvent("show");
     keys =
         Map.of(
@@ -34,11 +29,6 @@ class KeyRolesTest {
             "box-office", add("till-2", "box-office"),
             "door", add("gate", "door"),
             "reader", add("accountant", "reader"));
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   private static String add(String name, String role) {

@@ -13,22 +13,18 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whoever is logged in at the box office opens the buyers' pages in the same browser. */
 class LoggedInBuyerTest {
-  @TempDir static Path directory;
-
-  private static TestServer server;
+  @Started private static TestServer server;
   private static TestShop shop;
   private static Opened order;
   private static Map<String, String> owner;
@@ -37,7 +33,6 @@ class LoggedInBuyerTest {
 
   @BeforeAll
   static void start() {
-    server = TestServer.start(directory);
     shop = TestShop.open(server, "show");
     order = shop.order("Stalls-A-1");
     succeeded(shop.pay(order, TestCard.SUCCEEDS));
@@ -48,11 +43,6 @@ class LoggedInBuyerTest {
                 .json("key")
                 .toString());
     stranger = loggedIn(anotherWorkspace());
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   private static String anotherWorkspace() {
@@ -88,8 +78,7 @@ class LoggedInBuyerTest {
   void shouldJoinTheLineOfTheOwnEvent() {
     server.createEvent("queue");
     String room = "{\"on\":true,\"puzzleBits\":0}";
-    succeeded(
-        server.send("PUT", "/v1/events/queue/waiting-room", server.secretKey(), room, Map.of()));
+    succeeded(server.put("/v1/events/queue/waiting-room", room));
     String slip = "{\"slip\":\"" + "A".repeat(43) + "\"}";
 
     Response joined = server.send("POST", "/v1/events/queue/line", null, slip, owner);

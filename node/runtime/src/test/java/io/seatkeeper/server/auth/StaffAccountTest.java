@@ -7,6 +7,7 @@ import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestStaff;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -25,12 +26,14 @@ class StaffAccountTest {
   private static final String OTHER_PASSWORD = "another long password";
 
   @TempDir static Path directory;
-  @AutoClose private static TestMailServer smtp;
+
+  @Started("open")
+  private static TestMailServer smtp;
+
   @AutoClose private static TestServer server;
 
   @BeforeAll
   static void start() {
-    smtp = TestMailServer.open();
     server =
         TestServer.start(
             TestServer.adjustableConfig(directory)

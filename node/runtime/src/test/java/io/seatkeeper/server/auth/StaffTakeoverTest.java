@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Ways to take over or lock a staff account. */
 @Tag("integration")
 class StaffTakeoverTest {
-  private TestServer server;
+  @AutoClose private TestServer server;
   private TestStaff iris;
   private Map<String, String> session;
 
@@ -34,11 +34,6 @@ class StaffTakeoverTest {
     server.awaitPersonalData();
     iris = TestStaff.invite(server, "iris@example.org", "owner");
     session = iris.join();
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
   }
 
   @Test

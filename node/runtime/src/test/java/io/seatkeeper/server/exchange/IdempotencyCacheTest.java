@@ -8,14 +8,11 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What the idempotency cache replays, to whom, and for how long. ApiModelTest replays each route.
@@ -23,15 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 class IdempotencyCacheTest {
   private static final String SELLER = "/v1/seller";
 
-  @TempDir static Path directory;
-  @AutoClose private static TestServer server;
+  @Started("startAdjustable")
+  private static TestServer server;
 
   private final Map<String, String> once = TestServer.freshKey();
-
-  @BeforeAll
-  static void start() {
-    server = TestServer.start(TestServer.adjustableConfig(directory));
-  }
 
   private static Response name(String name, Map<String, String> headers) {
     return succeeded(

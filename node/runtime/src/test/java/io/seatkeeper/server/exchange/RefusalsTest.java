@@ -6,19 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.testsupport.Started;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,19 +27,11 @@ class RefusalsTest {
   private static final String ONE_SEAT = "{\"objects\":[\"Stalls-A-1\"]}";
   private static final int BODY_BYTES = 1024 * 1024;
 
-  @TempDir static Path directory;
-
-  private static TestServer server;
+  @Started private static TestServer server;
 
   @BeforeAll
   static void start() {
-    server = TestServer.start(directory);
     server.createEvent("show");
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   /** A request that is right but for one thing, and what it must be answered. */
@@ -84,9 +74,7 @@ class RefusalsTest {
         get("a path too deep", ProblemCode.PATH_UNKNOWN, "/v1" + "/a".repeat(40)),
         get("a broken escape", ProblemCode.PATH_MALFORMED, "/v1/events/%FF"),
         new Wrong(
-            "another method",
-            ProblemCode.METHOD_NOT_ALLOWED,
-            () -> server.send("PUT", BOOKINGS, server.secretKey(), ONE_SEAT, Map.of())),
+            "another method", ProblemCode.METHOD_NOT_ALLOWED, () -> server.put(BOOKINGS, ONE_SEAT)),
         get("an unknown parameter", ProblemCode.QUERY_UNKNOWN, "/v1/events?color=red"),
         get("a parameter twice", ProblemCode.QUERY_REPEATED, "/v1/events?limit=1&limit=1"),
         get("a page of none", ProblemCode.QUERY_INVALID, "/v1/events?limit=0"),

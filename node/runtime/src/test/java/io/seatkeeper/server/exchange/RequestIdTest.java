@@ -8,6 +8,7 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestVenue;
 import io.seatkeeper.server.telemetry.CapturedLog;
 import io.seatkeeper.server.telemetry.Telemetry;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -17,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,19 +30,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RequestIdTest {
   private static final String MADE = "[0-9a-f]{16}";
 
-  @TempDir static Path directory;
-
-  private static TestServer server;
+  @Started private static TestServer server;
 
   @BeforeAll
   static void start() {
-    server = TestServer.start(directory);
     server.createEvent("show");
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @Test
@@ -123,7 +115,7 @@ class RequestIdTest {
         TestServer node = TestServer.start(other)) {
       node.createEvent("show");
       String drain = "/v1/cluster/nodes/node/drain";
-      node.send("PUT", drain, node.secretKey(), "{\"draining\":true}", Map.of());
+      node.put(drain, "{\"draining\":true}");
 
       assertThat(node.get("/health/ready").status()).isEqualTo(503);
 
@@ -184,7 +176,7 @@ class RequestIdTest {
 
   private static void pause(TestServer node) {
     String body = "{\"state\":\"paused\"}";
-    node.send("PUT", "/v1/events/show/sale/state", node.secretKey(), body, Map.of());
+    node.put("/v1/events/show/sale/state", body);
   }
 
   private static Response hold(TestServer node, String token, String id) {

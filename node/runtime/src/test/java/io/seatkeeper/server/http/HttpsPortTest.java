@@ -24,7 +24,7 @@ import java.util.Objects;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,18 +38,13 @@ final class HttpsPortTest {
   @TempDir private static Path folder;
   private static int port;
   private static TlsFiles files;
-  private static SeatkeeperServer server;
+  @AutoClose private static SeatkeeperServer server;
 
   @BeforeAll
   static void start() throws Exception {
     files = TestCertificates.in(folder.resolve("first"));
     port = FreePort.any();
     server = SeatkeeperServer.start(config(files));
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @Test

@@ -18,7 +18,6 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** A mail server of this process, on loopback, and what it received. */
@@ -89,8 +88,7 @@ public final class TestMailServer implements AutoCloseable {
   /** The same, whose owner has named it: the configuration has no word of mail. */
   public TestServer connectedServerIn(Path directory) {
     TestServer node = TestServer.start(TestServer.config(directory), TestWebhook.settings());
-    TestShop.succeeded(
-        node.send("PUT", "/v1/connections/mail", node.secretKey(), account(), Map.of()));
+    TestShop.succeeded(node.put("/v1/connections/mail", account()));
     return node;
   }
 

@@ -45,6 +45,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A real node on a free port, with a client that speaks to it over loopback. */
 public final class TestServer implements AutoCloseable {
@@ -74,8 +75,13 @@ public final class TestServer implements AutoCloseable {
   }
 
   /** A fresh node with a test workspace. */
-  public static TestServer start(Path dataDirectory) {
+  public static TestServer start(@TempDir Path dataDirectory) {
     return start(config(dataDirectory));
+  }
+
+  /** The same with a time that {@link #advance} moves. */
+  public static TestServer startAdjustable(@TempDir Path dataDirectory) {
+    return start(adjustableConfig(dataDirectory));
   }
 
   /** A fresh node. */

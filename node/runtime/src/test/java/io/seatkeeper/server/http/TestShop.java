@@ -25,7 +25,7 @@ public record TestShop(TestServer server, String event, long holdMillis) {
   public static TestShop open(TestServer server, String event) {
     server.createEvent(event);
     String path = "/v1/events/" + event + "/prices";
-    succeeded(server.send("PUT", path, server.secretKey(), PRICES, Map.of()));
+    succeeded(server.put(path, PRICES));
     return new TestShop(server, event, 600_000);
   }
 
@@ -133,7 +133,7 @@ public record TestShop(TestServer server, String event, long holdMillis) {
   /** Ends the sale for now. */
   public void pause() {
     String path = path("/sale/state");
-    succeeded(server.send("PUT", path, server.secretKey(), "{\"state\":\"paused\"}", Map.of()));
+    succeeded(server.put(path, "{\"state\":\"paused\"}"));
   }
 
   /** Deletes the event, whose show is over. */

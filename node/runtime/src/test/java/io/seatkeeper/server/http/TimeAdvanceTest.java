@@ -33,7 +33,7 @@ class TimeAdvanceTest {
   }
 
   private static void put(TestServer server, String path, String body) {
-    succeeded(server.send("PUT", path, server.secretKey(), body.replace('\'', '"'), Map.of()));
+    succeeded(server.put(path, body.replace('\'', '"')));
   }
 
   @Test

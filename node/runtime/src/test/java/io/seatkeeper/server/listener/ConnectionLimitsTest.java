@@ -29,8 +29,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,7 +46,7 @@ final class ConnectionLimitsTest {
   private static final int LONG_MILLIS = 600_000;
 
   @TempDir private static Path folder;
-  private static PeerCertificates certificates;
+  @AutoClose private static PeerCertificates certificates;
   private static int port;
   private final Vertx vertx = Vertx.vertx();
   private @Nullable Listeners listeners;
@@ -81,11 +81,6 @@ final class ConnectionLimitsTest {
     TlsFiles files = TestCertificates.in(folder);
     certificates = PeerCertificates.ofServer(files.certificate(), files.key());
     port = FreePort.any();
-  }
-
-  @AfterAll
-  static void forget() {
-    certificates.close();
   }
 
   @AfterEach

@@ -24,7 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Shards that are added to a node that began standalone. */
 @Tag("integration")
 class AddedShardTest {
-  private TestServer server;
+  @AutoClose private TestServer server;
 
   @BeforeEach
   void start(@TempDir Path data) {
@@ -45,11 +45,6 @@ class AddedShardTest {
         standalone.joinedBy(
             TestServer.config(data)
                 .withNode(TestServer.stableMember(data, cluster).withTime(new AdjustableTime())));
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
   }
 
   private Response book(String event) {

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,18 +40,13 @@ class MoveTest {
 
   @TempDir static Path directory;
 
-  private static MovingNode node;
+  @AutoClose private static MovingNode node;
   private static TestServer server;
 
   @BeforeAll
   static void start() throws IOException {
     node = new MovingNode(directory.resolve("n1"));
     server = node.server();
-  }
-
-  @AfterAll
-  static void stop() {
-    node.close();
   }
 
   @Test

@@ -71,8 +71,7 @@ class LogSecrecyTest {
             .formatted(CODE);
     for (String[] put :
         new String[][] {{"/prices", TestShop.PRICES}, {"/sale/schedule", presale}}) {
-      TestShop.succeeded(
-          server.send("PUT", shop.path(put[0]), server.secretKey(), put[1], Map.of()));
+      TestShop.succeeded(server.put(shop.path(put[0]), put[1]));
     }
     String signature = new BuyerSignatures(WorkspaceKeys.hash(server.secretKey())).sign(BUYER);
     secrets.add(signature);

@@ -7,6 +7,7 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.wire.ApiDescription.Operation;
 import io.seatkeeper.testsupport.GeneratedFiles;
 import io.seatkeeper.testsupport.Repository;
+import io.seatkeeper.testsupport.Started;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,14 +32,15 @@ class AccessTest {
 
   @TempDir static Path directory;
 
+  @Started("open")
   private static TestMailServer smtp;
-  private static TestServer server;
+
+  @AutoClose private static TestServer server;
   private static ApiDescription description;
   private static final Map<String, List<String>> CALLERS = new HashMap<>();
 
   @BeforeAll
   static void ask() {
-    smtp = TestMailServer.open();
     server = smtp.connectedServerIn(directory);
     description = ApiDescription.of(server);
     Map<String, List<SampleRequest>> requests = new LinkedHashMap<>();
@@ -47,12 +49,6 @@ class AccessTest {
     }
     Callers callers = new Callers(server);
     requests.forEach((operation, sound) -> CALLERS.put(operation, callers.of(sound)));
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-    smtp.close();
   }
 
   @Test

@@ -5,15 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.route.RouteAccess;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** An answer has a secret in it only if its reader may do what the secret opens. */
 class AnsweredSecretsTest {
@@ -34,15 +32,12 @@ class AnsweredSecretsTest {
 
   private static final AtomicInteger KEYS = new AtomicInteger();
 
-  @TempDir static Path directory;
-
-  private static TestServer server;
+  @Started private static TestServer server;
   private static Map<String, String> secrets;
   private static Map<String, String> places;
 
   @BeforeAll
   static void sell() {
-    server = TestServer.start(directory);
     server.createEvent("gala");
     put("/v1/events/gala/prices", PRICES);
     put("/v1/events/gala/codes/FRIENDS77", "{\"percent\":50}");
@@ -88,13 +83,8 @@ class AnsweredSecretsTest {
             "{holdToken}", token);
   }
 
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
-
   private static void put(String path, String body) {
-    Response answer = server.send("PUT", path, server.secretKey(), body, Map.of());
+    Response answer = server.put(path, body);
     assertThat(answer.status()).as(answer.body()).isEqualTo(200);
   }
 

@@ -16,6 +16,7 @@ import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.route.RouteScope;
 import io.seatkeeper.server.wire.ApiDescription.Operation;
+import io.seatkeeper.testsupport.Started;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,23 +42,18 @@ class OpenApiTest {
 
   @TempDir static Path directory;
 
+  @Started("open")
   private static TestMailServer smtp;
-  private static TestServer server;
+
+  @AutoClose private static TestServer server;
   private static ApiDescription description;
   private static List<SampleRequest> sound;
 
   @BeforeAll
   static void start() {
-    smtp = TestMailServer.open();
     server = smtp.connectedServerIn(directory);
     description = ApiDescription.of(server);
     sound = SampleRequests.in(server, smtp);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-    smtp.close();
   }
 
   static List<Operation> operations() {

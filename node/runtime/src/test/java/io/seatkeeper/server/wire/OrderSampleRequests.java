@@ -8,7 +8,6 @@ import io.seatkeeper.server.http.TestWebhook;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** An event that costs money, with an order in every state that a step goes from. */
@@ -43,7 +42,7 @@ final class OrderSampleRequests {
   OrderSampleRequests(TestServer server) {
     this.server = server;
     server.createEvent("shop");
-    sound(server.send("PUT", "/v1/events/shop/prices", server.secretKey(), PRICES, Map.of()));
+    sound(server.put("/v1/events/shop/prices", PRICES));
   }
 
   /** Takes a request that its route accepts; no body and no type for reads. */
@@ -214,7 +213,7 @@ final class OrderSampleRequests {
   /** The server must know a mail server. */
   private void mails(Taker taker, Opened order) {
     String buyer = "{\"mail\":\"bob@example.org\"}";
-    sound(server.send("PUT", order.path + "/buyer", server.secretKey(), buyer, Map.of()));
+    sound(server.put(order.path + "/buyer", buyer));
     String tickets = "{\"kind\":\"tickets\"}";
     taker.take("GET", order.path + "/holders", null);
     taker.take("POST", order.path + "/mails", tickets);
@@ -259,7 +258,7 @@ final class OrderSampleRequests {
 
   /** An order that is booked and to be paid by bank transfer. */
   private Opened awaited() {
-    sound(server.send("PUT", "/v1/events/shop/payment-ways", server.secretKey(), WAYS, Map.of()));
+    sound(server.put("/v1/events/shop/payment-ways", WAYS));
     Opened order = open();
     sound(server.post(order.path + "/payment", "{\"way\":\"transfer\"}"));
     return order;

@@ -32,12 +32,7 @@ final class RoomSampleRequests {
     server.shard().submit(Request.unkeyed(new MoveDoor(event, 1, 1000))).join();
     put(server, "waiting-room/door", "{\"paused\":true}");
     server.createEvent("members");
-    server.send(
-        "PUT",
-        "/v1/events/members/waiting-room/registration",
-        server.secretKey(),
-        "{\"code\":true}",
-        Map.of());
+    server.put("/v1/events/members/waiting-room/registration", "{\"code\":true}");
     code =
         server
             .post("/v1/events/members/waiting-room/codes", "{\"count\":1}")
@@ -54,7 +49,7 @@ final class RoomSampleRequests {
   }
 
   private static void put(TestServer server, String what, String body) {
-    server.send("PUT", "/v1/events/queue/" + what, server.secretKey(), body, Map.of());
+    server.put("/v1/events/queue/" + what, body);
   }
 
   /** Takes a request's method, target, body and the body's type. */

@@ -1,7 +1,6 @@
 package io.seatkeeper.server.wire;
 
 import io.seatkeeper.server.http.TestServer;
-import java.util.Map;
 
 /** What shops build on: changes, webhooks, and baskets in every state that a step goes from. */
 final class ShopSampleRequests {
@@ -11,12 +10,7 @@ final class ShopSampleRequests {
   ShopSampleRequests(TestServer server) {
     this.server = server;
     server.createEvent("basket");
-    server.send(
-        "PUT",
-        "/v1/events/basket/prices",
-        server.secretKey(),
-        OrderSampleRequests.PRICES,
-        Map.of());
+    server.put("/v1/events/basket/prices", OrderSampleRequests.PRICES);
   }
 
   void each(RoomSampleRequests.Change change) {
@@ -24,7 +18,7 @@ final class ShopSampleRequests {
     change.add("GET", "/v1/changes/stream?after=now", null);
     String hook =
         "{\"url\":\"http://127.0.0.1:9/\",\"types\":[\"order\"],\"events\":[\"show\"],\"paused\":true}";
-    server.send("PUT", "/v1/webhooks/kept", server.secretKey(), hook, Map.of());
+    server.put("/v1/webhooks/kept", hook);
     change.add("PUT", "/v1/webhooks/shop", hook);
     change.add("GET", "/v1/webhooks", null);
     change.add("POST", "/v1/webhooks/kept/deliveries", "{}");

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Buyers stand in line before a provider that begins one payment at a time. */
@@ -24,12 +24,7 @@ class PaymentQueueTest {
   private static final Card CARD = new Card("a card");
 
   private final PaymentOrderFixture house = new PaymentOrderFixture();
-  private PaymentProcessor payments = paying(Duration.ofSeconds(100));
-
-  @AfterEach
-  void close() {
-    payments.close();
-  }
+  @AutoClose private PaymentProcessor payments = paying(Duration.ofSeconds(100));
 
   private PaymentProcessor paying(Duration pace) {
     Providers providers = new Providers(new SlowProvider(pace), null);

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Payments that nobody drives any more, on a real engine whose shard this node leads. */
@@ -25,17 +25,14 @@ class PaymentReconcilerTest {
 
   private final PaymentOrderFixture house = new PaymentOrderFixture();
   private final ScriptedProvider provider = new ScriptedProvider(_ -> UNKNOWN);
+
+  @AutoClose
   private final PaymentProcessor payments =
       new PaymentProcessor(
           house,
           new PaymentSettings(
               new Providers(provider, null), 1, Duration.ofMinutes(1), Duration.ofSeconds(1)),
           TimeSource.SYSTEM);
-
-  @AfterEach
-  void close() {
-    payments.close();
-  }
 
   private PaymentReconciler settler(Duration settleAfter) {
     PaymentReconciler paymentReconciler =

@@ -16,7 +16,7 @@ import io.seatkeeper.server.payment.Standing.GivenUp;
 import io.seatkeeper.server.payment.Standing.Taken;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Buyers who were moved to dearer places and pay the difference by card. */
@@ -26,14 +26,11 @@ class PriceDifferencePaymentsTest {
 
   private final PaymentOrderFixture house = new PaymentOrderFixture();
   private final TestProvider provider = new TestProvider();
+
+  @AutoClose
   private final PaymentProcessor payments =
       new PaymentProcessor(
           house, PaymentSettings.with(new Providers(provider, null)), TimeSource.SYSTEM);
-
-  @AfterEach
-  void close() {
-    payments.close();
-  }
 
   private static Card card(TestCard card) {
     return new Card(card.number());

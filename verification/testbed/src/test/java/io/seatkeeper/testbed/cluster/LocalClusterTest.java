@@ -13,7 +13,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,16 +27,11 @@ class LocalClusterTest {
 
   @TempDir private Path folder;
   private final List<String> said = new ArrayList<>();
-  private FakeCluster program;
+  @AutoClose private FakeCluster program;
 
   @BeforeEach
   void make() throws IOException {
     program = new FakeCluster(0, 0);
-  }
-
-  @AfterEach
-  void end() {
-    program.close();
   }
 
   @Test

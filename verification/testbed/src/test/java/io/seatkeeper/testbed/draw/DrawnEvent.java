@@ -107,8 +107,7 @@ final class DrawnEvent implements AutoCloseable {
   }
 
   private void put(String path, String body) {
-    Response answer =
-        server.send("PUT", "/v1/events/" + EVENT + path, server.secretKey(), body, Map.of());
+    Response answer = server.put("/v1/events/" + EVENT + path, body);
     if (answer.status() != 200) {
       throw new AssertionError(path + ": " + answer);
     }

@@ -32,7 +32,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,18 +43,13 @@ class StripeProviderTest {
   private static final String ORDER = "K7Q2-9XFD";
   private static final StripeKeys KEYS = new StripeKeys("sk_live_standin", "pk_live_standin");
 
-  private FakeStripeServer fakeStripeServer;
+  @AutoClose private FakeStripeServer fakeStripeServer;
   private StripeProvider provider;
 
   @BeforeEach
   void start() throws IOException {
     fakeStripeServer = new FakeStripeServer(KEYS.secret());
     provider = node();
-  }
-
-  @AfterEach
-  void stop() {
-    fakeStripeServer.close();
   }
 
   /** A node that knows nothing of what others did. */

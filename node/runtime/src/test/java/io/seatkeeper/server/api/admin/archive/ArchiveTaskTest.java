@@ -10,14 +10,13 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,18 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the archive task takes out of memory, and when. */
 @Tag("integration")
 class ArchiveTaskTest {
-  @TempDir private Path directory;
+  @Started("startAdjustable")
   private TestServer server;
-
-  @BeforeEach
-  void start() {
-    server = TestServer.start(TestServer.adjustableConfig(directory));
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
-  }
 
   private String in(int days) {
     return server

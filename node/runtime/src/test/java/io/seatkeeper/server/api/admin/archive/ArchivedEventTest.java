@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,7 +50,7 @@ class ArchivedEventTest {
           "\"(requestId|now|cursor|token)\":\"[^\"]*\"|\"ageMillis\":\\d+|\"series\":\\{[^}]*}");
 
   @TempDir private Path directory;
-  private TestServer server;
+  @AutoClose private TestServer server;
   private TestShop shop;
   private Opened order;
   private String picture;
@@ -72,11 +72,6 @@ class ArchivedEventTest {
     succeeded(server.put(orderPath("/buyer"), "{\"name\":\"Ada\",\"mail\":\"ada@example.org\"}"));
     succeeded(server.patch(shop.path(""), "{\"name\":\"Renamed\"}"));
     scan();
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
   }
 
   private String orderPath(String rest) {

@@ -174,7 +174,7 @@ class LaterSalesTest {
     Opened order = shop.order(seats);
     String buyer = "{\"name\":\"%s\",\"mail\":\"buyer@example.org\"}".formatted(name);
     String path = shop.path("/orders/" + order.order() + "/buyer");
-    succeeded(shop.server().send("PUT", path, shop.server().secretKey(), buyer, Map.of()));
+    succeeded(shop.server().put(path, buyer));
     succeeded(shop.pay(order, TestCard.SUCCEEDS));
     return order;
   }

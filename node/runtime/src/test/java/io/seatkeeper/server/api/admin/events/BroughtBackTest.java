@@ -9,6 +9,7 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,8 +17,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,19 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Nobody deletes an event in mid-sale, and what was deleted by mistake comes back. */
 @Tag("integration")
 class BroughtBackTest {
-  @TempDir static Path directory;
-
-  private static TestServer server;
-
-  @BeforeAll
-  static void start() {
-    server = TestServer.start(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
+  @Started private static TestServer server;
 
   private static Opened paid(TestShop shop, String... seats) {
     Opened order = shop.order(seats);
@@ -45,12 +32,9 @@ class BroughtBackTest {
     return order;
   }
 
-  private static Response put(String path, String body) {
-    return server.send("PUT", path, server.secretKey(), body, Map.of());
-  }
-
   private static void show(TestShop shop, Instant begins) {
-    succeeded(put(shop.path("/show"), "{\"startsAt\":\"%s\",\"text\":\"Own\"}".formatted(begins)));
+    succeeded(
+        server.put(shop.path("/show"), "{\"startsAt\":\"%s\",\"text\":\"Own\"}".formatted(begins)));
   }
 
   /** The events that can come back and had a key, the last deleted one first. */
@@ -67,7 +51,7 @@ class BroughtBackTest {
   }
 
   private static Response bringBack(String event) {
-    return put("/v1/deleted-events/" + event, "{\"deleted\":false}");
+    return server.put("/v1/deleted-events/" + event, "{\"deleted\":false}");
   }
 
   @Test
@@ -163,7 +147,8 @@ class BroughtBackTest {
   void shouldListADeletedShowNowhereUntilItIsBack() {
     TestShop shop = TestShop.open(server, "listed");
     String begins = Instant.now().plus(Duration.ofDays(3)).toString();
-    succeeded(put(shop.path("/show"), "{\"startsAt\":\"%s\",\"listed\":true}".formatted(begins)));
+    succeeded(
+        server.put(shop.path("/show"), "{\"startsAt\":\"%s\",\"listed\":true}".formatted(begins)));
     Until.holds("it is listed", BroughtBackTest::isListed);
 
     succeeded(server.delete(shop.path("")));

@@ -4,35 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** An event's rules, changed by several people. */
 @Tag("integration")
 class EventUpdateTest {
   private static final int ROUNDS = 100;
 
-  @TempDir Path directory;
-
-  private TestServer server;
+  @Started private TestServer server;
 
   @BeforeEach
   void start() {
-    server = TestServer.start(directory);
     server.createEvent("show");
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
   }
 
   @Test

@@ -7,34 +7,25 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestVenue;
 import io.seatkeeper.server.problem.ProblemCode;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What the box office shows of an event: figures, and what is set aside. */
 @Tag("integration")
 class FiguresTest {
-  @TempDir Path directory;
-
+  @Started("startAdjustable")
   private TestServer server;
 
   @BeforeEach
   void start() {
-    server = TestServer.start(TestServer.adjustableConfig(directory));
     server.createEvent("show");
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
   }
 
   private Response figures() {
@@ -91,7 +82,7 @@ class FiguresTest {
     TestShop shop = TestShop.open(server, "tour");
     shop.requestOrder(shop.holdToken("Stalls-A-1"));
     String forints = TestShop.PRICES.replace("EUR", "HUF");
-    server.send("PUT", shop.path("/prices"), server.secretKey(), forints, Map.of());
+    server.put(shop.path("/prices"), forints);
     shop.requestOrder(shop.holdToken("Stalls-A-2"));
 
     Response figures = server.get(shop.path("/figures"));

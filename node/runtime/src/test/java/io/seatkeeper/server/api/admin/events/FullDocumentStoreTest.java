@@ -15,41 +15,34 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.server.ticketing.ticket.Scan;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The order in which a filling document store refuses things, and the ways out of it. */
 @Tag("slow")
 class FullDocumentStoreTest {
-  @TempDir private Path directory;
+  @Started("startAdjustable")
   private TestServer server;
+
   private TestShop shop;
   private int fillers;
 
   @BeforeEach
   void start() {
-    server = TestServer.start(TestServer.adjustableConfig(directory));
     shop = TestShop.open(server, "gala");
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
   }
 
   private long usedBytes() {

@@ -8,31 +8,21 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The history says with which key something was done. */
 class HistoryTest {
-  @TempDir static Path directory;
-
-  private static TestServer server;
+  @Started private static TestServer server;
   private static String till;
 
   @BeforeAll
   static void start() {
-    server = TestServer.start(directory);
     String wanted = "{\"name\":\"till-2\",\"role\":\"box-office\"}";
     till = String.valueOf(succeeded(server.post("/v1/keys", wanted)).json("key"));
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   private static List<String> history(TestShop shop, String query) {

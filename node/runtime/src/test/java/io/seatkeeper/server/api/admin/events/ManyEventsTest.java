@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.Pages;
 import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,11 +16,9 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -30,9 +28,7 @@ class ManyEventsTest {
   private static final int PAST = 80;
   private static final int UPCOMING = 60;
 
-  @TempDir static Path directory;
-
-  private static TestServer server;
+  @Started private static TestServer server;
   private static final List<String> created = new ArrayList<>();
 
   /** The keys sort in the opposite order of the dates. */
@@ -46,7 +42,6 @@ class ManyEventsTest {
 
   @BeforeAll
   static void start() {
-    server = TestServer.start(directory);
     server.createEvent("undated");
     created.add("undated");
     Instant now = server.time().instant();
@@ -63,11 +58,6 @@ class ManyEventsTest {
               JsonObject.of("startsAt", starts, "listed", true).encode()));
       created.add(key(day));
     }
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @Test

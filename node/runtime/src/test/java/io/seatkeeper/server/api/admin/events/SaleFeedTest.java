@@ -6,33 +6,23 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.Watching;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Where a sale stands, told to everybody who watches, over real connections. */
 @Timeout(180)
 class SaleFeedTest {
-  @TempDir static Path directory;
-
-  private static TestServer server;
+  @Started private static TestServer server;
 
   @BeforeAll
   static void start() {
-    server = TestServer.start(directory);
     server.createEvent("house-is-there");
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @Test
@@ -88,16 +78,14 @@ class SaleFeedTest {
       assertThat(watching.next("prices")).containsEntry("currency", "");
       String path = "/v1/events/priced/prices";
 
-      Response set = server.send("PUT", path, server.secretKey(), TestShop.PRICES, Map.of());
+      Response set = server.put(path, TestShop.PRICES);
 
       assertThat(watching.next("prices")).isEqualTo(set.json());
     }
   }
 
   private static void put(String event, String what, String body) {
-    Response done =
-        server.send(
-            "PUT", "/v1/events/" + event + "/sale/" + what, server.secretKey(), body, Map.of());
+    Response done = server.put("/v1/events/" + event + "/sale/" + what, body);
     assertThat(done.status()).as(done.body()).isEqualTo(200);
   }
 }

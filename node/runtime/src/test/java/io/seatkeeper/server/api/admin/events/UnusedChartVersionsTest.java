@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,18 +24,13 @@ class UnusedChartVersionsTest {
   private static final String UNUSED = "/v1/charts/house/unused-versions";
 
   @TempDir private Path directory;
-  private MovingNode node;
+  @AutoClose private MovingNode node;
   private TestServer server;
 
   @BeforeEach
   void start() throws IOException {
     node = new MovingNode(directory);
     server = node.server();
-  }
-
-  @AfterEach
-  void stop() {
-    node.close();
   }
 
   private void storeVersion() {

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.TestSeed;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -17,9 +17,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -175,13 +172,7 @@ class ExportStylesTest {
     }
   }
 
-  @TempDir static Path directory;
-  @AutoClose private static TestServer server;
-
-  @BeforeAll
-  static void start() {
-    server = TestServer.start(directory);
-  }
+  @Started private static TestServer server;
 
   @ParameterizedTest
   @EnumSource

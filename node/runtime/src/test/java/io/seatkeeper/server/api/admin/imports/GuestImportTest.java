@@ -7,15 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,14 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GuestImportTest {
   private static final AtomicInteger EVENTS = new AtomicInteger();
 
-  @TempDir static Path directory;
-  @AutoClose private static TestServer server;
+  @Started private static TestServer server;
   private TestShop shop;
-
-  @BeforeAll
-  static void start() {
-    server = TestServer.start(directory);
-  }
 
   @BeforeEach
   void createEvent() {

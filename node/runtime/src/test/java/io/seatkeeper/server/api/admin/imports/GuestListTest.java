@@ -9,12 +9,12 @@ import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,15 +31,17 @@ class GuestListTest {
   private static final AtomicInteger EVENTS = new AtomicInteger();
 
   @TempDir static Path directory;
+
+  @Started("open")
   private static TestMailServer smtp;
-  private static TestServer server;
+
+  @AutoClose private static TestServer server;
 
   private final String event = "show" + EVENTS.incrementAndGet();
   private TestShop shop;
 
   @BeforeAll
   static void start() {
-    smtp = TestMailServer.open();
     server =
         TestServer.start(
             TestServer.config(directory).withMail(smtp.settings("https://tickets.example")));
@@ -48,12 +50,6 @@ class GuestListTest {
   @BeforeEach
   void openTheShow() {
     shop = TestShop.open(server, event);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-    smtp.close();
   }
 
   private Response bring(String query, String list) {
@@ -275,13 +271,7 @@ class GuestListTest {
         server.patch(
             shop.path(""),
             "{\"settings\":{\"objectsPerToken\":2,\"purchaseLimit\":2,\"refuseLoneSeats\":true}}"));
-    succeeded(
-        server.send(
-            "PUT",
-            shop.path("/sale/state"),
-            server.secretKey(),
-            "{\"state\":\"paused\"}",
-            Map.of()));
+    succeeded(server.put(shop.path("/sale/state"), "{\"state\":\"paused\"}"));
     String list = "Name,Seat,Quantity|A class,Floor,5|A guest,A2,";
 
     assertThat(succeeded(bring("", list)).body())
@@ -291,13 +281,7 @@ class GuestListTest {
 
   @Test
   void shouldSayWhoWasNotBookedWhenTheSaleIsStopped() {
-    succeeded(
-        server.send(
-            "PUT",
-            shop.path("/sale/state"),
-            server.secretKey(),
-            "{\"state\":\"stopped\"}",
-            Map.of()));
+    succeeded(server.put(shop.path("/sale/state"), "{\"state\":\"stopped\"}"));
 
     Response brought = succeeded(bring("", TWO));
 

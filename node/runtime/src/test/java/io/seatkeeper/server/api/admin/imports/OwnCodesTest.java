@@ -8,23 +8,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.testsupport.Started;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,15 +30,9 @@ class OwnCodesTest {
   private static final String LIST = "/code-lists/members";
   private static final AtomicInteger EVENTS = new AtomicInteger();
 
-  @TempDir static Path directory;
-  @AutoClose private static TestServer server;
+  @Started private static TestServer server;
 
   private TestShop shop;
-
-  @BeforeAll
-  static void start() {
-    server = TestServer.start(directory);
-  }
 
   @BeforeEach
   void makeTheList() {
@@ -51,8 +41,7 @@ class OwnCodesTest {
   }
 
   private Response put(String path, String json) {
-    return server.send(
-        "PUT", shop.path(path), server.secretKey(), json.replace('\'', '"'), Map.of());
+    return server.put(shop.path(path), json.replace('\'', '"'));
   }
 
   private Response bring(String list) {
@@ -287,12 +276,7 @@ class OwnCodesTest {
     succeeded(server.delete(shop.path("")));
 
     succeeded(
-        server.send(
-            "PUT",
-            shop.path("").replace("/events/", "/deleted-events/"),
-            server.secretKey(),
-            "{\"deleted\":false}",
-            Map.of()));
+        server.put(shop.path("").replace("/events/", "/deleted-events/"), "{\"deleted\":false}"));
 
     assertThat(tried("M-1001")).isEqualTo("valid");
     assertThat(table()).contains("A member");

@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,16 +29,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 class AddedShardRestoreTest {
   @TempDir private Path directory;
-  private RestoreFixture scene;
+  @AutoClose private RestoreFixture scene;
 
   @BeforeEach
   void start() throws IOException {
     scene = RestoreFixture.inCluster(directory);
-  }
-
-  @AfterEach
-  void stop() {
-    scene.close();
   }
 
   private void moveToNewShard() {

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,16 +22,11 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("integration")
 class BreakInRestoreTest {
-  private RestoreFixture scene;
+  @AutoClose private RestoreFixture scene;
 
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
     scene = new RestoreFixture(directory);
-  }
-
-  @AfterEach
-  void stop() {
-    scene.close();
   }
 
   @Test

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,16 +22,11 @@ class ClusterRestoreTest {
   private static final String A1 = "Stalls-A-1";
   private static final String A2 = "Stalls-A-2";
 
-  private RestoreFixture scene;
+  @AutoClose private RestoreFixture scene;
 
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
     scene = new RestoreFixture(directory);
-  }
-
-  @AfterEach
-  void stop() {
-    scene.close();
   }
 
   @Test

@@ -17,7 +17,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,16 +27,11 @@ class ReconciliationTest {
   private static final String A1 = "Stalls-A-1";
   private static final String A2 = "Stalls-A-2";
 
-  private RestoreFixture scene;
+  @AutoClose private RestoreFixture scene;
 
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
     scene = new RestoreFixture(directory);
-  }
-
-  @AfterEach
-  void stop() {
-    scene.close();
   }
 
   @Test

@@ -46,7 +46,7 @@ class ConnectionsTest {
   }
 
   private Response put(String path, String body) {
-    return server.send("PUT", path, server.secretKey(), body.replace('\'', '"'), Map.of());
+    return server.put(path, body.replace('\'', '"'));
   }
 
   private TestMailServer.Received buyTickets() {

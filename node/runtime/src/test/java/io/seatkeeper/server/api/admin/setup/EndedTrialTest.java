@@ -8,6 +8,7 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.util.Map;
@@ -25,7 +26,9 @@ class EndedTrialTest {
 
   @TempDir static Path directory;
 
-  @AutoClose private static TestMailServer smtp;
+  @Started("open")
+  private static TestMailServer smtp;
+
   @AutoClose private static TestServer server;
   private static String trialPass;
   private static String live;
@@ -33,7 +36,6 @@ class EndedTrialTest {
 
   @BeforeAll
   static void goLive() {
-    smtp = TestMailServer.open();
     server = smtp.connectedServerIn(directory);
     TestShop.open(server, "gala");
     trialPass = doorPass(server.secretKey());

@@ -15,7 +15,7 @@ import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ class RealWorkspaceTest {
   private static final String WISH = "{\"endTrial\":true}";
 
   @TempDir Path directory;
-  private MovingNode node;
+  @AutoClose private MovingNode node;
   private TestServer server;
   private TestShop gala;
 
@@ -55,13 +55,8 @@ class RealWorkspaceTest {
     gala.order("Stalls-A-4");
   }
 
-  @AfterEach
-  void close() {
-    node.close();
-  }
-
   private void put(String path, String body) {
-    succeeded(server.send("PUT", path, server.secretKey(), body.replace('\'', '"'), Map.of()));
+    succeeded(server.put(path, body.replace('\'', '"')));
   }
 
   private String startRealSale() {
@@ -189,10 +184,7 @@ class RealWorkspaceTest {
                 "/v1/cluster/nodes/n1/drain",
                 "{\"draining\":true}")
             .entrySet()) {
-      assertThat(
-              server
-                  .send("PUT", wish.getKey(), server.secretKey(), wish.getValue(), Map.of())
-                  .code())
+      assertThat(server.put(wish.getKey(), wish.getValue()).code())
           .isEqualTo("REAL_WORKSPACE_NEEDED");
     }
   }

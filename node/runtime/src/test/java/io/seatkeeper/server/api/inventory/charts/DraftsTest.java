@@ -7,16 +7,13 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestVenue;
 import io.seatkeeper.testsupport.Repository;
+import io.seatkeeper.testsupport.Started;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.zip.GZIPOutputStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Drawings that somebody is at work on. */
 class DraftsTest {
@@ -28,19 +25,7 @@ class DraftsTest {
        {"type":"area","name":"Floor","x":0,"y":0,"capacity":40}]}]}
       """;
 
-  @TempDir static Path directory;
-
-  private static TestServer server;
-
-  @BeforeAll
-  static void start() {
-    server = TestServer.start(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
+  @Started private static TestServer server;
 
   private static Response save(String chart, String revision, String drawing) {
     return server.send(
@@ -82,13 +67,7 @@ class DraftsTest {
 
   @Test
   void shouldAskForTheRevisionThatAChangeIsBasedOn() {
-    Response saved =
-        server.send(
-            "PUT",
-            "/v1/charts/none/drawing",
-            server.secretKey(),
-            UNFINISHED.formatted("None"),
-            Map.of());
+    Response saved = server.put("/v1/charts/none/drawing", UNFINISHED.formatted("None"));
 
     assertThat(saved.status()).isEqualTo(428);
     assertThat(saved.code()).isEqualTo("REVISION_MISSING");

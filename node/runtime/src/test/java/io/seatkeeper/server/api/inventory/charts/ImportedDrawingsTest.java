@@ -6,19 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.charts.DrawingImporter;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.testsupport.Started;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPOutputStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What comes of people's drawings when they are sold from. */
 @Tag("integration")
@@ -37,19 +34,7 @@ class ImportedDrawingsTest {
       {"name":"Hall","categories":{"list":[{"key":1,"label":"All"}]},"subChart":{%s}}
       """;
 
-  @TempDir static Path directory;
-
-  private static TestServer server;
-
-  @BeforeAll
-  static void start() {
-    server = TestServer.start(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
+  @Started private static TestServer server;
 
   @Test
   void shouldKeepTheLabelsOfEventsWhenTheirChartIsImportedAnew() {

@@ -5,12 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -19,19 +16,7 @@ class UnclearListsTest {
   private static final String WITHOUT_HEADERS = "Stalls;A;1\nStalls;A;2\nBalcony;A;1\n";
   private static final String RANG = "Rang;Platz\n1;1-3\n2;1-4\n";
 
-  @TempDir static Path directory;
-
-  private static TestServer server;
-
-  @BeforeAll
-  static void start() {
-    server = TestServer.start(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
+  @Started private static TestServer server;
 
   private static Response send(String path, String list, String idempotencyKey) {
     return server.sendBytes(

@@ -27,7 +27,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,7 @@ class ReadModelTest {
   private static final String TILL = "{\"name\":\"Foyer\",\"currency\":\"EUR\",\"change\":0}";
 
   @TempDir private Path directory;
-  private TestServer server;
+  @AutoClose private TestServer server;
   private String till;
 
   /** A fault injected into the read model's files while the node is stopped. */
@@ -57,11 +57,6 @@ class ReadModelTest {
   void start() {
     server = TestServer.start(TestServer.adjustableConfig(directory.resolve("data")));
     till = (String) succeeded(server.post("/v1/tills", TILL)).json("till");
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
   }
 
   private Opened sell(TestShop shop, String seat, String name) {

@@ -9,6 +9,7 @@ import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.http.Watching;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.testsupport.Started;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,8 +19,6 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,19 +37,7 @@ class CodesTest {
         {"category":"2","ticketType":"adult","amount":4000}]}
       """;
 
-  @TempDir static Path directory;
-
-  private static TestServer server;
-
-  @BeforeAll
-  static void start() {
-    server = TestServer.start(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
+  @Started private static TestServer server;
 
   private static TestShop shop(String event) {
     TestShop shop = TestShop.open(server, event);
@@ -59,7 +46,7 @@ class CodesTest {
   }
 
   private static Response put(TestShop shop, String path, String body) {
-    return server.send("PUT", shop.path(path), server.secretKey(), body, Map.of());
+    return server.put(shop.path(path), body);
   }
 
   /** Asks what a buyer with a code pays. */

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +30,7 @@ class GuessedCodeTest {
 
   @TempDir static Path directory;
 
-  private static TestServer server;
+  @AutoClose private static TestServer server;
   private static String token;
 
   @BeforeAll
@@ -53,18 +53,9 @@ class GuessedCodeTest {
         {"presales":[{"channel":"club","code":"SESAME","from":"%s","until":"%s"}]}
         """
             .formatted(now.minusSeconds(10), now.plusSeconds(3600));
-    succeeded(put("/v1/events/guessed/sale/schedule", schedule));
-    succeeded(put("/v1/events/guessed/codes/SUMMER", "{\"percent\":10}"));
+    succeeded(server.put("/v1/events/guessed/sale/schedule", schedule));
+    succeeded(server.put("/v1/events/guessed/codes/SUMMER", "{\"percent\":10}"));
     token = server.token();
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
-
-  private static Response put(String path, String body) {
-    return server.send("PUT", path, server.secretKey(), body, Map.of());
   }
 
   private static Response ask(String path, String body, @Nullable String key, String address) {

@@ -4,29 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What tickets cost, set and shown over HTTP. */
 class PricesTest {
-  @TempDir static Path directory;
-
-  private static TestServer server;
-
-  @BeforeAll
-  static void start() {
-    server = TestServer.start(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
+  @Started private static TestServer server;
 
   @Test
   void shouldShowWhatTicketsCostToEverybody() {
@@ -128,7 +113,7 @@ class PricesTest {
 
   private static Response put(String event, String body) {
     String path = "/v1/events/" + event + "/prices";
-    return server.send("PUT", path, server.secretKey(), body, Map.of());
+    return server.put(path, body);
   }
 
   private static String prices(String currency, String type, long amount) {

@@ -7,10 +7,10 @@ import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -26,12 +26,14 @@ class TierPricesTest {
       """;
 
   @TempDir static Path directory;
-  @AutoClose private static TestMailServer smtp;
+
+  @Started("open")
+  private static TestMailServer smtp;
+
   @AutoClose private static TestServer server;
 
   @BeforeAll
   static void start() {
-    smtp = TestMailServer.open();
     server =
         TestServer.start(
             TestServer.adjustableConfig(directory)
@@ -39,7 +41,7 @@ class TierPricesTest {
   }
 
   private static Response put(String path, String body) {
-    return server.send("PUT", path, server.secretKey(), body.replace('\'', '"'), Map.of());
+    return server.put(path, body.replace('\'', '"'));
   }
 
   private static TestShop open(String event) {

@@ -6,35 +6,24 @@ import io.seatkeeper.server.auth.BuyerSignatures;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What buyers may take and when; the organiser always may. */
 class BuyerTest {
-  @TempDir static Path directory;
-
-  private static TestServer server;
+  @Started private static TestServer server;
 
   @BeforeAll
   static void start() {
-    server = TestServer.start(directory);
     server.createEvent("house-is-there");
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @Test
@@ -252,9 +241,7 @@ class BuyerTest {
   }
 
   private static Response put(String event, String what, String body) {
-    Response done =
-        server.send(
-            "PUT", "/v1/events/" + event + "/sale/" + what, server.secretKey(), body, Map.of());
+    Response done = server.put("/v1/events/" + event + "/sale/" + what, body);
     assertThat(done.status()).as(done.body()).isEqualTo(200);
     return done;
   }

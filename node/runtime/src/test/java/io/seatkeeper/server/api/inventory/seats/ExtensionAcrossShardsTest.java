@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,18 +24,13 @@ class ExtensionAcrossShardsTest {
 
   @TempDir static Path directory;
 
-  private static MovingNode node;
+  @AutoClose private static MovingNode node;
   private static TestServer server;
 
   @BeforeAll
   static void start() throws IOException {
     node = new MovingNode(directory.resolve("n1"));
     server = node.server();
-  }
-
-  @AfterAll
-  static void stop() {
-    node.close();
   }
 
   @Test

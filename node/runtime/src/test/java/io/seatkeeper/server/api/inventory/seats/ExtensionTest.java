@@ -4,30 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Hold tokens that live longer, over HTTP. */
 class ExtensionTest {
   private static final int HOLD_MILLIS = 100_000;
 
-  @TempDir static Path directory;
-
-  private static TestServer server;
+  @Started private static TestServer server;
 
   @BeforeAll
   static void start() {
-    server = TestServer.start(directory);
     server.createEvent("house-is-there");
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @Test
@@ -104,12 +94,7 @@ class ExtensionTest {
   @Test
   void shouldExtendInAPause() {
     String token = holding("pausing", "");
-    server.send(
-        "PUT",
-        "/v1/events/pausing/sale/state",
-        server.secretKey(),
-        "{\"state\":\"paused\"}",
-        Map.of());
+    server.put("/v1/events/pausing/sale/state", "{\"state\":\"paused\"}");
 
     assertThat(extend(token, "{}").status()).isEqualTo(200);
   }

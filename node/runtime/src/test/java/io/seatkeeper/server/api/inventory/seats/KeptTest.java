@@ -5,15 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestVenue;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What maps are told is kept for others than their visitors. */
 class KeptTest {
@@ -24,19 +22,11 @@ class KeptTest {
         {"label":"Floor","channelCapacities":[{"channel":"club","capacity":%d}]}]}
       """;
 
-  @TempDir static Path directory;
-
-  private static TestServer server;
+  @Started private static TestServer server;
 
   @BeforeAll
   static void start() {
-    server = TestServer.start(directory);
     server.createEvent("house-is-there");
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @Test
@@ -72,7 +62,7 @@ class KeptTest {
         {"presales":[{"channel":"club","code":"SESAME","from":"%s","until":"%s"}]}
         """
             .formatted(now.minusSeconds(10), now.plusSeconds(3600));
-    server.send("PUT", "/v1/events/early/sale/schedule", server.secretKey(), schedule, Map.of());
+    server.put("/v1/events/early/sale/schedule", schedule);
 
     assertThat(ask("early", "{}").body()).doesNotContain("codeOpens");
     assertThat(ask("early", "{\"presaleCode\":\"guessed\"}").body())
@@ -83,12 +73,7 @@ class KeptTest {
     assertThat(labels("early", ask("early", "{\"presaleCode\":\" sesame \"}")))
         .hasSize(TestVenue.OBJECTS - 2)
         .doesNotContain("Stalls-B-1", "Floor");
-    server.send(
-        "PUT",
-        "/v1/events/early/sale/state",
-        server.secretKey(),
-        "{\"state\":\"on-sale\"}",
-        Map.of());
+    server.put("/v1/events/early/sale/state", "{\"state\":\"on-sale\"}");
     assertThat(labels("early", ask("early", "{\"presaleCode\":\"sesame\"}")))
         .containsExactlyInAnyOrder("Stalls-A-2", "Stalls-A-3");
   }

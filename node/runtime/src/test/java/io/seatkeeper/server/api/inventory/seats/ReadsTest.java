@@ -5,15 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestVenue;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -22,14 +20,11 @@ class ReadsTest {
   private static final String EVENT = "/v1/events/show";
   private static final String ORDER = "o-1";
 
-  @TempDir static Path directory;
-
-  private static TestServer server;
+  @Started private static TestServer server;
   private static Response booked;
 
   @BeforeAll
   static void sellSome() {
-    server = TestServer.start(directory);
     server.createEvent("show");
     String token = server.token();
     server.post(
@@ -40,11 +35,6 @@ class ReadsTest {
         server.post(
             EVENT + "/bookings",
             "{\"order\":\"" + ORDER + "\",\"objects\":[\"Stalls-B-1\",\"T1\"]}");
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @Test

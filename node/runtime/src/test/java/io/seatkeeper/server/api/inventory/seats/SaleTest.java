@@ -5,28 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestVenue;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The stories of a sale, told to a real node over HTTP. */
 class SaleTest {
-  @TempDir static Path directory;
-
-  private static TestServer server;
-
-  @BeforeAll
-  static void start() {
-    server = TestServer.start(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
+  @Started private static TestServer server;
 
   @Test
   void shouldImportADrawingAsTheNextVersionOfItsChart() {

@@ -17,7 +17,7 @@ import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +29,7 @@ class SignedBuyersTest {
 
   @TempDir static Path directory;
 
-  private static TestServer server;
+  @AutoClose private static TestServer server;
 
   @BeforeAll
   static void start() {
@@ -45,17 +45,7 @@ class SignedBuyersTest {
         TestServer.start(
             TestServer.config(directory).withLimits(limits).withWorkspace("main", Mode.LIVE));
     server.createEvent("gala");
-    server.send(
-        "PUT",
-        "/v1/events/gala/waiting-room",
-        server.secretKey(),
-        "{\"on\":true,\"puzzleBits\":0}",
-        Map.of());
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
+    server.put("/v1/events/gala/waiting-room", "{\"on\":true,\"puzzleBits\":0}");
   }
 
   private static String signed(String buyer) {

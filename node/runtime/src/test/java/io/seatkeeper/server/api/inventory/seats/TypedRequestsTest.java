@@ -10,8 +10,8 @@ import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.testsupport.Started;
 import java.net.URLEncoder;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
@@ -19,10 +19,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -40,22 +38,14 @@ class TypedRequestsTest {
         {"label":"Loge, left","seats":[{"label":"1","x":0,"y":250,"categoryKey":1}]}]}}
       """;
 
-  @TempDir static Path directory;
-
-  private static TestServer server;
+  @Started private static TestServer server;
   private static int drafts;
 
   @BeforeAll
   static void start() {
-    server = TestServer.start(directory);
     server.createEvent("show");
     assertThat(server.post("/v1/charts/copied", DRAWING).status()).isEqualTo(201);
     server.post("/v1/events", "{\"key\":\"copied\",\"chart\":\"copied\"}");
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @ParameterizedTest
@@ -127,8 +117,7 @@ class TypedRequestsTest {
         {"presales":[{"channel":"","code":"Frühling","from":"%s","until":"%s"}]}
         """
             .formatted(now.minusSeconds(10), now.plusSeconds(3600));
-    server.send(
-        "PUT", "/v1/events/" + event + "/sale/schedule", server.secretKey(), schedule, Map.of());
+    server.put("/v1/events/" + event + "/sale/schedule", schedule);
 
     assertThat(hold(event, typed).status()).isEqualTo(201);
     assertThat(hold(event, "FRUHLING").code()).isEqualTo("PRESALE_CODE_NEEDED");

@@ -16,7 +16,7 @@ import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ class CallOffTest {
   @TempDir static Path directory;
 
   private static WatchedProvider provider;
-  private static TestServer server;
+  @AutoClose private static TestServer server;
 
   @BeforeAll
   static void start() {
@@ -38,11 +38,6 @@ class CallOffTest {
             TestServer.config(directory),
             new PaymentSettings(
                 new Providers(provider, null), 8, Duration.ofSeconds(4), Duration.ofMillis(300)));
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @Test

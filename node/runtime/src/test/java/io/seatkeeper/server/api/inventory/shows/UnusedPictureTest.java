@@ -5,28 +5,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class UnusedPictureTest {
-  @TempDir private Path directory;
+  @Started("startAdjustable")
   private TestServer server;
-
-  @BeforeEach
-  void start() {
-    server = TestServer.start(TestServer.adjustableConfig(directory));
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
-  }
 
   private String upload(String content) {
     return server.sendPicture(("RIFF    WEBPVP8 " + content).getBytes(UTF_8));

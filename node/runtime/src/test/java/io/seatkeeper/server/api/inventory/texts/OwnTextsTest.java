@@ -8,7 +8,7 @@ import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,16 +20,11 @@ class OwnTextsTest {
   private static final String FILE = "/page/texts/de/shop.js";
 
   @TempDir private Path directory;
-  private TestServer server;
+  @AutoClose private TestServer server;
 
   @BeforeEach
   void start() {
     server = TestServer.start(directory);
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
   }
 
   private Response word(String text, String wording) {
@@ -41,7 +36,7 @@ class OwnTextsTest {
   }
 
   private String list() {
-    return server.send("GET", "/v1/texts/de", server.secretKey(), null, Map.of()).body();
+    return server.get("/v1/texts/de").body();
   }
 
   private String page() {
@@ -93,7 +88,6 @@ class OwnTextsTest {
         .contains("no plural forms");
     assertThat(word("shop.hold", "{\"text\":\" \"}").body()).contains("must not be blank");
     assertThat(word("shop.hold", "{\"text\":\"{price}\"}").body()).contains("without braces");
-    assertThat(server.send("GET", "/v1/texts/xx", server.secretKey(), null, Map.of()).body())
-        .contains("en, de, fr");
+    assertThat(server.get("/v1/texts/xx").body()).contains("en, de, fr");
   }
 }

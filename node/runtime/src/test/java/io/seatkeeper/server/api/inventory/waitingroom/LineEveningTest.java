@@ -8,20 +8,18 @@ import io.seatkeeper.server.http.TestLine.Kept;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.ticketing.waitingroom.TestBeacon;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What happens to a line on an evening: pauses, postponements, the last seconds, the organiser's
@@ -31,13 +29,11 @@ class LineEveningTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  @TempDir static Path directory;
-
-  @AutoClose private static TestServer server;
+  @Started("startAdjustable")
+  private static TestServer server;
 
   @BeforeAll
   static void start() {
-    server = TestServer.start(TestServer.adjustableConfig(directory));
     server.createEvent("house-is-there");
   }
 

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,25 +22,19 @@ class LineKeyTest {
 
   @TempDir static Path directory;
 
-  private static TestServer server;
+  @AutoClose private static TestServer server;
   private static String key;
 
   @BeforeAll
   static void start() {
     server = TestServer.start(TestServer.config(directory).withWorkspace("main", Mode.LIVE));
     server.createEvent("gala");
-    server.send(
-        "PUT", "/v1/events/gala/waiting-room", server.secretKey(), "{\"on\":true}", Map.of());
+    server.put("/v1/events/gala/waiting-room", "{\"on\":true}");
     String shop = "http://localhost:" + server.port() + "/shop";
     Response page = server.get("/e/gala?shop=" + shop);
     Matcher found = KEY.matcher(page.body());
     assertThat(found.find()).as(page.toString()).isTrue();
     key = found.group(1);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   private static Response ask(String method, String path, String body) {

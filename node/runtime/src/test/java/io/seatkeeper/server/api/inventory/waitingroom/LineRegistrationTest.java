@@ -11,6 +11,7 @@ import io.seatkeeper.server.http.TestLine.Kept;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -40,12 +41,13 @@ class LineRegistrationTest {
 
   @TempDir static Path directory;
 
-  @AutoClose private static TestMailServer smtp;
+  @Started("open")
+  private static TestMailServer smtp;
+
   @AutoClose private static TestServer server;
 
   @BeforeAll
   static void start() {
-    smtp = TestMailServer.open();
     server =
         TestServer.start(
             TestServer.adjustableConfig(directory)

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.testsupport.Started;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
@@ -18,31 +18,23 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** People join, are drawn, are called, and buy. */
 @Tag("integration")
 class WaitingRoomTest {
   private static final Base64.Encoder TEXT = Base64.getUrlEncoder().withoutPadding();
 
-  @TempDir static Path directory;
-
+  @Started("startAdjustable")
   private static TestServer server;
+
   private static final AtomicInteger PEOPLE = new AtomicInteger();
 
   @BeforeAll
   static void start() {
-    server = TestServer.start(TestServer.adjustableConfig(directory));
     server.createEvent("house-is-there");
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   /** A place as a page keeps it. */
@@ -55,7 +47,7 @@ class WaitingRoomTest {
   }
 
   private static Response put(String path, String body) {
-    return server.send("PUT", "/v1/events/" + path, server.secretKey(), body, Map.of());
+    return server.put("/v1/events/" + path, body);
   }
 
   private static Kept join(String event, String more) {

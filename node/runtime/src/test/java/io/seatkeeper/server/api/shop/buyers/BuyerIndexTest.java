@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,17 +40,12 @@ class BuyerIndexTest {
   private static final int BATCH = 100;
 
   @TempDir private Path directory;
-  private TestServer server;
+  @AutoClose private TestServer server;
 
   @BeforeEach
   void start() {
     ServerConfig config = TestServer.config(directory);
     server = TestServer.start(config.withNode(config.node().withForgetMillis(1000)));
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
   }
 
   private static PersonalDataChange store(int number, String name) {

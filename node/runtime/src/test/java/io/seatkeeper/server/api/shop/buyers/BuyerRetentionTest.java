@@ -6,27 +6,23 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.time.Duration;
-import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The retention period of a stored buyer follows later changes. */
 class BuyerRetentionTest {
   private static final Duration ROUND = Duration.ofSeconds(61);
 
-  @TempDir Path directory;
-
+  @Started("startAdjustable")
   private TestServer server;
+
   private TestShop shop;
   private String buyer;
 
   @BeforeEach
   void start() {
-    server = TestServer.start(TestServer.adjustableConfig(directory));
     shop = TestShop.open(server, "gala");
     put(shop.path("/show"), "{\"startsAt\":\"2099-03-05T19:30:00Z\"}");
     Opened order = shop.order("Stalls-A-1");
@@ -37,11 +33,6 @@ class BuyerRetentionTest {
     // After these rounds the buyer no longer counts as newly stored.
     server.advance(ROUND);
     server.advance(ROUND);
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
   }
 
   @Test
@@ -59,7 +50,7 @@ class BuyerRetentionTest {
   }
 
   private void put(String path, String body) {
-    succeeded(server.send("PUT", path, server.secretKey(), body, Map.of()));
+    succeeded(server.put(path, body));
   }
 
   private void awaitKeptUntil(String end) {

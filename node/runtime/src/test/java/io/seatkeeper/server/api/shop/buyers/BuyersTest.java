@@ -8,32 +8,17 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who bought an order, over HTTP. */
 class BuyersTest {
-  @TempDir static Path directory;
-
-  private static TestServer server;
-
-  @BeforeAll
-  static void start() {
-    server = TestServer.start(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
+  @Started private static TestServer server;
 
   private static String path(TestShop shop, Opened order) {
     return shop.path("/orders/" + order.order() + "/buyer");
@@ -117,13 +102,13 @@ class BuyersTest {
   void shouldKeepPaidBuyersForSoManyDaysAfterTheShow() {
     TestShop shop = TestShop.open(server, "dated");
     String show = "{\"startsAt\":\"2099-03-05T19:30:00Z\"}";
-    succeeded(server.send("PUT", shop.path("/show"), server.secretKey(), show, Map.of()));
+    succeeded(server.put(shop.path("/show"), show));
     Opened order = shop.order("Stalls-A-1");
     succeeded(shop.pay(order, TestCard.SUCCEEDS));
 
     assertThat(succeeded(say(shop, order, "Ada", "")).json("keptUntil"))
         .isEqualTo("2099-04-04T19:30:00Z");
-    succeeded(server.send("PUT", "/v1/people/rule", server.secretKey(), "{\"days\":5}", Map.of()));
+    succeeded(server.put("/v1/people/rule", "{\"days\":5}"));
 
     assertThat(succeeded(say(shop, order, "Ada", "")).json("keptUntil"))
         .isEqualTo("2099-03-10T19:30:00Z");

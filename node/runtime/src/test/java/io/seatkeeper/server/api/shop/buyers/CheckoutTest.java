@@ -9,6 +9,7 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,12 +30,14 @@ class CheckoutTest {
       "{'questions':[{'key':'diet','label':'Diet','type':'text','required':true}]}";
 
   @TempDir static Path directory;
-  @AutoClose private static TestMailServer smtp;
+
+  @Started("open")
+  private static TestMailServer smtp;
+
   @AutoClose private static TestServer server;
 
   @BeforeAll
   static void start() {
-    smtp = TestMailServer.open();
     server =
         TestServer.start(
             TestServer.adjustableConfig(directory)
@@ -43,7 +46,7 @@ class CheckoutTest {
   }
 
   private static Response put(String path, String body) {
-    return server.send("PUT", path, server.secretKey(), body.replace('\'', '"'), Map.of());
+    return server.put(path, body.replace('\'', '"'));
   }
 
   private static TestShop open(String event, String checkout) {

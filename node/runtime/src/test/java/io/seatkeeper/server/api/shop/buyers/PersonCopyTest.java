@@ -5,22 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.server.http.TestServer;
-import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.server.ticketing.ticket.Scan;
 import io.seatkeeper.server.ticketing.ticket.Scan.Step;
 import io.seatkeeper.server.ticketing.ticket.TicketCode;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,19 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PersonCopyTest {
   private static final String NAME = "Zoë Łukasz 山田";
 
-  @TempDir static Path directory;
-
-  private static TestServer server;
-
-  @BeforeAll
-  static void start() {
-    server = TestServer.start(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
+  @Started private static TestServer server;
 
   private static Opened paid(TestShop shop, String... seats) {
     Opened order = shop.order(seats);
@@ -50,15 +34,11 @@ class PersonCopyTest {
 
   private static void say(TestShop shop, Opened order, String name, String mail) {
     String body = new JsonObject().put("name", name).put("mail", mail).encode();
-    succeeded(put(buyer(shop, order), body));
+    succeeded(server.put(buyer(shop, order), body));
   }
 
   private static String buyer(TestShop shop, Opened order) {
     return shop.path("/orders/" + order.order() + "/buyer");
-  }
-
-  private static Response put(String path, String body) {
-    return server.send("PUT", path, server.secretKey(), body, Map.of());
   }
 
   private static JsonObject copy(String mail) {
@@ -87,7 +67,7 @@ class PersonCopyTest {
     say(shop, order, name, mail);
     String address = "山".repeat(390) + "\n2";
     succeeded(
-        put(
+        server.put(
             shop.path("/orders/" + order.order() + "/receipt/recipient"),
             new JsonObject().put("name", name + " Ltd").put("address", address).encode()));
 
@@ -208,7 +188,7 @@ class PersonCopyTest {
     TestShop shop = TestShop.open(server, "invoiced");
     Opened order = paid(shop, "Stalls-A-1");
     String recipient = shop.path("/orders/" + order.order() + "/receipt/recipient");
-    succeeded(put(recipient, "{\"name\":\"山田 & Söhne\"}"));
+    succeeded(server.put(recipient, "{\"name\":\"山田 & Söhne\"}"));
     delete(shop, true);
 
     assertThat(found("山田 soehne").getJsonObject(0).getString("order")).isEqualTo(order.order());

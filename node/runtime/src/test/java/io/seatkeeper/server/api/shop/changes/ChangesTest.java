@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,18 +36,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 class ChangesTest {
   @TempDir private Path directory;
-  private MovingNode node;
+  @AutoClose private MovingNode node;
   private TestServer server;
 
   @BeforeEach
   void start() throws IOException {
     node = new MovingNode(directory);
     server = node.server();
-  }
-
-  @AfterEach
-  void stop() {
-    node.close();
   }
 
   private static JsonObject data(JsonObject change) {
@@ -121,15 +116,8 @@ class ChangesTest {
         new ChangeFollower(server, "&event=gala&types=event.show-changed,event.called-off");
     for (String event : List.of("gala", "other")) {
       succeeded(
-          server.send(
-              "PUT",
-              "/v1/events/" + event + "/show",
-              server.secretKey(),
-              "{\"startsAt\":\"2099-04-01T19:30:00Z\"}",
-              Map.of()));
-      succeeded(
-          server.send(
-              "PUT", "/v1/events/" + event + "/calling-off", server.secretKey(), "{}", Map.of()));
+          server.put("/v1/events/" + event + "/show", "{\"startsAt\":\"2099-04-01T19:30:00Z\"}"));
+      succeeded(server.put("/v1/events/" + event + "/calling-off", "{}"));
     }
 
     assertThat(gala.types()).containsExactly("event.show-changed", "event.called-off");

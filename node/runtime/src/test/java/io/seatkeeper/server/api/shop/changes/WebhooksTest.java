@@ -18,7 +18,6 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -93,7 +92,7 @@ class WebhooksTest {
   private Response set(String more) {
     String body =
         "{\"url\":\"http://127.0.0.1:%d/told\"%s}".formatted(receiver.getAddress().getPort(), more);
-    return succeeded(server.send("PUT", "/v1/webhooks/shop", server.secretKey(), body, Map.of()));
+    return succeeded(server.put("/v1/webhooks/shop", body));
   }
 
   private void book(String event, String seat) {
@@ -207,13 +206,7 @@ class WebhooksTest {
 
   @Test
   void shouldRefuseAnAddressInTheOwnNetworkThatTheConfigurationDoesNotName() {
-    Response refused =
-        server.send(
-            "PUT",
-            "/v1/webhooks/shop",
-            server.secretKey(),
-            "{\"url\":\"https://127.0.0.2:9/\"}",
-            Map.of());
+    Response refused = server.put("/v1/webhooks/shop", "{\"url\":\"https://127.0.0.2:9/\"}");
 
     assertThat(refused.body()).contains("webhooks.own-network");
     assertThat(server.get("/v1/webhooks").list("items")).isEmpty();
@@ -320,7 +313,7 @@ class WebhooksTest {
     String moved =
         "{\"url\":\"http://127.0.0.1:%d/moved\"}".formatted(receiver.getAddress().getPort());
 
-    succeeded(server.send("PUT", "/v1/webhooks/shop", server.secretKey(), moved, Map.of()));
+    succeeded(server.put("/v1/webhooks/shop", moved));
 
     Until.holds("all are there", () -> taken.size() == 15);
   }

@@ -10,11 +10,11 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,21 +25,16 @@ import org.junit.jupiter.api.io.TempDir;
 class ChangedOrderMailTest {
   @TempDir static Path directory;
 
+  @Started("open")
   private static TestMailServer smtp;
-  private static TestServer server;
+
+  @AutoClose private static TestServer server;
 
   @BeforeAll
   static void start() {
-    smtp = TestMailServer.open();
     server =
         TestServer.start(
             TestServer.config(directory).withMail(smtp.settings("https://tickets.example")));
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-    smtp.close();
   }
 
   private static Received awaited(String mail, int count) {
@@ -52,7 +47,7 @@ class ChangedOrderMailTest {
   }
 
   private static Response put(String path, String body) {
-    return succeeded(server.send("PUT", path, server.secretKey(), body, Map.of()));
+    return succeeded(server.put(path, body));
   }
 
   private static void say(TestShop shop, Opened order, String mail) {

@@ -11,11 +11,12 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,24 +36,19 @@ class FreeOrderMailTest {
 
   @TempDir static Path directory;
 
+  @Started("open")
   private static TestMailServer smtp;
-  private static TestServer server;
+
+  @AutoClose private static TestServer server;
 
   @BeforeAll
   static void start() {
-    smtp = TestMailServer.open();
     server = TestServer.start(TestServer.config(directory).withMail(smtp.settings(PAGES)));
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-    smtp.close();
   }
 
   private static TestShop free(TestServer node, String event) {
     TestShop shop = TestShop.open(node, event);
-    succeeded(node.send("PUT", shop.path("/prices"), node.secretKey(), FREE, Map.of()));
+    succeeded(node.put(shop.path("/prices"), FREE));
     return shop;
   }
 
@@ -140,7 +136,7 @@ class FreeOrderMailTest {
     succeeded(shop.buyerStep(order, "payment"));
 
     String buyer = "{\"mail\":\"guest@example.org\"}";
-    succeeded(server.send("PUT", buyerOf(shop, order), server.secretKey(), buyer, Map.of()));
+    succeeded(server.put(buyerOf(shop, order), buyer));
 
     assertThat(awaited("guest@example.org", 1).subject()).isEqualTo("Your tickets: Show");
   }

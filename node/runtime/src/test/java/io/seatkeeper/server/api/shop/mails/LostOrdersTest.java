@@ -10,11 +10,12 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,19 +28,14 @@ class LostOrdersTest {
 
   @TempDir private Path directory;
 
+  @Started("open")
   private TestMailServer smtp;
-  private TestServer server;
+
+  @AutoClose private TestServer server;
 
   @BeforeEach
   void start() {
-    smtp = TestMailServer.open();
     server = smtp.serverIn(directory);
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
-    smtp.close();
   }
 
   private Response ask(String mail) {

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,7 +61,7 @@ class MailBacklogTest {
     Opened order = shop.order("Stalls-A-1");
     String buyer = "{\"name\":\"Ada\",\"mail\":\"" + address + "\"}";
     String path = shop.path("/orders/" + order.order() + "/buyer");
-    succeeded(server.send("PUT", path, server.secretKey(), buyer, Map.of()));
+    succeeded(server.put(path, buyer));
     succeeded(shop.pay(order, TestCard.SUCCEEDS));
   }
 }

@@ -11,6 +11,7 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import jakarta.mail.internet.InternetAddress;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,19 +32,14 @@ class MailTest {
 
   @TempDir static Path directory;
 
+  @Started("open")
   private static TestMailServer smtp;
-  private static TestServer server;
+
+  @AutoClose private static TestServer server;
 
   @BeforeAll
   static void start() {
-    smtp = TestMailServer.open();
     server = TestServer.start(TestServer.config(directory).withMail(smtp.settings(PAGES)));
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-    smtp.close();
   }
 
   private static Response say(TestShop shop, Opened order, String name, String mail) {
@@ -201,7 +197,7 @@ class MailTest {
     awaited("bob@example.org", 1);
 
     String note = "{\"note\":\"The company is ill.\"}";
-    succeeded(server.send("PUT", shop.path("/calling-off"), server.secretKey(), note, Map.of()));
+    succeeded(server.put(shop.path("/calling-off"), note));
 
     Received letter = awaited("bob@example.org", 2);
     assertThat(letter.subject()).isEqualTo("Abgesagt: Show");
@@ -218,7 +214,7 @@ class MailTest {
     say(shop, open, "Max", "max@example.org");
     awaited("eve@example.org", 1);
     String show = "{\"startsAt\":\"2099-03-05T19:30:00Z\",\"timeZone\":\"Europe/Berlin\"}";
-    succeeded(server.send("PUT", shop.path("/show"), server.secretKey(), show, Map.of()));
+    succeeded(server.put(shop.path("/show"), show));
 
     String changed = "{\"kind\":\"changed\"}";
     assertThat(succeeded(server.post(shop.path("/mails"), changed)).number("buyers")).isOne();
@@ -254,12 +250,12 @@ class MailTest {
     succeeded(shop.pay(order, TestCard.SUCCEEDS));
     String path = shop.path("/orders/" + order.order() + "/buyer");
     String buyer = "{\"mail\":\"kim@example.org\"}";
-    succeeded(first.send("PUT", path, first.secretKey(), buyer, Map.of()));
+    succeeded(first.put(path, buyer));
     Until.holds("it was sent", () -> first.get(path).body().contains("\"sent\""));
     String show = "{\"startsAt\":\"" + Instant.now().plus(1, ChronoUnit.HOURS) + "\"}";
-    succeeded(first.send("PUT", shop.path("/show"), first.secretKey(), show, Map.of()));
+    succeeded(first.put(shop.path("/show"), show));
     String hours = "{\"hours\":1}";
-    succeeded(first.send("PUT", "/v1/mails/reminder", first.secretKey(), hours, Map.of()));
+    succeeded(first.put("/v1/mails/reminder", hours));
     first.close();
 
     // A node looks for shows that begin soon when it begins to lead, and every minute.

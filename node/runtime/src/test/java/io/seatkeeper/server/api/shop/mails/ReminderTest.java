@@ -14,7 +14,6 @@ import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +37,7 @@ class ReminderTest {
   }
 
   private static Response put(TestServer server, String path, String body) {
-    return succeeded(server.send("PUT", path, server.secretKey(), body, Map.of()));
+    return succeeded(server.put(path, body));
   }
 
   /** The buyer comes on another date. */

@@ -22,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,7 +50,7 @@ class UnsentMailTest {
     TestServer server = shop.server();
     String path = shop.path("/orders/" + order.order() + "/buyer");
     String body = "{\"name\":\"Ada\",\"mail\":\"" + mail + "\"}";
-    succeeded(server.send("PUT", path, server.secretKey(), body, Map.of()));
+    succeeded(server.put(path, body));
   }
 
   /** What the box office says of an order's mails. */

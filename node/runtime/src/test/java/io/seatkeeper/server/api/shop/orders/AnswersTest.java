@@ -5,29 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** An organiser changes what buyers have already: the answers say what came of it. */
 class AnswersTest {
-  @TempDir static Path directory;
-
-  private static TestServer server;
-
-  @BeforeAll
-  static void start() {
-    server = TestServer.start(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
+  @Started private static TestServer server;
 
   private static Response block(TestShop shop, String label) {
     return server.patch(
@@ -111,7 +96,7 @@ class AnswersTest {
     String dearer = TestShop.PRICES.replace("3000", "9900");
     shop.order("Stalls-A-1");
 
-    Response priced = server.send("PUT", path, server.secretKey(), dearer, Map.of());
+    Response priced = server.put(path, dearer);
 
     assertThat(priced.list("notes")).containsExactly("Open orders keep their prices.");
     assertThat(server.get(path).json()).doesNotContainKey("notes");

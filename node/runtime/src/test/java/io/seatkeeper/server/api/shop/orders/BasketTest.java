@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ class BasketTest {
   private static final String PAID = "{\"payment\":\"pay-1\"}";
 
   @TempDir private Path directory;
-  private MovingNode node;
+  @AutoClose private MovingNode node;
   private TestServer server;
 
   /** Three placement groups on two shards: two of them share a log. */
@@ -43,11 +43,6 @@ class BasketTest {
     shows = Stream.of("a", "b", "c").map(event -> TestShop.open(server, event)).toList();
     token = server.token();
     shows.forEach(show -> succeeded(show.hold(token, "Stalls-A-1")));
-  }
-
-  @AfterEach
-  void stop() {
-    node.close();
   }
 
   private Response open(String more) {

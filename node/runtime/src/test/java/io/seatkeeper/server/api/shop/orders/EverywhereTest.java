@@ -7,15 +7,11 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * All places tell a change of an order or its show at once: each row of the table in
@@ -26,19 +22,8 @@ class EverywhereTest {
       "{\"returned\":[{\"label\":\"Stalls-A-1\"}],"
           + "\"taken\":[{\"label\":\"Stalls-A-3\",\"ticketType\":\"adult\"}]}";
 
-  @TempDir static Path directory;
-
+  @Started("startAdjustable")
   private static TestServer server;
-
-  @BeforeAll
-  static void start() {
-    server = TestServer.start(TestServer.adjustableConfig(directory));
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
 
   private static TestShop open(String event) {
     return dated(TestShop.open(server, event), "2099-03-05");
@@ -52,7 +37,7 @@ class EverywhereTest {
   }
 
   private static void put(String path, String body) {
-    succeeded(server.send("PUT", path, server.secretKey(), body, Map.of()));
+    succeeded(server.put(path, body));
   }
 
   private static Opened sold(TestShop shop) {

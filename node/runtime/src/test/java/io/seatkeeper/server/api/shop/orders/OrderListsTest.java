@@ -22,11 +22,11 @@ import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.http.TestVenue;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.testsupport.Started;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.math.BigDecimal;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -41,11 +41,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Many orders, over HTTP. */
 @Tag("integration")
@@ -53,19 +50,7 @@ class OrderListsTest {
   /** Orders of which the table is larger than what connections keep on the way. */
   private static final int MANY = 40_000;
 
-  @TempDir static Path directory;
-
-  private static TestServer server;
-
-  @BeforeAll
-  static void start() {
-    server = TestServer.start(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
+  @Started private static TestServer server;
 
   @Test
   void shouldListAnEventsOrdersPageByPage() {
@@ -236,7 +221,7 @@ class OrderListsTest {
   void shouldGiveOrdersToSpreadsheetProgramsAsWhatTheyAre() throws Exception {
     TestShop shop = TestShop.open(server, "sheet");
     String zone = "{\"onSaleAt\":\"2020-01-01T00:00:00Z\",\"timeZone\":\"Asia/Tokyo\"}";
-    succeeded(server.send("PUT", shop.path("/sale/schedule"), server.secretKey(), zone, Map.of()));
+    succeeded(server.put(shop.path("/sale/schedule"), zone));
     Opened paid = shop.order("Stalls-A-1", "Stalls-B-1");
     succeeded(shop.step(paid, "confirmation", "{\"payment\":\"20261219000012345678\"}"));
     Instant opened = Instant.parse(String.valueOf(shop.getAsShop(paid).json("openedAt")));

@@ -7,30 +7,15 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Orders between a hold and a booking, over HTTP. */
 class OrdersTest {
-  @TempDir static Path directory;
-
-  private static TestServer server;
-
-  @BeforeAll
-  static void start() {
-    server = TestServer.start(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
+  @Started private static TestServer server;
 
   @Test
   void shouldFreezeWhatTicketsCostWhenAnOrderIsOpened() {
@@ -44,7 +29,7 @@ class OrdersTest {
 
     Response opened = server.post(shop.path("/orders"), body, server.publicKey());
     String dearer = TestShop.PRICES.replace("3000", "9900");
-    succeeded(server.send("PUT", shop.path("/prices"), server.secretKey(), dearer, Map.of()));
+    succeeded(server.put(shop.path("/prices"), dearer));
     Response seen = shop.getAsBuyer(TestShop.opened(token, opened));
 
     assertThat(opened.status()).isEqualTo(201);
@@ -257,7 +242,7 @@ class OrdersTest {
     TestShop shop = TestShop.open(server, "pausing");
     String token = shop.holdToken("Stalls-A-1");
     String pause = "{\"state\":\"paused\"}";
-    succeeded(server.send("PUT", shop.path("/sale/state"), server.secretKey(), pause, Map.of()));
+    succeeded(server.put(shop.path("/sale/state"), pause));
 
     Response buyer = shop.requestOrder(token);
     Response organiser = server.post(shop.path("/orders"), "{\"holdToken\":\"" + token + "\"}");
@@ -270,17 +255,13 @@ class OrdersTest {
   void shouldOpenOrdersForBuyersWithTheCodeOfAPresale() {
     server.createEvent("house-is-there");
     succeeded(server.post("/v1/events", "{\"key\":\"early\",\"chart\":\"house\",\"draft\":true}"));
-    succeeded(
-        server.send(
-            "PUT", "/v1/events/early/prices", server.secretKey(), TestShop.PRICES, Map.of()));
+    succeeded(server.put("/v1/events/early/prices", TestShop.PRICES));
     String schedule =
         """
         {"presales":[{"channel":"","code":"SESAME","from":"2020-01-01T00:00:00Z",
           "until":"2090-01-01T00:00:00Z"}]}
         """;
-    succeeded(
-        server.send(
-            "PUT", "/v1/events/early/sale/schedule", server.secretKey(), schedule, Map.of()));
+    succeeded(server.put("/v1/events/early/sale/schedule", schedule));
     TestShop shop = new TestShop(server, "early", 600_000);
     String token = server.token();
     String hold =
@@ -309,12 +290,12 @@ class OrdersTest {
         """;
     String path = "/v1/events/late/sale/schedule";
     String running = schedule.formatted("2090-01-01T00:00:00Z");
-    succeeded(server.send("PUT", path, server.secretKey(), running, Map.of()));
+    succeeded(server.put(path, running));
     String coded = "{\"holdToken\":\"" + server.token() + "\",\"presaleCode\":\"sesame\",%s}";
     String hold = coded.formatted("\"objects\":[\"Stalls-A-1\"]");
     succeeded(server.post("/v1/events/late/holds", hold, server.publicKey()));
     String over = schedule.formatted("2021-01-01T00:00:00Z");
-    succeeded(server.send("PUT", path, server.secretKey(), over, Map.of()));
+    succeeded(server.put(path, over));
 
     Response more = server.post("/v1/events/late/holds", hold, server.publicKey());
     Response notHeld = order(coded, "Stalls-A-2");

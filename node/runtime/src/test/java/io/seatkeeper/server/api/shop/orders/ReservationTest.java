@@ -8,12 +8,12 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -25,12 +25,14 @@ class ReservationTest {
       "{'transfer':{'days':2,'holder':'Theatre Ltd','iban':'DE02 1203 0000 0000 2020 51'}}";
 
   @TempDir static Path directory;
-  @AutoClose private static TestMailServer smtp;
+
+  @Started("open")
+  private static TestMailServer smtp;
+
   @AutoClose private static TestServer server;
 
   @BeforeAll
   static void start() {
-    smtp = TestMailServer.open();
     server =
         TestServer.start(
             TestServer.adjustableConfig(directory)
@@ -38,7 +40,7 @@ class ReservationTest {
   }
 
   private static void put(String path, String body) {
-    succeeded(server.send("PUT", path, server.secretKey(), body.replace('\'', '"'), Map.of()));
+    succeeded(server.put(path, body.replace('\'', '"')));
   }
 
   private static Response step(TestShop shop, Opened order, String step, String body) {

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.TestSeed;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,9 +18,6 @@ import java.util.Random;
 import java.util.function.Function;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,9 +32,7 @@ class MoneyAgreementTest {
   private static final int REFUND_DUE = 20;
   private static final int REFUNDED = 21;
 
-  @TempDir static Path directory;
-
-  private static TestServer server;
+  @Started private static TestServer server;
 
   private final long seed = TestSeed.orRandom();
   private final Random random = new Random(seed);
@@ -77,16 +72,6 @@ class MoneyAgreementTest {
     }
   }
 
-  @BeforeAll
-  static void start() {
-    server = TestServer.start(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
-
   @ParameterizedTest
   @CsvSource({"JPY,0", "EUR,2", "KWD,3"})
   void shouldTellTheSameAmountsEverywhere(String currency, int digits) throws Exception {
@@ -99,8 +84,7 @@ class MoneyAgreementTest {
             random.nextBoolean() ? 0 : 1 + random.nextInt(999),
             random.nextInt(300),
             random.nextInt(300));
-    succeeded(
-        server.send("PUT", shop.path("/prices"), server.secretKey(), tariff.json(), Map.of()));
+    succeeded(server.put(shop.path("/prices"), tariff.json()));
     Expected expected = new Expected();
     try {
       for (int seat = 0; seat + 2 <= SEATS; seat += 2) {

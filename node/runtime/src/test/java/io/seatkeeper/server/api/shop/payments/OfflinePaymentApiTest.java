@@ -7,34 +7,19 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Money that no provider takes, over HTTP: transfers, the counter, tills. */
 class OfflinePaymentApiTest {
   private static final String TRANSFER =
       "\"transfer\":{\"days\":7,\"holder\":\"Theatre\",\"iban\":\"DE02120300000000202051\"}";
 
-  @TempDir static Path directory;
-
-  private static TestServer server;
-
-  @BeforeAll
-  static void start() {
-    server = TestServer.start(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
+  @Started private static TestServer server;
 
   private static TestShop shop(String event, String ways) {
     TestShop shop = TestShop.open(server, event);
@@ -43,7 +28,7 @@ class OfflinePaymentApiTest {
   }
 
   private static void put(String path, String body) {
-    succeeded(server.send("PUT", path, server.secretKey(), body, Map.of()));
+    succeeded(server.put(path, body));
   }
 
   private static String till(String name) {

@@ -20,9 +20,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -37,18 +36,13 @@ class PaymentsTest {
   @TempDir static Path directory;
 
   private static WatchedProvider provider;
-  private static TestServer server;
+  @AutoClose private static TestServer server;
 
   @BeforeAll
   static void start() {
     ServerConfig config = TestServer.adjustableConfig(directory);
     provider = new WatchedProvider(SLOW_MILLIS, config.node().time());
     server = TestServer.start(config, settings(2));
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   /** A provider may take seven seconds; what stands still is looked after every half second. */
@@ -323,8 +317,7 @@ class PaymentsTest {
 
     Response booked =
         server.post(shop.path("/bookings"), body.formatted("Stalls-A-1"), server.publicKey());
-    succeeded(
-        server.send("PUT", shop.path("/prices"), server.secretKey(), TestShop.PRICES, Map.of()));
+    succeeded(server.put(shop.path("/prices"), TestShop.PRICES));
     Response refused =
         server.post(shop.path("/bookings"), body.formatted("Stalls-A-2"), server.publicKey());
 

@@ -12,8 +12,7 @@ import io.seatkeeper.server.http.TestWebhook;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,20 +22,15 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class IssuedReceiptTest {
   @TempDir private Path directory;
-  private TestServer server;
+  @AutoClose private TestServer server;
 
   @BeforeEach
   void start() {
     server = TestServer.start(directory);
   }
 
-  @AfterEach
-  void stop() {
-    server.close();
-  }
-
   private void put(String path, String body) {
-    succeeded(server.send("PUT", path, server.secretKey(), body.replace('\'', '"'), Map.of()));
+    succeeded(server.put(path, body.replace('\'', '"')));
   }
 
   private static Opened paid(TestShop shop, String... seats) {

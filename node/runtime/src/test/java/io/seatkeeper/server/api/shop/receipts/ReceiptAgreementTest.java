@@ -8,16 +8,13 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.TestSeed;
 import java.math.BigDecimal;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -30,23 +27,11 @@ class ReceiptAgreementTest {
   private static final int TOTAL = 8;
   private static final int NET = 6;
 
-  @TempDir static Path directory;
-
-  private static TestServer server;
+  @Started private static TestServer server;
 
   private final long seed = TestSeed.orRandom();
   private final Random random = new Random(seed);
   private final List<String> free = new ArrayList<>();
-
-  @BeforeAll
-  static void start() {
-    server = TestServer.start(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
@@ -58,7 +43,7 @@ class ReceiptAgreementTest {
          "ticketTypes":[{"ticketType":"child","percent":"5.5"}]}
         """
             .formatted(included);
-    succeeded(server.send("PUT", shop.path("/taxes"), server.secretKey(), taxes, Map.of()));
+    succeeded(server.put(shop.path("/taxes"), taxes));
     for (String row : List.of("A", "B")) {
       for (int seat = 1; seat <= 8; seat++) {
         free.add("Stalls-" + row + "-" + seat);

@@ -9,15 +9,13 @@ import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.server.ticketing.ticket.ParsedPdf;
+import io.seatkeeper.testsupport.Started;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Taxes and receipts, over HTTP. */
 class ReceiptTest {
@@ -27,30 +25,18 @@ class ReceiptTest {
        "ticketTypes":[{"ticketType":"child","percent":"0","reason":"Exempt"}]}
       """;
 
-  @TempDir static Path directory;
-
-  private static TestServer server;
+  @Started private static TestServer server;
 
   @BeforeAll
   static void start() {
-    server = TestServer.start(directory);
-    put(
+    server.put(
         "/v1/seller",
         "{\"name\":\"Theatre Ltd\",\"address\":\"Quay 1\\nRiverton\",\"vatNumber\":\"DE123\"}");
   }
 
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
-
-  private static Response put(String path, String body) {
-    return server.send("PUT", path, server.secretKey(), body, Map.of());
-  }
-
   private static TestShop shop(String event, String taxes) {
     TestShop shop = TestShop.open(server, event);
-    succeeded(put(shop.path("/taxes"), taxes));
+    succeeded(server.put(shop.path("/taxes"), taxes));
     return shop;
   }
 
@@ -112,7 +98,8 @@ class ReceiptTest {
     TestShop shop = shop("later", EUROPE);
     Opened before = paid(shop, "Stalls-A-1");
     Map<String, Object> told = receipt(receipts(shop, before), 0);
-    succeeded(put(shop.path("/taxes"), "{\"included\":true,\"tickets\":{\"percent\":\"19\"}}"));
+    succeeded(
+        server.put(shop.path("/taxes"), "{\"included\":true,\"tickets\":{\"percent\":\"19\"}}"));
     Opened after = paid(shop, "Stalls-A-2");
 
     assertThat(receipt(receipts(shop, before), 0)).isEqualTo(told);
@@ -138,7 +125,7 @@ class ReceiptTest {
   void shouldPrintAReceipt() throws IOException {
     TestShop shop = shop("paper", EUROPE);
     succeeded(
-        put(
+        server.put(
             shop.path("/show"),
             "{\"startsAt\":\"2027-01-16T18:30:00Z\",\"timeZone\":\"Europe/Berlin\"}"));
     Opened order = paid(shop, "Stalls-A-1");
@@ -200,7 +187,7 @@ class ReceiptTest {
   void shouldSayHowTheMoneyCame() {
     TestShop shop = shop("transfer", EUROPE);
     succeeded(
-        put(
+        server.put(
             shop.path("/payment-ways"),
             "{\"transfer\":{\"days\":7,\"holder\":\"Theatre\",\"account\":\"1\"}}"));
     Opened order = shop.order("Stalls-A-1");
@@ -217,7 +204,7 @@ class ReceiptTest {
   @Test
   void shouldGiveFurtherDatesTheSameTaxes() {
     TestShop shop = shop("dates", EUROPE);
-    succeeded(put(shop.path("/show"), "{\"startsAt\":\"2027-01-16T18:30:00Z\"}"));
+    succeeded(server.put(shop.path("/show"), "{\"startsAt\":\"2027-01-16T18:30:00Z\"}"));
 
     Response copied =
         succeeded(
@@ -257,8 +244,8 @@ class ReceiptTest {
     TestShop shop = shop("forgotten", EUROPE);
     Opened order = paid(shop, "Stalls-A-1");
     String path = shop.path("/orders/" + order.order());
-    succeeded(put(path + "/receipt/recipient", "{\"name\":\"Example Ltd\"}"));
-    succeeded(put(path + "/buyer", "{\"name\":\"Ada\",\"mail\":\"ada@example.org\"}"));
+    succeeded(server.put(path + "/receipt/recipient", "{\"name\":\"Example Ltd\"}"));
+    succeeded(server.put(path + "/buyer", "{\"name\":\"Ada\",\"mail\":\"ada@example.org\"}"));
     assertThat(receipts(shop, order).json("recipient").toString()).contains("Example Ltd");
 
     succeeded(server.post("/v1/people/removal", "{\"mail\":\"ADA@example.org\"}"));
@@ -291,7 +278,7 @@ class ReceiptTest {
         List.of("{\"percent\":\"7 %\"}", "{\"percent\":\"100\"}", "{\"percent\":\"0\"}")) {
       String body = "{\"included\":true,\"tickets\":" + rate + "}";
 
-      assertThat(put(shop.path("/taxes"), body).code()).as(rate).isEqualTo("VALUE_INVALID");
+      assertThat(server.put(shop.path("/taxes"), body).code()).as(rate).isEqualTo("VALUE_INVALID");
     }
   }
 }

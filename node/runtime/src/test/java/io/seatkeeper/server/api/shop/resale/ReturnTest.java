@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,16 +27,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 class ReturnTest {
   @TempDir private static Path directory;
-  private static ResaleNode node;
+  @AutoClose private static ResaleNode node;
 
   @BeforeAll
   static void start() {
     node = ResaleNode.in(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    node.close();
   }
 
   private static String resaleStatus(TestResale resale, Opened order) {

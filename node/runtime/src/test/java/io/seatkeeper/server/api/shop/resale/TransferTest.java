@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,16 +21,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 class TransferTest {
   @TempDir private static Path directory;
-  private static ResaleNode node;
+  @AutoClose private static ResaleNode node;
 
   @BeforeAll
   static void start() {
     node = ResaleNode.in(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    node.close();
   }
 
   private static Link invite(TestResale resale, Opened order, String mail) {

@@ -18,7 +18,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,16 +27,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 class WaitingListTest {
   @TempDir private static Path directory;
-  private static ResaleNode node;
+  @AutoClose private static ResaleNode node;
 
   @BeforeAll
   static void start() {
     node = ResaleNode.in(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    node.close();
   }
 
   private static Response request(TestResale resale, String mail, int quantity) {

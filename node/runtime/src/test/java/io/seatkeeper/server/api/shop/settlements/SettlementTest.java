@@ -7,11 +7,11 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.TestSeed;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -19,13 +19,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What bookkeepers get agrees with receipts and tills, whatever became of the orders. A failure of
@@ -35,15 +33,13 @@ import org.junit.jupiter.api.io.TempDir;
 class SettlementTest {
   private static final String ALWAYS = "?from=2000-01-01&until=2999-12-31";
 
-  @TempDir Path directory;
-  private TestServer server;
+  @Started private TestServer server;
   private TestShop friday;
   private TestShop saturday;
   private String till;
 
   @BeforeEach
   void open() {
-    server = TestServer.start(directory);
     friday = taxed("run.friday");
     saturday = taxed("run.saturday");
     till =
@@ -54,16 +50,11 @@ class SettlementTest {
                 .json("till"));
   }
 
-  @AfterEach
-  void close() {
-    server.close();
-  }
-
   private TestShop taxed(String event) {
     TestShop shop = TestShop.open(server, event);
     String taxes =
         "{\"included\":true,\"tickets\":{\"percent\":\"7\"},\"fees\":{\"percent\":\"19\"}}";
-    succeeded(server.send("PUT", shop.path("/taxes"), server.secretKey(), taxes, Map.of()));
+    succeeded(server.put(shop.path("/taxes"), taxes));
     return shop;
   }
 

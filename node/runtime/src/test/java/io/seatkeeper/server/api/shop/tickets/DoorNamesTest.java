@@ -8,34 +8,20 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Phones at an entrance know what buyers are called, on the night of the show. */
 class DoorNamesTest {
   private static final Duration SOON = Duration.ofHours(2);
 
-  @TempDir static Path directory;
-
+  @Started("startAdjustable")
   private static TestServer server;
-
-  @BeforeAll
-  static void start() {
-    server = TestServer.start(TestServer.adjustableConfig(directory));
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
 
   /** A show with one buyer, that begins in a while. */
   private static TestShop show(String event, Duration begins, String name) {
@@ -43,18 +29,15 @@ class DoorNamesTest {
     Opened order = shop.order("Stalls-A-1", "Stalls-A-2");
     succeeded(shop.pay(order, TestCard.SUCCEEDS));
     String body = "{\"name\":\"%s\",\"mail\":\"%s@example.org\"}".formatted(name, event);
-    succeeded(put(shop.path("/orders/" + order.order() + "/buyer"), body));
+    succeeded(server.put(shop.path("/orders/" + order.order() + "/buyer"), body));
     begin(shop, begins);
     return shop;
   }
 
   private static void begin(TestShop shop, Duration from) {
     succeeded(
-        put(shop.path("/show"), "{\"startsAt\":\"" + server.time().instant().plus(from) + "\"}"));
-  }
-
-  private static Response put(String path, String body) {
-    return server.send("PUT", path, server.secretKey(), body, Map.of());
+        server.put(
+            shop.path("/show"), "{\"startsAt\":\"" + server.time().instant().plus(from) + "\"}"));
   }
 
   private static String pass(String event) {

@@ -11,38 +11,24 @@ import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.server.ticketing.ticket.Scan;
 import io.seatkeeper.server.ticketing.ticket.Scan.Step;
 import io.seatkeeper.server.ticketing.ticket.TicketCode;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Entrances as phones and the box office meet them. */
 class DoorTest {
   private static final String PHONE = "4f1c09ab37de";
   private static final String OTHER = "9f04c1d2a37b";
 
-  @TempDir static Path directory;
-
+  @Started("startAdjustable")
   private static TestServer server;
-
-  @BeforeAll
-  static void start() {
-    server = TestServer.start(TestServer.adjustableConfig(directory));
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
 
   private static String pass(String event, String entrance) {
     String body = "{\"events\":[\"%s\"],\"entrance\":\"%s\"}".formatted(event, entrance);
@@ -113,8 +99,7 @@ class DoorTest {
                 .json("pass");
     String other = pass("other", "North");
 
-    Response ended =
-        server.send("DELETE", "/v1/events/lost/door-passes", server.secretKey(), null, Map.of());
+    Response ended = server.delete("/v1/events/lost/door-passes");
 
     assertThat(ended.status()).isEqualTo(204);
     assertThat(ask("", both, "").code()).isEqualTo("DOOR_PASS_OVER");
@@ -136,7 +121,7 @@ class DoorTest {
     String kept = pass("guarded", "North");
     assertThat(ask("", made, "").status()).isEqualTo(200);
 
-    server.send("DELETE", "/v1/keys/tonight", server.secretKey(), null, Map.of());
+    server.delete("/v1/keys/tonight");
 
     assertThat(ask("", made, "").code()).isEqualTo("DOOR_PASS_OVER");
     assertThat(ask("", kept, "").status()).isEqualTo(200);

@@ -11,13 +11,13 @@ import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.server.ticketing.ticket.ParsedPdf;
 import io.seatkeeper.server.ticketing.ticket.TicketCode;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PublicKey;
@@ -25,30 +25,15 @@ import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tickets over HTTP, from the order to the code. */
 class TicketsTest {
-  @TempDir static Path directory;
-
-  private static TestServer server;
+  @Started private static TestServer server;
   private static int shops;
 
   private TestShop shop;
-
-  @BeforeAll
-  static void start() {
-    server = TestServer.start(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
 
   @BeforeEach
   void openShop() {
