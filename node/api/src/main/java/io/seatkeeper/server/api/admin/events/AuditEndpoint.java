@@ -11,7 +11,6 @@ import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.OrderChanged;
-import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.AuditReader.About;
 import io.seatkeeper.replication.AuditReader.About.OneObject;
 import io.seatkeeper.replication.AuditReader.About.OneOrder;
@@ -112,15 +111,7 @@ public final class AuditEndpoint {
 
   private static ZoneId timeZone(EventMetadata metadata) {
     return ZoneId.of(
-        metadata
-            .shard()
-            .read(
-                view -> {
-                  EventView seen = view.event(metadata.number());
-                  return seen == null
-                      ? SaleBodies.UTC
-                      : SaleBodies.timeZone(seen.sale().schedule());
-                }));
+        metadata.readOr(SaleBodies.UTC, (_, seen) -> SaleBodies.timeZone(seen.sale().schedule())));
   }
 
   private ApiResponse readPage(Exchange exchange) {

@@ -24,12 +24,12 @@ record DocumentQuota(DataKinds kinds) implements CommandDispatcher.BeforeCommand
 
   @Override
   public @Nullable Refused intercept(Shard shard, Command command) {
-    if (!(command instanceof StorePaper store)
-        || kinds.quotaOf(store.name()) == QuotaClass.ESSENTIAL) {
+    if (!(command instanceof StorePaper store)) {
       return null;
     }
-    boolean bulky = kinds.quotaOf(store.name()) == QuotaClass.BULKY;
-    return shard.read(view -> fits(view, store, bulky))
+    QuotaClass quota = kinds.quotaOf(store.name());
+    boolean bulky = quota == QuotaClass.BULKY;
+    return quota == QuotaClass.ESSENTIAL || shard.read(view -> fits(view, store, bulky))
         ? null
         : new Refused(Rejection.TOO_MUCH_STATE, bulky ? "pictures and drawings" : "documents");
   }

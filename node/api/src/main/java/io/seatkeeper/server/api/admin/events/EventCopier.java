@@ -195,17 +195,7 @@ public final class EventCopier {
    *     remain
    */
   Copied copy(Exchange exchange, EventMetadata event, Copies wanted) throws InterruptedException {
-    Original original =
-        event
-            .shard()
-            .read(
-                view -> {
-                  EventView seen = view.event(event.number());
-                  return seen == null ? null : Original.of(seen);
-                });
-    if (original == null) {
-      throw Problems.eventUnknown(event.key()).toException();
-    }
+    Original original = event.read((_, seen) -> Original.of(seen));
     ShowTimeParser parser =
         ShowTimeParser.of(eventDetails.get(event.workspace(), event.key()).record());
     boolean sameSale = Boolean.TRUE.equals(wanted.sameSale());

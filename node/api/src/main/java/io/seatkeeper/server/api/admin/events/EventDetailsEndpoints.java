@@ -113,13 +113,7 @@ public final class EventDetailsEndpoints {
   }
 
   private static String zoneOfSale(EventMetadata metadata) {
-    return metadata
-        .shard()
-        .read(
-            view -> {
-              EventView seen = view.event(metadata.number());
-              return seen == null ? "" : seen.sale().schedule().timeZone();
-            });
+    return metadata.readOr("", (_, seen) -> seen.sale().schedule().timeZone());
   }
 
   private static void validateWebsiteAndCountry(Show show) {

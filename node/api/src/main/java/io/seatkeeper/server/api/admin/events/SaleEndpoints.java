@@ -25,7 +25,6 @@ import io.seatkeeper.server.api.inventory.salesrules.SaleWarnings;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.problem.Problems;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -111,20 +110,8 @@ public final class SaleEndpoints {
 
   private static SaleSnapshot readSnapshot(
       EventMetadata metadata, Function<EventView, List<String>> notes) {
-    SaleSnapshot snapshot =
-        metadata
-            .shard()
-            .read(
-                view -> {
-                  EventView found = view.event(metadata.number());
-                  return found == null
-                      ? null
-                      : new SaleSnapshot(found.sale(), view.wallMillis(), notes.apply(found));
-                });
-    if (snapshot == null) {
-      throw Problems.eventUnknown(metadata.key()).toException();
-    }
-    return snapshot;
+    return metadata.read(
+        (view, found) -> new SaleSnapshot(found.sale(), view.wallMillis(), notes.apply(found)));
   }
 
   private ApiResponse saleResponse(SaleSnapshot snapshot) {

@@ -328,18 +328,7 @@ final class GuestListImportEndpoint {
   }
 
   private static <T> T readEvent(EventMetadata event, Function<EventView, T> reading) {
-    T found =
-        event
-            .shard()
-            .read(
-                view -> {
-                  EventView seen = view.event(event.number());
-                  return seen == null ? null : reading.apply(seen);
-                });
-    if (found == null) {
-      throw Problems.eventUnknown(event.key()).toException();
-    }
-    return found;
+    return event.read((_, seen) -> reading.apply(seen));
   }
 
   @FunctionalInterface

@@ -141,17 +141,12 @@ public final class EventChartUpdater {
       return refused;
     }
     List<String> labels =
-        metadata
-            .shard()
-            .read(
-                view -> {
-                  EventView seen = view.event(metadata.number());
-                  return seen == null
-                      ? List.of()
-                      : ChartChangeConflictFinder.findConflicts(next, seen).stream()
-                          .map(object -> seen.venue().object(object).label())
-                          .toList();
-                });
+        metadata.readOr(
+            List.of(),
+            (_, seen) ->
+                ChartChangeConflictFinder.findConflicts(next, seen).stream()
+                    .map(object -> seen.venue().object(object).label())
+                    .toList());
     return labels.isEmpty() ? refused : refused.problem().withObjects(labels).toException();
   }
 

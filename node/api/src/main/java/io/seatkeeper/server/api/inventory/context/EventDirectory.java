@@ -188,13 +188,7 @@ public final class EventDirectory implements AutoCloseable {
 
   /** Whether an event is soft-deleted. */
   public static boolean isDeleted(EventMetadata event) {
-    return event
-        .shard()
-        .read(
-            view -> {
-              EventView seen = view.event(event.number());
-              return seen != null && seen.deleted();
-            });
+    return event.readOr(false, (_, seen) -> seen.deleted());
   }
 
   /** A node lacks events of a shard that is new to it, or had no leader when it started. */

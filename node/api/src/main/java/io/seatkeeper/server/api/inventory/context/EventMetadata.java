@@ -4,6 +4,7 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.CommonRequests.ObjectRef;
 import io.seatkeeper.server.auth.Credential;
@@ -12,6 +13,8 @@ import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * The cached metadata of an event, which does not change while the event stays on its shard.
@@ -52,21 +55,24 @@ public record EventMetadata(
         on);
   }
 
+  /** Reads the event's current state under the shard's lock, or throws 404 if it is gone. */
+  public <T> T read(BiFunction<ShardView, EventView, T> reader) {
+    return readOr(Optional.<T>empty(), reader.andThen(Optional::of))
+        .orElseThrow(() -> Problems.eventUnknown(key).toException());
+  }
+
+  /** The same, with a fallback for an event that is no longer on this shard. */
+  public <T> T readOr(T fallback, BiFunction<ShardView, EventView, T> reader) {
+    return shard.read(
+        view -> {
+          EventView event = view.event(number);
+          return event == null ? fallback : reader.apply(view, event);
+        });
+  }
+
   /** Returns the cached venue, or the current one if the object was added since. */
   public Venue venueContaining(int object) {
-    if (object < venue.objectCount()) {
-      return venue;
-    }
-    Venue newer =
-        shard.read(
-            view -> {
-              EventView event = view.event(number);
-              return event == null ? null : event.venue();
-            });
-    if (newer == null) {
-      throw Problems.eventUnknown(key).toException();
-    }
-    return newer;
+    return object < venue.objectCount() ? venue : read((_, event) -> event.venue());
   }
 
   /** Rejects a credential of another workspace. */

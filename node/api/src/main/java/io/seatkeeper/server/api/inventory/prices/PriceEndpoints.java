@@ -14,7 +14,6 @@ import io.seatkeeper.core.command.Command.SetPrices;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
@@ -237,23 +236,12 @@ public final class PriceEndpoints {
   }
 
   private PriceState readState(EventMetadata metadata, String code) {
-    PriceState found =
-        metadata
-            .shard()
-            .read(
-                view -> {
-                  EventView seen = view.event(metadata.number());
-                  return seen == null
-                      ? null
-                      : new PriceState(
-                          TierAvailability.of(seen, Math.max(view.wallMillis(), time.millis())),
-                          view.revenue(metadata.number()).open() > 0,
-                          code.isEmpty() ? 0 : seen.codeUses(code));
-                });
-    if (found == null) {
-      throw Problems.eventUnknown(metadata.key()).toException();
-    }
-    return found;
+    return metadata.read(
+        (view, seen) ->
+            new PriceState(
+                TierAvailability.of(seen, Math.max(view.wallMillis(), time.millis())),
+                view.revenue(metadata.number()).open() > 0,
+                code.isEmpty() ? 0 : seen.codeUses(code)));
   }
 
   private static ApiResponse toResponse(PriceList list) {

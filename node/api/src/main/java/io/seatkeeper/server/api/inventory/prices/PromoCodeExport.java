@@ -2,7 +2,6 @@ package io.seatkeeper.server.api.inventory.prices;
 
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.order.PromoCodeUsage;
-import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.export.TableExport;
 import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes;
@@ -15,7 +14,6 @@ import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
-import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.ticketing.personaldata.PromoCodeHolderStore;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -41,18 +39,7 @@ public final class PromoCodeExport {
   record UsageState(Prices prices, List<PromoCodeUsage> used) {}
 
   static UsageState readUsage(EventMetadata metadata) {
-    UsageState found =
-        metadata
-            .shard()
-            .read(
-                view -> {
-                  EventView seen = view.event(metadata.number());
-                  return seen == null ? null : new UsageState(seen.prices(), seen.codesUsed());
-                });
-    if (found == null) {
-      throw Problems.eventUnknown(metadata.key()).toException();
-    }
-    return found;
+    return metadata.read((_, seen) -> new UsageState(seen.prices(), seen.codesUsed()));
   }
 
   /** Maps each normalised code to its spelling in orders. */

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
-import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.problem.Problems;
@@ -63,15 +62,11 @@ public record PresaleCode(String hash, String legacyHash) {
   }
 
   private boolean hasLegacyHashIn(EventMetadata metadata) {
-    return metadata
-        .shard()
-        .read(
-            view -> {
-              EventView seen = view.event(metadata.number());
-              return seen != null
-                  && seen.sale().schedule().presales().stream()
-                      .anyMatch(window -> window.codeHash().equals(legacyHash));
-            });
+    return metadata.readOr(
+        false,
+        (_, seen) ->
+            seen.sale().schedule().presales().stream()
+                .anyMatch(window -> window.codeHash().equals(legacyHash)));
   }
 
   private static String sha256(String text) {

@@ -3,7 +3,6 @@ package io.seatkeeper.server.api.inventory.salesrules;
 import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Prices;
-import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
@@ -110,15 +109,7 @@ public final class PromoCodeStore {
 
   /** Reads an event's prices from its shard; free if the event does not exist. */
   public static Prices pricesOf(EventMetadata event) {
-    Prices prices =
-        event
-            .shard()
-            .read(
-                view -> {
-                  EventView seen = view.event(event.number());
-                  return seen == null ? null : seen.prices();
-                });
-    return prices == null ? Prices.FREE : prices;
+    return event.readOr(Prices.FREE, (_, seen) -> seen.prices());
   }
 
   /**

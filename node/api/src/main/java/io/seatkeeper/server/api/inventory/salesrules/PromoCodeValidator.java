@@ -111,15 +111,8 @@ public final class PromoCodeValidator {
   }
 
   private static boolean isPresaleCode(EventMetadata event, PresaleCode code) {
-    return Boolean.TRUE.equals(
-        event
-            .shard()
-            .read(
-                view -> {
-                  EventView seen = view.event(event.number());
-                  return seen != null
-                      && seen.sale().schedule().presales().stream().anyMatch(code::unlocks);
-                }));
+    return event.readOr(
+        false, (_, seen) -> seen.sale().schedule().presales().stream().anyMatch(code::unlocks));
   }
 
   private static RuntimeException rejection(ProblemCode code, String detail) {

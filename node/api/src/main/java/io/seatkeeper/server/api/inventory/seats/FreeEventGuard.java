@@ -3,7 +3,6 @@ package io.seatkeeper.server.api.inventory.seats;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.EventChanged;
-import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.ChangeListener;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
@@ -11,7 +10,6 @@ import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.salesrules.SaleRequest;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
-import io.seatkeeper.server.problem.Problems;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -57,17 +55,7 @@ public final class FreeEventGuard implements ChangeListener, AutoCloseable {
 
   private void checkFree(EventMetadata event) {
     long before = changes.get();
-    Prices prices =
-        event
-            .shard()
-            .read(
-                view -> {
-                  EventView seen = view.event(event.number());
-                  return seen == null ? null : seen.prices();
-                });
-    if (prices == null) {
-      throw Problems.eventUnknown(event.key()).toException();
-    }
+    Prices prices = event.read((_, seen) -> seen.prices());
     if (!prices.isFree()) {
       throw Problem.of(
               ProblemCode.ORDER_NEEDED,

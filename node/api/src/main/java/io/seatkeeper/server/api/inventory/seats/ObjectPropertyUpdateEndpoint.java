@@ -12,7 +12,6 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Outcome.ObjectsUpdated;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.CommonResponses.UpdatedObject;
@@ -25,7 +24,6 @@ import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.Problems;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
 
@@ -89,21 +87,8 @@ public final class ObjectPropertyUpdateEndpoint {
 
   private static List<UpdatedObject> describeUpdates(
       EventMetadata metadata, List<ObjectUpdate> updates) {
-    List<UpdatedObject> objects =
-        metadata
-            .shard()
-            .read(
-                shard -> {
-                  EventView seen = shard.event(metadata.number());
-                  return seen == null
-                      ? null
-                      : updates.stream()
-                          .map(each -> Taken.describeUpdate(shard, seen, each))
-                          .toList();
-                });
-    if (objects == null) {
-      throw Problems.eventUnknown(metadata.key()).toException();
-    }
-    return objects;
+    return metadata.read(
+        (shard, seen) ->
+            updates.stream().map(each -> Taken.describeUpdate(shard, seen, each)).toList());
   }
 }

@@ -17,7 +17,6 @@ import io.seatkeeper.server.api.inventory.seats.SeatResponses.Share;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.problem.Problems;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,17 +40,7 @@ public final class SeatAllocationEndpoint {
 
   private ApiResponse read(Exchange exchange) {
     EventMetadata event = events.find(exchange);
-    Plan plan =
-        event
-            .shard()
-            .read(
-                view -> {
-                  EventView seen = view.event(event.number());
-                  return seen == null ? null : describeAllocations(seen);
-                });
-    if (plan == null) {
-      throw Problems.eventUnknown(event.key()).toException();
-    }
+    Plan plan = event.read((_, seen) -> describeAllocations(seen));
     return ApiResponse.json(200, plan);
   }
 

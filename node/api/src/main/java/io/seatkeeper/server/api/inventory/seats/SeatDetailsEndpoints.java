@@ -11,7 +11,6 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
-import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.Taken;
@@ -24,12 +23,10 @@ import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.problem.Problems;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints for the details and owners of individual objects. */
@@ -66,8 +63,7 @@ public final class SeatDetailsEndpoints {
     }
     boolean secret = credential != null && credential.secret();
     ObjectState state =
-        readEvent(
-            event,
+        event.read(
             (shard, view) -> {
               String order =
                   secret ? Taken.reservingOrder(shard, event.number(), view, object) : null;
@@ -138,7 +134,7 @@ public final class SeatDetailsEndpoints {
     EventMetadata event = events.find(exchange);
     int limit = (int) exchange.query("limit", 1, MAX_PAGE, PAGE);
     int after = (int) exchange.query("after", 0, MAX_INDEX, -1);
-    Owners page = readEvent(event, (_, view) -> ownersAfter(view, after, limit));
+    Owners page = event.read((_, view) -> ownersAfter(view, after, limit));
     return ApiResponse.json(200, page);
   }
 
@@ -165,21 +161,6 @@ public final class SeatDetailsEndpoints {
     }
     Long next = object < venue.objectCount() ? (long) object - 1 : null;
     return new Owners(event.version(), items, next);
-  }
-
-  private <T> T readEvent(EventMetadata event, BiFunction<ShardView, EventView, T> reader) {
-    T found =
-        event
-            .shard()
-            .read(
-                view -> {
-                  EventView seen = view.event(event.number());
-                  return seen == null ? null : reader.apply(view, seen);
-                });
-    if (found == null) {
-      throw Problems.eventUnknown(event.key()).toException();
-    }
-    return found;
   }
 
   /** A token's number as the API shows it: enough to tell tokens apart, useless to hold with. */

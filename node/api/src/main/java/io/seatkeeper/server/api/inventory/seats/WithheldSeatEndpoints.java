@@ -139,13 +139,7 @@ public final class WithheldSeatEndpoints {
   private CacheEntry computeResponse(EventMetadata event, BuyerAccess access) {
     long now = time.nanos();
     List<Integer> ranges =
-        event
-            .shard()
-            .read(
-                view -> {
-                  EventView seen = view.event(event.number());
-                  return seen == null ? List.of() : withheldRanges(seen, access.channels());
-                });
+        event.readOr(List.of(), (_, seen) -> withheldRanges(seen, access.channels()));
     return new CacheEntry(ApiResponse.json(200, new Kept(ranges, access.codeOpens())), now);
   }
 

@@ -191,25 +191,14 @@ public final class WaitingRoomEndpoints {
     QueueSupplementalSettings notes = store.get(metadata);
     long stepsAMilli = SeedDifficulty.stepsFor(1);
     Room room =
-        metadata
-            .shard()
-            .read(
-                view -> {
-                  EventView seen = view.event(metadata.number());
-                  WaitingRoomView found = seen == null ? null : seen.room();
-                  return seen == null
-                      ? null
-                      : found == null
-                          ? Room.none(notes)
-                          : Room.of(
-                              found,
-                              WaitingRoomStatistics.of(view, seen, found),
-                              notes,
-                              stepsAMilli);
-                });
-    if (room == null) {
-      throw Problems.eventUnknown(metadata.key()).toException();
-    }
+        metadata.read(
+            (view, event) -> {
+              WaitingRoomView found = event.room();
+              return found == null
+                  ? Room.none(notes)
+                  : Room.of(
+                      found, WaitingRoomStatistics.of(view, event, found), notes, stepsAMilli);
+            });
     return ApiResponse.json(200, room);
   }
 

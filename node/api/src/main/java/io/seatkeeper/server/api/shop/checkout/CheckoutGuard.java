@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.shop.checkout;
 
-import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutQuestion;
@@ -37,13 +36,7 @@ public final class CheckoutGuard {
   /** Whether an event's purchase limit needs the buyer's address. */
   public boolean needsAddress(EventMetadata event) {
     return limitsByMail(event.workspace(), event.key())
-        && event
-            .shard()
-            .read(
-                view -> {
-                  EventView seen = view.event(event.number());
-                  return seen != null && seen.settings().purchaseLimit() > 0;
-                });
+        && event.readOr(false, (_, seen) -> seen.settings().purchaseLimit() > 0);
   }
 
   private boolean limitsByMail(String workspace, String event) {

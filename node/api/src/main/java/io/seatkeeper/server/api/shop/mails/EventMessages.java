@@ -1,7 +1,6 @@
 package io.seatkeeper.server.api.shop.mails;
 
 import io.avaje.jsonb.Json;
-import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
@@ -146,14 +145,7 @@ public final class EventMessages {
 
   /** The email as buyers will get it, without a name and with a link to the event's page. */
   public EmailBody preview(EventMetadata event, String text, String language, String pages) {
-    String name =
-        event
-            .shard()
-            .read(
-                view -> {
-                  EventView seen = view.event(event.number());
-                  return seen == null ? event.key() : seen.name();
-                });
+    String name = event.readOr(event.key(), (_, seen) -> seen.name());
     EmailTexts words = new EmailTexts(texts, language);
     EmailBody body = composeBody(name, text, "", pages + "/e/" + event.key(), words);
     branding.apply(body, event.workspace(), words);

@@ -28,15 +28,7 @@ public record DirectBookings(EventAuditLog auditLog) {
 
   /** Returns the places booked under a reference, in index order. */
   public static List<TicketPlace> findPlaces(EventMetadata event, String order) {
-    List<TicketPlace> places =
-        event
-            .shard()
-            .read(
-                view -> {
-                  EventView seen = view.event(event.number());
-                  return seen == null ? null : collectPlaces(seen, order);
-                });
-    return places == null ? List.of() : places;
+    return event.readOr(List.of(), (_, seen) -> collectPlaces(seen, order));
   }
 
   private static List<TicketPlace> collectPlaces(EventView event, String order) {

@@ -377,18 +377,17 @@ public final class OrderService implements PaymentOrderAccess {
       boolean open = order.state() == OrderState.OPEN;
       long remaining = open ? Math.max(0, order.payByLogMillis() - found.logMillis()) : 0;
       EventMetadata event = found.event();
-      return new OrderContext(order, event.mode(), remaining, maxHoldMillis(event));
+      return new OrderContext(
+          order,
+          event.mode(),
+          remaining,
+          event.readOr(0L, (_, state) -> state.settings().maxHoldMillis()));
     } catch (ProblemException e) {
       if (e.problem().status() == 404) {
         return null;
       }
       throw e;
     }
-  }
-
-  private static long maxHoldMillis(EventMetadata event) {
-    EventView seen = event.shard().read(view -> view.event(event.number()));
-    return seen == null ? 0 : seen.settings().maxHoldMillis();
   }
 
   @Override

@@ -10,7 +10,6 @@ import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
 
 import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.chart.Venue;
-import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.CompressedResponse;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
@@ -158,14 +157,7 @@ public final class CheckInEndpoints {
     List<DoorEvent> found = new ArrayList<>();
     for (String key : token.events()) {
       EventMetadata metadata = findAuthorisedEvent(token, key);
-      String name =
-          metadata
-              .shard()
-              .read(
-                  view -> {
-                    EventView seen = view.event(metadata.number());
-                    return seen == null ? "" : seen.name();
-                  });
+      String name = metadata.readOr("", (_, seen) -> seen.name());
       String startsAt = eventDetails.get(metadata.workspace(), key).record().startsAt();
       found.add(new DoorEvent(key, name, TicketCode.eventNumber(key), startsAt));
     }
