@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command.BookObjects;
-import io.seatkeeper.core.command.Command.EndToken;
 import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.Selection;
@@ -86,10 +85,6 @@ public final class Nodes {
             new TokenLease(token, "arena", deadlineLogMillis, "buyer"),
             List.of(Selection.of(1, 1)),
             ChannelAccess.GENERAL));
-  }
-
-  static Request end(long token) {
-    return Request.unkeyed(new EndToken(new TokenLease(token, "arena", 1, "buyer")));
   }
 
   public static Reply submit(Node node, Request request) {

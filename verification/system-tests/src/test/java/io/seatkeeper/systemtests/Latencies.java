@@ -13,10 +13,6 @@ final class Latencies {
     nanos.add(itsNanos);
   }
 
-  int count() {
-    return nanos.size();
-  }
-
   double medianMillis() {
     return percentileMillis(50);
   }

@@ -66,11 +66,6 @@ final class WaitingCrowd implements AutoCloseable {
         .getLong("called");
   }
 
-  /** Somebody with a hold token, and no secret key, holds a seat. */
-  void hold(String token, String label) {
-    browsers.post(show.path("/holds"), "{'holdToken':'" + token + "','objects':['" + label + "']}");
-  }
-
   @Override
   public void close() {
     browsers.close();

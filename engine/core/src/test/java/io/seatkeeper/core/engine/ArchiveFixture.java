@@ -28,7 +28,6 @@ import io.seatkeeper.core.outcome.Outcome.Archived;
 import io.seatkeeper.core.outcome.Outcome.Unarchived;
 import io.seatkeeper.core.state.Archive;
 import io.seatkeeper.core.state.ArchiveContent;
-import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.util.ArrayList;
@@ -68,10 +67,6 @@ final class ArchiveFixture implements ArchiveDecoder.Storage {
   /** The state with the content of its archives. */
   ShardView view() {
     return shard.engine.view(new ArchiveDecoder(this));
-  }
-
-  EventView event(int number) {
-    return requireNonNull(view().event(number));
   }
 
   /** Applies a command without a key, so that no cached outcome changes the content hash. */

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Truncates the audit logs to the positions recorded in the loaded snapshot. Replaying the log
@@ -60,10 +59,10 @@ final class AuditLogRecovery {
       known.add(head.event());
       lastIndex = Math.max(lastIndex, head.index());
     }
-    for (Path directory : listFiles(root)) {
+    for (Path directory : DurableFiles.list(root)) {
       String name = String.valueOf(directory.getFileName());
       if (NUMBER.matcher(name).matches() && !known.contains((int) Long.parseLong(name))) {
-        for (Path file : listFiles(directory)) {
+        for (Path file : DurableFiles.list(directory)) {
           scanLastIndex(file, AuditSegment.HEADER_BYTES);
         }
         DurableFiles.deleteTree(directory);
@@ -143,7 +142,7 @@ final class AuditLogRecovery {
   }
 
   private void truncateToHead(AuditHead head) throws IOException {
-    for (Path file : listFiles(AuditSegment.directory(root, head.event()))) {
+    for (Path file : DurableFiles.list(AuditSegment.directory(root, head.event()))) {
       if (AuditSegment.numberOf(file) > head.segment()) {
         scanLastIndex(file, AuditSegment.HEADER_BYTES);
         Files.delete(file);
@@ -171,14 +170,5 @@ final class AuditLogRecovery {
   /** Whether an operator put an event's older audit log aside. */
   static boolean wasSetAside(Path root, int event) {
     return Files.isDirectory(root.resolve(event + ".damaged"));
-  }
-
-  private static List<Path> listFiles(Path directory) throws IOException {
-    if (!Files.isDirectory(directory)) {
-      return List.of();
-    }
-    try (Stream<Path> files = Files.list(directory)) {
-      return files.toList();
-    }
   }
 }

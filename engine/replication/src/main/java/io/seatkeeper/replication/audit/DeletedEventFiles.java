@@ -103,12 +103,7 @@ final class DeletedEventFiles {
   }
 
   private List<Part> listParts() throws IOException {
-    if (!Files.isDirectory(root)) {
-      return List.of();
-    }
-    try (Stream<Path> files = Files.list(root)) {
-      return files.flatMap(Part::of).toList();
-    }
+    return DurableFiles.list(root).stream().flatMap(Part::of).toList();
   }
 
   /** Reads the files, after waiting for those that are still to be written. */

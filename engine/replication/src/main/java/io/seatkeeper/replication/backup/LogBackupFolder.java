@@ -15,7 +15,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * One node's backup of one log: states, files with the subsequent entries, and the audit logs,
@@ -54,7 +53,7 @@ record LogBackupFolder(Path root, Path path) {
   /** The states, the oldest first. */
   List<State> states() throws IOException {
     List<State> states = new ArrayList<>();
-    for (Path file : files()) {
+    for (Path file : DurableFiles.list(path)) {
       Matcher name = STATE.matcher(String.valueOf(file.getFileName()));
       if (name.matches()) {
         SnapshotId after = new SnapshotId(parseNumber(name, 2), parseNumber(name, 1));
@@ -72,7 +71,7 @@ record LogBackupFolder(Path root, Path path) {
   /** The files with entries, by the index at which each begins. */
   TreeMap<Long, Path> entryFiles() throws IOException {
     TreeMap<Long, Path> entries = new TreeMap<>();
-    for (Path file : files()) {
+    for (Path file : DurableFiles.list(path)) {
       Matcher name = ENTRIES.matcher(String.valueOf(file.getFileName()));
       if (name.matches()) {
         entries.put(parseNumber(name, 1), file);
@@ -117,14 +116,5 @@ record LogBackupFolder(Path root, Path path) {
 
   private static long parseNumber(Matcher name, int group) {
     return Long.parseLong(name.group(group));
-  }
-
-  private List<Path> files() throws IOException {
-    if (!Files.isDirectory(path)) {
-      return List.of();
-    }
-    try (Stream<Path> files = Files.list(path)) {
-      return files.toList();
-    }
   }
 }

@@ -111,15 +111,6 @@ public final class SnapshotStore {
   }
 
   /**
-   * Opens a snapshot.
-   *
-   * @throws DamagedSnapshotException when it is damaged; so does the reader, later
-   */
-  public SnapshotFile.Reader read(SnapshotId snapshot) throws IOException {
-    return new SnapshotFile.Reader(file(snapshot));
-  }
-
-  /**
    * Writes a snapshot durably, including its name. Skips it if a later one was adopted meanwhile,
    * because the log after it is gone.
    */

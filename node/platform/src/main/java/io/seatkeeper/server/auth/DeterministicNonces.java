@@ -1,10 +1,7 @@
 package io.seatkeeper.server.auth;
 
 import java.math.BigInteger;
-import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.crypto.signers.DSAKCalculator;
 import org.bouncycastle.util.Arrays;
 
@@ -13,7 +10,6 @@ import org.bouncycastle.util.Arrays;
  * so a ticket shows the same QR code whenever it is opened.
  */
 final class DeterministicNonces implements DSAKCalculator {
-  private static final String ALGORITHM = "HmacSHA256";
 
   /** 64 bits more than the curve's order, which makes the remainder's bias negligible. */
   private static final int SEED_BYTES = 40;
@@ -52,13 +48,6 @@ final class DeterministicNonces implements DSAKCalculator {
   }
 
   private byte[] nextHmacBlock() {
-    try {
-      Mac mac = Mac.getInstance(ALGORITHM);
-      mac.init(new SecretKeySpec(secret, ALGORITHM));
-      mac.update((byte) blocks++);
-      return mac.doFinal(message);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every JVM must support " + ALGORITHM, e);
-    }
+    return Hmac.sign(Hmac.key(secret), new byte[] {(byte) blocks++}, message);
   }
 }

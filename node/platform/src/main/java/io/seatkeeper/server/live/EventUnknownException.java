@@ -4,14 +4,7 @@ package io.seatkeeper.server.live;
 public final class EventUnknownException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  private final String event;
-
   EventUnknownException(String event) {
     super("There is no event " + event + ".", null, false, false);
-    this.event = event;
-  }
-
-  public String event() {
-    return event;
   }
 }

@@ -4,25 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.seatkeeper.server.network.Gzip;
 import io.seatkeeper.server.problem.ProblemException;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 import java.util.List;
-import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 
 class ReceivedBodyTest {
   private static final int MAX_BYTES = 3 << 20;
-
-  private static byte[] gzip(int bytes) throws IOException {
-    ByteArrayOutputStream packed = new ByteArrayOutputStream();
-    try (GZIPOutputStream packing = new GZIPOutputStream(packed)) {
-      packing.write(new byte[bytes]);
-    }
-    return packed.toByteArray();
-  }
 
   /** As they may come: the end of gzip, which says its length, is in two of them. */
   private static List<byte[]> pieces(byte[] whole) {
@@ -35,7 +26,9 @@ class ReceivedBodyTest {
 
   @Test
   void shouldReadGzipOfSeveralPartsToItsEnd() throws IOException {
-    ReceivedBody body = new ReceivedBody(List.of(gzip(1_000), gzip(2_000)), true);
+    ReceivedBody body =
+        new ReceivedBody(
+            List.of(Gzip.compress(new byte[1_000]), Gzip.compress(new byte[2_000])), true);
 
     try (InputStream whole = body.open()) {
       assertThat(whole.readAllBytes()).hasSize(3_000);
@@ -44,7 +37,7 @@ class ReceivedBodyTest {
 
   @Test
   void shouldRefuseWhatIsTooLongUnpacked() throws IOException {
-    ReceivedBody body = new ReceivedBody(pieces(gzip(MAX_BYTES + 1)), true);
+    ReceivedBody body = new ReceivedBody(pieces(Gzip.compress(new byte[MAX_BYTES + 1])), true);
 
     assertThatThrownBy(() -> body.requireAtMost(MAX_BYTES))
         .isInstanceOf(ProblemException.class)
@@ -53,14 +46,14 @@ class ReceivedBodyTest {
 
   @Test
   void shouldTakeWhatIsJustAsLongAsItMayBe() throws IOException {
-    ReceivedBody body = new ReceivedBody(pieces(gzip(MAX_BYTES)), true);
+    ReceivedBody body = new ReceivedBody(pieces(Gzip.compress(new byte[MAX_BYTES])), true);
 
     assertThatCode(() -> body.requireAtMost(MAX_BYTES)).doesNotThrowAnyException();
   }
 
   @Test
   void shouldLeaveDamagedBodiesToWhoReadsThem() throws IOException {
-    byte[] sound = gzip(1000);
+    byte[] sound = Gzip.compress(new byte[1000]);
     byte[] cut = Arrays.copyOf(sound, sound.length - 3);
     Arrays.fill(cut, cut.length - 4, cut.length, (byte) 0x7F);
     ReceivedBody body = new ReceivedBody(pieces(cut), true);

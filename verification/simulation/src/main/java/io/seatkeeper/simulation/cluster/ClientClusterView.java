@@ -64,10 +64,6 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
     worldMillis = now;
   }
 
-  long worldMillis() {
-    return worldMillis;
-  }
-
   List<SimulatedShard> shards() {
     return shards;
   }

@@ -71,14 +71,6 @@ public final class NaiveObject {
     return definition.kind() == ObjectKind.AREA;
   }
 
-  public int index() {
-    return index;
-  }
-
-  public VenueObject definition() {
-    return definition;
-  }
-
   /** An area is free while it has capacity for one more. */
   public boolean isFree() {
     return isArea() ? areaHeld() + areaBooked() < definition.capacity() : status.equals(FREE);

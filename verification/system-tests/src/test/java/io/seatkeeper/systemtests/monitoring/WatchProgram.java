@@ -130,11 +130,6 @@ public final class WatchProgram implements AutoCloseable {
     return new AssertionError("interrupted", e);
   }
 
-  /** Where it answers. */
-  public URI url() {
-    return url;
-  }
-
   @Override
   public void close() {
     process.destroy();

@@ -1,5 +1,7 @@
 package io.seatkeeper.testbed.bench;
 
+import static io.seatkeeper.testbed.load.LoadReport.rounded;
+
 import io.seatkeeper.testbed.load.LoadReport;
 import io.seatkeeper.testbed.load.Median;
 import io.vertx.core.json.JsonArray;
@@ -165,10 +167,5 @@ record ClusterSizeReport(int cores, long diskWritesPerSecond, List<Turn> turns) 
         .put("medians", medians)
         .put("ok", ok())
         .encode();
-  }
-
-  private static double rounded(double value, int digits) {
-    double scale = Math.pow(10, digits);
-    return Math.round(value * scale) / scale;
   }
 }

@@ -27,12 +27,7 @@ final class TerminalDisplay {
     this.terminal = terminal;
   }
 
-  /** On a terminal, replaces the previous progress lines. */
-  void showProgress(SaleProgress progress, int fans, String keys) {
-    showProgress(progress, fans, List.of(), keys);
-  }
-
-  /** Also shows additional lines below the progress, on a terminal. */
+  /** On a terminal, replaces the previous progress lines, and shows {@code more} below them. */
   void showProgress(SaleProgress progress, int fans, List<String> more, String keys) {
     if (!terminal) {
       if (progress.elapsedMillis() - lastPlainMillis >= PLAIN_EVERY_MILLIS) {

@@ -1,5 +1,7 @@
 package io.seatkeeper.testbed.comparison;
 
+import static io.seatkeeper.testbed.load.LoadReport.rounded;
+
 import io.seatkeeper.testbed.comparison.ComparisonLoadGenerator.Window;
 import io.seatkeeper.testbed.harness.ClosedLoopDriver.Measurement;
 import io.seatkeeper.testbed.load.Median;
@@ -151,10 +153,5 @@ public final class ComparisonReport {
           .put("entrySwitches", rounded(entry.switches(), 1));
     }
     return figures;
-  }
-
-  private static double rounded(double value, int digits) {
-    double scale = Math.pow(10, digits);
-    return Math.round(value * scale) / scale;
   }
 }

@@ -28,9 +28,7 @@ public record CardPaymentAudit(
   private static final long POLL_MILLIS = 1_000;
 
   /** Money of an order as its provider knows it, in minor units. */
-  public record Money(long reserved, long taken) {
-    public static final Money NONE = new Money(0, 0);
-  }
+  public record Money(long reserved, long taken) {}
 
   public CardPaymentAudit {
     faults = List.copyOf(faults);

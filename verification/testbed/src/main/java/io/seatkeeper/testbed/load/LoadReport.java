@@ -133,7 +133,7 @@ public record LoadReport(
         .put("machineBusy", rounded(strain.machineBusy(), 2));
   }
 
-  private static double rounded(double value, int digits) {
+  public static double rounded(double value, int digits) {
     double scale = Math.pow(10, digits);
     return Math.round(value * scale) / scale;
   }

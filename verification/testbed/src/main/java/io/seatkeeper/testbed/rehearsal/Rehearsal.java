@@ -89,7 +89,6 @@ public final class Rehearsal {
   /** An operator's action during the sale. */
   @FunctionalInterface
   public interface OperatorAction {
-    OperatorAction NONE = () -> "";
 
     /** Returns the reason for a failure; empty on success. */
     String perform() throws InterruptedException;

@@ -2,21 +2,18 @@ package io.seatkeeper.server.payment.stripe;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.security.GeneralSecurityException;
+import io.seatkeeper.server.auth.Hmac;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /** Verifies the signature of a message that claims to come from Stripe. */
 final class StripeSignature {
   static final String HEADER = "stripe-signature";
 
-  private static final String ALGORITHM = "HmacSHA256";
   private static final long MAX_AGE_SECONDS = 300;
   private static final Pattern SECONDS = Pattern.compile("\\d{1,12}");
 
@@ -63,13 +60,7 @@ final class StripeSignature {
   }
 
   private static String sign(String secret, String time, byte[] body) {
-    try {
-      Mac mac = Mac.getInstance(ALGORITHM);
-      mac.init(new SecretKeySpec(secret.getBytes(UTF_8), ALGORITHM));
-      mac.update((time + ".").getBytes(UTF_8));
-      return HexFormat.of().formatHex(mac.doFinal(body));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every JVM must support " + ALGORITHM, e);
-    }
+    byte[] prefix = (time + ".").getBytes(UTF_8);
+    return HexFormat.of().formatHex(Hmac.sign(Hmac.key(secret.getBytes(UTF_8)), prefix, body));
   }
 }

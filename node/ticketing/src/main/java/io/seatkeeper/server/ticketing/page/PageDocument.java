@@ -104,11 +104,6 @@ final class PageDocument {
             + String.join(" ", cards.frames());
   }
 
-  /** Renders the document, with values to escape for its {@code @name@} placeholders. */
-  byte[] html(PageTexts texts, String language, Map<String, String> names) {
-    return html(texts, language, names, Map.of());
-  }
-
   /**
    * Renders the document, filling in its {@code @name@} placeholders.
    *

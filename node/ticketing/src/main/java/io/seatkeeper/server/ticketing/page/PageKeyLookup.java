@@ -1,13 +1,10 @@
 package io.seatkeeper.server.ticketing.page;
 
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Looks up the public key that the page may use. */
 @FunctionalInterface
 public interface PageKeyLookup {
-  /** Gives no key: the page shows the map and sells nothing. */
-  PageKeyLookup NONE = _ -> CompletableFuture.completedStage("");
 
   /**
    * The public key with which the page sells an event; empty when it does not, or the event is

@@ -62,10 +62,10 @@ public record Scan(
 
   /** The next scan; null when its step is unknown. */
   static @Nullable Scan read(ByteBuffer bytes) {
-    int object = (int) readUnsigned(bytes, 3);
-    int ordinal = (int) readUnsigned(bytes, 2);
-    long order = readUnsigned(bytes, 5);
-    long seconds = readUnsigned(bytes, 4);
+    int object = (int) TicketCode.readUnsigned(bytes, 3);
+    int ordinal = (int) TicketCode.readUnsigned(bytes, 2);
+    long order = TicketCode.readUnsigned(bytes, 5);
+    long seconds = TicketCode.readUnsigned(bytes, 4);
     int flags = bytes.get();
     int step = flags & STEP_BITS;
     return step >= Step.values().length
@@ -93,14 +93,6 @@ public record Scan(
     ByteBuffer bytes = ByteBuffer.allocate(BYTES);
     write(bytes);
     return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.array());
-  }
-
-  private static long readUnsigned(ByteBuffer bytes, int count) {
-    long value = 0;
-    for (int at = 0; at < count; at++) {
-      value = (value << Byte.SIZE) | (bytes.get() & 0xFF);
-    }
-    return value;
   }
 
   private static void writeUnsigned(ByteBuffer bytes, long value, int count) {

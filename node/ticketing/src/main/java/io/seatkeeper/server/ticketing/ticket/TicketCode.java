@@ -4,10 +4,9 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.auth.SigningKey;
+import io.seatkeeper.server.auth.WorkspaceKeys;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.PublicKey;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -125,12 +124,8 @@ public record TicketCode(
   }
 
   private static long truncatedHash(String text, int bytes) {
-    try {
-      byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
-      return readUnsigned(ByteBuffer.wrap(hash), bytes);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JVM must support SHA-256", e);
-    }
+    byte[] hash = WorkspaceKeys.sha256().digest(text.getBytes(UTF_8));
+    return readUnsigned(ByteBuffer.wrap(hash), bytes);
   }
 
   private static void requireBytes(long value, int bytes) {
@@ -145,7 +140,7 @@ public record TicketCode(
     }
   }
 
-  private static long readUnsigned(ByteBuffer buffer, int bytes) {
+  static long readUnsigned(ByteBuffer buffer, int bytes) {
     long value = 0;
     for (int at = 0; at < bytes; at++) {
       value = (value << Byte.SIZE) | (buffer.get() & 0xFF);

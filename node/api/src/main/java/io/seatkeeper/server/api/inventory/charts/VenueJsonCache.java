@@ -4,15 +4,12 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.charts.VenueJson;
+import io.seatkeeper.server.network.Gzip;
 import io.vertx.core.buffer.Buffer;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.zip.GZIPOutputStream;
 
 /**
  * Caches the most recently requested venue documents for the map, plain and compressed. They are
@@ -81,17 +78,7 @@ final class VenueJsonCache {
     byte[] hash = WorkspaceKeys.sha256().digest(plain);
     return new Document(
         Buffer.buffer(plain),
-        Buffer.buffer(gzip(plain)),
+        Buffer.buffer(Gzip.compress(plain)),
         '"' + HexFormat.of().formatHex(hash, 0, TAG_BYTES) + '"');
-  }
-
-  private static byte[] gzip(byte[] plain) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream(plain.length / 4 + 64);
-    try (GZIPOutputStream gzip = new GZIPOutputStream(bytes)) {
-      gzip.write(plain);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return bytes.toByteArray();
   }
 }

@@ -18,11 +18,10 @@ import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.network.Gzip;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -34,7 +33,6 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
-import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,13 +86,11 @@ public final class LaterSales {
     if (sales.isEmpty()) {
       return new RemovePaper(workspace, document, revision);
     }
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (OutputStream compressed = new GZIPOutputStream(bytes)) {
-      compressed.write(WRITER.toJsonBytes(new Bucket(sales)));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return new StorePaper(workspace, document, revision, Bytes.copyOf(bytes.toByteArray()));
+    return new StorePaper(
+        workspace,
+        document,
+        revision,
+        Bytes.copyOf(Gzip.compress(WRITER.toJsonBytes(new Bucket(sales)))));
   }
 
   public VersionedSales read(String workspace, String document) {

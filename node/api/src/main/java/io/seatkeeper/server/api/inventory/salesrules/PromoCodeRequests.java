@@ -42,8 +42,6 @@ public final class PromoCodeRequests {
       @ApiDoc("When it becomes valid, in ISO 8601 with an offset.") @FieldLimits(max = 40)
           @Nullable String from,
       @ApiDoc("When it expires.") @FieldLimits(max = 40) @Nullable String until) {
-    /** The fallback for an unreadable code. */
-    static final CodeTerms NONE = new CodeTerms(null, null, null, null, null, null, null, null);
 
     public List<String> unlockedTypes() {
       return opens == null ? List.of() : opens;

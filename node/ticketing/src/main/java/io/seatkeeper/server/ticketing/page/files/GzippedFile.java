@@ -1,5 +1,6 @@
 package io.seatkeeper.server.ticketing.page.files;
 
+import io.seatkeeper.server.network.Gzip;
 import io.vertx.core.buffer.Buffer;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,7 @@ public final class GzippedFile {
   }
 
   private static Buffer compress(Buffer plain) {
-    return Buffer.buffer(PageFile.compress(plain.getBytes()));
+    return Buffer.buffer(Gzip.compress(plain.getBytes()));
   }
 
   /** Concurrent first calls may each compress the file. */

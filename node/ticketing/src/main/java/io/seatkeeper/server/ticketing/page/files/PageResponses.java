@@ -1,6 +1,7 @@
 package io.seatkeeper.server.ticketing.page.files;
 
 import io.seatkeeper.server.exchange.AllowedOrigins;
+import io.seatkeeper.server.network.Gzip;
 import io.seatkeeper.server.route.CacheHeaders;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
@@ -27,7 +28,7 @@ public final class PageResponses {
     sendBody(
         request,
         "text/html; charset=utf-8",
-        Buffer.buffer(negotiateGzip(request) ? PageFile.compress(html) : html));
+        Buffer.buffer(negotiateGzip(request) ? Gzip.compress(html) : html));
   }
 
   public static void sendFile(HttpServerRequest request, PageFile file, AllowedOrigins origins) {
