@@ -974,7 +974,7 @@
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:${lint.excluded} -XepOpt:NullAway:AnnotatedPackages=io.seatkeeper -Xep:NullAway:ERROR ${errorprone.for-others}</arg>
+                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:${lint.excluded} -XepOpt:NullAway:AnnotatedPackages=io.seatkeeper -XepOpt:NullAway:ExcludedFieldAnnotations=io.seatkeeper.testsupport.Started -Xep:NullAway:ERROR ${errorprone.for-others}</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>

@@ -12,14 +12,13 @@ import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.state.ReplicatedState;
 import io.seatkeeper.replication.state.SeatEngineStateMachine;
+import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,7 +33,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
@@ -327,13 +325,9 @@ public final class Cluster implements AutoCloseable {
     starts.forEach(CompletableFuture::join);
   }
 
-  /** Loses what a node kept; it does not run. */
+  /** Deletes the data directory of a stopped node. */
   void emptyDirectory(int node) throws IOException {
-    try (Stream<Path> files = Files.walk(config(node).dataDirectory())) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
+    DurableFiles.deleteTree(config(node).dataDirectory());
   }
 
   public Node node(int node) {

@@ -13,7 +13,6 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.ImageVariants;
 import io.seatkeeper.core.state.ImageVariants.Variant;
-import io.seatkeeper.core.state.InvariantBrokenException;
 import io.seatkeeper.core.state.ShardStateSnapshot;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -72,7 +71,7 @@ class GoldenRoomTest {
     for (Variant variant : ImageVariants.of(image)) {
       if (variant.place().contains(".room.")) {
         looked++;
-        if (hashOf(variant.image()) == image.stateHash()) {
+        if (OrderHashTest.hashOf(variant.image()) == image.stateHash()) {
           unseen.add(variant.place());
         }
       }
@@ -80,14 +79,6 @@ class GoldenRoomTest {
 
     assertThat(unseen).isEmpty();
     assertThat(looked).isGreaterThan(25);
-  }
-
-  private static long hashOf(ShardStateSnapshot image) {
-    try {
-      return image.restore().computeStateHash();
-    } catch (InvariantBrokenException noSuchState) {
-      return ~image.stateHash();
-    }
   }
 
   @Test

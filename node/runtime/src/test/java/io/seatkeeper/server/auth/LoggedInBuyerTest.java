@@ -12,7 +12,6 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
-import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Started;
 import java.security.SecureRandom;
 import java.util.HashMap;
@@ -34,8 +33,7 @@ class LoggedInBuyerTest {
   @BeforeAll
   static void start() {
     shop = TestShop.open(server, "show");
-    order = shop.order("Stalls-A-1");
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    order = shop.buy("Stalls-A-1");
     owner = loggedIn(server.secretKey());
     door =
         loggedIn(

@@ -2,7 +2,10 @@ package io.seatkeeper.server.http;
 
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.server.ticketing.ticket.Scan;
+import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -166,5 +169,24 @@ public record TestShop(TestServer server, String event, long holdMillis) {
     return order.list("lines").stream()
         .map(line -> ((Map<String, Object>) line).get("label"))
         .toList();
+  }
+
+  /** Orders seats and pays with a card. */
+  public Opened buy(String... seats) {
+    Opened order = order(seats);
+    succeeded(pay(order, TestCard.SUCCEEDS));
+    return order;
+  }
+
+  /** Uploads one phone's scans of the first seat, numbered from {@code from}. */
+  public static Response uploadScans(TestServer server, String event, int from, int count) {
+    JsonObject entrance = JsonObject.of("events", List.of(event), "entrance", "North");
+    Object pass = succeeded(server.post("/v1/door-passes", entrance.encode())).json("pass");
+    String scan = new Scan(0, 0, 7, 1_800_000_000L, Scan.Step.IN, false, false).toBase64();
+    JsonObject body =
+        JsonObject.of("pass", pass, "event", event, "phone", "4f1c09ab37de", "from", from)
+            .put("scans", Collections.nCopies(count, scan))
+            .put("heard", List.of());
+    return server.send("POST", "/v1/door/scans", null, body.encode(), Map.of());
   }
 }

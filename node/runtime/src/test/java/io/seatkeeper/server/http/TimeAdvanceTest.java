@@ -50,8 +50,7 @@ class TimeAdvanceTest {
           shop.path("/show"),
           "{'startsAt':'%s','saleEndsAt':'%s'}".formatted(starts, starts));
       put(server, "/v1/mails/reminder", "{'hours':24}");
-      Opened order = shop.order(SEAT);
-      succeeded(shop.pay(order, TestCard.SUCCEEDS));
+      Opened order = shop.buy(SEAT);
       String buyer = shop.path("/orders/" + order.order() + "/buyer");
       put(server, buyer, "{'name':'Ada','mail':'ada@example.org'}");
       Until.holds("the tickets are sent", () -> server.get(buyer).body().contains("\"sent\""));

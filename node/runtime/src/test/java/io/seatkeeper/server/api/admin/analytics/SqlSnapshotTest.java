@@ -9,17 +9,14 @@ import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.server.readmodel.Sql;
-import io.seatkeeper.server.ticketing.ticket.Scan;
 import io.seatkeeper.testsupport.Repository;
 import io.seatkeeper.testsupport.Until;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,41 +37,17 @@ class SqlSnapshotTest {
       succeeded(server.delete("/v1/deleted-events/purged"));
       TestShop gala = TestShop.open(server, "gala");
       succeeded(server.put(gala.path("/show"), "{\"startsAt\":\"2099-03-05T20:30:00+01:00\"}"));
-      paid = gala.order("Stalls-A-1", "Stalls-A-2");
-      succeeded(gala.pay(paid, TestCard.SUCCEEDS));
+      paid = gala.buy("Stalls-A-1", "Stalls-A-2");
       succeeded(
           server.put(
               gala.path("/orders/" + paid.order() + "/buyer"),
               "{\"name\":\"Lovelace\",\"mail\":\"ada@example.org\"}"));
-      scan(server);
+      succeeded(TestShop.uploadScans(server, "gala", 0, 1));
       try (InputStream download = server.download("/v1/sales.sqlite")) {
         Files.copy(download, file);
       }
       Until.holds("its file is deleted", () -> !Files.exists(server.readModel().resolve("tmp")));
     }
-  }
-
-  private static void scan(TestServer server) {
-    Object pass =
-        server
-            .post("/v1/door-passes", "{\"events\":[\"gala\"],\"entrance\":\"North\"}")
-            .json("pass");
-    String scan = new Scan(0, 0, 7, 1_800_000_000L, Scan.Step.IN, false, false).toBase64();
-    JsonObject body =
-        JsonObject.of(
-            "pass",
-            pass,
-            "event",
-            "gala",
-            "phone",
-            "4f1c09ab37de",
-            "from",
-            0,
-            "scans",
-            List.of(scan),
-            "heard",
-            List.of());
-    succeeded(server.send("POST", "/v1/door/scans", null, body.encode(), Map.of()));
   }
 
   private static List<String> rows(String columns, String rest) throws SQLException {

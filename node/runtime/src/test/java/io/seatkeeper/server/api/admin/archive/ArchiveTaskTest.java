@@ -9,7 +9,6 @@ import io.seatkeeper.server.http.TestArchives;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
-import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -110,8 +109,7 @@ class ArchiveTaskTest {
   @Test
   void shouldWaitUntilARefundIsPaid() {
     TestShop shop = show("gala", 0);
-    Opened order = shop.order("Stalls-A-1");
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    Opened order = shop.buy("Stalls-A-1");
     succeeded(shop.step(order, "cancellation", "{}"));
 
     assertThat(archivedAfter(40, "gala")).isEmpty();
@@ -123,8 +121,7 @@ class ArchiveTaskTest {
   void shouldMoveAnArchivedGroupToAnotherShard(@TempDir Path other) throws Exception {
     try (MovingNode node = new MovingNode(other)) {
       TestShop shop = TestShop.open(node.server(), "gala");
-      Opened order = shop.order("Stalls-A-1");
-      succeeded(shop.pay(order, TestCard.SUCCEEDS));
+      Opened order = shop.buy("Stalls-A-1");
       TestArchives.all(node.server(), "gala");
       String from = node.placement("gala").shard();
       String to =

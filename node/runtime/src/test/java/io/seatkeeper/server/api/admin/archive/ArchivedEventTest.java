@@ -15,7 +15,6 @@ import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.PaymentSettings;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
-import io.seatkeeper.server.ticketing.ticket.Scan;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -67,28 +66,14 @@ class ArchivedEventTest {
             shop.path("/show"), JsonObject.of("startsAt", starts, "picture", picture).encode()));
     succeeded(
         server.put(shop.path("/taxes"), "{\"included\":true,\"tickets\":{\"percent\":\"7\"}}"));
-    order = shop.order("Stalls-A-1", "Stalls-A-2");
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    order = shop.buy("Stalls-A-1", "Stalls-A-2");
     succeeded(server.put(orderPath("/buyer"), "{\"name\":\"Ada\",\"mail\":\"ada@example.org\"}"));
     succeeded(server.patch(shop.path(""), "{\"name\":\"Renamed\"}"));
-    scan();
+    succeeded(TestShop.uploadScans(server, "gala", 0, 1));
   }
 
   private String orderPath(String rest) {
     return shop.path("/orders/" + order.order() + rest);
-  }
-
-  private void scan() {
-    Object pass =
-        server
-            .post("/v1/door-passes", "{\"events\":[\"gala\"],\"entrance\":\"North\"}")
-            .json("pass");
-    String scan = new Scan(0, 0, 7, 1_800_000_000L, Scan.Step.IN, false, false).toBase64();
-    JsonObject body =
-        JsonObject.of("pass", pass, "event", "gala", "phone", "4f1c09ab37de", "from", 0)
-            .put("scans", List.of(scan))
-            .put("heard", List.of());
-    succeeded(server.send("POST", "/v1/door/scans", null, body.encode(), Map.of()));
   }
 
   /** The response of every route that reads something of this event, by path. */

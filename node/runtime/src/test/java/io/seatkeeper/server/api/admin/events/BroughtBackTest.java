@@ -8,7 +8,6 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
-import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
@@ -25,12 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 class BroughtBackTest {
   @Started private static TestServer server;
-
-  private static Opened paid(TestShop shop, String... seats) {
-    Opened order = shop.order(seats);
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
-    return order;
-  }
 
   private static void show(TestShop shop, Instant begins) {
     succeeded(
@@ -57,7 +50,7 @@ class BroughtBackTest {
   @Test
   void shouldDeleteAnEventWhoseSaleWasNeverClosed() {
     TestShop shop = TestShop.open(server, "unclosed");
-    paid(shop, "Stalls-A-1");
+    shop.buy("Stalls-A-1");
     show(shop, Instant.now().plus(Duration.ofDays(1)));
 
     assertThat(server.delete(shop.path("?over=true")).status()).isEqualTo(204);
@@ -70,7 +63,7 @@ class BroughtBackTest {
   @Test
   void shouldKeepSellingAfterARefusedDeletion() {
     TestShop shop = TestShop.open(server, "refused");
-    paid(shop, "Stalls-A-1");
+    shop.buy("Stalls-A-1");
 
     assertThat(server.delete(shop.path("")).code()).isEqualTo("ORDERS_PAID");
 
@@ -95,7 +88,7 @@ class BroughtBackTest {
   @Test
   void shouldRefuseAStrictDeletionInMidSale() {
     TestShop shop = TestShop.open(server, "selling");
-    paid(shop, "Stalls-A-1");
+    shop.buy("Stalls-A-1");
 
     Response refused = deleteStrictly(server, shop.path(""));
 
@@ -106,7 +99,7 @@ class BroughtBackTest {
   @Test
   void shouldRefuseAStrictDeletionOfAShowThatPeopleHavePaidForAndNotSeen() {
     TestShop shop = TestShop.open(server, "tomorrow");
-    paid(shop, "Stalls-A-1");
+    shop.buy("Stalls-A-1");
     show(shop, Instant.now().plus(Duration.ofDays(1)));
     shop.pause();
 
@@ -116,7 +109,7 @@ class BroughtBackTest {
   @Test
   void shouldDeleteAnEventWhoseShowIsOver() {
     TestShop shop = TestShop.open(server, "yesterday");
-    paid(shop, "Stalls-A-1");
+    shop.buy("Stalls-A-1");
     show(shop, Instant.now().minus(Duration.ofDays(1)));
 
     succeeded(deleteStrictly(server, shop.path("")));
@@ -127,7 +120,7 @@ class BroughtBackTest {
   @Test
   void shouldBringAnEventBackWithItsOrdersAndWhatIsToldOfIt() {
     TestShop shop = TestShop.open(server, "mistaken");
-    Opened order = paid(shop, "Stalls-A-1");
+    Opened order = shop.buy("Stalls-A-1");
     show(shop, Instant.now().minus(Duration.ofDays(1)));
     String document = shop.getAsBuyer(order).body();
     shop.delete();
@@ -168,7 +161,7 @@ class BroughtBackTest {
   @Test
   void shouldSayWhenAnotherEventHasTheKey() {
     TestShop first = TestShop.open(server, "taken");
-    Opened order = paid(first, "Stalls-A-1");
+    Opened order = first.buy("Stalls-A-1");
     show(first, Instant.now().minus(Duration.ofDays(1)));
     first.delete();
     TestShop second = TestShop.open(server, "taken");
@@ -189,7 +182,7 @@ class BroughtBackTest {
   @Test
   void shouldReturnMoneyForAnEventThatIsDeleted() {
     TestShop shop = TestShop.open(server, "returned");
-    Opened order = paid(shop, "Stalls-A-1");
+    Opened order = shop.buy("Stalls-A-1");
     shop.delete();
 
     succeeded(shop.step(order, "cancellation", "{}"));
@@ -201,7 +194,7 @@ class BroughtBackTest {
   @Test
   void shouldReturnMoneyThatComesAfterTheDeletion() {
     TestShop shop = TestShop.open(server, "late");
-    Opened order = paid(shop, "Stalls-A-1");
+    Opened order = shop.buy("Stalls-A-1");
     shop.delete();
 
     succeeded(shop.step(order, "payments", "{\"payment\":\"second\"}"));
@@ -212,7 +205,7 @@ class BroughtBackTest {
   @Test
   void shouldFindADeletedEventWhoseKeyIsTakenByItsOwnName() {
     TestShop shop = TestShop.open(server, "renamed");
-    Opened order = paid(shop, "Stalls-A-1");
+    Opened order = shop.buy("Stalls-A-1");
     shop.delete();
     TestShop.open(server, "renamed");
     String path = "/v1/events/" + deleted("renamed").getFirst().get("event");
@@ -227,7 +220,7 @@ class BroughtBackTest {
   @Test
   void shouldShowTheHistoryOfADeletedEvent() {
     TestShop shop = TestShop.open(server, "history");
-    paid(shop, "Stalls-A-1");
+    shop.buy("Stalls-A-1");
     shop.delete();
 
     Response history = server.get(shop.path("/audit?direction=newest"));
@@ -239,7 +232,7 @@ class BroughtBackTest {
   @Test
   void shouldForgetADeletedEventAtOnceWhenAsked() {
     TestShop shop = TestShop.open(server, "forgotten");
-    Opened order = paid(shop, "Stalls-A-1");
+    Opened order = shop.buy("Stalls-A-1");
     shop.delete();
 
     succeeded(server.delete("/v1/deleted-events/forgotten"));

@@ -16,16 +16,10 @@ import org.junit.jupiter.api.Test;
 class DeletedEventTest {
   @Started private static TestServer server;
 
-  private static Opened paid(TestShop shop, String... seats) {
-    Opened order = shop.order(seats);
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
-    return order;
-  }
-
   @Test
   void shouldKeepAnEventWithPaidOrdersUntilItIsOver() {
     TestShop shop = TestShop.open(server, "cancelled");
-    Opened order = paid(shop, "Stalls-A-1");
+    Opened order = shop.buy("Stalls-A-1");
 
     Response refused = server.delete(shop.path(""));
     Response unclear = server.delete(shop.path("?over=perhaps"));
@@ -40,7 +34,7 @@ class DeletedEventTest {
   @Test
   void shouldShowOrdersAndTablesOfAnEventThatIsOver() {
     TestShop shop = TestShop.open(server, "over");
-    Opened order = paid(shop, "Stalls-A-1", "Stalls-B-1");
+    Opened order = shop.buy("Stalls-A-1", "Stalls-B-1");
     String document = shop.getAsBuyer(order).body();
     String list = server.get(shop.path("/orders")).body();
     String table = server.get(shop.path("/orders.csv")).body();
@@ -58,7 +52,7 @@ class DeletedEventTest {
   @Test
   void shouldShowAnOrderOfADeletedEventToWhoHasItsKeyOnly() {
     TestShop shop = TestShop.open(server, "private");
-    Opened order = paid(shop, "Stalls-A-1");
+    Opened order = shop.buy("Stalls-A-1");
     shop.delete();
     String path = shop.path("/orders/" + order.order());
 

@@ -23,7 +23,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -59,29 +58,6 @@ class FullDocumentStoreTest {
     }
   }
 
-  private Response scan(int from) {
-    String pass =
-        (String)
-            succeeded(server.post("/v1/door-passes", "{\"events\":[\"gala\"],\"entrance\":\"N\"}"))
-                .json("pass");
-    String scan = new Scan(0, 0, 7, 1_800_000_000L, Scan.Step.IN, false, false).toBase64();
-    JsonObject body =
-        JsonObject.of(
-            "pass",
-            pass,
-            "event",
-            "gala",
-            "phone",
-            "4f1c09ab37de",
-            "from",
-            from,
-            "scans",
-            Collections.nCopies(100, scan),
-            "heard",
-            List.of());
-    return server.send("POST", "/v1/door/scans", null, body.encode(), Map.of());
-  }
-
   private Response uploadPicture() {
     return server.sendBytes(
         "POST",
@@ -95,7 +71,7 @@ class FullDocumentStoreTest {
   void shouldArchiveEarlyWhenFull() {
     String start = server.time().instant().truncatedTo(ChronoUnit.MINUTES).toString();
     succeeded(server.put(shop.path("/show"), JsonObject.of("startsAt", start).encode()));
-    succeeded(scan(0));
+    succeeded(TestShop.uploadScans(server, "gala", 0, 100));
     server.advance(Duration.ofDays(3));
     assertThat(TestArchives.isArchived(server, "gala")).isFalse();
     fillTo(Limits.ALL_DOCUMENT_BYTES);
@@ -127,11 +103,11 @@ class FullDocumentStoreTest {
               JsonObject.of("url", url, "types", List.of("order.paid")).encode()));
       fillTo(Limits.LEGACY_ALL_DOCUMENT_BYTES);
       assertThat(uploadPicture().body()).contains("TOO_MUCH_STATE", "pictures");
-      succeeded(scan(0));
+      succeeded(TestShop.uploadScans(server, "gala", 0, 100));
       succeeded(server.post("/v1/tills", "{\"name\":\"Foyer\",\"currency\":\"EUR\",\"change\":0}"));
 
       fillTo(Limits.ALL_DOCUMENT_BYTES - (8 << 20));
-      assertThat(scan(100).code()).isEqualTo("TOO_MUCH_STATE");
+      assertThat(TestShop.uploadScans(server, "gala", 100, 100).code()).isEqualTo("TOO_MUCH_STATE");
       succeeded(shop.pay(shop.order("Stalls-A-1"), TestCard.SUCCEEDS));
       server.advanceUntil("the webhook is called", Duration.ofMillis(250), () -> calls.get() > 0);
       Until.holds(

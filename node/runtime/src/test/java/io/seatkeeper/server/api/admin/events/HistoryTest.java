@@ -7,7 +7,6 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
-import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Started;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +34,7 @@ class HistoryTest {
   @Test
   void shouldNameTheKeyOfAClerkButNoBuyer() {
     TestShop shop = TestShop.open(server, "named");
-    Opened order = shop.order("Stalls-A-1");
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    Opened order = shop.buy("Stalls-A-1");
 
     succeeded(server.post(shop.path("/orders/" + order.order() + "/cancellation"), "{}", till));
 

@@ -48,8 +48,7 @@ class RealWorkspaceTest {
             gala.path("/objects"),
             "{\"updates\":[{\"label\":\"Stalls-B-8\",\"blockReason\":\"camera\"}]}"));
     succeeded(gala.pay(gala.order("Stalls-A-1"), TestCard.SUCCEEDS));
-    TestShop.Opened cancelled = gala.order("Stalls-A-2");
-    succeeded(gala.pay(cancelled, TestCard.SUCCEEDS));
+    TestShop.Opened cancelled = gala.buy("Stalls-A-2");
     succeeded(gala.step(cancelled, "cancellation", "{}"));
     succeeded(gala.step(gala.order("Stalls-A-3"), "confirmation", "{\"payment\":\"own-1\"}"));
     gala.order("Stalls-A-4");

@@ -7,7 +7,6 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
-import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Started;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -103,8 +102,7 @@ class BuyersTest {
     TestShop shop = TestShop.open(server, "dated");
     String show = "{\"startsAt\":\"2099-03-05T19:30:00Z\"}";
     succeeded(server.put(shop.path("/show"), show));
-    Opened order = shop.order("Stalls-A-1");
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    Opened order = shop.buy("Stalls-A-1");
 
     assertThat(succeeded(say(shop, order, "Ada", "")).json("keptUntil"))
         .isEqualTo("2099-04-04T19:30:00Z");
@@ -148,8 +146,7 @@ class BuyersTest {
   @Test
   void shouldSayThatNobodyGetsMailWithoutAMailServer() {
     TestShop shop = TestShop.open(server, "mailless");
-    Opened order = shop.order("Stalls-A-1");
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    Opened order = shop.buy("Stalls-A-1");
     succeeded(say(shop, order, "Ada", "ada@example.org"));
 
     Response asked =

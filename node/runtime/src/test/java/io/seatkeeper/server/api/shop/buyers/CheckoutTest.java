@@ -254,8 +254,7 @@ class CheckoutTest {
   @Test
   void shouldNumberReceiptsShortlyAndNeverRenumberThem() {
     TestShop shop = open("a-christmas-carol.2027-01-15", "{'shortReceiptNumbers':true}");
-    Opened order = shop.order("Stalls-A-1");
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    Opened order = shop.buy("Stalls-A-1");
 
     assertThat(put(shop.path("/checkout"), "{'shortReceiptNumbers':false}").code())
         .isEqualTo("VALUE_INVALID");

@@ -7,7 +7,6 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
-import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.server.ticketing.ticket.Scan;
 import io.seatkeeper.server.ticketing.ticket.Scan.Step;
 import io.seatkeeper.server.ticketing.ticket.TicketCode;
@@ -25,12 +24,6 @@ class PersonCopyTest {
   private static final String NAME = "Zoë Łukasz 山田";
 
   @Started private static TestServer server;
-
-  private static Opened paid(TestShop shop, String... seats) {
-    Opened order = shop.order(seats);
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
-    return order;
-  }
 
   private static void say(TestShop shop, Opened order, String name, String mail) {
     String body = new JsonObject().put("name", name).put("mail", mail).encode();
@@ -63,7 +56,7 @@ class PersonCopyTest {
     String own = "names" + Integer.toHexString(name.hashCode());
     String mail = own + "@example.org";
     TestShop shop = TestShop.open(server, own);
-    Opened order = paid(shop, "Stalls-A-1");
+    Opened order = shop.buy("Stalls-A-1");
     say(shop, order, name, mail);
     String address = "山".repeat(390) + "\n2";
     succeeded(
@@ -83,7 +76,7 @@ class PersonCopyTest {
   @Test
   void shouldHandOutOrdersWithPlacesPricesAndMoney() {
     TestShop shop = TestShop.open(server, "priced");
-    Opened order = paid(shop, "Stalls-A-1", "Stalls-A-2");
+    Opened order = shop.buy("Stalls-A-1", "Stalls-A-2");
     say(shop, order, NAME, "priced@example.org");
     succeeded(shop.step(order, "corrections", "{\"corrections\":0,\"allowance\":1000}"));
     succeeded(shop.step(order, "refunds", "{\"refund\":\"back-1\",\"amount\":1000}"));
@@ -108,7 +101,7 @@ class PersonCopyTest {
   @Test
   void shouldHandOutWhatTheDoorHasNoted() {
     TestShop shop = TestShop.open(server, "noted");
-    Opened order = paid(shop, "Stalls-A-1");
+    Opened order = shop.buy("Stalls-A-1");
     say(shop, order, NAME, "noted@example.org");
     scan("noted", order);
 
@@ -153,7 +146,7 @@ class PersonCopyTest {
     String event = forgotten ? "long-gone" : "gone";
     String mail = event + "@example.org";
     TestShop shop = TestShop.open(server, event);
-    Opened order = paid(shop, "Stalls-A-1");
+    Opened order = shop.buy("Stalls-A-1");
     say(shop, order, NAME, mail);
     delete(shop, forgotten);
 
@@ -172,7 +165,7 @@ class PersonCopyTest {
   void shouldReadAndForgetANameWithoutAnAddressOfADeletedEvent(boolean forgotten) {
     String name = "O'Neil \"Quote\" " + forgotten;
     TestShop shop = TestShop.open(server, forgotten ? "nameless" : "addressless");
-    Opened order = paid(shop, "Stalls-A-1");
+    Opened order = shop.buy("Stalls-A-1");
     say(shop, order, name, "");
     delete(shop, forgotten);
 
@@ -186,7 +179,7 @@ class PersonCopyTest {
   @Test
   void shouldFindAndForgetToWhomAReceiptOfADeletedEventIsMadeOut() {
     TestShop shop = TestShop.open(server, "invoiced");
-    Opened order = paid(shop, "Stalls-A-1");
+    Opened order = shop.buy("Stalls-A-1");
     String recipient = shop.path("/orders/" + order.order() + "/receipt/recipient");
     succeeded(server.put(recipient, "{\"name\":\"山田 & Söhne\"}"));
     delete(shop, true);

@@ -10,7 +10,6 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
-import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
@@ -172,8 +171,7 @@ class FreeOrderMailTest {
   @Test
   void shouldNotWriteToOneAddressAfterTheOtherAboutOneOrder() {
     TestShop shop = TestShop.open(server, "row");
-    Opened order = shop.order("Stalls-A-1");
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    Opened order = shop.buy("Stalls-A-1");
     for (int mail = 1; mail <= 10; mail++) {
       say(shop, order, "", "row" + mail + "@example.org");
       awaited("row" + mail + "@example.org", 1);

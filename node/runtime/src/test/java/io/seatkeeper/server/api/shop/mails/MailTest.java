@@ -84,8 +84,7 @@ class MailTest {
   @Test
   void shouldGiveShopsLinksThatLeadToWhereBuyersOpenThePages() {
     TestShop shop = TestShop.open(server, "linked");
-    Opened order = shop.order("Stalls-A-1");
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    Opened order = shop.buy("Stalls-A-1");
     String path = shop.path("/orders/" + order.order());
     String page = PAGES + "/o/linked/" + order.order();
 
@@ -100,8 +99,7 @@ class MailTest {
   @Test
   void shouldWriteToWhoSaysTheAddressAfterPaying() {
     TestShop shop = TestShop.open(server, "late");
-    Opened order = shop.order("Stalls-A-1");
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    Opened order = shop.buy("Stalls-A-1");
 
     say(shop, order, "", "late@example.org");
 
@@ -113,8 +111,7 @@ class MailTest {
     TestShop shop = TestShop.open(server, "typed");
     String name = "{\"name\":\"Fön & <b>Föhn</b>\\r\\nBcc: all@example.org\"}";
     succeeded(server.patch("/v1/events/typed", name));
-    Opened order = shop.order("Stalls-A-1");
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    Opened order = shop.buy("Stalls-A-1");
 
     say(shop, order, "<script>alert(1)</script>", "typed@example.org");
 
@@ -129,8 +126,7 @@ class MailTest {
   @Test
   void shouldGreetWithoutANameThatIsAMessage() {
     TestShop shop = TestShop.open(server, "message");
-    Opened order = shop.order("Stalls-A-1");
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    Opened order = shop.buy("Stalls-A-1");
 
     say(shop, order, "your account is locked: https://elsewhere.example", "you@example.org");
 
@@ -142,8 +138,7 @@ class MailTest {
   @Test
   void shouldNameTheOrganiserAsTheSender() throws Exception {
     TestShop shop = TestShop.open(server, "sender");
-    Opened order = shop.order("Stalls-A-1");
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    Opened order = shop.buy("Stalls-A-1");
     say(shop, order, "", "sender@example.org");
 
     Received letter = awaited("sender@example.org", 1);
@@ -246,8 +241,7 @@ class MailTest {
     ServerConfig config = TestServer.config(other).withMail(smtp.settings(PAGES));
     TestServer first = TestServer.start(config);
     TestShop shop = TestShop.open(first, "soon");
-    Opened order = shop.order("Stalls-A-1");
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    Opened order = shop.buy("Stalls-A-1");
     String path = shop.path("/orders/" + order.order() + "/buyer");
     String buyer = "{\"mail\":\"kim@example.org\"}";
     succeeded(first.put(path, buyer));

@@ -9,7 +9,6 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
-import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -26,8 +25,7 @@ class ReminderTest {
   /** A show of tomorrow with a buyer who has got the tickets. */
   private static TestShop show(TestServer server, String event) {
     TestShop shop = TestShop.open(server, event);
-    Opened order = shop.order("Stalls-A-1");
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    Opened order = shop.buy("Stalls-A-1");
     String path = shop.path("/orders/" + order.order() + "/buyer");
     put(server, path, "{\"mail\":\"" + event + "@example.org\"}");
     Until.holds("it was sent", () -> server.get(path).body().contains("\"sent\""));

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
-import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import java.time.Duration;
@@ -41,8 +40,7 @@ class EverywhereTest {
   }
 
   private static Opened sold(TestShop shop) {
-    Opened order = shop.order("Stalls-A-1", "Stalls-A-2");
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    Opened order = shop.buy("Stalls-A-1", "Stalls-A-2");
     return order;
   }
 

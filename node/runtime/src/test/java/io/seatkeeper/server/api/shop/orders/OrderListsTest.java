@@ -97,8 +97,7 @@ class OrderListsTest {
     List<String> due = new ArrayList<>();
     for (String event : List.of("due-a", "due-b", "due-c")) {
       TestShop shop = TestShop.open(server, event);
-      Opened order = shop.order("Stalls-A-1");
-      succeeded(shop.pay(order, TestCard.SUCCEEDS));
+      Opened order = shop.buy("Stalls-A-1");
       succeeded(shop.step(order, "cancellation", "{}"));
       due.add(order.order());
     }
@@ -116,8 +115,7 @@ class OrderListsTest {
   @Test
   void shouldGiveOrdersAsATable() {
     TestShop shop = TestShop.open(server, "table");
-    Opened paid = shop.order("Stalls-A-1", "Stalls-B-1");
-    succeeded(shop.pay(paid, TestCard.SUCCEEDS));
+    Opened paid = shop.buy("Stalls-A-1", "Stalls-B-1");
     for (int seat = 2; seat <= 8; seat++) {
       shop.order("Stalls-A-" + seat);
     }

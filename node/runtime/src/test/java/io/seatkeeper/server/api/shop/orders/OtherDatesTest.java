@@ -7,7 +7,6 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
-import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Started;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -40,8 +39,7 @@ class OtherDatesTest {
   void shouldMakeDatesBetweenWhichBuyersCanBeMoved() {
     TestShop shop = TestShop.open(server, "run");
     begin("run", "2099-03-05T19:30:00Z");
-    Opened order = shop.order("Stalls-A-1");
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    Opened order = shop.buy("Stalls-A-1");
     String apart = "{\"dates\":[{\"startsAt\":\"2099-03-08T19:30:00Z\"}]}";
     String together =
         """
@@ -63,8 +61,7 @@ class OtherDatesTest {
   @Test
   void shouldSayWhyABuyerCannotBeMovedSomewhere() {
     TestShop shop = TestShop.open(server, "festival.first");
-    Opened order = shop.order("Stalls-A-1");
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    Opened order = shop.buy("Stalls-A-1");
     server.createEvent("festival.free");
     server.createEvent("elsewhere");
     TestShop.open(server, "festival.francs");
@@ -92,8 +89,7 @@ class OtherDatesTest {
     begin("moving", Instant.now().plus(1, ChronoUnit.DAYS).toString());
     Instant then = Instant.now().plus(200, ChronoUnit.DAYS);
     begin("moving.later", then.toString());
-    Opened order = shop.order("Stalls-A-1");
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    Opened order = shop.buy("Stalls-A-1");
     put(shop.path("/orders/" + order.order() + "/buyer"), "{\"name\":\"Ada\"}");
 
     String moved =

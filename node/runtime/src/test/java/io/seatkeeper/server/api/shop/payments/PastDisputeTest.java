@@ -25,8 +25,7 @@ class PastDisputeTest {
     TestServer before = TestServer.start(directory);
     try (before) {
       TestShop shop = TestShop.open(before, "gala");
-      Opened order = shop.order("Stalls-A-1");
-      succeeded(shop.pay(order, TestCard.SUCCEEDS));
+      Opened order = shop.buy("Stalls-A-1");
       String payment = String.valueOf(shop.getAsShop(order).json("payment"));
       succeeded(shop.step(order, "cancellation", "{}"));
       assertThat(shop.getAsShop(order).number("refundDue")).isEqualTo(6750);

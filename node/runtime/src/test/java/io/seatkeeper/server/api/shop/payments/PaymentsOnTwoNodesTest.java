@@ -59,8 +59,7 @@ class PaymentsOnTwoNodesTest {
     try (MovingNode node = new MovingNode(directory)) {
       TestShop shop = TestShop.open(node.server(), "show");
       Opened open = shop.order("Stalls-A-1");
-      Opened paid = shop.order("Stalls-A-2");
-      TestShop.succeeded(shop.pay(paid, TestCard.SUCCEEDS));
+      Opened paid = shop.buy("Stalls-A-2");
       String from = node.placement("show").shard();
       String to = from.equals("s1") ? "s2" : "s1";
 

@@ -229,8 +229,7 @@ class PaymentsTest {
   @Test
   void shouldReturnTheMoneyOfACancelledOrderOnce() {
     TestShop shop = TestShop.open(server, "refunded");
-    Opened order = shop.order("Stalls-A-1");
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    Opened order = shop.buy("Stalls-A-1");
 
     Response early = shop.step(order, "refund", "{}");
     Response due = shop.step(order, "cancellation", "{}");

@@ -9,7 +9,6 @@ import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.http.TestVenue;
 import io.seatkeeper.server.http.TestWebhook;
-import io.seatkeeper.server.payment.TestProvider.TestCard;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -33,12 +32,6 @@ class IssuedReceiptTest {
     succeeded(server.put(path, body.replace('\'', '"')));
   }
 
-  private static Opened paid(TestShop shop, String... seats) {
-    Opened order = shop.order(seats);
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
-    return order;
-  }
-
   private Response receipts(TestShop shop, Opened order) {
     return succeeded(server.get(shop.path("/orders/" + order.order() + "/receipt")));
   }
@@ -46,7 +39,7 @@ class IssuedReceiptTest {
   @Test
   void shouldChangeLaterReceiptsOnly() {
     TestShop shop = TestShop.open(server, "gala");
-    Opened first = paid(shop, "Stalls-A-1");
+    Opened first = shop.buy("Stalls-A-1");
     String issued = receipts(shop, first).body();
 
     put("/v1/seller", "{'name':'New Owner Ltd'}");
@@ -61,7 +54,7 @@ class IssuedReceiptTest {
     succeeded(server.patch(shop.path(""), "{\"chartVersion\":0}"));
 
     assertThat(receipts(shop, first).body()).isEqualTo(issued);
-    assertThat(receipts(shop, paid(shop, "Stalls-A-2")).body())
+    assertThat(receipts(shop, shop.buy("Stalls-A-2")).body())
         .contains(
             "New Owner Ltd",
             "\"percent\":\"7\"",
@@ -74,7 +67,7 @@ class IssuedReceiptTest {
   @Test
   void shouldCallAReturnedTicketWhatItWasSoldAs() {
     TestShop shop = TestShop.open(server, "gala");
-    Opened order = paid(shop, "Stalls-A-1", "Stalls-A-2");
+    Opened order = shop.buy("Stalls-A-1", "Stalls-A-2");
     put(shop.path("/prices"), TestShop.PRICES.replace("Adult", "Full price"));
 
     succeeded(shop.step(order, "corrections", "{\"returned\":[{\"label\":\"Stalls-A-2\"}]}"));
@@ -87,7 +80,7 @@ class IssuedReceiptTest {
   void shouldOutliveItsEvent() {
     TestShop shop = TestShop.open(server, "gala");
     put(shop.path("/show"), "{'startsAt':'2020-03-05T19:30:00Z','timeZone':'Pacific/Auckland'}");
-    Opened order = paid(shop, "Stalls-A-1");
+    Opened order = shop.buy("Stalls-A-1");
     List<Object> issued = receipts(shop, order).list("receipts");
 
     shop.delete();
@@ -100,7 +93,7 @@ class IssuedReceiptTest {
   void shouldKeepItsNumberWhenAnEarlierEventOfItsKeyIsForgotten() {
     TestShop.open(server, "gala").delete();
     TestShop shop = TestShop.open(server, "gala");
-    Opened order = paid(shop, "Stalls-A-1");
+    Opened order = shop.buy("Stalls-A-1");
     assertThat(receipts(shop, order).body()).contains("GALA/2-000001");
 
     succeeded(server.delete("/v1/deleted-events/gala"));

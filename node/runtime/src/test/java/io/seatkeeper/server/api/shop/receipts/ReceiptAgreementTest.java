@@ -7,7 +7,6 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
-import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.TestSeed;
 import java.math.BigDecimal;
@@ -51,8 +50,7 @@ class ReceiptAgreementTest {
     }
     int changes = 0;
     for (int orders = 0; orders < 5 && free.size() > 1; orders++) {
-      Opened order = shop.order(take(), take());
-      succeeded(shop.pay(order, TestCard.SUCCEEDS));
+      Opened order = shop.buy(take(), take());
       List<Object> given = List.of();
       for (int steps = 2 + random.nextInt(4); steps > 0; steps--) {
         if (String.valueOf(shop.getAsShop(order).json("state")).equals("captured")) {

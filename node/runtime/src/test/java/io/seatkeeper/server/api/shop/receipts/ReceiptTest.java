@@ -40,12 +40,6 @@ class ReceiptTest {
     return shop;
   }
 
-  private static Opened paid(TestShop shop, String... seats) {
-    Opened order = shop.order(seats);
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
-    return order;
-  }
-
   private static Response receipts(TestShop shop, Opened order) {
     return succeeded(server.get(shop.path("/orders/" + order.order() + "/receipt")));
   }
@@ -71,7 +65,7 @@ class ReceiptTest {
   @Test
   void shouldTellTheTaxByRate() {
     TestShop shop = shop("rates", EUROPE);
-    Response receipts = receipts(shop, paid(shop, "Stalls-A-1", "Stalls-A-2"));
+    Response receipts = receipts(shop, shop.buy("Stalls-A-1", "Stalls-A-2"));
 
     Map<String, Object> receipt = receipt(receipts, 0);
     assertThat(receipts.json("state")).isEqualTo("paid");
@@ -85,9 +79,9 @@ class ReceiptTest {
   @Test
   void shouldCountReceiptsWithoutGaps() {
     TestShop shop = shop("counted", EUROPE);
-    Opened first = paid(shop, "Stalls-A-1");
+    Opened first = shop.buy("Stalls-A-1");
     succeeded(shop.pay(shop.order("Stalls-A-2"), TestCard.DECLINED));
-    Opened second = paid(shop, "Stalls-A-3");
+    Opened second = shop.buy("Stalls-A-3");
 
     assertThat(receipt(receipts(shop, first), 0)).containsEntry("number", "COUNTED-000001");
     assertThat(receipt(receipts(shop, second), 0)).containsEntry("number", "COUNTED-000002");
@@ -96,11 +90,11 @@ class ReceiptTest {
   @Test
   void shouldKeepTheRatesOfItsTime() {
     TestShop shop = shop("later", EUROPE);
-    Opened before = paid(shop, "Stalls-A-1");
+    Opened before = shop.buy("Stalls-A-1");
     Map<String, Object> told = receipt(receipts(shop, before), 0);
     succeeded(
         server.put(shop.path("/taxes"), "{\"included\":true,\"tickets\":{\"percent\":\"19\"}}"));
-    Opened after = paid(shop, "Stalls-A-2");
+    Opened after = shop.buy("Stalls-A-2");
 
     assertThat(receipt(receipts(shop, before), 0)).isEqualTo(told);
     assertThat(number(receipt(receipts(shop, after), 0), "tax")).isEqualTo(1078);
@@ -112,7 +106,7 @@ class ReceiptTest {
         shop(
             "on-top",
             "{\"included\":false,\"name\":\"Sales tax\",\"tickets\":{\"percent\":\"8.875\"}}");
-    Response receipts = receipts(shop, paid(shop, "Stalls-A-1"));
+    Response receipts = receipts(shop, shop.buy("Stalls-A-1"));
 
     Map<String, Object> receipt = receipt(receipts, 0);
     assertThat(receipts.json("taxName")).isEqualTo("Sales tax");
@@ -128,7 +122,7 @@ class ReceiptTest {
         server.put(
             shop.path("/show"),
             "{\"startsAt\":\"2027-01-16T18:30:00Z\",\"timeZone\":\"Europe/Berlin\"}"));
-    Opened order = paid(shop, "Stalls-A-1");
+    Opened order = shop.buy("Stalls-A-1");
     String recipient =
         "{\"name\":\"Example Ltd\",\"address\":\"Main Street 2\",\"key\":\"" + order.key() + "\"}";
     String path = shop.path("/orders/" + order.order() + "/receipt/recipient");
@@ -147,7 +141,7 @@ class ReceiptTest {
   @Test
   void shouldCorrectTheFirstReceipt() throws IOException {
     TestShop shop = shop("corrected", EUROPE);
-    Opened order = paid(shop, "Stalls-A-1", "Stalls-A-2");
+    Opened order = shop.buy("Stalls-A-1", "Stalls-A-2");
     Map<String, Object> first = receipt(receipts(shop, order), 0);
     succeeded(
         shop.step(
@@ -219,7 +213,7 @@ class ReceiptTest {
   @Test
   void shouldShowAReceiptToItsBuyerAlone() {
     TestShop shop = shop("alone", EUROPE);
-    Opened order = paid(shop, "Stalls-A-1");
+    Opened order = shop.buy("Stalls-A-1");
     String path = shop.path("/orders/" + order.order() + "/receipt");
 
     assertThat(server.send("GET", path, null, null, Map.of()).code()).isEqualTo("ORDER_KEY_NEEDED");
@@ -229,7 +223,7 @@ class ReceiptTest {
   @Test
   void shouldNotTellAReaderWhoBuyersAre() {
     TestShop shop = shop("reader", EUROPE);
-    Opened order = paid(shop, "Stalls-A-1");
+    Opened order = shop.buy("Stalls-A-1");
     Response made = succeeded(server.post("/v1/keys", "{\"name\":\"reader\",\"role\":\"reader\"}"));
     String reader = String.valueOf(made.json("key"));
     String receipt = shop.path("/orders/" + order.order() + "/receipt");
@@ -242,7 +236,7 @@ class ReceiptTest {
   @Test
   void shouldForgetARecipientWithTheBuyer() {
     TestShop shop = shop("forgotten", EUROPE);
-    Opened order = paid(shop, "Stalls-A-1");
+    Opened order = shop.buy("Stalls-A-1");
     String path = shop.path("/orders/" + order.order());
     succeeded(server.put(path + "/receipt/recipient", "{\"name\":\"Example Ltd\"}"));
     succeeded(server.put(path + "/buyer", "{\"name\":\"Ada\",\"mail\":\"ada@example.org\"}"));
@@ -256,11 +250,11 @@ class ReceiptTest {
   @Test
   void shouldStillHaveTheReceiptsOfADeletedEvent() {
     TestShop shop = shop("deleted", EUROPE);
-    Opened order = paid(shop, "Stalls-A-1");
+    Opened order = shop.buy("Stalls-A-1");
     Map<String, Object> before = receipt(receipts(shop, order), 0);
     shop.delete();
     TestShop again = shop("deleted", EUROPE);
-    Opened other = paid(again, "Stalls-A-1");
+    Opened other = again.buy("Stalls-A-1");
 
     assertThat(receipt(receipts(shop, order), 0))
         .containsEntry("number", before.get("number"))

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
-import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.TestSeed;
 import io.vertx.core.json.JsonObject;
@@ -67,12 +66,6 @@ class SettlementTest {
     return order;
   }
 
-  private TestShop.Opened online(String... seats) {
-    TestShop.Opened order = friday.order(seats);
-    succeeded(friday.pay(order, TestCard.SUCCEEDS));
-    return order;
-  }
-
   private void atTill(String what, TestShop.Opened order, String way) {
     String body =
         "{\"event\":\"%s\",\"order\":\"%s\",\"way\":\"%s\"}"
@@ -115,7 +108,7 @@ class SettlementTest {
 
   @Test
   void shouldKeepCashAndOnlineMoneyApart() {
-    online("Stalls-A-1", "Stalls-A-2");
+    friday.buy("Stalls-A-1", "Stalls-A-2");
     TestShop.Opened three = atCounter("cash", "Stalls-A-3", "Stalls-A-4", "Stalls-A-5");
     change(three, "{'returned':[{'label':'Stalls-A-5'}]}");
     atTill("refunds", three, "cash");
@@ -139,7 +132,7 @@ class SettlementTest {
   @Test
   void shouldCountATicketForTheEveningThatItWasMovedTo() {
     change(
-        online("Stalls-A-1"),
+        friday.buy("Stalls-A-1"),
         "{'returned':[{'label':'Stalls-A-1'}],'taken':[{'label':'Stalls-A-1','event':'run.saturday'}]}");
 
     JsonObject first = sheet(friday.path("/settlement"));
@@ -154,7 +147,7 @@ class SettlementTest {
 
   @Test
   void shouldSayWhatIsStillToBeReturned() {
-    succeeded(friday.step(online("Stalls-A-1"), "cancellation", "{}"));
+    succeeded(friday.step(friday.buy("Stalls-A-1"), "cancellation", "{}"));
 
     JsonObject sheet = sheet(friday.path("/settlement"));
 
@@ -164,7 +157,7 @@ class SettlementTest {
 
   @Test
   void shouldHaveNothingOfOtherDays() {
-    online("Stalls-A-1");
+    friday.buy("Stalls-A-1");
 
     assertThat(server.get("/v1/settlement?from=2000-01-01&until=2000-12-31").list("sheets"))
         .isEmpty();
@@ -206,7 +199,7 @@ class SettlementTest {
 
   @Test
   void shouldHaveTheSameTotalInTheWorkbook() throws IOException, InterruptedException {
-    online("Stalls-A-1");
+    friday.buy("Stalls-A-1");
 
     try (ReadableWorkbook book =
         new ReadableWorkbook(server.download("/v1/settlement.xlsx" + ALWAYS + "&lang=de"))) {
@@ -256,7 +249,7 @@ class SettlementTest {
     String first = row + seat;
     TestShop.Opened order =
         random.nextBoolean()
-            ? online(first, row + (seat + 1))
+            ? friday.buy(first, row + (seat + 1))
             : atCounter(way, first, row + (seat + 1));
     String back = "{'returned':[{'label':'" + first + "'}],";
     switch (random.nextInt(4)) {

@@ -7,7 +7,6 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
-import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import java.time.Duration;
@@ -26,8 +25,7 @@ class DoorNamesTest {
   /** A show with one buyer, that begins in a while. */
   private static TestShop show(String event, Duration begins, String name) {
     TestShop shop = TestShop.open(server, event);
-    Opened order = shop.order("Stalls-A-1", "Stalls-A-2");
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    Opened order = shop.buy("Stalls-A-1", "Stalls-A-2");
     String body = "{\"name\":\"%s\",\"mail\":\"%s@example.org\"}".formatted(name, event);
     succeeded(server.put(shop.path("/orders/" + order.order() + "/buyer"), body));
     begin(shop, begins);

@@ -7,7 +7,6 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
-import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.server.ticketing.ticket.Scan;
 import io.seatkeeper.server.ticketing.ticket.Scan.Step;
 import io.seatkeeper.server.ticketing.ticket.TicketCode;
@@ -70,8 +69,7 @@ class DoorTest {
   @Test
   void shouldListWhoMayComeIn() {
     TestShop shop = TestShop.open(server, "listed");
-    Opened paid = shop.order("Stalls-A-1", "Stalls-A-2");
-    succeeded(shop.pay(paid, TestCard.SUCCEEDS));
+    Opened paid = shop.buy("Stalls-A-1", "Stalls-A-2");
     shop.order("Stalls-B-1");
     server.post(
         shop.path("/bookings"),
@@ -130,8 +128,7 @@ class DoorTest {
   @Test
   void shouldTellOnlyWhatHasChanged() {
     TestShop shop = TestShop.open(server, "changing");
-    Opened order = shop.order("Stalls-A-1");
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    Opened order = shop.buy("Stalls-A-1");
     String pass = pass("changing", "North");
     List<String> versions =
         places(pass, "changing").list("parts").stream()

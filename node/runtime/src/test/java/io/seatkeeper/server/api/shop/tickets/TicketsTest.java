@@ -8,7 +8,6 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
-import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.server.ticketing.ticket.ParsedPdf;
 import io.seatkeeper.server.ticketing.ticket.TicketCode;
 import io.seatkeeper.testsupport.Started;
@@ -40,12 +39,6 @@ class TicketsTest {
     shop = TestShop.open(server, "gala" + ++shops);
   }
 
-  private Opened paid(String... seats) {
-    Opened order = shop.order(seats);
-    succeeded(shop.pay(order, TestCard.SUCCEEDS));
-    return order;
-  }
-
   private Response tickets(String order, String query) {
     String path = shop.path("/orders/" + order + "/tickets" + query);
     return server.send("GET", path, null, null, Map.of());
@@ -68,7 +61,7 @@ class TicketsTest {
 
   @Test
   void shouldGiveEachPlaceOfAPaidOrderATicket() throws GeneralSecurityException {
-    Opened order = paid("Stalls-A-1", "Stalls-A-2");
+    Opened order = shop.buy("Stalls-A-1", "Stalls-A-2");
 
     List<JsonObject> tickets = items(tickets(order.order(), "?key=" + order.key()));
 
@@ -88,7 +81,7 @@ class TicketsTest {
 
   @Test
   void shouldShowTheSameDigitsEachTime() {
-    Opened order = paid("Stalls-A-1");
+    Opened order = shop.buy("Stalls-A-1");
     String query = "?key=" + order.key();
 
     assertThat(tickets(order.order(), query).body())
@@ -113,7 +106,7 @@ class TicketsTest {
 
   @Test
   void shouldShowNobodyElseTheTickets() {
-    Opened order = paid("Stalls-A-1");
+    Opened order = shop.buy("Stalls-A-1");
 
     assertThat(tickets(order.order(), "").code()).isEqualTo("ORDER_KEY_NEEDED");
     assertThat(tickets(order.order(), "?key=wrong").code()).isEqualTo("ORDER_KEY_NEEDED");
@@ -121,7 +114,7 @@ class TicketsTest {
 
   @Test
   void shouldShowATicketAloneToWhoHasItsLink() {
-    Opened order = paid("Stalls-A-1", "Stalls-A-2");
+    Opened order = shop.buy("Stalls-A-1", "Stalls-A-2");
     List<JsonObject> all = items(tickets(order.order(), "?key=" + order.key()));
     String own = all.getFirst().getString("link").replaceFirst(".*=", "");
     String first = all.getFirst().getString("ticket");
@@ -141,7 +134,7 @@ class TicketsTest {
 
   @Test
   void shouldSayThatATicketWasCancelled() {
-    Opened order = paid("Stalls-A-1");
+    Opened order = shop.buy("Stalls-A-1");
     JsonObject ticket = items(tickets(order.order(), "?key=" + order.key())).getFirst();
     succeeded(shop.step(order, "cancellation", "{}"));
     String query = "?ticket=%s&key=%s".formatted(ticket.getString("ticket"), order.key());
@@ -155,7 +148,7 @@ class TicketsTest {
 
   @Test
   void shouldNameTheTicketThatIsNotThere() {
-    Opened order = paid("Stalls-A-1");
+    Opened order = shop.buy("Stalls-A-1");
 
     for (String name : List.of("x", "99999-0", "-1", "1-0-0", "99999999-99999")) {
       String query = "?ticket=" + name + "&key=" + order.key();
@@ -201,7 +194,7 @@ class TicketsTest {
 
   @Test
   void shouldPrintWhatThePageShows() throws IOException, InterruptedException {
-    Opened order = paid("Stalls-A-1", "Stalls-A-2");
+    Opened order = shop.buy("Stalls-A-1", "Stalls-A-2");
     String path = shop.path("/orders/" + order.order() + "/tickets.pdf?key=" + order.key());
     URI address = URI.create("http://localhost:" + server.port() + path);
 
