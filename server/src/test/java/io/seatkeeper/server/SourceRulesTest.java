@@ -43,7 +43,7 @@ class SourceRulesTest {
           Map.entry("server.payment", 43),
           Map.entry("simulation.model", 32),
           Map.entry("testbed.bench", 29),
-          Map.entry("testbed.load", 67));
+          Map.entry("testbed.load", 64));
 
   private static final Pattern PACKAGE_INFO =
       Pattern.compile("\\A/\\*\\*.*?\\S.*?\\*/\\s*@NullMarked\\s+package ", Pattern.DOTALL);

@@ -1,6 +1,6 @@
 package io.seatkeeper.testbed.bench;
 
-import io.seatkeeper.testbed.harness.ClosedLoopDriver.Measurement;
+import io.seatkeeper.testbed.driver.ClosedLoopDriver.Measurement;
 import io.seatkeeper.testbed.load.Median;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.seatkeeper.testbed.bench;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.seatkeeper.testbed.harness.ClosedLoopDriver;
-import io.seatkeeper.testbed.harness.ProcessorTime;
+import io.seatkeeper.testbed.driver.ClosedLoopDriver;
+import io.seatkeeper.testbed.driver.ProcessorTime;
 import io.seatkeeper.testbed.load.PaddedNumber;
 import io.seatkeeper.testbed.load.RawHttpResponse;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.seatkeeper.testbed.comparison;
 
-import io.seatkeeper.testbed.harness.ClosedLoopDriver;
-import io.seatkeeper.testbed.harness.ProcessorTime;
+import io.seatkeeper.testbed.driver.ClosedLoopDriver;
+import io.seatkeeper.testbed.driver.ProcessorTime;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;

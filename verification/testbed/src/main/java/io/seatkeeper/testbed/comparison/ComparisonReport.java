@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.comparison;
 import static io.seatkeeper.testbed.load.LoadReport.rounded;
 
 import io.seatkeeper.testbed.comparison.ComparisonLoadGenerator.Window;
-import io.seatkeeper.testbed.harness.ClosedLoopDriver.Measurement;
+import io.seatkeeper.testbed.driver.ClosedLoopDriver.Measurement;
 import io.seatkeeper.testbed.load.Median;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

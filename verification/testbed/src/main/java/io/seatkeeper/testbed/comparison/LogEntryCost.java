@@ -1,6 +1,6 @@
 package io.seatkeeper.testbed.comparison;
 
-import io.seatkeeper.testbed.harness.ProcessorTime;
+import io.seatkeeper.testbed.driver.ProcessorTime;
 import io.seatkeeper.testbed.harness.ThreadStatistics;
 
 /**

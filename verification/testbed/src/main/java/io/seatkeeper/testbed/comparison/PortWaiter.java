@@ -1,7 +1,7 @@
 package io.seatkeeper.testbed.comparison;
 
 import io.seatkeeper.server.cli.ProcessSupervisor;
-import io.seatkeeper.testbed.load.NonBlockingConnectionPool.Handshake;
+import io.seatkeeper.testbed.driver.NonBlockingConnectionPool.Handshake;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;

@@ -5,7 +5,7 @@ import static io.seatkeeper.testbed.comparison.PostgresWire.INT;
 
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.comparison.PostgresWire.Statement;
-import io.seatkeeper.testbed.load.ResponseParser;
+import io.seatkeeper.testbed.driver.ResponseParser;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;

@@ -2,7 +2,7 @@ package io.seatkeeper.testbed.comparison;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.testbed.load.ResponseParser;
+import io.seatkeeper.testbed.driver.ResponseParser;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

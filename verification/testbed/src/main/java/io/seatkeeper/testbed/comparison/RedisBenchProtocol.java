@@ -2,7 +2,7 @@ package io.seatkeeper.testbed.comparison;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.seatkeeper.testbed.load.ResponseParser;
+import io.seatkeeper.testbed.driver.ResponseParser;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

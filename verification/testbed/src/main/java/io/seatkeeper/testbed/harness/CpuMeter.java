@@ -1,5 +1,6 @@
 package io.seatkeeper.testbed.harness;
 
+import io.seatkeeper.testbed.driver.ProcessorTime;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,5 +1,6 @@
 package io.seatkeeper.testbed.load;
 
+import io.seatkeeper.testbed.driver.NonBlockingConnectionPool;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;

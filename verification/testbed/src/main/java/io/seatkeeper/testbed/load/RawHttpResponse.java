@@ -3,6 +3,7 @@ package io.seatkeeper.testbed.load;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.testbed.driver.ResponseParser;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package io.seatkeeper.testbed.purchase;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.testbed.comparison.BenchVenueLayout;
+import io.seatkeeper.testbed.driver.ResponseParser;
 import io.seatkeeper.testbed.load.RawHttpResponse;
-import io.seatkeeper.testbed.load.ResponseParser;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.seatkeeper.testbed.purchase;
 
-import io.seatkeeper.testbed.harness.ClosedLoopDriver;
+import io.seatkeeper.testbed.driver.ClosedLoopDriver;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.seatkeeper.testbed.purchase;
 
-import io.seatkeeper.testbed.load.ResponseParser;
+import io.seatkeeper.testbed.driver.ResponseParser;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;

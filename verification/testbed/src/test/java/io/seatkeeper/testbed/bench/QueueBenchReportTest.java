@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.bench;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.testbed.harness.ClosedLoopDriver.Measurement;
+import io.seatkeeper.testbed.driver.ClosedLoopDriver.Measurement;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.stream.DoubleStream;

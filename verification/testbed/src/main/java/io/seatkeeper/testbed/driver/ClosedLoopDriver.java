@@ -1,7 +1,5 @@
-package io.seatkeeper.testbed.harness;
+package io.seatkeeper.testbed.driver;
 
-import io.seatkeeper.testbed.load.NonBlockingConnectionPool;
-import io.seatkeeper.testbed.load.ResponseParser;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;

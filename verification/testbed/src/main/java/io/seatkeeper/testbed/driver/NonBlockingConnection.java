@@ -1,4 +1,4 @@
-package io.seatkeeper.testbed.load;
+package io.seatkeeper.testbed.driver;
 
 import java.io.EOFException;
 import java.io.IOException;

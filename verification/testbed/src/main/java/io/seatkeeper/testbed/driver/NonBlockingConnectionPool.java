@@ -1,4 +1,4 @@
-package io.seatkeeper.testbed.load;
+package io.seatkeeper.testbed.driver;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -47,8 +47,8 @@ public final class NonBlockingConnectionPool<P> implements AutoCloseable {
     void onConnectionLost(P client) throws IOException;
   }
 
-  NonBlockingConnectionPool(InetSocketAddress address, ResponseParser parser, Listener<P> listener)
-      throws IOException {
+  public NonBlockingConnectionPool(
+      InetSocketAddress address, ResponseParser parser, Listener<P> listener) throws IOException {
     this(List.of(address), _ -> {}, parser, listener);
   }
 
@@ -82,7 +82,7 @@ public final class NonBlockingConnectionPool<P> implements AutoCloseable {
     return !idle.isEmpty();
   }
 
-  int size() {
+  public int size() {
     return count;
   }
 

@@ -1,4 +1,4 @@
-package io.seatkeeper.testbed.harness;
+package io.seatkeeper.testbed.driver;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
