@@ -2,6 +2,8 @@ package io.seatkeeper.testbed.load;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +44,21 @@ final class ClusterNodes {
     }
     ranked.sort((one, other) -> Long.compare(one.avoidedNanos(), other.avoidedNanos()));
     return ranked.stream().map(Ranked::node).toList();
+  }
+
+  /** Returns the nodes that accept a connection, or all if none does. */
+  List<NodeEndpointHealth> reachable() {
+    List<NodeEndpointHealth> up = nodes.stream().filter(ClusterNodes::accepts).toList();
+    return up.isEmpty() ? nodes : up;
+  }
+
+  private static boolean accepts(NodeEndpointHealth node) {
+    try (Socket socket = new Socket()) {
+      socket.connect(node.address(), ConnectionPool.CONNECT_MILLIS);
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
   }
 
   byte[] encodeRequest(LoadHttpRequest loadHttpRequest, String host) {

@@ -11,7 +11,7 @@ import java.util.concurrent.Semaphore;
  * lent in turn, to one exchange at a time, so a retry most likely goes to another node.
  */
 final class ConnectionPool implements ClusterTransport, AutoCloseable {
-  private static final int CONNECT_MILLIS = 2_000;
+  static final int CONNECT_MILLIS = 2_000;
 
   private final Semaphore permits;
 

@@ -1,16 +1,15 @@
 package io.seatkeeper.testbed.load;
 
+import io.seatkeeper.testbed.driver.ClosedLoopDriver;
+import io.seatkeeper.testbed.driver.ProcessorTime;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.atomic.LongAdder;
-import org.HdrHistogram.ConcurrentHistogram;
-import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,17 +17,13 @@ import org.jspecify.annotations.Nullable;
  * node responds, so there are no conflicts or rejections.
  */
 public final class HoldBench {
-  private static final long MAX_MICROS = TimeUnit.MINUTES.toMicros(1);
   private static final long HOLD_MILLIS = TimeUnit.MINUTES.toMillis(15);
 
   private final Options options;
   private final String event;
   private final String run;
-  private final LongAdder requests = new LongAdder();
-  private final Histogram micros = new ConcurrentHistogram(MAX_MICROS, 3);
-  private final AtomicReference<@Nullable String> failure = new AtomicReference<>();
-  private long measureFromNanos;
-  private long endNanos;
+  private long keys;
+  private @Nullable String failure;
 
   /**
    * The benchmark's options.
@@ -63,8 +58,7 @@ public final class HoldBench {
   }
 
   private Figures measure() throws OnSaleException, InterruptedException {
-    try (ConnectionPool pool =
-        new ConnectionPool(options.urls(), options.secretKey(), options.connections())) {
+    try (ConnectionPool pool = new ConnectionPool(options.urls(), options.secretKey(), 1)) {
       List<String> seats = freeSeats(pool);
       int needed = 2 * options.connections();
       if (seats.size() < needed) {
@@ -76,29 +70,19 @@ public final class HoldBench {
                 + seats.size()
                 + ". Use fewer connections or a larger venue.");
       }
-      measureFromNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(options.warmSeconds());
-      endNanos = measureFromNanos + TimeUnit.SECONDS.toNanos(options.seconds());
-      List<Thread> shoppers = new ArrayList<>();
-      for (int number = 0; number < options.connections(); number++) {
-        Shopper shopper = new Shopper(pool, number, seats.subList(2 * number, 2 * number + 2));
-        shoppers.add(Thread.ofVirtual().name("shopper " + number).start(shopper));
+      List<Client> clients = new ArrayList<>();
+      for (int seat = 0; seat < needed; seat += 2) {
+        clients.add(newClient(pool, seats.subList(seat, seat + 2)));
       }
-      for (Thread shopper : shoppers) {
-        shopper.join();
+      Figures figures =
+          new HoldAndRelease(new ClusterNodes(options.urls(), options.secretKey())).run(clients);
+      if (failure != null) {
+        throw new OnSaleException(failure);
       }
+      return figures;
     } catch (IOException | DecodeException | ClassCastException e) {
       throw new OnSaleException(String.valueOf(e.getMessage()), e);
     }
-    String failed = failure.get();
-    if (failed != null) {
-      throw new OnSaleException(failed);
-    }
-    return new Figures(
-        requests.sum(),
-        (double) requests.sum() / options.seconds(),
-        micros.getValueAtPercentile(50) / 1000.0,
-        micros.getValueAtPercentile(99) / 1000.0,
-        micros.getValueAtPercentile(99.9) / 1000.0);
   }
 
   private List<String> freeSeats(ConnectionPool pool)
@@ -126,63 +110,97 @@ public final class HoldBench {
     return response.body();
   }
 
-  /** Holds and releases the same two seats until the time is up. */
-  private final class Shopper implements Runnable {
-    private final ConnectionPool pool;
-    private final int number;
-    private final List<String> seats;
-    private int keys;
+  private Client newClient(ConnectionPool pool, List<String> seats)
+      throws IOException, OnSaleException, InterruptedException {
+    String lease = JsonObject.of("holdMillis", HOLD_MILLIS).encode();
+    String token = fetchBody(pool, LoadHttpRequest.post("/v1/hold-tokens", nextKey(), lease));
+    JsonObject body =
+        JsonObject.of("holdToken", new JsonObject(token).getString("holdToken"))
+            .put(
+                "objects",
+                ObjectQuantity.json(
+                    seats.stream().map(seat -> new ObjectQuantity(seat, 1)).toList()));
+    return new Client(body.copy().put("ignoreChannels", true).encode(), body.encode());
+  }
 
-    Shopper(ConnectionPool pool, int number, List<String> seats) {
-      this.pool = pool;
-      this.number = number;
-      this.seats = List.copyOf(seats);
+  private String nextKey() {
+    return run + "-" + keys++;
+  }
+
+  private final class Client {
+    private final String hold;
+    private final String release;
+    private boolean holding;
+    private long sentNanos;
+
+    Client(String hold, String release) {
+      this.hold = hold;
+      this.release = release;
+    }
+
+    String path() {
+      return event + (holding ? "/releases" : "/holds");
+    }
+  }
+
+  private final class HoldAndRelease implements ClosedLoopDriver.Workload<Client> {
+    private final RawHttpResponse response = new RawHttpResponse();
+    private final ClusterNodes nodes;
+    private final String host;
+    private final ClosedLoopDriver<Client> driver;
+
+    HoldAndRelease(ClusterNodes nodes) throws IOException {
+      List<NodeEndpointHealth> reachable = nodes.reachable();
+      this.nodes = nodes;
+      this.host = reachable.getFirst().host();
+      this.driver =
+          new ClosedLoopDriver<>(
+              "the node",
+              reachable.stream().map(NodeEndpointHealth::address).toList(),
+              options.connections(),
+              _ -> {},
+              response,
+              this);
+    }
+
+    Figures run(List<Client> clients) throws IOException {
+      try (driver) {
+        clients.forEach(driver::enqueue);
+        driver.runUntil(System.nanoTime() + TimeUnit.SECONDS.toNanos(options.warmSeconds()));
+        var window = driver.measure(options.seconds(), new ProcessorTime(List.of()));
+        driver.stop();
+        driver.drain();
+        long requests = driver.latencies().getTotalCount();
+        return new Figures(
+            requests,
+            (double) requests / options.seconds(),
+            window.p50Millis(),
+            window.p99Millis(),
+            driver.latencies().getValueAtPercentile(99.9) / 1000.0);
+      }
     }
 
     @Override
-    public void run() {
-      try {
-        String token = fetchHoldToken();
-        JsonObject body =
-            new JsonObject()
-                .put("holdToken", token)
-                .put(
-                    "objects",
-                    ObjectQuantity.json(
-                        seats.stream().map(seat -> new ObjectQuantity(seat, 1)).toList()));
-        String release = body.encode();
-        String hold = body.put("ignoreChannels", true).encode();
-        while (failure.get() == null && System.nanoTime() < endNanos) {
-          sendTimed("/holds", hold);
-          sendTimed("/releases", release);
-        }
-      } catch (IOException | OnSaleException | DecodeException e) {
-        failure.compareAndSet(null, String.valueOf(e.getMessage()));
-      } catch (InterruptedException _) {
-        Thread.currentThread().interrupt();
+    public ByteBuffer encodeRequest(Client client) {
+      client.sentNanos = System.nanoTime();
+      String body = client.holding ? client.release : client.hold;
+      return ByteBuffer.wrap(
+          nodes.encodeRequest(LoadHttpRequest.post(client.path(), nextKey(), body), host));
+    }
+
+    @Override
+    public void onResponse(Client client) {
+      if (response.status() >= 300) {
+        // The other clients still release their seats.
+        failure = "POST " + client.path() + " was answered " + response;
+        driver.stop();
+        return;
       }
-    }
-
-    private String fetchHoldToken() throws IOException, OnSaleException, InterruptedException {
-      String asked = new JsonObject().put("holdMillis", HOLD_MILLIS).encode();
-      String made = fetchBody(pool, LoadHttpRequest.post("/v1/hold-tokens", nextKey(), asked));
-      return new JsonObject(made).getString("holdToken");
-    }
-
-    private void sendTimed(String path, String asked)
-        throws IOException, OnSaleException, InterruptedException {
-      long startNanos = System.nanoTime();
-      fetchBody(pool, LoadHttpRequest.post(event + path, nextKey(), asked));
-      long nowNanos = System.nanoTime();
-      if (startNanos >= measureFromNanos && nowNanos <= endNanos) {
-        requests.increment();
-        long taken = TimeUnit.NANOSECONDS.toMicros(nowNanos - startNanos);
-        micros.recordValue(Math.clamp(taken, 0, MAX_MICROS));
+      driver.recordLatency(System.nanoTime() - client.sentNanos);
+      client.holding = !client.holding;
+      if (client.holding || !driver.isStopped()) {
+        driver.sendNow(client);
       }
-    }
-
-    private String nextKey() {
-      return run + "-" + number + "-" + keys++;
     }
   }
 }

@@ -3,6 +3,8 @@ package io.seatkeeper.testbed.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.seatkeeper.replication.peer.FreePort;
+import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,6 +25,16 @@ class HoldBenchTest {
               .response()
               .body();
       assertThat(owners).contains("\"items\":[]");
+    }
+  }
+
+  @Test
+  void shouldSkipANodeThatIsDown() throws Exception {
+    try (FakeNode node = new FakeNode(40, 0, FakeNode.Fault.NONE)) {
+      List<URI> urls = List.of(URI.create("http://127.0.0.1:" + FreePort.any()), node.url());
+      var options = new HoldBench.Options(urls, FakeNode.EVENT, FakeNode.KEY, 4, 0, 1);
+
+      assertThat(HoldBench.measure(options).requests()).isPositive();
     }
   }
 
