@@ -41,6 +41,12 @@ final class BrowserFixture implements AutoCloseable {
     return priced(event);
   }
 
+  Show showWithPausedQueue() {
+    Show show = show("'purchaseLimit':20").withWaitingRoom("");
+    show.pauseQueue(true);
+    return show;
+  }
+
   /** The same show, not on sale yet. */
   Show draft() {
     String event = "show" + ++events;

@@ -9,6 +9,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ReducedMotion;
 import com.microsoft.playwright.options.WaitForSelectorState;
+import io.seatkeeper.testsupport.Accessibility;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -259,5 +260,11 @@ final class PageVisitor implements AutoCloseable {
     // For the report of a test that timed out waiting for the page.
     consoleErrors.forEach(complaint -> System.err.println("Browser: " + complaint));
     context.close();
+  }
+
+  /** Checks the accessibility of the current state, and takes its screenshot. */
+  void inspect(String state) {
+    Accessibility.assertAccessible(page(), state);
+    picture(state);
   }
 }

@@ -13,7 +13,6 @@ import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import io.seatkeeper.testsupport.Accessibility;
 import io.seatkeeper.testsupport.Chromium;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
@@ -148,28 +147,28 @@ class ResaleJourneyTest {
     fan.picture("resale-1-sold-out");
     fan.click("#join-waiting-list");
     fan.find("#mail").fill("fan@example.org");
-    look(fan, "resale-2-join");
+    fan.inspect("resale-2-join");
     fan.click("#join");
     fan.awaitText("fan@example.org");
     fan.page().navigate(link(smtp, "fan@example.org", "Confirm"));
     fan.click("#confirm");
     assertThat(fan.find("#position").innerText()).isEqualTo("1");
-    look(fan, "resale-3-position");
+    fan.inspect("resale-3-position");
   }
 
   private static void offerFirstTicket(PageVisitor seller) {
     seller.find("#return summary").first().click();
-    look(seller, "resale-4-return");
+    seller.inspect("resale-4-return");
     seller.find("#return button").first().click();
     seller.find("#keep").scrollIntoViewIfNeeded();
-    look(seller, "resale-5-offered");
+    seller.inspect("resale-5-offered");
   }
 
   private void buyOffer(PageVisitor fan, TestMailServer smtp) {
     fan.page().navigate("about:blank");
     fan.page().navigate(link(smtp, "fan@example.org", "Tickets are held"));
     assertThat(fan.find("#total").innerText()).endsWith("€67.50");
-    look(fan, "resale-6-offer");
+    fan.inspect("resale-6-offer");
     fan.click("#buy");
     assertThat(fan.find("#buyer-mail").inputValue()).isEqualTo("fan@example.org");
     fan.picture("resale-7-checkout");
@@ -180,18 +179,18 @@ class ResaleJourneyTest {
   private void transfer(PageVisitor sender, PageVisitor friend, TestMailServer smtp) {
     sender.click("#transfer summary");
     sender.find("#transfer input").fill("friend@example.org");
-    look(sender, "resale-8-transfer");
+    sender.inspect("resale-8-transfer");
     sender.click("#transfer button");
     sender.find("#cancel-transfer").waitFor();
     friend.page().navigate(link(smtp, "friend@example.org", "Someone sent"));
     friend.find("input[name=name]").fill("Ben");
-    look(friend, "resale-9-invitation");
+    friend.inspect("resale-9-invitation");
     friend.click("#accept");
     friend.find("ticket-card figure").waitFor();
-    look(friend, "resale-10-received");
+    friend.inspect("resale-10-received");
     sender.page().reload();
     sender.awaitText("transferred");
-    look(sender, "resale-11-sender");
+    sender.inspect("resale-11-sender");
   }
 
   private void checkAtDoor(Browser browser, TestServer server, String soldCode, String oldCode) {
@@ -212,11 +211,6 @@ class ResaleJourneyTest {
           .containsExactly(false, true);
       door.picture("resale-12-door-search");
     }
-  }
-
-  private static void look(PageVisitor visitor, String name) {
-    Accessibility.assertAccessible(visitor.page(), name);
-    visitor.picture(name);
   }
 
   private String link(TestMailServer smtp, String address, String subject) {

@@ -12,7 +12,6 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import io.seatkeeper.testsupport.Accessibility;
 import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
@@ -84,11 +83,6 @@ class ShopLineTest {
     return buyer;
   }
 
-  private static void show(PageVisitor visitor, String state) {
-    Accessibility.assertAccessible(visitor.page(), state);
-    visitor.picture(state);
-  }
-
   private static void awaitShop(PageVisitor buyer) {
     buyer.awaitText("Choose your seats");
     buyer.page().waitForFunction("() => " + MAP + "?.ready === true");
@@ -108,7 +102,7 @@ class ShopLineTest {
     try (PageVisitor buyer = wait(PHONE)) {
       assertThat(buyer.page().url()).startsWith(server.url("/e/gala?shop="));
       buyer.awaitText("We’ll then take you to 127.0.0.1:");
-      show(buyer, "line-shop-phone");
+      buyer.inspect("line-shop-phone");
 
       pauseLine(false);
       awaitShop(buyer);
@@ -206,7 +200,7 @@ class ShopLineTest {
       pauseLine(false);
 
       buyer.awaitText("The shop sent you back here");
-      show(buyer, "line-shop-returned");
+      buyer.inspect("line-shop-returned");
     }
   }
 
@@ -238,7 +232,7 @@ class ShopLineTest {
       buyer.page().navigate(server.url("/e/past?shop=" + shop.url("/gala")));
 
       buyer.awaitText("Sales have closed");
-      show(buyer, "line-shop-over");
+      buyer.inspect("line-shop-over");
     }
   }
 
@@ -251,10 +245,10 @@ class ShopLineTest {
       assertThat(answer.status()).isEqualTo(403);
       buyer.awaitText("This link does not lead to the shop");
       buyer.awaitText("https://other.example/<b>gala");
-      show(buyer, "line-stranger-phone");
+      buyer.inspect("line-stranger-phone");
       buyer.page().emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
       buyer.page().setViewportSize(Look.DARK.width(), Look.DARK.height());
-      show(buyer, "line-stranger-desktop");
+      buyer.inspect("line-stranger-desktop");
     }
   }
 }

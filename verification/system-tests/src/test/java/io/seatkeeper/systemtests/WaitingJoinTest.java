@@ -24,12 +24,6 @@ class WaitingJoinTest {
 
   @Started private static BrowserFixture pages;
 
-  private static Show standing() {
-    Show show = pages.show("'purchaseLimit':20").withWaitingRoom("");
-    show.pauseQueue(true);
-    return show;
-  }
-
   @Test
   void shouldJoinRightAfterADrawThatIsAboutToClose() {
     Show show = pages.draft();
@@ -49,7 +43,7 @@ class WaitingJoinTest {
 
   @Test
   void shouldSendTheSameSlipAgainWhenTheAnswerIsLost() {
-    Show show = standing();
+    Show show = pages.showWithPausedQueue();
     List<JsonObject> sent = new ArrayList<>();
     try (PageVisitor buyer = show.newVisitor(Look.DARK)) {
       buyer
@@ -81,7 +75,7 @@ class WaitingJoinTest {
 
   @Test
   void shouldLetInABuyerWhomTheShopHasSigned() {
-    Show show = standing();
+    Show show = pages.showWithPausedQueue();
     String signed = "#buyer=anna&buyer-signature=" + pages.signatureOf("anna");
     try (PageVisitor buyer = show.newVisitor(Look.DARK)) {
       buyer.page().navigate(show.url() + signed);
@@ -120,7 +114,7 @@ class WaitingJoinTest {
 
   @Test
   void shouldLetAGuestInPastTheLine() {
-    Show show = standing();
+    Show show = pages.showWithPausedQueue();
     try (PageVisitor guest = show.newVisitor(Look.PHONE)) {
       guest.page().navigate(show.guestUrl());
       guest.find("seat-page").waitFor();

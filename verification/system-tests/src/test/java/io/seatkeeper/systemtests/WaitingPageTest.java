@@ -45,13 +45,6 @@ class WaitingPageTest {
 
   @Started private static BrowserFixture pages;
 
-  /** A show on sale whose line does not move. */
-  private static Show standing() {
-    Show show = pages.show("'purchaseLimit':20").withWaitingRoom("");
-    show.pauseQueue(true);
-    return show;
-  }
-
   private static PageVisitor join(Show show, Look look) {
     PageVisitor visitor = show.newVisitor(look);
     visitor.page().navigate(show.url());
@@ -96,7 +89,7 @@ class WaitingPageTest {
 
   @Test
   void shouldKeepThePlaceOverAReloadAndInAnotherTab() {
-    Show show = standing();
+    Show show = pages.showWithPausedQueue();
     try (PageVisitor buyer = join(show, Look.DARK)) {
       awaitPlace(buyer);
       Object place = buyer.page().evaluate(PLACE);
@@ -122,7 +115,7 @@ class WaitingPageTest {
 
   @Test
   void shouldSayHowToCheckTheDrawThatItHasSeen() {
-    Show show = standing();
+    Show show = pages.showWithPausedQueue();
     try (PageVisitor buyer = join(show, Look.PHONE)) {
       awaitPlace(buyer);
       buyer.click("#proof summary");
@@ -143,7 +136,7 @@ class WaitingPageTest {
 
   @Test
   void shouldGoOnOnAnotherDeviceWithTheLink() {
-    Show show = standing();
+    Show show = pages.showWithPausedQueue();
     try (PageVisitor buyer = join(show, Look.DARK);
         PageVisitor phone = show.newVisitor(Look.PHONE)) {
       awaitPlace(buyer);
@@ -164,7 +157,7 @@ class WaitingPageTest {
 
   @Test
   void shouldCallWhoLooksAtAnotherTabAndLetThemInOnlyWhenTheyAreBack() {
-    Show show = standing();
+    Show show = pages.showWithPausedQueue();
     try (PageVisitor buyer = join(show, Look.DARK)) {
       awaitPlace(buyer);
       buyer.lookAway(true);
@@ -184,7 +177,7 @@ class WaitingPageTest {
 
   @Test
   void shouldNotifyWhoWantedThatAndLooksAtAnotherTab() {
-    Show show = standing();
+    Show show = pages.showWithPausedQueue();
     try (Chromium chromium = Chromium.whole();
         PageVisitor buyer = new PageVisitor(chromium.launch(), Look.DARK)) {
       buyer.page().context().grantPermissions(List.of("notifications"));
@@ -203,7 +196,7 @@ class WaitingPageTest {
 
   @Test
   void shouldComeInLateAfterASleep() {
-    Show show = standing();
+    Show show = pages.showWithPausedQueue();
     try (PageVisitor buyer = join(show, Look.DARK)) {
       awaitPlace(buyer);
       buyer.page().context().setOffline(true);
@@ -222,7 +215,7 @@ class WaitingPageTest {
 
   @Test
   void shouldOfferToWaitForSeatsThatComeBack() {
-    Show show = standing();
+    Show show = pages.showWithPausedQueue();
     try (PageVisitor buyer = join(show, Look.PHONE)) {
       awaitPlace(buyer);
       String all = "'" + String.join("','", SmallHall.seats()) + "'";
@@ -241,7 +234,7 @@ class WaitingPageTest {
 
   @Test
   void shouldKeepThePlaceWhileTheNodeIsAway() throws IOException {
-    Show show = standing();
+    Show show = pages.showWithPausedQueue();
     try (PageVisitor buyer = join(show, Look.DARK)) {
       awaitPlace(buyer);
       pages.stop();
@@ -259,7 +252,7 @@ class WaitingPageTest {
 
   @Test
   void shouldBeUsedWithTheKeyboardAlone() {
-    Show show = standing();
+    Show show = pages.showWithPausedQueue();
     try (PageVisitor buyer = join(show, Look.LIGHT)) {
       awaitPlace(buyer);
       tabTo(buyer, "#device summary");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import io.seatkeeper.testsupport.Accessibility;
 import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -26,26 +25,15 @@ class WaitingWordsTest {
 
   @Started private static BrowserFixture pages;
 
-  private static Show standing() {
-    Show show = pages.show("'purchaseLimit':20").withWaitingRoom("");
-    show.pauseQueue(true);
-    return show;
-  }
-
   private static PageVisitor open(Show show) {
     PageVisitor visitor = show.newVisitor(Look.PHONE);
     visitor.page().navigate(show.url());
     return visitor;
   }
 
-  private static void look(PageVisitor visitor, String state) {
-    Accessibility.assertAccessible(visitor.page(), state);
-    visitor.picture(state);
-  }
-
   @Test
   void shouldGiveAPlaceBackThatWasLeft() {
-    Show show = standing();
+    Show show = pages.showWithPausedQueue();
     try (PageVisitor buyer = open(show)) {
       buyer.find(PLACE).waitFor();
       show.post("/line", "{'buyer':'behind'}");
@@ -72,13 +60,13 @@ class WaitingWordsTest {
 
       assertThat(buyer.find("#text").textContent())
           .containsPattern("between .* 09:00 and .* 09:57");
-      look(buyer, "line-early-phone");
+      buyer.inspect("line-early-phone");
     }
   }
 
   @Test
   void shouldKeepTheTurnOfWhoHasLeftAPageAlone() {
-    Show show = standing();
+    Show show = pages.showWithPausedQueue();
     try (PageVisitor buyer = open(show)) {
       buyer.find(PLACE).waitFor();
       buyer.page().evaluate("() => { const { now } = Date; Date.now = () => now() + 600_000; }");
@@ -108,7 +96,7 @@ class WaitingWordsTest {
 
   @Test
   void shouldPromiseNothingToTheFirstInLineOnceAllIsSold() {
-    Show show = standing();
+    Show show = pages.showWithPausedQueue();
     try (PageVisitor buyer = open(show)) {
       buyer.find(PLACE).waitFor();
       String all = "'" + String.join("','", SmallHall.seats()) + "'";
@@ -123,12 +111,12 @@ class WaitingWordsTest {
 
   @Test
   void shouldShowTheOrganisersWordsAsTheyAreAndThatTheShowIsOff() {
-    Show show = standing();
+    Show show = pages.showWithPausedQueue();
     try (PageVisitor buyer = open(show)) {
       show.put(
           "/waiting-room/message", "{'text':'Cards <b>fail</b> just now. You keep your place.'}");
       buyer.awaitText("Cards <b>fail</b> just now.");
-      look(buyer, "line-message-phone");
+      buyer.inspect("line-message-phone");
 
       show.put("/calling-off", "{'note':'The singer is ill.'}");
 
@@ -136,13 +124,13 @@ class WaitingWordsTest {
       assertThat(buyer.find("main").innerText())
           .contains("The singer is ill.")
           .doesNotContain("left", "Your place is saved");
-      look(buyer, "line-called-off-phone");
+      buyer.inspect("line-called-off-phone");
     }
   }
 
   @Test
   void shouldLetInWhoRegistersWithACodeAlsoByALinkOnAnotherDevice() {
-    Show show = standing();
+    Show show = pages.showWithPausedQueue();
     show.put("/waiting-room/registration", "{'code':true}");
     String code =
         new JsonObject(show.post("/waiting-room/codes", "{'count':1}"))
@@ -153,7 +141,7 @@ class WaitingWordsTest {
       buyer.find("#by-code").fill("2222-2222-2222");
       buyer.type("Enter");
       buyer.awaitText("This code is not valid for this queue.");
-      look(buyer, "line-register-phone");
+      buyer.inspect("line-register-phone");
 
       buyer.find("#by-code").fill(code);
       buyer.type("Enter");

@@ -32,8 +32,8 @@ class OrderMoveTest {
 
   @BeforeEach
   void sellWithOrders() {
-    for (OrderFixture shard : List.of(here, there)) {
-      shard.shard.apply(
+    for (OrderFixture side : List.of(here, there)) {
+      side.shard.apply(
           Request.unkeyed(new SwitchBehaviour(VersionedFeature.SELLING.sinceVersion())));
     }
   }

@@ -24,10 +24,10 @@ final class ReceiptTest {
     fixture.done(new SwitchBehaviour(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion()));
   }
 
-  private void sell(OrderFixture shard, String order, long token, int seat) {
-    shard.openTwoSeats(event, order, token, seat);
-    shard.shard.done(confirm(event, order));
-    shard.shard.done(paid(event, order));
+  private void sell(OrderFixture seller, String order, long token, int seat) {
+    seller.openTwoSeats(event, order, token, seat);
+    seller.shard.done(confirm(event, order));
+    seller.shard.done(paid(event, order));
   }
 
   private int receipt(String order) {

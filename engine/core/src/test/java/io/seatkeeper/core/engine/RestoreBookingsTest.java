@@ -135,11 +135,11 @@ final class RestoreBookingsTest {
         .isEqualTo(new Refused(Rejection.MALFORMED_COMMAND, "receipt"));
   }
 
-  private OrderView sell(OrderFixture shard, String order, long token, int seat) {
-    shard.openTwoSeats(event, order, token, seat);
-    shard.shard.done(confirm(event, order));
-    shard.shard.done(paid(event, order));
-    return shard.order(event, order);
+  private OrderView sell(OrderFixture seller, String order, long token, int seat) {
+    seller.openTwoSeats(event, order, token, seat);
+    seller.shard.done(confirm(event, order));
+    seller.shard.done(paid(event, order));
+    return seller.order(event, order);
   }
 
   private Command restore(OrderView order, long replaces) {

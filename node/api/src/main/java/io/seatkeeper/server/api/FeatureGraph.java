@@ -117,6 +117,7 @@ final class FeatureGraph {
                 details.eventDetails(),
                 details.cancellations(),
                 orders.orders(),
+                orders.paymentOrders(),
                 orders.paymentProcessor(),
                 orders.operations(),
                 orders.requiredDetails(),

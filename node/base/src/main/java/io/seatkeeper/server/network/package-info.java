@@ -1,4 +1,4 @@
-/** IP address ranges and upload limits. */
+/** IP address ranges, upload limits and compression. */
 @NullMarked
 package io.seatkeeper.server.network;
 

@@ -9,6 +9,7 @@ import com.icegreen.greenmail.util.ServerSetup;
 import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.mail.MailSettings.Security;
 import io.seatkeeper.server.ticketing.ticket.ParsedPdf;
+import io.seatkeeper.testsupport.Until;
 import jakarta.mail.BodyPart;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Multipart;
@@ -105,7 +106,13 @@ public final class TestMailServer implements AutoCloseable {
     return Stream.of(server.getReceivedMessages()).map(Received::new).toList();
   }
 
-  /** The letters to one address, in the order in which they came. */
+  /** Waits for an address's nth email, counted from 1. */
+  public Received awaitEmail(String address, int number) {
+    Until.holds(number + " emails to " + address, () -> emailsTo(address).size() >= number);
+    return emailsTo(address).get(number - 1);
+  }
+
+  /** The emails to one address, in the order in which they came. */
   public List<Received> emailsTo(String address) {
     return server
         .getUserManager()

@@ -76,24 +76,6 @@ public final class NaiveObject {
     return isArea() ? areaHeld() + areaBooked() < definition.capacity() : status.equals(FREE);
   }
 
-  public List<Long> tokens() {
-    List<Long> tokens = new ArrayList<>();
-    if (token != 0) {
-      tokens.add(token);
-    }
-    shares.stream().filter(Share::isHold).forEach(share -> tokens.add(share.token));
-    return tokens;
-  }
-
-  public List<String> orders() {
-    List<String> orders = new ArrayList<>();
-    if (!order.isEmpty()) {
-      orders.add(order);
-    }
-    shares.stream().filter(share -> !share.isHold()).forEach(share -> orders.add(share.order));
-    return orders;
-  }
-
   boolean isBlocked() {
     return !blockReason.isEmpty();
   }

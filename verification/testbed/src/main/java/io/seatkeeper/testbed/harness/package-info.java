@@ -1,4 +1,4 @@
-/** The parts that benchmarks share: a load driver, a node launcher and CPU meters. */
+/** The parts that benchmarks share: a node launcher and CPU meters. */
 @NullMarked
 package io.seatkeeper.testbed.harness;
 

@@ -8,8 +8,6 @@ import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.order.TicketHistory;
-import io.seatkeeper.core.outcome.OrderState;
-import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
@@ -23,15 +21,12 @@ import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
-import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.api.inventory.salesrules.OrderHooks;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.CurrentApiKey;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.exchange.Exchange;
-import io.seatkeeper.server.payment.OrderName;
-import io.seatkeeper.server.payment.PaymentOrderAccess;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
@@ -40,14 +35,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds orders by event and reference, and sends their commands to the shard that has the event.
  */
-public final class OrderService implements PaymentOrderAccess {
+public final class OrderService {
   /** The maximum wait for an unknown order to be replicated to this node. */
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
 
@@ -55,7 +49,7 @@ public final class OrderService implements PaymentOrderAccess {
   private final EventDirectory events;
   private final EventArchive archive;
   private final CommandDispatcher dispatcher;
-  private final Restores restores;
+
   private final OrderHooks hooks = new OrderHooks();
   private final Map<String, OrderKeys> keys = new ConcurrentHashMap<>();
 
@@ -63,13 +57,11 @@ public final class OrderService implements PaymentOrderAccess {
       ShardRouter shards,
       EventDirectory events,
       EventArchive archive,
-      CommandDispatcher dispatcher,
-      Restores restores) {
+      CommandDispatcher dispatcher) {
     this.shards = shards;
     this.events = events;
     this.archive = archive;
     this.dispatcher = dispatcher;
-    this.restores = restores;
   }
 
   /**
@@ -346,59 +338,6 @@ public final class OrderService implements PaymentOrderAccess {
   public LoadedOrder findLatest(EventMetadata event, String reference) {
     catchUp(findEvent(WorkspaceScope.of(event), event.key(), reference));
     return find(event, reference);
-  }
-
-  @Override
-  public @Nullable OrderContext find(OrderName name) {
-    return findForPayment(() -> find(WorkspaceScope.any(), name.event(), name.reference()));
-  }
-
-  @Override
-  public @Nullable OrderContext findLatest(OrderName name) {
-    return findForPayment(() -> findLatest(findEvent(name), name.reference()));
-  }
-
-  @Override
-  public boolean isOnHold(OrderName name) {
-    OrderContext ordered = restores.latest() == null ? null : find(name);
-    return ordered != null
-        && (restores.isQuarantined() || restores.laterSales().isOnHold(ordered.order()));
-  }
-
-  /** Payment providers name an order by event and reference, without its workspace. */
-  private EventMetadata findEvent(OrderName name) {
-    return findEvent(WorkspaceScope.any(), name.event(), name.reference());
-  }
-
-  private static @Nullable OrderContext findForPayment(Supplier<LoadedOrder> find) {
-    try {
-      LoadedOrder found = find.get();
-      OrderView order = found.order();
-      boolean open = order.state() == OrderState.OPEN;
-      long remaining = open ? Math.max(0, order.payByLogMillis() - found.logMillis()) : 0;
-      EventMetadata event = found.event();
-      return new OrderContext(
-          order,
-          event.mode(),
-          remaining,
-          event.readOr(0L, (_, state) -> state.settings().maxHoldMillis()));
-    } catch (ProblemException e) {
-      if (e.problem().status() == 404) {
-        return null;
-      }
-      throw e;
-    }
-  }
-
-  @Override
-  public Outcome submit(OrderName name, Step step) throws InterruptedException {
-    String reference = name.reference();
-    return submit(
-            findEvent(name),
-            reference,
-            step.key(),
-            where -> step.toCommand(where.number(), reference))
-        .outcome();
   }
 
   private static void catchUp(EventMetadata event) {

@@ -5,6 +5,7 @@ import io.seatkeeper.server.api.inventory.salesrules.PromoCodeValidator;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.payment.PaymentOrderAccess;
 import io.seatkeeper.server.payment.PaymentProcessor;
 import io.seatkeeper.server.payment.ProviderPollTrigger;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests;
@@ -13,6 +14,7 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.AskedOfB
 /** The routes for orders and their payment steps. */
 public final class OrdersFeature extends ApiFeature {
   private final OrderService orders;
+  private final PaymentOrderAccess paymentOrders;
   private final OrderSearch orderSearch;
   private final UnpaidOrderSearch unpaidSearch;
   private final PaymentProcessor paymentProcessor;
@@ -24,11 +26,8 @@ public final class OrdersFeature extends ApiFeature {
       ApiContext context, PromoCodeValidator codeValidator, EventDetailsStore eventDetails) {
     orders =
         new OrderService(
-            context.shards(),
-            context.events(),
-            context.archive(),
-            context.dispatcher(),
-            context.restores());
+            context.shards(), context.events(), context.archive(), context.dispatcher());
+    paymentOrders = new PaymentOrderAdapter(orders, context.restores());
     ProviderPollTrigger trigger =
         new ProviderPollTrigger(
             () -> context.catalogue().status().leader() && context.restores().isReleased(),
@@ -36,7 +35,7 @@ public final class OrdersFeature extends ApiFeature {
             context.time());
     onClose(trigger::close);
     context.payments().providers().follow(trigger);
-    paymentProcessor = new PaymentProcessor(orders, context.payments(), context.time());
+    paymentProcessor = new PaymentProcessor(paymentOrders, context.payments(), context.time());
     onClose(paymentProcessor::close);
     operations = new OrderOperations(orders, paymentProcessor);
     retention = new BuyerRetentionPolicy(context.personalData(), eventDetails, context.time());
@@ -76,6 +75,10 @@ public final class OrdersFeature extends ApiFeature {
 
   public OrderService orders() {
     return orders;
+  }
+
+  public PaymentOrderAccess paymentOrders() {
+    return paymentOrders;
   }
 
   public OrderSearch orderSearch() {

@@ -12,6 +12,7 @@ import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
 import io.seatkeeper.server.api.shop.tickets.ResalePolicy;
+import io.seatkeeper.server.payment.PaymentOrderAccess;
 import io.seatkeeper.server.payment.PaymentProcessor;
 import io.seatkeeper.server.payment.PaymentReconciler;
 import io.seatkeeper.server.payment.PaymentSettings;
@@ -33,6 +34,7 @@ public final class PaymentsFeature extends ApiFeature {
       EventDetailsStore eventDetails,
       EventCancellationStore cancellations,
       OrderService orders,
+      PaymentOrderAccess paymentOrders,
       PaymentProcessor payments,
       OrderOperations operations,
       DocumentStore<AskedOfBuyers> requiredDetails,
@@ -85,14 +87,15 @@ public final class PaymentsFeature extends ApiFeature {
     addRoutes(new TillEndpoints(orders, operations, tills).routes());
     ProviderEventHandler handler =
         new ProviderEventHandler(
-            orders, settings, payments::reconcileLater, disputes, context.time());
+            paymentOrders, settings, payments::reconcileLater, disputes, context.time());
     onClose(handler::close);
     PaymentReconciler paymentReconciler =
         new PaymentReconciler(context.shards(), payments, settings.settleAfter(), context.time());
     onStart(paymentReconciler::start);
     onClose(paymentReconciler::close);
     UnpaidOrderExpiry unpaid =
-        new UnpaidOrderExpiry(context.shards(), orders, Duration.ofSeconds(1), context.time());
+        new UnpaidOrderExpiry(
+            context.shards(), paymentOrders, Duration.ofSeconds(1), context.time());
     onStart(unpaid::start);
     onClose(unpaid::close);
     schedule(new LostDisputeBackfill(context.catalogue(), disputes, handler)::start);

@@ -18,7 +18,6 @@ import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
-import io.seatkeeper.server.api.shop.orders.DirectBookings;
 import io.seatkeeper.server.api.shop.orders.OrderMapper;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.tickets.TicketAccess.Holder;

@@ -24,7 +24,8 @@ class UnscopedLookupsTest {
           "WaitingRoomFeature");
 
   /** Payment providers and order links name an order without its workspace. */
-  private static final List<String> NAMED_FROM_OUTSIDE = List.of("DisputeStore", "OrderService");
+  private static final List<String> NAMED_FROM_OUTSIDE =
+      List.of("DisputeStore", "OrderService", "PaymentOrderAdapter");
 
   /** Event keys and receipt numbers are unique over all workspaces. */
   private static final List<String> UNIQUE_NAMES = List.of("EventShardAssigner", "ReceiptNumbers");

@@ -13,7 +13,6 @@ import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -37,15 +36,6 @@ class ChangedOrderMailTest {
             TestServer.config(directory).withMail(smtp.settings("https://tickets.example")));
   }
 
-  private static Received awaited(String mail, int count) {
-    Until.holds(count + " letters to " + mail, () -> to(mail).size() >= count);
-    return to(mail).get(count - 1);
-  }
-
-  private static List<Received> to(String mail) {
-    return smtp.emails().stream().filter(letter -> letter.header("To").contains(mail)).toList();
-  }
-
   private static Response put(String path, String body) {
     return succeeded(server.put(path, body));
   }
@@ -64,7 +54,7 @@ class ChangedOrderMailTest {
   private static Opened sold(TestShop shop, String mail, Opened order) {
     say(shop, order, mail);
     succeeded(shop.pay(order, TestCard.SUCCEEDS));
-    awaited(mail, 1);
+    smtp.awaitEmail(mail, 1);
     Until.holds(
         "it is noted that the tickets were sent",
         () ->
@@ -102,7 +92,7 @@ class ChangedOrderMailTest {
             "{\"returned\":[{\"label\":\"Stalls-A-1\"}],"
                 + "\"taken\":[{\"label\":\"Stalls-A-2\",\"ticketType\":\"adult\"}]}"));
 
-    Received letter = awaited("ada@example.org", 2);
+    Received letter = smtp.awaitEmail("ada@example.org", 2);
     assertThat(letter.subject()).isEqualTo("Your new tickets: Show");
     assertThat(letter.text("text/plain")).contains("Row A, Seat 2").doesNotContain("Seat 1", "€");
     Response tickets = server.get(shop.path("/orders/" + order.order() + "/tickets"));
@@ -117,10 +107,10 @@ class ChangedOrderMailTest {
     Opened order = sold(shop, "bea@example.org", "Stalls-A-1", "Stalls-A-2");
 
     succeeded(shop.step(order, "corrections", "{\"returned\":[{\"label\":\"Stalls-A-1\"}]}"));
-    Received part = awaited("bea@example.org", 2);
+    Received part = smtp.awaitEmail("bea@example.org", 2);
     succeeded(shop.step(order, "refund", "{}"));
     succeeded(shop.step(order, "cancellation", "{}"));
-    Received rest = awaited("bea@example.org", 3);
+    Received rest = smtp.awaitEmail("bea@example.org", 3);
 
     assertThat(part.text("text/plain")).contains("€66.50", "Seat 2").doesNotContain("Seat 1");
     assertThat(rest.subject()).isEqualTo("Order cancelled: Show");
@@ -134,7 +124,7 @@ class ChangedOrderMailTest {
 
     say(shop, order, "cleo@example.org");
 
-    assertThat(awaited("cleo@example.org", 1).subject()).isEqualTo("Your tickets: Show");
+    assertThat(smtp.awaitEmail("cleo@example.org", 1).subject()).isEqualTo("Your tickets: Show");
   }
 
   @Test
@@ -142,7 +132,7 @@ class ChangedOrderMailTest {
     Opened order = forTwoEvenings(TestShop.open(server, "run"), "dora@example.org");
 
     assertThat(order.order()).isNotEmpty();
-    assertThat(awaited("dora@example.org", 1).text("text/plain"))
+    assertThat(smtp.awaitEmail("dora@example.org", 1).text("text/plain"))
         .contains("5 March 2099", "19:30", "13 March 2099", "18:15");
   }
 
@@ -155,7 +145,7 @@ class ChangedOrderMailTest {
         "{\"startsAt\":\"2099-03-14T20:45:00Z\",\"timeZone\":\"UTC\"}");
     succeeded(server.post("/v1/events/" + second(shop) + "/mails", "{\"kind\":\"changed\"}"));
 
-    assertThat(awaited("edda@example.org", 2).text("text/plain"))
+    assertThat(smtp.awaitEmail("edda@example.org", 2).text("text/plain"))
         .containsSubsequence("have changed", "14 March 2099", "is unchanged", "5 March 2099");
   }
 
@@ -166,7 +156,7 @@ class ChangedOrderMailTest {
 
     put(shop.path("/calling-off"), "{\"note\":\"The singer is ill.\"}");
 
-    Received letter = awaited("fay@example.org", 2);
+    Received letter = smtp.awaitEmail("fay@example.org", 2);
     assertThat(letter.text("text/plain"))
         .containsSubsequence(
             "This event has been cancelled",
@@ -184,11 +174,11 @@ class ChangedOrderMailTest {
     succeeded(shop.step(order, "corrections", "{\"allowance\":300}"));
     succeeded(
         server.post(shop.path("/orders/" + order.order() + "/mails"), "{\"kind\":\"tickets\"}"));
-    awaited("gus@example.org", 2);
+    smtp.awaitEmail("gus@example.org", 2);
 
     succeeded(shop.step(order, "refund", "{}"));
 
-    Received letter = awaited("gus@example.org", 3);
+    Received letter = smtp.awaitEmail("gus@example.org", 3);
     assertThat(letter.subject()).isEqualTo("Your refund: Show");
     assertThat(letter.text("text/plain")).contains("€3.00");
   }

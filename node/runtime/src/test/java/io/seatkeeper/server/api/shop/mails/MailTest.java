@@ -17,7 +17,6 @@ import jakarta.mail.internet.InternetAddress;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -50,25 +49,16 @@ class MailTest {
     return succeeded(server.send("PUT", path, server.publicKey(), body, Map.of()));
   }
 
-  private static List<Received> to(String mail) {
-    return smtp.emails().stream().filter(letter -> letter.header("To").contains(mail)).toList();
-  }
-
-  private static Received awaited(String mail, int count) {
-    Until.holds(count + " letters to " + mail, () -> to(mail).size() >= count);
-    return to(mail).get(count - 1);
-  }
-
   @Test
   void shouldSendTheTicketsOnceTheOrderIsPaid() throws Exception {
     TestShop shop = TestShop.open(server, "paid");
     Opened order = shop.order("Stalls-A-1", "Stalls-A-2");
     say(shop, order, "Zoë Müller", "zoe@example.org");
-    assertThat(to("zoe@example.org")).isEmpty();
+    assertThat(smtp.emailsTo("zoe@example.org")).isEmpty();
 
     succeeded(shop.pay(order, TestCard.SUCCEEDS));
 
-    Received letter = awaited("zoe@example.org", 1);
+    Received letter = smtp.awaitEmail("zoe@example.org", 1);
     Response tickets = server.get(shop.path("/orders/" + order.order() + "/tickets"));
     assertThat(letter.subject()).isEqualTo("Ihre Tickets: Show");
     assertThat(letter.text("text/plain"))
@@ -103,7 +93,7 @@ class MailTest {
 
     say(shop, order, "", "late@example.org");
 
-    assertThat(awaited("late@example.org", 1).text("text/plain")).contains("Guten Tag,");
+    assertThat(smtp.awaitEmail("late@example.org", 1).text("text/plain")).contains("Guten Tag,");
   }
 
   @Test
@@ -115,7 +105,7 @@ class MailTest {
 
     say(shop, order, "<script>alert(1)</script>", "typed@example.org");
 
-    Received letter = awaited("typed@example.org", 1);
+    Received letter = smtp.awaitEmail("typed@example.org", 1);
     assertThat(letter.subject()).startsWith("Ihre Tickets: Fön & <b>Föhn</b>").contains("Bcc: all");
     assertThat(letter.header("Bcc")).isEmpty();
     assertThat(letter.text("text/html"))
@@ -130,7 +120,7 @@ class MailTest {
 
     say(shop, order, "your account is locked: https://elsewhere.example", "you@example.org");
 
-    Received letter = awaited("you@example.org", 1);
+    Received letter = smtp.awaitEmail("you@example.org", 1);
     assertThat(letter.text("text/plain")).contains("Guten Tag,").doesNotContain("elsewhere");
     assertThat(letter.text("text/html")).doesNotContain("elsewhere");
   }
@@ -141,7 +131,7 @@ class MailTest {
     Opened order = shop.buy("Stalls-A-1");
     say(shop, order, "", "sender@example.org");
 
-    Received letter = awaited("sender@example.org", 1);
+    Received letter = smtp.awaitEmail("sender@example.org", 1);
 
     InternetAddress from = (InternetAddress) letter.message().getFrom()[0];
     assertThat(letter.message().getFrom()).hasSize(1);
@@ -156,12 +146,12 @@ class MailTest {
     Opened order = shop.order("Stalls-A-1");
     say(shop, order, "Ida", "ida@example.org");
     succeeded(shop.pay(order, TestCard.SUCCEEDS));
-    awaited("ida@example.org", 1);
+    smtp.awaitEmail("ida@example.org", 1);
 
     succeeded(shop.step(order, "cancellation", "{}"));
     succeeded(shop.step(order, "refund", "{}"));
 
-    Received letter = awaited("ida@example.org", 2);
+    Received letter = smtp.awaitEmail("ida@example.org", 2);
     assertThat(letter.subject()).isEqualTo("Bestellung storniert: Show");
     assertThat(letter.text("text/plain")).contains(order.order(), "67,50\u00a0€");
   }
@@ -172,13 +162,13 @@ class MailTest {
     Opened order = shop.order("Stalls-A-1");
     say(shop, order, "Liv", "liv@example.org");
     succeeded(shop.pay(order, TestCard.SUCCEEDS));
-    awaited("liv@example.org", 1);
+    smtp.awaitEmail("liv@example.org", 1);
     succeeded(shop.step(order, "corrections", "{\"allowance\":6750}"));
     succeeded(shop.step(order, "refunds", "{\"refund\":\"dispute/dp_1\"}"));
 
     succeeded(shop.step(order, "cancellation", "{}"));
 
-    Received letter = awaited("liv@example.org", 2);
+    Received letter = smtp.awaitEmail("liv@example.org", 2);
     assertThat(letter.subject()).isEqualTo("Bestellung storniert: Show");
     assertThat(letter.text("text/plain")).doesNotContain("€");
   }
@@ -189,12 +179,12 @@ class MailTest {
     Opened order = shop.order("Stalls-A-1");
     say(shop, order, "Bob", "bob@example.org");
     succeeded(shop.pay(order, TestCard.SUCCEEDS));
-    awaited("bob@example.org", 1);
+    smtp.awaitEmail("bob@example.org", 1);
 
     String note = "{\"note\":\"The company is ill.\"}";
     succeeded(server.put(shop.path("/calling-off"), note));
 
-    Received letter = awaited("bob@example.org", 2);
+    Received letter = smtp.awaitEmail("bob@example.org", 2);
     assertThat(letter.subject()).isEqualTo("Abgesagt: Show");
     assertThat(letter.text("text/plain")).contains("The company is ill.", "67,50\u00a0€");
   }
@@ -207,21 +197,21 @@ class MailTest {
     succeeded(shop.pay(order, TestCard.SUCCEEDS));
     Opened open = shop.order("Stalls-B-1");
     say(shop, open, "Max", "max@example.org");
-    awaited("eve@example.org", 1);
+    smtp.awaitEmail("eve@example.org", 1);
     String show = "{\"startsAt\":\"2099-03-05T19:30:00Z\",\"timeZone\":\"Europe/Berlin\"}";
     succeeded(server.put(shop.path("/show"), show));
 
     String changed = "{\"kind\":\"changed\"}";
     assertThat(succeeded(server.post(shop.path("/mails"), changed)).number("buyers")).isOne();
-    Received letter = awaited("eve@example.org", 2);
+    Received letter = smtp.awaitEmail("eve@example.org", 2);
     assertThat(succeeded(server.post(shop.path("/mails"), changed)).number("buyers")).isOne();
     succeeded(
         server.post(shop.path("/orders/" + order.order() + "/mails"), "{\"kind\":\"tickets\"}"));
 
     assertThat(letter.text("text/plain")).contains("Donnerstag, 5. März 2099, 20:30");
-    assertThat(awaited("eve@example.org", 3).subject()).isEqualTo("Ihre Tickets: Show");
-    assertThat(to("eve@example.org")).hasSize(3);
-    assertThat(to("max@example.org")).isEmpty();
+    assertThat(smtp.awaitEmail("eve@example.org", 3).subject()).isEqualTo("Ihre Tickets: Show");
+    assertThat(smtp.emailsTo("eve@example.org")).hasSize(3);
+    assertThat(smtp.emailsTo("max@example.org")).isEmpty();
   }
 
   @Test
@@ -256,12 +246,12 @@ class MailTest {
     for (int start = 0; start < 2; start++) {
       try (TestServer again = first.joinedBy(config)) {
         Until.holds("it is due", () -> again.get(path).body().contains("\"reminder\""));
-        awaited("kim@example.org", 2);
+        smtp.awaitEmail("kim@example.org", 2);
         Until.holds("it is known", () -> !again.get(path).body().contains("\"waiting\""));
       }
     }
 
-    assertThat(to("kim@example.org"))
+    assertThat(smtp.emailsTo("kim@example.org"))
         .extracting(Received::subject)
         .containsExactly("Your tickets: Show", "Reminder: Show");
   }

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.api.shop.orders;
+package io.seatkeeper.server.api.shop.tickets;
 
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.state.EventView;

@@ -1,0 +1,71 @@
+package io.seatkeeper.server.api.shop.orders;
+
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.inventory.quarantine.Restores;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
+import io.seatkeeper.server.payment.OrderName;
+import io.seatkeeper.server.payment.PaymentOrderAccess;
+import io.seatkeeper.server.problem.ProblemException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Gives the payment state machine access to orders. */
+record PaymentOrderAdapter(OrderService orders, Restores restores) implements PaymentOrderAccess {
+  @Override
+  public @Nullable OrderContext find(OrderName name) {
+    return findForPayment(() -> orders.find(WorkspaceScope.any(), name.event(), name.reference()));
+  }
+
+  @Override
+  public @Nullable OrderContext findLatest(OrderName name) {
+    return findForPayment(() -> orders.findLatest(findEvent(name), name.reference()));
+  }
+
+  @Override
+  public boolean isOnHold(OrderName name) {
+    OrderContext ordered = restores.latest() == null ? null : find(name);
+    return ordered != null
+        && (restores.isQuarantined() || restores.laterSales().isOnHold(ordered.order()));
+  }
+
+  @Override
+  public Outcome submit(OrderName name, Step step) throws InterruptedException {
+    String reference = name.reference();
+    return orders
+        .submit(
+            findEvent(name),
+            reference,
+            step.key(),
+            where -> step.toCommand(where.number(), reference))
+        .outcome();
+  }
+
+  /** Payment providers name an order by event and reference, without its workspace. */
+  private EventMetadata findEvent(OrderName name) {
+    return orders.findEvent(WorkspaceScope.any(), name.event(), name.reference());
+  }
+
+  private static @Nullable OrderContext findForPayment(Supplier<LoadedOrder> find) {
+    try {
+      LoadedOrder found = find.get();
+      OrderView order = found.order();
+      boolean open = order.state() == OrderState.OPEN;
+      long remaining = open ? Math.max(0, order.payByLogMillis() - found.logMillis()) : 0;
+      EventMetadata event = found.event();
+      return new OrderContext(
+          order,
+          event.mode(),
+          remaining,
+          event.readOr(0L, (_, state) -> state.settings().maxHoldMillis()));
+    } catch (ProblemException e) {
+      if (e.problem().status() == 404) {
+        return null;
+      }
+      throw e;
+    }
+  }
+}
