@@ -169,7 +169,7 @@ class DoorPageTest {
       phone.network(false);
 
       phone.page().evaluate(TYPE, forged);
-      phone.awaitVerdict("Not a ticket");
+      phone.awaitVerdict("Not one of our tickets");
       phone.page().evaluate(TYPE, genuine);
       phone.awaitVerdict(DoorPhone.CHECKED_IN);
     }
