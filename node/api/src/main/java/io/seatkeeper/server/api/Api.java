@@ -27,6 +27,7 @@ import java.util.function.Consumer;
 /** Assembles API v1, without the live map, from its features in dependency order. */
 public final class Api implements AutoCloseable {
   private final ApiContext context;
+  private final ApiKeyCache keys;
   private final Quarantine quarantine;
   private final RushThrottle throttle;
   private final IdempotencyCache idempotency;
@@ -48,6 +49,7 @@ public final class Api implements AutoCloseable {
       IntegrationFileSettings fileSettings,
       Duration handover) {
     this.context = context;
+    this.keys = keys;
     features = new FeatureGraph(context, keys, condition, fileSettings, handover);
     throttle = new RushThrottle(context.shards(), context.metrics(), context.background());
     context.readModel().start(context.scheduler(), context.metrics());
@@ -72,7 +74,8 @@ public final class Api implements AutoCloseable {
         idempotency.wrapRoutes(
             features.features().stream()
                 .flatMap(feature -> feature.routes().stream())
-                .map(throttle::wrapRoute)
+                // Innermost, so that a retry gets its response even after going live.
+                .map(route -> throttle.wrapRoute(route.withScopeCheck(keys)))
                 .toList()));
   }
 

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,9 +102,8 @@ final class HttpStack implements AutoCloseable {
             config.telemetry().alertmanager(),
             drain.standaloneDrain(),
             time);
-    routes.addAll(cluster.routes());
-    routes.addAll(new BackupEndpoints(node, backup).routes());
-    routes.replaceAll(route -> route.withScopeCheck(keys));
+    Stream.concat(cluster.routes().stream(), new BackupEndpoints(node, backup).routes().stream())
+        .forEach(route -> routes.add(route.withScopeCheck(keys)));
     this.page =
         new PageHandler(
             config.origins(),

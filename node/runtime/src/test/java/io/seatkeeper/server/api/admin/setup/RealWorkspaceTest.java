@@ -189,6 +189,19 @@ class RealWorkspaceTest {
   }
 
   @Test
+  void shouldReplayAClusterChangeThatATestKeyMadeBeforeGoingLive() {
+    Map<String, String> once = TestServer.freshKey();
+    String path = "/v1/connections/address";
+    String body = "{\"address\":\"https://tickets.example\"}";
+    Response first = succeeded(server.send("PUT", path, server.secretKey(), body, once));
+    startRealSale();
+
+    Response retry = server.send("PUT", path, server.secretKey(), body, once);
+
+    assertThat(retry.body()).isEqualTo(first.body());
+  }
+
+  @Test
   void shouldListNoLaterTrialAmongTheRealShows() {
     String real = startRealSale();
     succeeded(
