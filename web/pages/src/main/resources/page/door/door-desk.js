@@ -54,7 +54,7 @@ export class DoorDesk {
 
   /** Whether the phone knows who may come in. */
   get isReady() {
-    return this.events.length > 0 && this.events.every(({ places }) => places.seconds > 0);
+    return Boolean(this.check?.isReady) && this.events.length > 0 && this.events.every(({ places }) => places.seconds > 0);
   }
 
   get unsent() {
@@ -120,7 +120,7 @@ export class DoorDesk {
       await this.forget();
       return;
     }
-    this.check = await TicketCheck.create(door.ticketKey);
+    this.check = new TicketCheck(door.ticketKey);
     const events = door.events.map((about) => new DoorEvent(about, this.phone, door.entrance, this.store));
     await Promise.all(events.map((event) => event.load()));
     this.events = events;

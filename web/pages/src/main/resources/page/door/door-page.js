@@ -86,6 +86,7 @@ class DoorPage extends LitElement {
       } else {
         this.stage = 'start';
         this.requestUpdate();
+        this.desk.check?.verifier.then(() => this.requestUpdate());
         if (!this.desk.isReady) {
           await this.desk.learnPlaces();
         }

@@ -1,5 +1,5 @@
 // @ts-check
-import { loadModule } from './patience.js';
+import { loadModule, sayLacking } from './patience.js';
 import { sha256 } from './sha256.js';
 
 /** A ticket's code, as docs/developers/ticket-format.md describes it. */
@@ -9,6 +9,7 @@ const DIGITS = 200;
 const CONTENT_BYTES = 19;
 const SIGNATURE_BYTES = 64;
 const PURPOSE = new TextEncoder().encode('seatkeeper ticket 1');
+const LIBRARY = '/page/signature-verifier.js';
 const CURVE = { name: 'ECDSA', namedCurve: 'P-256' };
 
 /**
@@ -37,32 +38,30 @@ const numberAt = (bytes, from, count) => bytes.subarray(from, from + count).redu
 
 /** @typedef {(message: Uint8Array<ArrayBuffer>, signature: Uint8Array<ArrayBuffer>) => boolean | Promise<boolean>} Verifier */
 
-/**
- * Uses Web Crypto, which browsers offer only over HTTPS, or else downloads a slower library.
- * @param {Uint8Array<ArrayBuffer>} spki
- * @returns {Promise<Verifier>}
- */
-async function createVerifier(spki) {
-  if (globalThis.crypto?.subtle) {
-    const key = await crypto.subtle.importKey('spki', spki, CURVE, false, ['verify']);
-    return (message, signature) => crypto.subtle.verify({ name: 'ECDSA', hash: 'SHA-256' }, key, signature, message);
-  }
+/** @param {Uint8Array<ArrayBuffer>} spki @returns {Verifier} */
+function webCryptoVerifier(spki) {
+  const key = crypto.subtle.importKey('spki', spki, CURVE, false, ['verify']);
+  return async (message, signature) => crypto.subtle.verify({ name: 'ECDSA', hash: 'SHA-256' }, await key, signature, message);
+}
+
+/** @param {Uint8Array<ArrayBuffer>} spki @returns {Promise<Verifier>} */
+async function downloadVerifier(spki) {
   /** @type {typeof import('./page/signature-verifier.js')} */
-  const { PublicKey } = await loadModule(new URL('/page/signature-verifier.js', location.href), Boolean, () => {});
+  const { PublicKey } = await loadModule(new URL(LIBRARY, location.href), Boolean, () => sayLacking(LIBRARY, true));
+  sayLacking(LIBRARY, false);
   const key = new PublicKey(new Int8Array(spki));
   return (message, signature) => key.verify(new Int8Array(sha256(message)), new Int8Array(signature));
 }
 
 /** Checks codes with the public key of a workspace's tickets. */
 export class TicketCheck {
-  /** @param {Verifier} verify */
-  constructor(verify) {
-    this.verify = verify;
-  }
-
-  /** Resolves once codes can be checked offline. @param {string} key SPKI in base64 */
-  static async create(key) {
-    return new TicketCheck(await createVerifier(Uint8Array.from(atob(key), (letter) => letter.charCodeAt(0))));
+  /** @param {string} key SPKI in base64 */
+  constructor(key) {
+    const spki = Uint8Array.from(atob(key), (letter) => letter.charCodeAt(0));
+    /** Whether codes can be checked offline. Browsers offer Web Crypto only over HTTPS. */
+    this.isReady = Boolean(globalThis.crypto?.subtle);
+    this.verifier = this.isReady ? Promise.resolve(webCryptoVerifier(spki)) : downloadVerifier(spki);
+    this.verifier.then(() => { this.isReady = true; });
   }
 
   /**
@@ -78,7 +77,8 @@ export class TicketCheck {
     const message = new Uint8Array(PURPOSE.length + CONTENT_BYTES);
     message.set(PURPOSE);
     message.set(bytes.subarray(0, CONTENT_BYTES), PURPOSE.length);
-    return await this.verify(message, bytes.slice(CONTENT_BYTES))
+    const verify = await this.verifier;
+    return await verify(message, bytes.slice(CONTENT_BYTES))
       ? {
         event: numberAt(bytes, 0, 4),
         object: numberAt(bytes, 4, 3),

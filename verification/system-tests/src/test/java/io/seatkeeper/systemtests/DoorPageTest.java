@@ -34,6 +34,10 @@ class DoorPageTest {
         document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true })))
       """;
 
+  /** Browsers treat loopback as secure, so this removes what plain HTTP lacks. */
+  private static final String PLAIN_HTTP =
+      "delete Crypto.prototype.subtle; delete Navigator.prototype.serviceWorker";
+
   /** Whether a text is anywhere in what the phone keeps. */
   private static final String KEEPS =
       """
@@ -161,9 +165,7 @@ class DoorPageTest {
     String genuine = code(order("plain", "'S-A-1'"), 0);
     String forged = new BigInteger(genuine).add(BigInteger.ONE).toString();
     PageVisitor visitor = new PageVisitor(browser, Look.PHONE);
-    visitor.page().addInitScript("delete Crypto.prototype.subtle");
-    // The first download fails; a retry has another URL.
-    visitor.page().route("**/signature-verifier.js", route -> route.abort());
+    visitor.page().addInitScript(PLAIN_HTTP);
     try (DoorPhone phone = new DoorPhone(visitor, link("plain", "North"))) {
       phone.awaitExpected(1);
       phone.network(false);
@@ -172,6 +174,24 @@ class DoorPageTest {
       phone.awaitVerdict("Not one of our tickets");
       phone.page().evaluate(TYPE, genuine);
       phone.awaitVerdict(DoorPhone.CHECKED_IN);
+    }
+  }
+
+  @Test
+  void shouldReportAMissingVerifierAndStartOnceItArrives() {
+    putOnSale("blocked");
+    try (PageVisitor visitor = new PageVisitor(browser, Look.PHONE)) {
+      visitor.page().addInitScript(PLAIN_HTTP);
+      visitor.page().route("**/signature-verifier.js*", route -> route.abort());
+      visitor.page().navigate(link("blocked", "North"));
+
+      visitor.find("#seatkeeper-lacks:visible").waitFor();
+      visitor.find("#start:disabled").waitFor();
+      visitor.picture("door-without-verifier");
+      visitor.page().unrouteAll();
+
+      visitor.find("#start:enabled").waitFor();
+      visitor.awaitGone("#seatkeeper-lacks:visible");
     }
   }
 
