@@ -31,7 +31,7 @@ public final class ClosedLoopDriver<C>
   private final Deque<C> queued = new ArrayDeque<>();
   private final Histogram micros = new Histogram(MAX_LATENCY_MICROS, 3);
   private boolean measuring;
-  private boolean stopped;
+
   private @Nullable IOException failure;
 
   /** The behaviour of the clients. */
@@ -117,7 +117,7 @@ public final class ClosedLoopDriver<C>
   }
 
   public void runUntil(long endNanos) throws IOException {
-    for (long now = System.nanoTime(); !stopped && now - endNanos < 0; now = System.nanoTime()) {
+    for (long now = System.nanoTime(); now - endNanos < 0; now = System.nanoTime()) {
       workload.enqueueDue(now);
       poll();
     }
@@ -154,15 +154,6 @@ public final class ClosedLoopDriver<C>
     if (measuring) {
       micros.recordValue(Math.clamp(TimeUnit.NANOSECONDS.toMicros(nanos), 0, MAX_LATENCY_MICROS));
     }
-  }
-
-  /** Ends the current and all later timed runs. Pending requests can still be drained. */
-  public void stop() {
-    stopped = true;
-  }
-
-  public boolean isStopped() {
-    return stopped;
   }
 
   /** Runs until no request is pending. */

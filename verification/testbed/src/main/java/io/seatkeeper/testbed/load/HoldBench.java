@@ -10,7 +10,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Measures a node's throughput. Each connection holds and releases its own two seats as fast as the
@@ -23,7 +22,6 @@ public final class HoldBench {
   private final String event;
   private final String run;
   private long keys;
-  private @Nullable String failure;
 
   /**
    * The benchmark's options.
@@ -74,12 +72,13 @@ public final class HoldBench {
       for (int seat = 0; seat < needed; seat += 2) {
         clients.add(newClient(pool, seats.subList(seat, seat + 2)));
       }
-      Figures figures =
-          new HoldAndRelease(new ClusterNodes(options.urls(), options.secretKey())).run(clients);
-      if (failure != null) {
-        throw new OnSaleException(failure);
+      try {
+        return new HoldAndRelease(new ClusterNodes(options.urls(), options.secretKey()))
+            .run(clients);
+      } catch (IOException e) {
+        releaseAll(pool, clients);
+        throw e;
       }
-      return figures;
     } catch (IOException | DecodeException | ClassCastException e) {
       throw new OnSaleException(String.valueOf(e.getMessage()), e);
     }
@@ -123,6 +122,19 @@ public final class HoldBench {
     return new Client(body.copy().put("ignoreChannels", true).encode(), body.encode());
   }
 
+  /** Cleans up after a failed run. The pool fails over, so each node may fail once. */
+  private void releaseAll(ConnectionPool pool, List<Client> clients) throws InterruptedException {
+    for (int done = 0, failures = 0; done < clients.size() && failures < options.urls().size(); ) {
+      try {
+        pool.exchange(
+            LoadHttpRequest.post(event + "/releases", nextKey(), clients.get(done).release));
+        done++;
+      } catch (IOException _) {
+        failures++;
+      }
+    }
+  }
+
   private String nextKey() {
     return run + "-" + keys++;
   }
@@ -148,6 +160,7 @@ public final class HoldBench {
     private final ClusterNodes nodes;
     private final String host;
     private final ClosedLoopDriver<Client> driver;
+    private boolean stopping;
 
     HoldAndRelease(ClusterNodes nodes) throws IOException {
       List<NodeEndpointHealth> reachable = nodes.reachable();
@@ -168,7 +181,7 @@ public final class HoldBench {
         clients.forEach(driver::enqueue);
         driver.runUntil(System.nanoTime() + TimeUnit.SECONDS.toNanos(options.warmSeconds()));
         var window = driver.measure(options.seconds(), new ProcessorTime(List.of()));
-        driver.stop();
+        stopping = true;
         driver.drain();
         long requests = driver.latencies().getTotalCount();
         return new Figures(
@@ -189,16 +202,13 @@ public final class HoldBench {
     }
 
     @Override
-    public void onResponse(Client client) {
+    public void onResponse(Client client) throws IOException {
       if (response.status() >= 300) {
-        // The other clients still release their seats.
-        failure = "POST " + client.path() + " was answered " + response;
-        driver.stop();
-        return;
+        throw new IOException("POST " + client.path() + " was answered " + response);
       }
       driver.recordLatency(System.nanoTime() - client.sentNanos);
       client.holding = !client.holding;
-      if (client.holding || !driver.isStopped()) {
+      if (client.holding || !stopping) {
         driver.sendNow(client);
       }
     }
