@@ -3,21 +3,25 @@ package io.seatkeeper.core.codec;
 import io.seatkeeper.core.state.ShardStateSnapshot;
 
 /** Images that no engine would give. */
-final class Images {
+public final class Images {
   private Images() {}
 
   /** The same state under a hash that is one higher. */
   static ShardStateSnapshot withAnotherHash(ShardStateSnapshot image) {
-    return with(image, image.behaviourVersion(), image.stateHash() + 1);
+    return with(image, image.behaviourVersion(), image.nextEvent(), image.stateHash() + 1);
   }
 
   /** The same state under another behaviour version. */
   static ShardStateSnapshot withBehaviour(ShardStateSnapshot image, int version) {
-    return with(image, version, image.stateHash());
+    return with(image, version, image.nextEvent(), image.stateHash());
+  }
+
+  public static ShardStateSnapshot withNextEvent(ShardStateSnapshot image, int next, long hash) {
+    return with(image, image.behaviourVersion(), next, hash);
   }
 
   private static ShardStateSnapshot with(
-      ShardStateSnapshot image, int behaviourVersion, long stateHash) {
+      ShardStateSnapshot image, int behaviourVersion, int nextEvent, long stateHash) {
     return new ShardStateSnapshot(
         image.index(),
         image.position(),
@@ -28,7 +32,7 @@ final class Images {
         image.requestWindowMillis(),
         image.firstEvent(),
         image.lastEvent(),
-        image.nextEvent(),
+        nextEvent,
         image.receiptSeries(),
         stateHash,
         image.workspaces(),

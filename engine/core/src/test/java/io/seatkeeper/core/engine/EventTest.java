@@ -1,5 +1,6 @@
 package io.seatkeeper.core.engine;
 
+import static io.seatkeeper.core.codec.Images.withNextEvent;
 import static io.seatkeeper.core.engine.EngineFixture.WORKSPACE;
 import static io.seatkeeper.core.engine.EngineFixture.bookFree;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -186,35 +187,6 @@ class EventTest {
 
     assertThat(numbered.outcome()).isEqualTo(new EventCreated(Integer.MAX_VALUE - 1, "last"));
     assertThat(refused.outcome()).isEqualTo(new Refused(Rejection.TOO_MUCH_STATE, "events"));
-  }
-
-  private static ShardStateSnapshot withNextEvent(
-      ShardStateSnapshot image, int nextEvent, long hash) {
-    return new ShardStateSnapshot(
-        image.index(),
-        image.position(),
-        image.logMillis(),
-        image.wallMillis(),
-        image.behaviourVersion(),
-        image.requestCapacity(),
-        image.requestWindowMillis(),
-        image.firstEvent(),
-        image.lastEvent(),
-        nextEvent,
-        image.receiptSeries(),
-        hash,
-        image.workspaces(),
-        image.documents(),
-        image.charts(),
-        image.uploads(),
-        image.placements(),
-        image.events(),
-        image.orders(),
-        image.groups(),
-        image.groupUploads(),
-        image.tokens(),
-        image.requests(),
-        image.archives());
   }
 
   private static CreateEvent create(String key) {

@@ -16,7 +16,6 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The folder with a shard's archive files. It is below the audit logs, so it is copied with them:
@@ -62,15 +61,10 @@ public final class ArchiveFolder {
   }
 
   Set<String> list() throws IOException {
-    if (!Files.isDirectory(root)) {
-      return new HashSet<>();
-    }
-    try (Stream<Path> files = Files.list(root)) {
-      return files
-          .map(file -> String.valueOf(file.getFileName()))
-          .filter(FILE.asMatchPredicate())
-          .collect(Collectors.toCollection(HashSet::new));
-    }
+    return DurableFiles.list(root).stream()
+        .map(file -> String.valueOf(file.getFileName()))
+        .filter(FILE.asMatchPredicate())
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   /** Not through a channel, which an interrupt would close as if the file were damaged. */

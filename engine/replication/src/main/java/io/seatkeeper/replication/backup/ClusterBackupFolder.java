@@ -1,5 +1,6 @@
 package io.seatkeeper.replication.backup;
 
+import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The backup subfolder for one history of one cluster. It is named after both, so that backups
@@ -63,11 +63,6 @@ record ClusterBackupFolder(Path path, String cluster, long incarnation, int shar
   }
 
   private static List<Path> listSubfolders(Path place) throws IOException {
-    if (!Files.isDirectory(place)) {
-      return List.of();
-    }
-    try (Stream<Path> files = Files.list(place)) {
-      return files.filter(Files::isDirectory).sorted().toList();
-    }
+    return DurableFiles.list(place).stream().filter(Files::isDirectory).sorted().toList();
   }
 }

@@ -60,15 +60,10 @@ public final class SnapshotStore {
 
   /** The snapshots in a directory, the oldest first; none where it is missing. */
   public static List<SnapshotId> listIn(Path directory) throws IOException {
-    if (!Files.isDirectory(directory)) {
-      return List.of();
-    }
-    try (Stream<Path> files = Files.list(directory)) {
-      return files
-          .flatMap(file -> SnapshotId.ofFileName(String.valueOf(file.getFileName())).stream())
-          .sorted(Comparator.comparingLong(SnapshotId::index))
-          .toList();
-    }
+    return DurableFiles.list(directory).stream()
+        .flatMap(file -> SnapshotId.ofFileName(String.valueOf(file.getFileName())).stream())
+        .sorted(Comparator.comparingLong(SnapshotId::index))
+        .toList();
   }
 
   private void setRetained(List<SnapshotId> snapshots) throws IOException {

@@ -10,7 +10,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -126,11 +125,7 @@ public final class LogVerifier {
   /** The files of a log, the oldest first; none where there is no log. */
   static List<Segment> segments(Path directory) throws IOException {
     List<Segment> segments = new ArrayList<>();
-    if (Files.isDirectory(directory)) {
-      try (Stream<Path> files = Files.list(directory)) {
-        files.forEach(file -> addSegment(segments, file));
-      }
-    }
+    DurableFiles.list(directory).forEach(file -> addSegment(segments, file));
     segments.sort(Comparator.comparingLong(Segment::start));
     return segments;
   }

@@ -22,6 +22,7 @@ import io.seatkeeper.server.api.admin.access.KeyResponses.AccessKey;
 import io.seatkeeper.server.api.admin.access.KeyResponses.AccessKeys;
 import io.seatkeeper.server.api.admin.access.KeyResponses.NewAccessKey;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.Workspaces;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.KeyRoleNames;
@@ -110,14 +111,7 @@ public final class KeyEndpoints {
   }
 
   private WorkspaceView workspaceOf(Credential caller) {
-    return shards
-        .catalogue()
-        .read(
-            view ->
-                view.workspaces().stream()
-                    .filter(workspace -> workspace.workspace().equals(caller.workspace()))
-                    .findFirst()
-                    .orElseThrow());
+    return shards.catalogue().read(view -> Workspaces.find(view, caller.workspace()));
   }
 
   /**

@@ -52,7 +52,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -128,7 +127,7 @@ final class GuestListImportEndpoint {
     CommandDispatcher.catchUp(List.of(event.shard(), catalogue), CATCH_UP);
     personalData.catchUp(event.workspace());
     ListImportReport report = new ListImportReport();
-    EventSettings settings = readEvent(event, EventView::settings);
+    EventSettings settings = event.read((_, seen) -> seen.settings());
     ValidatedList checked =
         importLimiter.readTable(
             exchange.body().uncompressedSize(),
@@ -289,9 +288,7 @@ final class GuestListImportEndpoint {
       ListImportReport report) {
     int people = wanted.merge(place.object(), place.quantity(), Integer::sum);
     String fault =
-        people <= 0
-            ? ""
-            : readEvent(event, seen -> unavailableReason(seen, place.object(), people));
+        people <= 0 ? "" : event.read((_, seen) -> unavailableReason(seen, place.object(), people));
     if (!fault.isEmpty()) {
       report.addError(
           place.line(),
@@ -325,10 +322,6 @@ final class GuestListImportEndpoint {
           "Someone is holding this place right now. Pause the sale and try again in a few minutes.";
       default -> "This place is already booked. Choose another, or cancel that order.";
     };
-  }
-
-  private static <T> T readEvent(EventMetadata event, Function<EventView, T> reading) {
-    return event.read((_, seen) -> reading.apply(seen));
   }
 
   @FunctionalInterface

@@ -25,6 +25,7 @@ import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.server.api.admin.kinds.StoredData;
 import io.seatkeeper.server.api.admin.restore.BackupEvents.LocatedEvent;
+import io.seatkeeper.server.api.inventory.context.Workspaces;
 import io.seatkeeper.server.api.shop.receipts.ReceiptNumbers;
 import io.seatkeeper.server.rebalance.ShardProvisioner;
 import java.io.IOException;
@@ -84,7 +85,7 @@ final class LaterEvents {
 
   private int recreate(LocatedEvent end) throws IOException {
     EventView event = end.event();
-    WorkspaceView workspace = OfflineCluster.findWorkspace(cluster.catalogue(), event.workspace());
+    WorkspaceView workspace = Workspaces.findOrNull(cluster.catalogue(), event.workspace());
     ChartView chart = end.shard().chart(event.workspace(), event.chart(), event.chartVersion());
     boolean keyTaken =
         cluster.contents.logs().values().stream()
@@ -93,7 +94,7 @@ final class LaterEvents {
       return 0;
     }
     String log = placeGroup(end);
-    if (OfflineCluster.findWorkspace(cluster.shard(log), event.workspace()) == null) {
+    if (Workspaces.findOrNull(cluster.shard(log), event.workspace()) == null) {
       cluster.apply(log, ShardProvisioner.workspaceCopyCommand(workspace));
     }
     CreateEvent create =

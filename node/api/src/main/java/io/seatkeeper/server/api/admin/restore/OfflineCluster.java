@@ -8,7 +8,6 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
-import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.backup.BackupContents;
 import io.seatkeeper.replication.backup.RestoredLogs;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
@@ -21,7 +20,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** The logs of a restored cluster while the restore changes them, and what it has to report. */
 final class OfflineCluster {
@@ -80,12 +78,5 @@ final class OfflineCluster {
       storeDocument(
           new StorePaper(document.workspace(), name, PaperCommand.ANY_REVISION, document.bytes()));
     }
-  }
-
-  static @Nullable WorkspaceView findWorkspace(ShardView shard, String name) {
-    return shard.workspaces().stream()
-        .filter(each -> each.workspace().equals(name))
-        .findFirst()
-        .orElse(null);
   }
 }

@@ -15,6 +15,7 @@ import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.server.api.admin.setup.RestoredConnections;
 import io.seatkeeper.server.api.admin.staff.RestoredStaff;
+import io.seatkeeper.server.api.inventory.context.Workspaces;
 import io.seatkeeper.server.api.shop.changes.RestoredWebhooks;
 import io.seatkeeper.server.auth.RevokedSessions;
 import io.seatkeeper.server.auth.WorkspaceKeys;
@@ -32,7 +33,7 @@ import java.util.UUID;
 record Revocations(OfflineCluster cluster, ShardView later) {
   void reapply() throws IOException {
     for (WorkspaceView end : later.workspaces()) {
-      WorkspaceView restored = OfflineCluster.findWorkspace(cluster.catalogue(), end.workspace());
+      WorkspaceView restored = Workspaces.findOrNull(cluster.catalogue(), end.workspace());
       if (restored == null) {
         cluster.notices.add(
             "The workspace %s was created after the restore point. Neither it nor its sales are restored."

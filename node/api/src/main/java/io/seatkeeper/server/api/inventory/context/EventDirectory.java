@@ -149,7 +149,7 @@ public final class EventDirectory implements AutoCloseable {
             Comparator.comparingLong(EventView::createdWallMillis)
                 .thenComparingInt(EventView::event)
                 .reversed())
-        .map(event -> toMetadata(shard, event, workspaceOf(view, event.workspace())))
+        .map(event -> toMetadata(shard, event, Workspaces.find(view, event.workspace())))
         .toList();
   }
 
@@ -276,13 +276,15 @@ public final class EventDirectory implements AutoCloseable {
         view ->
             view.residentEvents().stream()
                 .filter(event -> view.group(event.group()).state() == GroupState.ACTIVE)
-                .map(event -> toMetadata(shard, event, workspaceOf(view, event.workspace())))
+                .map(event -> toMetadata(shard, event, Workspaces.find(view, event.workspace())))
                 .toList());
   }
 
   private @Nullable EventMetadata read(Shard shard, ShardView view, String key) {
     EventView event = view.eventByKey(key);
-    return event == null ? null : toMetadata(shard, event, workspaceOf(view, event.workspace()));
+    return event == null
+        ? null
+        : toMetadata(shard, event, Workspaces.find(view, event.workspace()));
   }
 
   private EventMetadata toMetadata(Shard shard, EventView event, WorkspaceView workspace) {
@@ -302,14 +304,5 @@ public final class EventDirectory implements AutoCloseable {
             : "",
         PagePublicApiKey.forQueuePage(workspace.mode(), workspace.tokenSecret().toArray()),
         event.room() != null && event.room().settings().on());
-  }
-
-  private static WorkspaceView workspaceOf(ShardView view, String workspace) {
-    for (WorkspaceView candidate : view.workspaces()) {
-      if (candidate.workspace().equals(workspace)) {
-        return candidate;
-      }
-    }
-    throw new IllegalStateException("event belongs to an unknown workspace: " + workspace);
   }
 }

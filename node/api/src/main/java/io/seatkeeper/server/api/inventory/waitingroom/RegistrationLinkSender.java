@@ -2,7 +2,6 @@ package io.seatkeeper.server.api.inventory.waitingroom;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.coordination.WorkerPool;
 import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerRefusedException;
@@ -100,13 +99,8 @@ final class RegistrationLinkSender implements AutoCloseable {
     }
 
     String eventName() {
-      return event
-          .shard()
-          .read(
-              view -> {
-                EventView seen = view.event(event.number());
-                return seen == null || seen.name().isEmpty() ? event.key() : seen.name();
-              });
+      return event.readOr(
+          event.key(), (_, seen) -> seen.name().isEmpty() ? event.key() : seen.name());
     }
   }
 

@@ -14,7 +14,6 @@ import io.seatkeeper.core.command.RoomCommand.LetIn;
 import io.seatkeeper.core.command.RoomCommand.SetDoor;
 import io.seatkeeper.core.command.RoomCommand.SetRoom;
 import io.seatkeeper.core.command.WaitingRoomSettings;
-import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.WaitingRoomView;
 import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.seatkeeper.replication.Reply;
@@ -245,17 +244,15 @@ public final class WaitingRoomEndpoints {
     static final CurrentState NONE = new CurrentState(WaitingRoomSettings.NONE, true, 1);
 
     static CurrentState of(EventMetadata metadata) {
-      return metadata
-          .shard()
-          .read(
-              view -> {
-                EventView seen = view.event(metadata.number());
-                WaitingRoomView room = seen == null ? null : seen.room();
-                return seen == null || room == null
-                    ? NONE
-                    : new CurrentState(
-                        room.settings(), room.joinedCount() == 0, seen.settings().maxHoldMillis());
-              });
+      return metadata.readOr(
+          NONE,
+          (_, seen) -> {
+            WaitingRoomView room = seen.room();
+            return room == null
+                ? NONE
+                : new CurrentState(
+                    room.settings(), room.joinedCount() == 0, seen.settings().maxHoldMillis());
+          });
     }
   }
 

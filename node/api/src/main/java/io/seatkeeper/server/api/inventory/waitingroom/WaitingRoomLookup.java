@@ -1,10 +1,10 @@
 package io.seatkeeper.server.api.inventory.waitingroom;
 
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.WaitingRoomView;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.problem.Problem;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Reads the waiting rooms of events. */
@@ -18,18 +18,8 @@ final class WaitingRoomLookup {
    * @throws ProblemException when it has none
    */
   static <T> T read(EventMetadata metadata, Function<WaitingRoomView, T> found) {
-    T seen =
-        metadata
-            .shard()
-            .read(
-                view -> {
-                  EventView about = view.event(metadata.number());
-                  WaitingRoomView room = about == null ? null : about.room();
-                  return room == null ? null : found.apply(room);
-                });
-    if (seen == null) {
-      throw Problem.of(Rejection.ROOM_NOT_OPEN, metadata.key()).toException();
-    }
-    return seen;
+    return metadata
+        .readOr(Optional.<T>empty(), (_, event) -> Optional.ofNullable(event.room()).map(found))
+        .orElseThrow(() -> Problem.of(Rejection.ROOM_NOT_OPEN, metadata.key()).toException());
   }
 }

@@ -179,16 +179,13 @@ final class DocumentChangeSource implements ChangeSource {
       }
       return bare;
     }
-    return event
-        .shard()
-        .read(
-            view -> {
-              EventView seen = view.event(event.number());
-              // A phone can name any place.
-              return seen == null || stored.scan().object() >= seen.venue().objectCount()
-                  ? bare
-                  : toScanChange(view, seen, stored);
-            });
+    // A phone can name any place.
+    return event.readOr(
+        bare,
+        (view, seen) ->
+            stored.scan().object() >= seen.venue().objectCount()
+                ? bare
+                : toScanChange(view, seen, stored));
   }
 
   /** A scan has only a hash of its order, which is matched against the owners of the place. */

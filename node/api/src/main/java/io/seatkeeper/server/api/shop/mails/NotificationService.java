@@ -3,7 +3,6 @@ package io.seatkeeper.server.api.shop.mails;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
@@ -343,18 +342,12 @@ public final class NotificationService {
   }
 
   private @Nullable LoadedOrder findBookedOrder(EventMetadata metadata, Buyer buyer, String kind) {
-    try {
-      LoadedOrder found = orders.find(WorkspaceScope.of(metadata), buyer.event(), buyer.order());
-      return found.event().group().equals(metadata.group())
-              && attendsEvent(found.order(), metadata.number(), kind.equals(CHANGED))
-          ? found
-          : null;
-    } catch (ProblemException e) {
-      if (e.problem().status() == 404) {
-        return null;
-      }
-      throw e;
-    }
+    LoadedOrder found = orders.findOrNull(metadata.workspace(), buyer.event(), buyer.order());
+    return found != null
+            && found.event().group().equals(metadata.group())
+            && attendsEvent(found.order(), metadata.number(), kind.equals(CHANGED))
+        ? found
+        : null;
   }
 
   /** Queues and clears a batch; one by one if a buyer was modified concurrently. */

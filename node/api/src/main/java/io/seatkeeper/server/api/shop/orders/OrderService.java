@@ -12,7 +12,6 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
@@ -21,6 +20,7 @@ import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.inventory.context.Workspaces;
 import io.seatkeeper.server.api.inventory.salesrules.OrderHooks;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
 import io.seatkeeper.server.auth.Credential;
@@ -154,12 +154,7 @@ public final class OrderService {
   }
 
   private static OrderKeys deriveKeys(ShardView view, String workspace) {
-    for (WorkspaceView each : view.workspaces()) {
-      if (each.workspace().equals(workspace)) {
-        return new OrderKeys(each.tokenSecret().toArray());
-      }
-    }
-    throw new IllegalStateException("event belongs to an unknown workspace: " + workspace);
+    return new OrderKeys(Workspaces.find(view, workspace).tokenSecret().toArray());
   }
 
   /** Authorises access on a route where the API key is optional. */

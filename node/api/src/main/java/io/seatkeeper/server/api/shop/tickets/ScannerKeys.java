@@ -8,6 +8,7 @@ import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.Workspaces;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
 import io.seatkeeper.server.api.inventory.quarantine.Restores;
@@ -79,15 +80,14 @@ public final class ScannerKeys {
 
   private record Keys(ScannerTokenSigner tokenSigner, SigningKey tickets) {
     static @Nullable Keys of(ShardView view, String workspace) {
-      for (WorkspaceView each : view.workspaces()) {
-        if (each.workspace().equals(workspace)) {
-          byte[] secret = each.tokenSecret().toArray();
-          return new Keys(
-              new ScannerTokenSigner(workspace, secret),
-              SigningKey.ofTickets(new HoldTokenSigner(workspace, secret)));
-        }
+      WorkspaceView found = Workspaces.findOrNull(view, workspace);
+      if (found == null) {
+        return null;
       }
-      return null;
+      byte[] secret = found.tokenSecret().toArray();
+      return new Keys(
+          new ScannerTokenSigner(workspace, secret),
+          SigningKey.ofTickets(new HoldTokenSigner(workspace, secret)));
     }
   }
 

@@ -7,7 +7,6 @@ import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
@@ -15,6 +14,7 @@ import io.seatkeeper.server.api.inventory.context.EventAuditLog;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.inventory.context.Workspaces;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
@@ -130,12 +130,7 @@ public final class TicketService {
   }
 
   private static byte[] workspaceSecret(ShardView view, String workspace) {
-    for (WorkspaceView each : view.workspaces()) {
-      if (each.workspace().equals(workspace)) {
-        return each.tokenSecret().toArray();
-      }
-    }
-    throw new IllegalStateException("no such workspace: " + workspace);
+    return Workspaces.find(view, workspace).tokenSecret().toArray();
   }
 
   /**
