@@ -26,16 +26,12 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Timeout(600)
 class CrowdSaleTest {
   private static final GeneratedVenue VENUE = new GeneratedVenue(89, 100, 0, 0, 0);
+
+  /** Starts the cluster too: {@code Program.start} would pass on the test JVM's collector. */
+  private static final String SCRIPT = Repository.path("seatkeeper").toString();
+
   private static final List<String> ONSALE =
-      List.of(
-          Repository.path("seatkeeper").toString(),
-          "onsale",
-          "--fans",
-          "8000",
-          "--connections",
-          "8000",
-          "--seconds",
-          "40");
+      List.of(SCRIPT, "onsale", "--fans", "8000", "--connections", "8000", "--seconds", "40");
   private static final int SALES = 5;
 
   @TempDir private Path folder;
@@ -47,8 +43,13 @@ class CrowdSaleTest {
     String port = String.valueOf(FreePort.any());
     URI front = URI.create("http://127.0.0.1:" + port);
     try (Program cluster =
-        Program.start(
-            folder.resolve("cluster"), "cluster", "--port", port, "--data", data.toString())) {
+        Program.run(
+            List.of(SCRIPT, "cluster"),
+            folder.resolve("cluster"),
+            "--port",
+            port,
+            "--data",
+            data.toString())) {
       cluster.awaitOutput("the cluster is ready", said -> said.contains("The keys are in"));
       String key = KeysFile.secretKey(data.resolve("keys"));
       try (EventSetup setup = new EventSetup(front, key)) {
