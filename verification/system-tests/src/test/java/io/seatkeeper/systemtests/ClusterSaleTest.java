@@ -3,7 +3,7 @@ package io.seatkeeper.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.server.http.GeneratedVenue;
+import io.seatkeeper.server.http.TestHouse;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,13 +19,13 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Timeout(240)
 @Tag("long")
 class ClusterSaleTest {
-  private static final GeneratedVenue VENUE = new GeneratedVenue(20, 30, 7, 5, 60);
+  private static final TestHouse HOUSE = new TestHouse(20, 30, 7, 5, 60);
 
   @TempDir private Path folder;
 
   @Test
   void shouldSellTwoEventsOutWhileNodesAreKilled() throws Exception {
-    Path drawing = Files.write(folder.resolve("house.json"), VENUE.drawing());
+    Path drawing = Files.write(folder.resolve("house.json"), HOUSE.drawing());
     try (Program demo =
         Program.start(
             folder,
@@ -47,8 +47,8 @@ class ClusterSaleTest {
 
       JsonObject report =
           new JsonObject(demo.output().lines().reduce((_, last) -> last).orElseThrow());
-      assertThat(report.getLong("seats")).isEqualTo(2L * VENUE.places());
-      assertThat(report.getLong("sold")).isEqualTo(2L * VENUE.places());
+      assertThat(report.getLong("seats")).isEqualTo(2L * HOUSE.places());
+      assertThat(report.getLong("sold")).isEqualTo(2L * HOUSE.places());
       assertThat(report.getLong("doubleSold")).isZero();
       assertThat(report.getLong("lostAcks")).isZero();
       assertThat(report.getLong("kills")).isPositive();

@@ -3,7 +3,7 @@ package io.seatkeeper.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.server.http.GeneratedVenue;
+import io.seatkeeper.server.http.TestHouse;
 import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testsupport.Repository;
@@ -25,13 +25,17 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Tag("long")
 @Timeout(600)
 class CrowdSaleTest {
-  private static final GeneratedVenue VENUE = new GeneratedVenue(89, 100, 0, 0, 0);
-
-  /** Starts the cluster too: {@code Program.start} would pass on the test JVM's collector. */
-  private static final String SCRIPT = Repository.path("seatkeeper").toString();
-
+  private static final TestHouse HOUSE = new TestHouse(89, 100, 0, 0, 0);
   private static final List<String> ONSALE =
-      List.of(SCRIPT, "onsale", "--fans", "8000", "--connections", "8000", "--seconds", "40");
+      List.of(
+          Repository.path("seatkeeper").toString(),
+          "onsale",
+          "--fans",
+          "8000",
+          "--connections",
+          "8000",
+          "--seconds",
+          "40");
   private static final int SALES = 5;
 
   @TempDir private Path folder;
@@ -43,24 +47,19 @@ class CrowdSaleTest {
     String port = String.valueOf(FreePort.any());
     URI front = URI.create("http://127.0.0.1:" + port);
     try (Program cluster =
-        Program.run(
-            List.of(SCRIPT, "cluster"),
-            folder.resolve("cluster"),
-            "--port",
-            port,
-            "--data",
-            data.toString())) {
+        Program.start(
+            folder.resolve("cluster"), "cluster", "--port", port, "--data", data.toString())) {
       cluster.awaitOutput("the cluster is ready", said -> said.contains("The keys are in"));
       String key = KeysFile.secretKey(data.resolve("keys"));
       try (EventSetup setup = new EventSetup(front, key)) {
-        setup.importDrawing("house", VENUE.drawing());
+        setup.importDrawing("house", HOUSE.drawing());
         for (int sale = 1; sale <= SALES; sale++) {
           setup.createEvent("a" + sale, "house", "First night");
           setup.createEvent("b" + sale, "house", "Second night");
 
           JsonObject report = sell(front, key, "a" + sale + ",b" + sale);
 
-          assertThat(report.getLong("sold")).as("%s", report).isEqualTo(2 * VENUE.places());
+          assertThat(report.getLong("sold")).as("%s", report).isEqualTo(2 * HOUSE.places());
         }
       }
       assertThat(Files.readString(data.resolve("haproxy.log")))
