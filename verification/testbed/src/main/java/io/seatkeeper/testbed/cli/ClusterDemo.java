@@ -99,6 +99,7 @@ final class ClusterDemo extends Demo {
 
   @Override
   void checkNodes(MultiEventLoadRun sale) throws OnSaleException, InterruptedException {
+    sale.expectOutage(cluster.status().isMajorityKilled());
     KilledNode gone = killed;
     if (gone == null) {
       return;

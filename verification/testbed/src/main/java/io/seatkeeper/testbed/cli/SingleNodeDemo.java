@@ -123,12 +123,12 @@ final class SingleNodeDemo extends Demo {
   @Override
   void killNode(MultiEventLoadRun sale) throws OnSaleException, IOException, InterruptedException {
     long killedNanos = System.nanoTime();
-    sale.firstRun().expectOutage(true);
+    sale.expectOutage(true);
     node.kill();
     display.println(
         "Killed the node, process " + node.pid() + ", with SIGKILL. Starting it again ...");
     node = startNode();
-    sale.firstRun().expectOutage(false);
+    sale.expectOutage(false);
     reportRecovery("Back", killedNanos, sale);
   }
 

@@ -50,4 +50,14 @@ public record LocalClusterStatus(List<Member> members) {
   public boolean ready() {
     return members.stream().allMatch(member -> member.health().ready());
   }
+
+  /** Whether so many nodes are down on purpose that no majority runs. Crashes do not count. */
+  public boolean isMajorityKilled() {
+    long killed =
+        members.stream()
+            .map(Member::process)
+            .filter(process -> process.pid() == 0 && process.failures() == 0)
+            .count();
+    return 2 * killed >= members.size();
+  }
 }

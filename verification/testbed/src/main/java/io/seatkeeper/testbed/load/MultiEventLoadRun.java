@@ -110,6 +110,11 @@ public final class MultiEventLoadRun implements AutoCloseable {
         sales.values().stream().map(OnSaleLoadRun::progress).toList(), statistics);
   }
 
+  /** See {@link OnSaleLoadRun#expectOutage}. */
+  public void expectOutage(boolean expected) {
+    sales.values().forEach(run -> run.expectOutage(expected));
+  }
+
   public OnSaleLoadRun firstRun() {
     return sales.values().iterator().next();
   }

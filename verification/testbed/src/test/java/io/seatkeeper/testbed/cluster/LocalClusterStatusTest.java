@@ -7,8 +7,10 @@ import io.seatkeeper.server.cli.ProcessSupervisor;
 import io.seatkeeper.testbed.cluster.LocalClusterStatus.Member;
 import java.net.URI;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LocalClusterStatusTest {
@@ -67,6 +69,27 @@ class LocalClusterStatusTest {
             "  s1        n2                     50          51           -");
     assertThat(ClusterStatusFormatter.formatSummary(VIEW))
         .isEqualTo("n1 ready, n2 not ready, n3 starting; main led by n1, s1 led by n2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1,0,false", "2,0,true", "3,0,true", "2,1,false"})
+  void shouldExpectAnOutageOnlyWhileAMajorityIsKilled(int down, int crashes, boolean expected) {
+    List<Member> members =
+        IntStream.range(0, 3)
+            .mapToObj(
+                at ->
+                    new Member(
+                        "n" + at,
+                        URI.create("http://127.0.0.1"),
+                        at < down
+                            ? new ProcessSupervisor.Status(
+                                ProcessSupervisor.State.STARTING, 0, 1, crashes, "")
+                            : new ProcessSupervisor.Status(
+                                ProcessSupervisor.State.RUNNING, 7, 0, 0, ""),
+                        NodeReadiness.UNREACHABLE))
+            .toList();
+
+    assertThat(new LocalClusterStatus(members).isMajorityKilled()).isEqualTo(expected);
   }
 
   private static Member member(String name, ProcessSupervisor.State state, NodeReadiness health) {
