@@ -4,6 +4,7 @@ import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.PlacementGroupView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.placement.CellDirectory;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -23,6 +24,7 @@ public final class ShardRouter {
   private final int firstOfEvents;
   private final List<Consumer<Shard>> observers = new ArrayList<>();
   private volatile List<Shard> shards;
+  private volatile CellDirectory cells = CellDirectory.NONE;
 
   /**
    * @param founding the sales logs that the cluster was founded with, the catalogue first
@@ -46,6 +48,15 @@ public final class ShardRouter {
   public List<Shard> eventShards() {
     List<Shard> all = shards;
     return all.subList(firstOfEvents, all.size());
+  }
+
+  /** The cluster's cells. This router has the shards of one of them. Does not block. */
+  public CellDirectory cells() {
+    return cells;
+  }
+
+  public void setCells(CellDirectory directory) {
+    cells = directory;
   }
 
   /** Appends a shard. Observers get it before any request can. */

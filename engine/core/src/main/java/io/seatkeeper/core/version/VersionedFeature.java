@@ -143,7 +143,10 @@ public enum VersionedFeature {
   EXCHANGE_TERMS(24),
 
   /** Tickets keep their numbers, and their holders get emails that older nodes cannot compose. */
-  TICKET_HOLDERS(24);
+  TICKET_HOLDERS(24),
+
+  /** Cells can be added. Older nodes would present their own cell's events as all there are. */
+  CELLS(25);
 
   private final int since;
 

@@ -7,6 +7,7 @@ import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerWriter;
+import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.snapshot.SnapshotFile;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.snapshot.SnapshotStore;
@@ -151,7 +152,8 @@ public final class ClusterBackup {
   private static void requireConsistent(
       List<ShardPlacementView> before, List<ShardPlacementView> after, Set<String> copied) {
     requireNoMoves(before, after);
-    if (!after.stream().map(ShardPlacementView::shard).allMatch(copied::contains)) {
+    if (!after.stream()
+        .allMatch(each -> copied.contains(each.shard()) || Cell.ofPlacement(each).isPresent())) {
       throw new PeerRefusedException(
           "A shard was added during the backup, which was not finished. Try again.");
     }

@@ -12,6 +12,7 @@ import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerService;
+import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.placement.FaultTolerance;
 import io.seatkeeper.replication.placement.Topology;
 import io.seatkeeper.replication.raft.RaftMemberRpcClient;
@@ -45,6 +46,7 @@ public final class ClusterParticipant implements AutoCloseable {
   private static final long CLOCK_AGREES_MILLIS = 1_000;
 
   private final NodeIdentity identity;
+  private final Supplier<CellDirectory> cells;
   private final ClusterConfig cluster;
   private final TimeSource time;
   private final Supplier<List<Replica>> replicas;
@@ -60,6 +62,7 @@ public final class ClusterParticipant implements AutoCloseable {
   private final ClusterAdminClient clusterAdminClient;
   private final QuorumTracker quorumTracker;
   private final ProcessLoad load;
+  private volatile List<String> registeredAddresses = List.of();
   private volatile boolean draining;
   private volatile @Nullable Mover mover;
   private volatile @Nullable Long openedNanos;
@@ -72,7 +75,9 @@ public final class ClusterParticipant implements AutoCloseable {
       PeerChannels peers,
       PeerService service,
       DiskRollbackDetector rollbackDetector,
-      MembershipStep.Listener steps) {
+      MembershipStep.Listener steps,
+      Supplier<CellDirectory> cells) {
+    this.cells = cells;
     this.identity = identity;
     this.cluster = Objects.requireNonNull(config.cluster());
     this.time = config.time();
@@ -84,7 +89,13 @@ public final class ClusterParticipant implements AutoCloseable {
         new PeerStatusRequest(
             identity.cluster().toString(), identity.node().toString(), cluster.address());
     this.peerMonitor =
-        new PeerMonitor(peers, self, this::peerAddresses, config.scheduler(), this::onPeerStatus);
+        new PeerMonitor(
+            peers,
+            self,
+            this::peerAddresses,
+            config.scheduler(),
+            this::onPeerStatus,
+            this::acceptPeer);
     this.quorumTracker =
         new QuorumTracker(identity, cluster, replicas, peerMonitor, rollbackDetector::nameOf);
     this.calls = raft.rpcClient();
@@ -200,7 +211,9 @@ public final class ClusterParticipant implements AutoCloseable {
             cluster.locality().zone(),
             load.permille(),
             replicas.get().stream().filter(Replica::isServed).count(),
-            Runtime.getRuntime().maxMemory()));
+            Runtime.getRuntime().maxMemory(),
+            cluster.locality().cell(),
+            cells.get()));
   }
 
   public void markOpen() {
@@ -286,6 +299,7 @@ public final class ClusterParticipant implements AutoCloseable {
   private Collection<String> peerAddresses() {
     Set<String> addresses = new LinkedHashSet<>(cluster.seeds());
     addresses.addAll(callers.values());
+    addresses.addAll(registeredAddresses);
     replicas
         .get()
         .forEach(
@@ -300,6 +314,15 @@ public final class ClusterParticipant implements AutoCloseable {
     addresses.remove(cluster.address());
     addresses.remove("nowhere:0");
     return addresses;
+  }
+
+  /** A seed in another cell is no peer, but knows where the peers are. */
+  private boolean acceptPeer(PeerStatus status) {
+    if (isSameCluster(status) || status.cells().self() == cells.get().self()) {
+      return true;
+    }
+    status.cells().find(identity.cluster()).ifPresent(own -> registeredAddresses = own.addresses());
+    return false;
   }
 
   private void onPeerStatus(

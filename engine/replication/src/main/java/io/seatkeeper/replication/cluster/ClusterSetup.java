@@ -1,6 +1,7 @@
 package io.seatkeeper.replication.cluster;
 
 import io.seatkeeper.core.state.ShardPlacementView;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.NodeStartException;
@@ -10,6 +11,8 @@ import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.peer.PeerWriter;
+import io.seatkeeper.replication.peer.ShardPlacementsMessage;
+import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.raft.EmptySeeds;
 import io.seatkeeper.replication.raft.PeerTls;
 import io.seatkeeper.replication.storage.DataDirectory;
@@ -20,14 +23,10 @@ import io.seatkeeper.replication.storage.StorageException;
 import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +37,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClusterSetup implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(ClusterSetup.class);
-  private static final long HELLO_MILLIS = 8_000;
   private static final long REPORT_MILLIS = 3_000;
   private static final long GROUPS_MILLIS = 10_000;
   private static final long MOVE_MILLIS = 70_000;
@@ -101,14 +99,52 @@ public final class ClusterSetup implements AutoCloseable {
   }
 
   /**
-   * Initialises an empty data directory as a new node of the cluster that the seeds belong to.
+   * Initialises an empty data directory as a new node of the cluster that the seeds belong to. A
+   * new value of {@code node.cell} adds a cell.
    *
    * @throws PeerUnreachableException when no seed responds; nothing was written
    * @throws PeerRefusedException when the seeds belong to several clusters; nothing was written
    * @throws StorageException when the directory is not empty or cannot be written
    */
   public NodeIdentity join() {
-    List<PeerStatus> answers = SupersededClusterCheck.withoutSuperseded(peers, hellos());
+    NodeDiscovery found = discover(cluster.locality().cell());
+    NodeIdentity identity;
+    try {
+      identity = found.needsRegistration() ? registerCell() : identityAmong(found.requireNodes());
+    } catch (PeerUnreachableException e) {
+      // If any node responds, 'admin enter' must not found another cluster.
+      throw found.hasResponses() ? new PeerRefusedException(String.valueOf(e.getMessage())) : e;
+    }
+    DataDirectory.initialise(config.dataDirectory(), identity);
+    return identity;
+  }
+
+  /** The primary cell decides which of several nodes that join at once founds their cell. */
+  private NodeIdentity registerCell() {
+    if (isInitialised()) {
+      throw new StorageException(
+          config.dataDirectory()
+              + " already belongs to a node. A new cell needs empty data directories.");
+    }
+    PeerWriter request =
+        new PeerWriter()
+            .text(cluster.locality().cell())
+            .text(cluster.region())
+            .text(cluster.address());
+    Cell cell = Cell.parse(callPrimaryCell(PeerMethod.ADD_CELL, request).text());
+    boolean founds = !cell.active() && cell.addresses().equals(List.of(cluster.address()));
+    return new NodeIdentity(
+        UUID.randomUUID(),
+        cell.cluster(),
+        cell.incarnation(),
+        cell.shards(),
+        founds ? NodeIdentity.Origin.FOUNDED : NodeIdentity.Origin.JOINED,
+        null,
+        cell.number());
+  }
+
+  private NodeIdentity identityAmong(List<PeerStatus> nodes) {
+    List<PeerStatus> answers = SupersededClusterCheck.withoutSuperseded(peers, nodes);
     PeerStatus first = answers.getFirst();
     for (PeerStatus other : answers) {
       if (!other.cluster().equals(first.cluster()) || other.incarnation() != first.incarnation()) {
@@ -122,14 +158,12 @@ public final class ClusterSetup implements AutoCloseable {
                 .formatted(other.name(), other.address()));
       }
     }
-    NodeIdentity identity =
-        NodeIdentity.joining(
+    return NodeIdentity.joining(
             UUID.fromString(first.cluster()),
             first.incarnation(),
             first.shards(),
-            SupersededClusterCheck.clusterReplacedBy(peers, first.address()));
-    DataDirectory.initialise(config.dataDirectory(), identity);
-    return identity;
+            SupersededClusterCheck.clusterReplacedBy(peers, first.address()))
+        .inCell(first.cells().self());
   }
 
   /**
@@ -163,50 +197,47 @@ public final class ClusterSetup implements AutoCloseable {
   }
 
   /**
-   * The status of every reachable node; at least one.
+   * The status of every reachable node of this node's cell; at least one.
    *
    * @throws PeerUnreachableException when no node responds
    */
   public List<PeerStatus> hellos() {
-    List<String> addresses = new ArrayList<>(cluster.seeds());
-    if (!addresses.contains(cluster.address())) {
-      addresses.add(cluster.address());
+    return discover(cluster.locality().cell()).requireNodes();
+  }
+
+  private NodeDiscovery discover(String cell) {
+    return NodeDiscovery.run(cluster, peers, cell);
+  }
+
+  /**
+   * Removes a stopped cell.
+   *
+   * @param force whether to give up its events
+   * @throws PeerRefusedException when that is not possible, saying why
+   */
+  public void removeCell(String name, boolean force) {
+    callPrimaryCell(PeerMethod.REMOVE_CELL, new PeerWriter().text(name).bool(force));
+  }
+
+  /** Makes this restored cell take its predecessor's place among the cells. */
+  public void attachCell() {
+    OperatorCommandRouter.awaitResponse(
+        peers.call(catalogueLeader(), PeerMethod.ATTACH_CELL, new byte[0], MOVE_MILLIS));
+  }
+
+  private PeerReader callPrimaryCell(PeerMethod method, PeerWriter request) {
+    List<PeerStatus> nodes = discover("").requireNodes();
+    int needed = VersionedFeature.CELLS.sinceVersion();
+    if (nodes.stream()
+        .flatMap(node -> node.groups().stream().limit(1))
+        .allMatch(log -> log.behaviour() < needed)) {
+      throw new PeerRefusedException(
+          "Cells require feature version %d. Upgrade all nodes, then run 'admin behaviour --switch'."
+              .formatted(needed));
     }
-    List<PeerStatus> answers = new ArrayList<>();
-    PeerUnreachableException unreachable = null;
-    List<String> reasons = new ArrayList<>();
-    Map<String, CompletableFuture<byte[]>> asked = new HashMap<>();
-    addresses.forEach(address -> asked.put(address, requestStatus(address)));
-    for (int at = 0; at < addresses.size(); at++) {
-      try {
-        PeerStatus status =
-            PeerStatus.decode(
-                OperatorCommandRouter.awaitResponse(
-                    asked.computeIfAbsent(addresses.get(at), this::requestStatus)));
-        answers.add(status);
-        for (PeerStatus.Log log : status.groups()) {
-          for (PeerStatus.Peer peer : log.peers()) {
-            if (!addresses.contains(peer.address())) {
-              addresses.add(peer.address());
-            }
-          }
-        }
-      } catch (PeerUnreachableException e) {
-        unreachable = e;
-        reasons.add(String.valueOf(e.getMessage()));
-      }
-    }
-    if (answers.isEmpty()) {
-      throw new PeerUnreachableException(
-          "No node responds at "
-              + String.join(", ", addresses)
-              + ". Nothing was done. "
-              + String.join("; ", reasons)
-              + ". Check that one of them is running and reachable. A starting node responds once"
-              + " it has read its data directory; its log shows the progress.",
-          unreachable == null ? new IllegalStateException("no addresses") : unreachable);
-    }
-    return answers;
+    return new PeerReader(
+        OperatorCommandRouter.awaitResponse(
+            peers.call(catalogueLeader(nodes), method, request.toBytes(), MOVE_MILLIS)));
   }
 
   /**
@@ -235,10 +266,6 @@ public final class ClusterSetup implements AutoCloseable {
 
   PeerChannels peers() {
     return peers;
-  }
-
-  private CompletableFuture<byte[]> requestStatus(String address) {
-    return peers.call(address, PeerMethod.HELLO, new byte[0], HELLO_MILLIS);
   }
 
   /**
@@ -380,7 +407,11 @@ public final class ClusterSetup implements AutoCloseable {
   }
 
   private String catalogueLeader() {
-    for (PeerStatus node : hellos()) {
+    return catalogueLeader(hellos());
+  }
+
+  private static String catalogueLeader(List<PeerStatus> nodes) {
+    for (PeerStatus node : nodes) {
       if (!node.groups().isEmpty() && node.groups().getFirst().leads()) {
         return node.address();
       }

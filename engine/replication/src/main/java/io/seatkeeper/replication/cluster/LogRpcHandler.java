@@ -8,6 +8,7 @@ import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.peer.PeerWriter;
+import io.seatkeeper.replication.peer.ShardPlacementsMessage;
 import io.seatkeeper.replication.placement.PlacementStep;
 import io.seatkeeper.replication.raft.RaftNode;
 import io.seatkeeper.replication.storage.NodeIdentity;

@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,6 +29,7 @@ final class PeerMonitor implements AutoCloseable {
   private static final Duration FRESH = Duration.ofSeconds(3);
 
   private final PeerChannels peers;
+  private final Predicate<PeerStatus> acceptPeer;
   private final PeerStatusRequest self;
   private final Supplier<Collection<String>> addresses;
   private final Listener listener;
@@ -79,7 +81,9 @@ final class PeerMonitor implements AutoCloseable {
       PeerStatusRequest self,
       Supplier<Collection<String>> addresses,
       Scheduler scheduler,
-      Listener listener) {
+      Listener listener,
+      Predicate<PeerStatus> acceptPeer) {
+    this.acceptPeer = acceptPeer;
     this.peers = peers;
     this.self = self;
     this.addresses = addresses;
@@ -146,6 +150,10 @@ final class PeerMonitor implements AutoCloseable {
       long askedNanos,
       long askedMillis,
       PeerLivenessWindow sinceAsked) {
+    if (!acceptPeer.test(status)) {
+      failures.put(address, "The node at " + address + " is in another cell");
+      return;
+    }
     long now = time.nanos();
     if (now - askedNanos > sinceAsked.ageNanos()) {
       // Time was advanced meanwhile: nobody knows on which side of that the peer read its clocks.

@@ -4,10 +4,12 @@ import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerWriter;
+import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.placement.Locality;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,18 +104,43 @@ public record PeerStatus(
    * @param servedLogs how many sales logs it serves; 0 for a build that cannot add shards
    * @param heapBytes its maximum heap; 0 for such a build
    */
-  public record Profile(String zone, long loadPermille, long servedLogs, long heapBytes) {
+  public record Profile(
+      String zone,
+      long loadPermille,
+      long servedLogs,
+      long heapBytes,
+      String cell,
+      CellDirectory cells) {
+    public Profile(String zone, long loadPermille, long servedLogs, long heapBytes) {
+      this(zone, loadPermille, servedLogs, heapBytes, "", CellDirectory.NONE);
+    }
+
     private static Profile read(PeerReader from) {
       String zone = from.text();
       long load = from.number();
       return from.hasMore()
-          ? new Profile(zone, load, from.number(), from.number())
+          ? new Profile(
+              zone,
+              load,
+              from.number(),
+              from.number(),
+              from.hasMore() ? from.text() : "",
+              from.hasMore() ? readCells(from) : CellDirectory.NONE)
           : new Profile(zone, load, 0, 0);
     }
   }
 
   public Locality locality() {
     return new Locality(region, profile == null ? "" : profile.zone);
+  }
+
+  /** Its value of {@code node.cell}; empty if not set. */
+  public String cell() {
+    return profile == null ? "" : profile.cell;
+  }
+
+  public CellDirectory cells() {
+    return profile == null ? CellDirectory.NONE : profile.cells;
   }
 
   /** Whether the node is open, and neither draining nor short of a working disk. */
@@ -214,6 +241,9 @@ public record PeerStatus(
           .number(profile.loadPermille)
           .number(profile.servedLogs)
           .number(profile.heapBytes);
+      if (!profile.cell.isEmpty() || !profile.cells.equals(CellDirectory.NONE)) {
+        writer.text(profile.cell).text(profile.cells.toText());
+      }
     }
     return writer.toBytes();
   }
@@ -297,5 +327,13 @@ public record PeerStatus(
         reader.text(),
         reader.list(from -> new Peer(from.text(), from.text(), from.bool())),
         0);
+  }
+
+  private static CellDirectory readCells(PeerReader from) {
+    try {
+      return CellDirectory.parse(from.text());
+    } catch (IllegalArgumentException | IndexOutOfBoundsException | NoSuchElementException _) {
+      throw new PeerRefusedException("The message cannot be read: its list of cells is malformed.");
+    }
   }
 }

@@ -6,10 +6,13 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.placement.CellDirectory;
+import io.seatkeeper.replication.storage.NodeIdentity;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -31,8 +34,8 @@ public final class ShardSetup {
   private ShardSetup() {}
 
   /** The event numbers of a sales log; the catalogue's ordinal is 0. */
-  public static NumberEvents eventNumbers(int ordinal) {
-    int first = ordinal * EVENTS_PER_SHARD;
+  public static NumberEvents eventNumbers(int cell, int ordinal) {
+    int first = (cell * (NodeIdentity.MAX_SHARDS + 1) + ordinal) * EVENTS_PER_SHARD;
     return new NumberEvents(Math.max(1, first), first + EVENTS_PER_SHARD - 1);
   }
 
@@ -49,7 +52,24 @@ public final class ShardSetup {
     if (series > 0) {
       submit(shard, List.of(new Command.StartReceiptSeries(series)));
     }
-    submit(shard, List.of(eventNumbers(ordinal)));
+    submit(shard, List.of(eventNumbers(cellOf(catalogue), ordinal)));
+  }
+
+  /** Gives the logs of a new cell their feature version and event numbers. */
+  public static void initialiseCell(int cell, List<Shard> shards) throws InterruptedException {
+    int version = VersionedFeature.CELLS.sinceVersion();
+    for (Shard shard : shards) {
+      if (shard.read(ShardView::behaviourVersion) < version) {
+        submit(shard, List.of(new Command.SwitchBehaviour(version)));
+      }
+      if (!isInitialised(shard)) {
+        submit(shard, List.of(eventNumbers(cell, shards.indexOf(shard))));
+      }
+    }
+  }
+
+  private static int cellOf(Shard catalogue) {
+    return catalogue.read(CellDirectory::readFrom).self();
   }
 
   public static boolean isInitialised(Shard added) {
@@ -57,8 +77,8 @@ public final class ShardSetup {
   }
 
   /** A sole shard owns all event numbers, and earlier releases recorded no placements for it. */
-  static void prepareSoleShard(Shard catalogue) throws InterruptedException {
-    submit(catalogue, List.of(eventNumbers(0)));
+  public static void prepareSoleShard(Shard catalogue) throws InterruptedException {
+    submit(catalogue, List.of(eventNumbers(cellOf(catalogue), 0)));
     submit(
         catalogue,
         catalogue.read(

@@ -11,6 +11,7 @@ import io.seatkeeper.replication.ReplicaStatus;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardReplicationStatus;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.cell.CellRegistry;
 import io.seatkeeper.replication.cluster.ClusterAdminClient;
 import io.seatkeeper.replication.cluster.ClusterParticipant;
 import io.seatkeeper.replication.cluster.DiskRollbackDetector;
@@ -66,6 +67,7 @@ public final class Node implements AutoCloseable {
   private final @Nullable ClusterParticipant participant;
   private final ReplicationStatusReader statusReader;
   private final @Nullable PlacementController placement;
+  private final @Nullable CellRegistry cells;
   private final WorkerPool workers;
   private final @Nullable Stop lastStop;
   private final PersonalDataLog personalData;
@@ -117,14 +119,27 @@ public final class Node implements AutoCloseable {
     this.participant =
         cluster == null || peers == null
             ? null
-            : new ClusterParticipant(identity, config, raft, replicas, peers, service, ages, steps);
+            : new ClusterParticipant(
+                identity,
+                config,
+                raft,
+                replicas,
+                peers,
+                service,
+                ages,
+                steps,
+                logs.router()::cells);
     ShardExpansion expansion = null;
     if (participant == null || peers == null) {
       this.placement = null;
+      this.cells = null;
       this.workers = WorkerPool.NONE;
     } else {
       ClusterAdminClient admin = participant.adminClient();
       this.placement = new PlacementController(admin, shard(), service, config.scheduler());
+      this.cells =
+          new CellRegistry(
+              identity, config, logs.catalogue(), logs.router(), admin, peers, service);
       this.workers = new PeerWorkerPool(admin, replicas, peers, service, config.time());
       expansion = new ShardExpansion(identity, logs.catalogue(), admin, service, config.time());
     }
@@ -168,7 +183,8 @@ public final class Node implements AutoCloseable {
             progress,
             placement,
             personalData,
-            marker);
+            marker,
+            cells);
   }
 
   /**
@@ -295,6 +311,11 @@ public final class Node implements AutoCloseable {
   /** Places the cluster's voters and leaders; empty for a standalone node. */
   public Optional<PlacementController> placement() {
     return Optional.ofNullable(placement);
+  }
+
+  /** Empty for a standalone node. */
+  public Optional<CellRegistry> cells() {
+    return Optional.ofNullable(cells);
   }
 
   /** The nodes that share background work with this one. */

@@ -2,6 +2,7 @@ package io.seatkeeper.replication.node;
 
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.NodeHealth;
+import io.seatkeeper.replication.cell.CellRegistry;
 import io.seatkeeper.replication.cluster.ClusterParticipant;
 import io.seatkeeper.replication.cluster.ProgressWatchdog;
 import io.seatkeeper.replication.cluster.Replica;
@@ -29,6 +30,7 @@ final class NodeLifecycle {
   private static final Logger LOGGER = LoggerFactory.getLogger(Node.class);
 
   private final NodeConfig config;
+  private final @Nullable CellRegistry cells;
   private final NodeHealth health;
   private final DataDirectory directory;
   private final NodeLogs logs;
@@ -60,7 +62,9 @@ final class NodeLifecycle {
       ProgressWatchdog progress,
       @Nullable PlacementController placement,
       PersonalDataLog personalData,
-      DurableMarkerTask marker) {
+      DurableMarkerTask marker,
+      @Nullable CellRegistry cells) {
+    this.cells = cells;
     this.config = config;
     this.health = health;
     this.directory = directory;
@@ -89,6 +93,7 @@ final class NodeLifecycle {
     if (!markerStarted) {
       startMarker();
     }
+    Optional.ofNullable(cells).ifPresent(CellRegistry::start);
     health.setStopRecorder(directory.stopFile()::write);
     health.markOpen();
     personalData.start();
@@ -164,6 +169,7 @@ final class NodeLifecycle {
   /** Stops the components and closes all files, also after a failed start. */
   void releaseResources() throws IOException {
     closed.set(true);
+    Optional.ofNullable(cells).ifPresent(CellRegistry::close);
     Optional.ofNullable(placement).ifPresent(PlacementController::close);
     if (participant != null) {
       participant.close();

@@ -70,7 +70,22 @@ public enum PeerMethod {
   /** A full backup, during which no group should move, starts or ends. */
   BACKUP_RUNNING(31, Lane.OTHER),
   /** Describes the added shards that are not active yet. */
-  PENDING_SHARDS(32, Lane.OTHER);
+  PENDING_SHARDS(32, Lane.OTHER),
+
+  /** Registers a cell unless it exists. Sent to the leader of the primary cell's catalogue. */
+  ADD_CELL(33, Lane.OTHER),
+
+  /** Removes a cell without events. Sent to the same node. */
+  REMOVE_CELL(34, Lane.OTHER),
+
+  /** A call between cells. Sent to the leader of a cell's catalogue. */
+  CELL_CALL(35, Lane.OTHER),
+
+  /** Makes a restored cell take its predecessor's place. Sent to its own catalogue's leader. */
+  ATTACH_CELL(36, Lane.OTHER),
+
+  /** Exchanges directory entries between a restored cell and another. */
+  INTRODUCE_CELL(37, Lane.OTHER);
 
   private static final Map<Byte, PeerMethod> BY_NUMBER =
       Stream.of(values()).collect(Collectors.toUnmodifiableMap(PeerMethod::number, each -> each));

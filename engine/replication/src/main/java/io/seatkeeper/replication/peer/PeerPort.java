@@ -28,6 +28,8 @@ import org.slf4j.LoggerFactory;
 public final class PeerPort implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(PeerPort.class);
   private static final long GREETING_SECONDS = 30;
+  private static final String NOT_SERVING =
+      "HTTP/1.1 503 Service Unavailable\r\nconnection: close\r\n\r\n";
   private static final String TO_STRANGERS = "This port is for Seatkeeper's nodes, not its API.\n";
 
   private final PeerThreads threads = new PeerThreads("peer-port");
@@ -106,10 +108,16 @@ public final class PeerPort implements AutoCloseable {
         }
         case GRPC -> context.pipeline().addLast(older.newRelay()).remove(this);
         case OTHER -> {
+          if (service.httpPort() > 0) {
+            context.pipeline().addLast(new HttpRelay(service.httpPort())).remove(this);
+            return;
+          }
+          // Other cells check the health of a node that is still starting.
+          String head = in.toString(US_ASCII).startsWith("GET /health/serving ") ? NOT_SERVING : "";
           in.skipBytes(in.readableBytes());
           var _ =
               context
-                  .writeAndFlush(Unpooled.copiedBuffer(TO_STRANGERS, US_ASCII))
+                  .writeAndFlush(Unpooled.copiedBuffer(head + TO_STRANGERS, US_ASCII))
                   .addListener(ChannelFutureListener.CLOSE);
         }
       }

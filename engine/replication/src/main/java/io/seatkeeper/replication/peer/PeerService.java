@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Dispatches peers' calls to this node's handlers; methods without a handler are rejected. */
 public final class PeerService {
   private final Map<PeerMethod, Handler> handlers = new ConcurrentHashMap<>();
+  private volatile int httpPort;
   private volatile Runnable leaderLost = () -> {};
 
   @FunctionalInterface
@@ -58,6 +59,16 @@ public final class PeerService {
   /** Sets the listener for the end of a leader's connection to this node. It must not block. */
   public void onLostLeader(Runnable listener) {
     leaderLost = listener;
+  }
+
+  /** Sets the loopback port that serves other cells' HTTP requests. */
+  public void setHttpPort(int port) {
+    httpPort = port;
+  }
+
+  /** Returns 0 in a cluster without cells. */
+  int httpPort() {
+    return httpPort;
   }
 
   void notifyLeaderLost() {

@@ -301,7 +301,8 @@ public final class DataDirectory implements AutoCloseable {
     NodeIdentity before = old.putAside();
     NodeIdentity next =
         NodeIdentity.joining(
-            before.cluster(), before.incarnation(), before.shards(), before.replaces());
+                before.cluster(), before.incarnation(), before.shards(), before.replaces())
+            .inCell(before.cell());
     next.write(root.resolve(TENTATIVE));
     old.finish();
     return new DataDirectory(root, lockChannel, next, false);

@@ -26,9 +26,16 @@ import org.jspecify.annotations.Nullable;
  * @param origin how it came to be a node
  * @param replaces the cluster whose place this one took, and whose nodes must not go on beside it;
  *     null for none
+ * @param cell the number of the cell that it joined; 0 for the primary cell
  */
 public record NodeIdentity(
-    UUID node, UUID cluster, long incarnation, int shards, Origin origin, @Nullable UUID replaces) {
+    UUID node,
+    UUID cluster,
+    long incarnation,
+    int shards,
+    Origin origin,
+    @Nullable UUID replaces,
+    int cell) {
   public static final int MAX_SHARDS = 64;
 
   /** The log of personal data, which begins later than the sales logs. */
@@ -41,6 +48,20 @@ public record NodeIdentity(
     RESTORED,
     /** It joined a cluster. */
     JOINED
+  }
+
+  public NodeIdentity(
+      UUID node,
+      UUID cluster,
+      long incarnation,
+      int shards,
+      Origin origin,
+      @Nullable UUID replaces) {
+    this(node, cluster, incarnation, shards, origin, replaces, 0);
+  }
+
+  public NodeIdentity inCell(int number) {
+    return new NodeIdentity(node, cluster, incarnation, shards, origin, replaces, number);
   }
 
   /** The first node of a new cluster. */
@@ -141,7 +162,8 @@ public record NodeIdentity(
           Long.parseLong(fields.getOrDefault("incarnation", ""), 16),
           Integer.parseInt(fields.getOrDefault("shards", "1")),
           Origin.valueOf(fields.getOrDefault("origin", "founded").toUpperCase(Locale.ROOT)),
-          fields.containsKey("replaces") ? UUID.fromString(fields.get("replaces")) : null);
+          fields.containsKey("replaces") ? UUID.fromString(fields.get("replaces")) : null,
+          Integer.parseInt(fields.getOrDefault("cell", "0")));
     } catch (IllegalArgumentException e) {
       throw corruptionError(file);
     }
@@ -162,7 +184,8 @@ public record NodeIdentity(
                     Long.toHexString(incarnation),
                     shards,
                     origin.name().toLowerCase(Locale.ROOT))
-            + (replaces == null ? "" : "replaces=" + replaces + "\n");
+            + (replaces == null ? "" : "replaces=" + replaces + "\n")
+            + (cell == 0 ? "" : "cell=" + cell + "\n");
     DurableFiles.replace(file, (text + "check=" + checksum(text) + "\n").getBytes(UTF_8));
   }
 

@@ -21,6 +21,7 @@ import io.seatkeeper.replication.batch.LeaderForwarder;
 import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerWriter;
+import io.seatkeeper.replication.peer.ShardPlacementsMessage;
 import io.seatkeeper.replication.state.SeatEngineStateMachine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

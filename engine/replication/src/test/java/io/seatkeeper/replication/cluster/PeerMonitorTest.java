@@ -25,7 +25,12 @@ final class PeerMonitorTest {
 
       try (PeerMonitor peerMonitor =
           new PeerMonitor(
-              peers, self, () -> addresses, new Scheduler(TimeSource.SYSTEM), (_, _, _, _) -> {})) {
+              peers,
+              self,
+              () -> addresses,
+              new Scheduler(TimeSource.SYSTEM),
+              (_, _, _, _) -> {},
+              _ -> true)) {
         peerMonitor.start();
 
         Nodes.await(

@@ -14,6 +14,7 @@ import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.coordination.ShardSetup;
 import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -39,6 +40,8 @@ final class LogBootstrap {
   static @Nullable WorkspaceKeys run(ServerConfig config, Node node, InitialKeysFile keysFile)
       throws IOException {
     List<Shard> shards = node.shards();
+    // An added cell gets its workspaces and event numbers from the primary cell.
+    boolean primary = node.router().cells().isPrimary();
     boolean alone = node.cluster().map(cluster -> cluster.memberCount() == 1).orElse(true);
     for (int ordinal = 0; ordinal < shards.size(); ordinal++) {
       Shard shard = shards.get(ordinal);
@@ -46,12 +49,12 @@ final class LogBootstrap {
         if (alone) {
           switchBehaviour(shard);
         }
-        if (ordinal > 0) {
+        if (ordinal > 0 && primary) {
           numberEvents(shard, ordinal);
         }
       }
     }
-    return ensureFirstWorkspace(config, node.shard(), keysFile);
+    return primary ? ensureFirstWorkspace(config, node.shard(), keysFile) : null;
   }
 
   /** A single node has no peers on older builds, so it can use its newest behaviour. */
@@ -63,7 +66,7 @@ final class LogBootstrap {
   }
 
   private static void numberEvents(Shard shard, int ordinal) {
-    Outcome outcome = submitAndWait(shard, ShardSetup.eventNumbers(ordinal));
+    Outcome outcome = submitAndWait(shard, ShardSetup.eventNumbers(Cell.PRIMARY, ordinal));
     boolean numbered =
         outcome instanceof Refused refused && refused.rejection() == Rejection.EVENT_NUMBERS_GIVEN;
     if (outcome instanceof Refused && !numbered) {

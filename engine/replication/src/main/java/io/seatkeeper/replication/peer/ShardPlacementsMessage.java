@@ -1,19 +1,17 @@
-package io.seatkeeper.replication.cluster;
+package io.seatkeeper.replication.peer;
 
 import io.seatkeeper.core.state.ShardPlacementView;
-import io.seatkeeper.replication.peer.PeerReader;
-import io.seatkeeper.replication.peer.PeerWriter;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Encodes the shards of placement groups for another node. */
-final class ShardPlacementsMessage {
+public final class ShardPlacementsMessage {
   /** Keeps the message far below the maximum response size. */
   private static final int MAX_PLACEMENTS = 50_000;
 
   private ShardPlacementsMessage() {}
 
-  static byte[] toBytes(List<ShardPlacementView> placements) {
+  public static byte[] toBytes(List<ShardPlacementView> placements) {
     int count = Math.min(placements.size(), MAX_PLACEMENTS);
     PeerWriter writer = new PeerWriter().number(count);
     for (ShardPlacementView each : placements.subList(0, count)) {
@@ -29,7 +27,7 @@ final class ShardPlacementsMessage {
     return writer.toBytes();
   }
 
-  static List<ShardPlacementView> decode(byte[] bytes) {
+  public static List<ShardPlacementView> decode(byte[] bytes) {
     PeerReader reader = new PeerReader(bytes);
     long count = reader.number();
     List<ShardPlacementView> placements = new ArrayList<>();

@@ -1,0 +1,123 @@
+package io.seatkeeper.replication.cell;
+
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.peer.PeerMethod;
+import io.seatkeeper.replication.peer.PeerReader;
+import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerService;
+import io.seatkeeper.replication.peer.PeerWriter;
+import io.seatkeeper.replication.placement.Cell;
+import io.seatkeeper.replication.placement.CellDirectory;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a restored or recovered cell take its predecessor's place. Only an operator starts this,
+ * because the cell could also be a copy for a drill. Every step is safe to repeat.
+ */
+public final class CellAttachment {
+  private final CellRegistry registry;
+  private final ShardRouter router;
+  private volatile @Nullable Steps steps;
+
+  /**
+   * The part of attaching that concerns the stored data. Failures throw {@link
+   * PeerRefusedException}.
+   */
+  public interface Steps {
+    void requirePromoted();
+
+    /**
+     * In a restored primary cell: takes back what the restore has lost and another cell depends on.
+     */
+    void recoverFrom(Cell other) throws InterruptedException;
+  }
+
+  CellAttachment(CellRegistry registry, ShardRouter router, PeerService service) {
+    this.registry = registry;
+    this.router = router;
+    service.registerBlocking(
+        PeerMethod.ATTACH_CELL,
+        _ -> ScopedValue.where(CellChannels.ATTACHING, true).call(this::attach));
+    service.registerBlocking(PeerMethod.INTRODUCE_CELL, request -> accept(new PeerReader(request)));
+  }
+
+  public void setSteps(Steps ofData) {
+    steps = ofData;
+  }
+
+  private byte[] attach() throws InterruptedException {
+    Steps data = steps;
+    CellDirectory directory = router.cells();
+    if (data == null || directory.isEmpty()) {
+      throw new PeerRefusedException("The node is starting, or its cluster has no cells.");
+    }
+    data.requirePromoted();
+    Cell own = registry.describeOwnCell();
+    for (Cell other :
+        directory.isPrimary() ? directory.without(own).active() : List.of(directory.primary())) {
+      Cell current = introduce(own, other);
+      registry.replace(current);
+      if (directory.isPrimary()) {
+        data.recoverFrom(current);
+      }
+    }
+    // Until now this cell has rejected the others' calls, so none has copied its older data.
+    registry.replace(own);
+    return new byte[0];
+  }
+
+  private Cell introduce(Cell own, Cell other) throws InterruptedException {
+    byte[] message =
+        registry
+            .channels()
+            .introduce(other, new PeerWriter().text(other.name()).text(own.toLine()).toBytes());
+    if (message == null) {
+      throw new PeerRefusedException(
+          "The cell "
+              + other.name()
+              + " does not respond. Start it, or add its new addresses to 'cluster.seeds' and"
+              + " restart.");
+    }
+    PeerReader response = new PeerReader(message);
+    if (!response.bool()) {
+      throw new PeerRefusedException(response.text());
+    }
+    return Cell.parse(response.text());
+  }
+
+  private byte[] accept(PeerReader request) throws InterruptedException {
+    CellDirectory directory = router.cells();
+    if (directory.isEmpty()
+        || !directory.own().name().equals(request.text())
+        || !router.catalogue().isLedHere()) {
+      throw new PeerRefusedException("This node does not lead that cell.");
+    }
+    Cell restored = Cell.parse(request.text());
+    Cell known =
+        directory
+            .find(restored.number())
+            .filter(cell -> !Collections.disjoint(incarnationsOf(cell), incarnationsOf(restored)))
+            .orElse(null);
+    if (known == null) {
+      return rejection(
+          "The cell " + restored.name() + " was removed, or belongs to another cluster.");
+    }
+    if (!known.cluster().equals(restored.cluster()) && registry.channels().isLed(known)) {
+      return rejection("The original cell " + known.name() + " is still running. Stop it first.");
+    }
+    registry.replace(restored);
+    return new PeerWriter().bool(true).text(registry.describeOwnCell().toLine()).toBytes();
+  }
+
+  private static List<Long> incarnationsOf(Cell cell) {
+    return Stream.concat(cell.formerIncarnations().stream(), Stream.of(cell.incarnation()))
+        .toList();
+  }
+
+  private static byte[] rejection(String reason) {
+    return new PeerWriter().bool(false).text(reason).toBytes();
+  }
+}
